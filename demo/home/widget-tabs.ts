@@ -19,7 +19,7 @@ const widgets: Readonly<Record<string, Widget>> = {
   document: { title: msg('Shared document'), lab: 'crdt' },
   'proof-of-work': { title: msg('Proof of work'), lab: 'proof-of-work' },
   'proof-of-stake': { title: msg('Proof of stake'), lab: 'proof-of-stake' },
-  // vote: { title: msg('Byzantine vote'), lab: 'pbft' },
+  vote: { title: msg('Byzantine vote'), lab: 'pbft' },
 }
 
 const kinds = Object.keys(widgets)

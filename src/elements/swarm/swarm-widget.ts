@@ -130,6 +130,13 @@ export abstract class SwarmWidget<Session> extends LitElement {
     return this.#replay.steps.slice(this.#replay.position)
   }
 
+  /** Call this when an attribute that the sessions depend on has changed. */
+  protected reopenSessions(): void {
+    for (const { closed } of this.#slots.values()) closed.abort()
+    this.#slots.clear()
+    this.#syncSessions()
+  }
+
   override connectedCallback(): void {
     super.connectedCallback()
     void loadElement('swarm-invite')

@@ -1,4 +1,4 @@
-// Renders a running vote: this page's ballot, who has voted, and finally the result.
+// Renders a vote: a peer's ballot, who has voted so far, and finally the result.
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
@@ -6,7 +6,7 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { CurrentVote } from '../../services/voting/current-vote.ts'
-import type { Voter } from '../../services/voting/election.ts'
+import type { Election, Voter } from '../../services/voting/election.ts'
 import { renderPracticeNote, renderResult } from './result-view.ts'
 
 export interface CurrentVoteViewOptions {
@@ -18,20 +18,53 @@ export interface CurrentVoteViewOptions {
   readonly language: string
   readonly join: () => void
   readonly save: () => void
-  /** Starts over with another question. */
-  readonly repeat: () => void
   readonly leave: () => void
 }
 
-export function renderCurrentVote(options: CurrentVoteViewOptions): TemplateResult {
+export interface ChoicesView extends Pick<Election, 'question' | 'options'> {
+  readonly chosen: number | null
+  readonly isDisabled: boolean
+  readonly choose: (choice: number) => void
+}
+
+/** The buttons keep the focus while they are disabled, but lose it if another vote replaces the question under the user's fingers. */
+export function renderChoices({ question, options, chosen, isDisabled, choose }: ChoicesView): TemplateResult {
+  const buttons = options.map(
+    (option, choice) =>
+      html`<button type="button" class="choice" part="button" aria-pressed=${choice === chosen} aria-disabled=${isDisabled} @click=${() => isDisabled || choose(choice)}>${option}</button>`,
+  )
+  return html`<div class="row ballot" role="group" aria-labelledby="question">
+    <b id="question">${question}</b>${keyed(JSON.stringify([question, options]), buttons)}
+  </div>`
+}
+
+/** What has become of one peer's ballot, or how a latecomer can get one. */
+export function renderBallotStatus({
+  vote,
+  t,
+  isPresent,
+  join,
+}: Pick<CurrentVoteViewOptions, 'vote' | 't' | 'isPresent' | 'join'>): TemplateResult | typeof nothing {
+  const { election, ownChoice, phase } = vote
+  const chair = nameOf(vote, election.chair)
+  if (ownChoice !== null) return html`<p>${t('Voted for {option}.', { option: election.options[ownChoice]! })}</p>`
+  if (phase !== 'voting') return nothing
+  if (vote.isSending) return html`<p>${t('The ballot is waiting to be committed.')}</p>`
+  if (vote.hasSendingFailed)
+    return html`<p class="warning" role="alert">${t('The ballot was not confirmed. Vote again: only the first one to arrive counts.')}</p>`
+  if (vote.isVoter) return nothing
+  if (!isPresent(election.chair))
+    return html`<p>${t('Joined after the vote started. Only {chair} can admit voters, and is not connected.', { chair })}</p>`
+  return html`<p>${t('Joined after the vote started. {chair} can admit more voters.', { chair })}</p>
+    <button type="button" part="button" ?disabled=${vote.isLatecomer} @click=${join}>${t('Ask to vote')}</button>`
+}
+
+export function renderCurrentVote(options: Omit<CurrentVoteViewOptions, 'join'>): TemplateResult {
   const { vote, t, language } = options
-  const { election, phase } = vote
-  const names = (ids: readonly PeerId[]) => namesOf(vote, ids, language)
-  return html`<h2 id="title">${election.question}</h2>
-    ${renderPracticeNote(election, { t, language })}
+  return html`${renderPracticeNote(vote.election, { t, language })}
     ${renderContradiction(options)}
-    ${options.isImpersonated ? html`<p class="warning" role="alert">${t('You are on the list of voters, but this page does not have your key. Either it was lost, or somebody else can vote in your name. Tell the others.')}</p>` : nothing}
-    ${phase === 'closed' ? renderClosed(options) : renderOpen(options, names)}`
+    ${options.isImpersonated ? html`<p class="warning" role="alert">${t('You are on the electoral roll, but this page does not have your key. Either it was lost, or someone else can vote in your name. Tell the other voters.')}</p>` : nothing}
+    ${vote.phase === 'closed' ? renderClosed(options) : renderOpen(options)}`
 }
 
 /** The result before the current vote. */
@@ -42,7 +75,8 @@ export function renderPreviousVote({
   save,
 }: Pick<CurrentVoteViewOptions, 'vote' | 't' | 'language' | 'save'>): TemplateResult {
   const { election, result, checkCode } = vote
-  return html`<details class="previous" part="previous" ?open=${vote.provenTraitors.length > 0}><summary>${election.question}</summary>
+  return html`<details class="previous" part="previous" ?open=${vote.provenTraitors.length > 0}>
+    <summary>${t('Previous vote: {question}', { question: election.question })}</summary>
     ${renderPracticeNote(election, { t, language })}
     ${renderContradiction({ vote, t, language })}
     ${renderResult({ election, result, t, language })}
@@ -57,23 +91,21 @@ function renderContradiction({
   language,
 }: Pick<CurrentVoteViewOptions, 'vote' | 't' | 'language'>): TemplateResult | typeof nothing {
   if (vote.provenTraitors.length === 0) return nothing
-  return html`<p class="warning" role="alert">${t('There are two conflicting versions of this vote, and both are signed. {names} signed both: too many laptops lie. Do not trust this vote.', { names: namesOf(vote, vote.provenTraitors, language) })}</p>`
+  return html`<p class="warning" role="alert">${t('Do not trust this vote. {names} signed two conflicting versions of it.', { names: namesOf(vote, vote.provenTraitors, language) })}</p>`
 }
 
-const namesOf = (vote: CurrentVote, ids: readonly PeerId[], language: string): string =>
+export const namesOf = (vote: CurrentVote, ids: readonly PeerId[], language: string): string =>
   new Intl.ListFormat(language).format(ids.map(id => nameOf(vote, id)))
 
-const nameOf = ({ voters }: CurrentVote, id: PeerId): string => voters.find(voter => voter.id === id)?.name ?? id
+export const nameOf = ({ voters }: CurrentVote, id: PeerId): string =>
+  voters.find(voter => voter.id === id)?.name ?? id.slice(-4)
 
-function renderClosed({ vote, t, language, save, repeat, leave }: CurrentVoteViewOptions): TemplateResult {
-  const { election, result, checkCode, traitorsMax } = vote
-  const hasToleratedTraitors = election.traitors.length > 0 && election.traitors.length <= traitorsMax
+function renderClosed({ vote, t, language, save, leave }: Omit<CurrentVoteViewOptions, 'join'>): TemplateResult {
+  const { election, result, checkCode } = vote
   return html`${renderResult({ election, result, t, language })}
-    ${hasToleratedTraitors ? html`<p>${t('A traitor sends two different ballots. The honest laptops have agreed to count at most one of them: compare their check codes.')}</p>` : nothing}
-    <p class="small">${t('Check code: {code}', { code: checkCode })}<br /><span class="quiet">${t('All who vote see the same code. It is also in the saved file.')}</span></p>
+    <p class="small"><span>${t('Check code: {code}', { code: checkCode })}</span><br /><span class="quiet">${t('Peers and saved files with the same code have the same result.')}</span></p>
     <div class="row">
-      <button type="button" class="primary" part="button" @click=${save}>${t('Save the result')}</button>
-      <button type="button" part="button" @click=${repeat}>${t('Another vote')}</button>
+      <button type="button" part="button" @click=${save}>${t('Save the result')}</button>
       <button type="button" part="button" @click=${leave}>${t('Leave this vote')}</button>
     </div>`
 }
@@ -82,17 +114,16 @@ function renderClosed({ vote, t, language, save, repeat, leave }: CurrentVoteVie
  * Users can always leave, because any member can start a vote and never end it. Latecomers are listed last, so that an
  * Admit button cannot appear where the chair is about to click.
  */
-function renderOpen(options: CurrentVoteViewOptions, names: (ids: readonly PeerId[]) => string): TemplateResult {
-  const { vote, t, isPresent, leave, latecomers } = options
-  const { result, committee, quorum, phase } = vote
-  const missing = result.choices.filter(({ choice }) => choice === (phase === 'voting' ? 'none' : 'unopened'))
-  const presentCount = committee.filter(isPresent).length
-  return html`${phase === 'opening' ? html`<p>${t('The voting is over. The ballots are being opened. The laptops wait about half a minute for missing ones.')}</p>` : renderBallot(options)}
-    <div role="status">
-      <p>${t('{count} of {all} have voted.', { count: result.choices.filter(({ choice }) => choice !== 'none').length, all: result.choices.length })}
-        ${missing.length === 0 ? nothing : html`<span class="quiet">${t('Missing: {names}', { names: names(missing.map(({ voter }) => voter.id)) })}</span>`}</p>
-      ${presentCount < quorum ? html`<p class="warning">${t('The vote waits: {needed} of the laptops that count must be here, and {present} {present, plural, one {is} other {are}}. It goes on when they open this page again.', { present: presentCount, needed: quorum })}</p>` : nothing}
-    </div>
+function renderOpen(options: Omit<CurrentVoteViewOptions, 'join'>): TemplateResult {
+  const { vote, t, language, leave, latecomers } = options
+  const { result, phase, election } = vote
+  const missing = result.choices
+    .filter(({ choice }) => choice === (phase === 'voting' ? 'none' : 'unopened'))
+    .map(({ voter }) => voter.id)
+  return html`${phase === 'opening' ? html`<p>${t('Voting has ended, and the voters are opening their ballots. The replicas wait 30 seconds for missing ones.')}</p>` : nothing}
+    ${phase === 'voting' && election.isSecret ? html`<p class="quiet small">${t('Choices stay hidden until voting ends. After that, everyone can see who voted for what.')}</p>` : nothing}
+    <p role="status">${t('{count} of {all} have voted.', { count: result.choices.filter(({ choice }) => choice !== 'none').length, all: result.choices.length })}
+      ${missing.length === 0 ? nothing : html`<span class="quiet">${t('Missing: {names}', { names: namesOf(vote, missing, language) })}</span>`}</p>
     ${vote.isVoter && vote.ownChoice !== null ? renderEnding(options) : nothing}
     <div><button type="button" part="button" @click=${leave}>${t('Leave this vote')}</button></div>
     ${repeat(
@@ -103,40 +134,16 @@ function renderOpen(options: CurrentVoteViewOptions, names: (ids: readonly PeerI
     )}`
 }
 
-function renderBallot({ vote, t, isPresent, join }: CurrentVoteViewOptions): TemplateResult {
-  const { election, ownChoice, isVoter, isLatecomer, isSending } = vote
-  const chair = nameOf(vote, election.chair)
-  if (!isVoter && !isPresent(election.chair))
-    return html`<p>${t('This vote began before you came.')} ${t('Only {chair} can admit you, and is not here now.', { chair })}</p>`
-  if (!isVoter)
-    return html`<p>${t('This vote began before you came.')} ${t('{chair} started the vote, and can admit you.', { chair })}</p>
-      <button type="button" class="primary" part="button" ?disabled=${isLatecomer} @click=${join}>${t('Ask to vote')}</button>`
-  if (ownChoice !== null) return html`<p>${t('You chose {option}.', { option: election.options[ownChoice]! })}</p>`
-  const send = (event: SubmitEvent) => {
-    event.preventDefault()
-    const choice = Number(new FormData(event.target as HTMLFormElement).get('choice'))
-    vote.vote(choice).catch(() => {}) // the form says so
-  }
-  const choices = election.options.map(
-    (option, index) =>
-      html`<label class="choice"><input type="radio" name="choice" value=${index} required /> ${option}</label>`,
-  )
-  // The chair can replace the vote: a selection must not carry over to the next one.
-  return html`<form @submit=${send}>
-    <fieldset ?disabled=${isSending} aria-labelledby="title">${keyed(vote.id, choices)}</fieldset>
-    ${election.isSecret ? html`<p class="quiet small">${t('Until then, nobody can see a choice. Then all ballots are opened, with names: everybody can see who chose what.')}</p>` : nothing}
-    <button class="primary" part="button" ?disabled=${isSending}>${t('Vote', {}, 'verb')}</button>
-    ${isSending ? html`<p role="status">${t('The others are writing down your ballot.')}</p>` : nothing}
-    ${vote.hasSendingFailed ? html`<p class="warning" role="alert">${t('Your ballot was not confirmed. Vote again: only the first one that arrives counts.')}</p>` : nothing}
-  </form>`
-}
-
 /** Other voters need this button only when the chair is away. It stays after a click, or a double click would hit “Leave”. */
-function renderEnding({ vote, t, isPresent }: CurrentVoteViewOptions): TemplateResult | typeof nothing {
+function renderEnding({
+  vote,
+  t,
+  isPresent,
+}: Pick<CurrentVoteViewOptions, 'vote' | 't' | 'isPresent'>): TemplateResult | typeof nothing {
   const { chair } = vote.election
   if (!vote.isChair && isPresent(chair)) return nothing
   return html`<div>
-    <button type="button" part="button" ?disabled=${vote.phase !== 'voting'} @click=${() => vote.end()}>${t('Count without the missing')}</button>
-    ${vote.isChair || vote.phase !== 'voting' ? nothing : html`<p class="quiet small">${t('{chair} started the vote and can end it. Without {chair}, more than half of you can.', { chair: nameOf(vote, chair) })}</p>`}
+    <button type="button" part="button" ?disabled=${vote.phase !== 'voting'} @click=${() => vote.end().catch(() => {})}>${t('End voting now')}</button>
+    ${vote.isChair || vote.phase !== 'voting' ? nothing : html`<p class="quiet small">${t('{chair} started the vote and has left, so ending it takes a majority of the voters.', { chair: nameOf(vote, chair) })}</p>`}
   </div>`
 }

@@ -21,7 +21,7 @@ export class ResultFileCheck {
 
   render(t: Translator, language: string): TemplateResult {
     return html`<details class="file" part="file"><summary>${t('Check a saved result')}</summary>
-      <p class="quiet small">${t('The file contains all ballots and signatures. This works without a network, and years later.')}</p>
+      <p class="quiet small">${t('The file contains every ballot and signature, so it can be verified offline.')}</p>
       <input type="file" accept=".json" hidden @change=${this.#choose} />
       <button type="button" part="button" @click=${this.#openChooser}>${t('Choose a file')}</button>
       <div role="status">${this.#checked === null ? nothing : this.#renderChecked(this.#checked, t, language)}</div>
@@ -33,7 +33,7 @@ export class ResultFileCheck {
       return html`<p class="warning"><strong>${fileName}</strong><br />${t('Do not trust this file.')} ${problemText(file.problem, t)}</p>`
     const { election, result, checkCode } = file
     return html`<div class="part">
-      <p class="genuine"><strong>${fileName}</strong><br />${t('This result is genuine. If somebody doubts who voted, compare the check code.')}</p>
+      <p class="genuine"><strong>${fileName}</strong><br />${t('This result is genuine. To confirm who voted, compare the check code with theirs.')}</p>
       <h3>${election.question}</h3>
       ${renderPracticeNote(election, { t, language })}
       ${renderResult({ election, result, t, language })}
@@ -58,14 +58,14 @@ export class ResultFileCheck {
 }
 
 const problemMessages = {
-  roll: msg('The list of voters does not have the signatures of all of them.'),
-  committee: msg('The laptops that counted have not signed this content.'),
+  roll: msg('Not every voter signed the electoral roll.'),
+  committee: msg('A quorum of replicas did not sign this result.'),
   unfinished: msg('It was saved before the vote ended.'),
   unreadable: msg('It is not a saved vote, or a part of it is missing.'),
 }
 
 function problemText(problem: FileProblem, t: Translator): string {
-  if (problem.type === 'forged') return t('{name} has not signed what it says of {name}.', { name: problem.name })
+  if (problem.type === 'forged') return t('The entry for {name} has an invalid signature.', { name: problem.name })
   return problem.type === 'changed'
     ? t('Somebody has changed the part “{field}”.', { field: problem.field })
     : t(problemMessages[problem.type])

@@ -1,4 +1,4 @@
-// The result of a vote: the winner, the votes for each choice, and who chose what.
+// Renders a vote's result: the winner, the count for each option, and everyone's ballots.
 
 import { html, nothing, svg, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
@@ -26,7 +26,7 @@ export function renderResult({ election, result, t, language }: ResultViewOption
         <dd><span class="bar" aria-hidden="true">${barOf(all === 0 ? 0 : counts[index]! / all)}</span>
           <span class="number">${counts[index]}</span></dd>`,
     )}</dl>
-    <details><summary>${t('Who chose what')}</summary>
+    <details><summary>${t('Ballots by voter')}</summary>
       <ul class="ballots">${choices.map(({ voter, choice }) => {
         const chosen =
           choice === 'none'

@@ -1,301 +1,373 @@
-// The <swarm-vote> element.
+// The <swarm-vote> widget holds a vote whose ballots are ordered by PBFT, and lets any peer play a traitor.
 
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
-import { cache } from 'lit/directives/cache.js'
+import { html, nothing, type PropertyDeclarations, type PropertyValues, type TemplateResult } from 'lit'
+import { live } from 'lit/directives/live.js'
 import { utf8Length } from '../../engine/core/bytes.ts'
-import { peerId } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { Room } from '../../network/room/room.ts'
 import type { CurrentVote } from '../../services/voting/current-vote.ts'
 import { optionBytesMax, optionsMax } from '../../services/voting/option-limits.ts'
-import type { VoteSession } from '../../services/voting/vote-session.ts'
-import { baseStyles } from '../base-styles.ts'
-import { cardStyles } from '../card-styles.ts'
-import { saveDisplayName, savedDisplayName } from '../document/saved-display-name.ts'
+import type { VoteDraft } from '../../services/voting/roll-call.ts'
+import type { ObservedMessage } from '../../services/voting/vote-session.ts'
 import { downloadFile } from '../download-file.ts'
-import { LocalizeController } from '../localize-controller.ts'
-import { ConnectionNotice } from '../room/connection-notice.ts'
-import { joinErrorText } from '../room/join-error.ts'
-import { JoinedRoomController } from '../room/joined-room-controller.ts'
-import { acquireRoom, type CountedReference } from '../room/reference-counted-rooms.ts'
-import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
+import { Lazy } from '../lazy-loading.ts'
+import { RoomSettingError } from '../room/join-error.ts'
+import type { Annotation } from '../swarm/graph.ts'
+import type { LocalPeer, SwarmMember } from '../swarm/members.ts'
+import { stepDurationMs } from '../swarm/message-replay.ts'
+import { SwarmWidget } from '../swarm/swarm-widget.ts'
 import { textAttribute } from '../text-attribute.ts'
-import { renderCurrentVote, renderPreviousVote } from './current-vote-view.ts'
-import { type NamedMember, renderDraft } from './draft-view.ts'
+import { renderBallotStatus, renderChoices, renderCurrentVote, renderPreviousVote } from './current-vote-view.ts'
+import { renderDraft } from './draft-view.ts'
+import type { PbftRound, PbftRounds } from './pbft-rounds.ts'
 import { ResultFileCheck } from './result-file-check.ts'
+import { renderRounds, stepsOf } from './rounds-view.ts'
 import { voteStyles } from './styles.ts'
 import { voteOptions } from './vote-options.ts'
+import type { BallotQueue, VotePeer } from './vote-peer.ts'
+
+const voting = new Lazy(() => import('./voting-chunk.ts'))
+
+/** A round is animated once none of its messages has arrived for this long. */
+const roundQuietMs = 400
+const updateIntervalMs = 100
+
+type Question = Omit<VoteDraft, 'traitors'>
 
 /**
- * Holds a vote in which the members of a room agree on every ballot. The result can be saved and verified.
+ * A Byzantine fault-tolerant vote among the peers. The result can be saved and verified.
  *
  * @tag swarm-vote
  * @csspart button
- * @csspart card
+ * @csspart caption
  * @csspart file
+ * @csspart graph
+ * @csspart peer
  * @csspart previous
+ * @csspart status
+ * @csspart widget
  */
-export class SwarmVote extends LitElement {
-  static override readonly styles = [baseStyles, cardStyles, voteStyles]
-  static override readonly properties = {
-    room: textAttribute,
-    name: textAttribute,
-    password: textAttribute,
-    relays: textAttribute,
-    meet: textAttribute,
+export class SwarmVote extends SwarmWidget<VotePeer> {
+  static override readonly styles = [SwarmWidget.styles, voteStyles]
+  static override readonly properties: PropertyDeclarations = {
     question: textAttribute,
     options: textAttribute,
-    joinedRoom: { attribute: false },
-    ownRoom: { state: true },
-    progress: { state: true },
+    isStarting: { state: true },
     errorText: { state: true },
-    isDraftOpen: { state: true },
   }
 
-  /** Name of the room; by default, the element belongs to the `<swarm-room>` beside it. */
-  declare room: string
-  /** Display name for the other voters. */
-  declare name: string
-  /** Password of the room: required to join it and to read its messages. */
-  declare password: string
-  /** Relay addresses, separated by spaces; by default the relay that serves the page. */
-  declare relays: string
-  /** `anywhere`: finds peers on other networks, through public servers of third parties. */
-  declare meet: string
-  /** What the vote is about. Without it, the voters type their own questions. */
+  /** Fixes the question. Without it, there is a default one, and voters can ask their own. */
   declare question: string
-  /** Separated by commas; by default those in a question such as `Zoo or sea?`, and otherwise yes and no. */
+  /** Separated by commas. Defaults to those in a question such as `Zoo or sea?`, and otherwise to yes and no. */
   declare options: string
-  /** The room in which the vote takes place, unless the attribute `room` names one. */
-  declare joinedRoom: Room | null
-  /** The room joined through the `room` attribute. */
-  declare private ownRoom: CountedReference<Room> | null
-  declare private progress: 'idle' | 'joining' | 'starting'
-  /** Called when rendering, so that it follows a change of the language. */
+  declare private isStarting: boolean
+  /** A function, so that the text follows a change of language. */
   declare private errorText: ((t: Translator) => string) | null
-  /** After a vote, for another one. */
-  declare private isDraftOpen: boolean
-  readonly #language = new LocalizeController(this)
-  readonly #connectionNotice = new ConnectionNotice(this, () => this.ownRoom?.value)
+  protected readonly kind = 'vote'
   readonly #fileCheck = new ResultFileCheck(this)
-  /** Chosen by the chair, and remembered when a member leaves and returns. */
+  /** Remembered when a member leaves and returns. */
   readonly #excludedVoters = new Set<string>()
-  #session: VoteSession | null = null
+  #queue: BallotQueue | null = null
+  #rounds: PbftRounds | null = null
+  #nextAnimation: { readonly round: PbftRound; readonly timer: ReturnType<typeof setTimeout> } | null = null
+  #updateTimer: ReturnType<typeof setTimeout> | null = null
+  #animationEndsMs = 0
   #latestVoteId: string | null = null
-  #stopListening: readonly (() => void)[] = []
 
   constructor() {
     super()
-    this.room = this.name = this.password = this.relays = this.meet = this.question = this.options = ''
-    this.joinedRoom = this.ownRoom = null
-    this.progress = 'idle'
+    this.question = this.options = ''
+    this.isStarting = false
     this.errorText = null
-    this.isDraftOpen = false
-    new JoinedRoomController(this)
-  }
-  override disconnectedCallback(): void {
-    super.disconnectedCallback()
-    this.#leave()
   }
 
-  #leave(): void {
-    this.#closeSession()
-    this.ownRoom?.release()
-    this.ownRoom = null
-  }
-
-  private get currentRoom(): Room | null {
-    return this.room === '' ? this.joinedRoom : (this.ownRoom?.value ?? null)
+  protected async openSession({ room, id, isVisitor, number }: LocalPeer, signal: AbortSignal): Promise<VotePeer> {
+    await voting.load()
+    signal.throwIfAborted()
+    const { BallotQueue, PbftRounds, VotePeer } = voting.value!
+    this.#queue ??= new BallotQueue()
+    this.#rounds ??= new PbftRounds()
+    const options = {
+      question: this.question,
+      presetChoice: isVisitor ? null : (number + 1) % 2,
+      queue: this.#queue,
+      changed: this.#updateSoon,
+      observe: (observed: ObservedMessage) => this.#observe(id, observed),
+    }
+    try {
+      const peer = new VotePeer(room, options)
+      signal.addEventListener('abort', () => peer.close())
+      return peer
+    } catch (error) {
+      console.warn(error) // its channel is taken
+      throw new RoomSettingError(t => t('this page already shows this vote elsewhere.'))
+    }
   }
 
   protected override willUpdate(changes: PropertyValues): void {
-    if (changes.has('room') || changes.has('password')) this.#leave()
-    if (['room', 'password', 'joinedRoom', 'ownRoom', 'question'].some(name => changes.has(name)))
-      void this.#openSession()
+    super.willUpdate(changes)
+    if (changes.get('question') !== undefined) this.reopenSessions()
+    const id = this.#visitor?.session.vote?.id ?? null
+    if (id !== null && id !== this.#latestVoteId) this.errorText = null
   }
 
-  /** Somebody else may begin a vote while this element is outside the window, or shows a draft. */
-  protected override updated(): void {
-    const vote = this.#session?.vote
+  /** Another member may start a vote while this element is out of sight. */
+  protected override updated(changes: PropertyValues): void {
+    super.updated(changes)
+    const vote = this.#visitor?.session.vote
     if (!vote || vote.id === this.#latestVoteId) return
     this.#latestVoteId = vote.id
-    if (!vote.isVoter || vote.phase !== 'voting') return
-    this.isDraftOpen = false
-    this.scrollIntoView({ block: 'nearest' })
+    if (vote.isVoter && vote.phase === 'voting' && !vote.hasVoted)
+      this.renderRoot.querySelector('.ballot')?.scrollIntoView({ block: 'nearest' })
   }
 
-  async #openSession(): Promise<void> {
-    this.#closeSession()
-    this.errorText = null
-    const room = this.currentRoom
-    if (room === null) return
-    const { VoteSession } = await import('../../services/voting/vote-session.ts')
-    if (room !== this.currentRoom || this.#session !== null || !this.isConnected) return
-    const update = () => this.requestUpdate()
-    try {
-      this.#session = new VoteSession(room, { question: this.question, changed: update })
-    } catch (error) {
-      console.warn(error) // its channel is taken
-      this.errorText = t => t('This page already shows this vote elsewhere.')
-      return
+  protected override renderControls(): TemplateResult | typeof nothing {
+    const visitor = this.#visitor
+    if (visitor === undefined) return nothing
+    return html`${this.#renderChoices(visitor)}
+      ${this.errorText === null ? nothing : html`<p class="warning" role="alert">${this.errorText(this.t)}</p>`}`
+  }
+
+  protected renderPeer(peer: VotePeer, { room }: LocalPeer): TemplateResult {
+    const { t } = this
+    const { session } = peer
+    const { vote } = session
+    const isPresent = (member: PeerId) => member === room.self || room.peers.has(member)
+    const join = () => void session.join().catch(() => {}) // the chair has left
+    const toggle = ({ target }: Event) => peer.setTraitor((target as HTMLInputElement).checked)
+    return html`<div class="row settings">
+        ${peer.presetChoice === null ? nothing : this.#renderPreset(peer)}
+        <label class="check"><input type="checkbox" .checked=${live(peer.isTraitor())} @change=${toggle} /> ${t('Traitor in the next vote')}</label>
+      </div>
+      <div class="outcome small">
+        ${vote === null ? nothing : html`${renderBallotStatus({ vote, t, isPresent, join })}${this.#renderTally(vote)}`}
+      </div>`
+  }
+
+  protected renderCaption(): string {
+    const { t } = this
+    const visitor = this.#visitor
+    const votes = [...this.sessions.values()].flatMap(({ session }) => session.vote ?? [])
+    const vote = visitor?.session.vote
+    if (this.isStarting) return t('Collecting the voters’ keys and signatures…')
+    if (vote) {
+      const proof = votes.find(({ id, provenTraitors }) => id === vote.id && provenTraitors.length > 0)
+      const context = { t, language: this.language.code, isPresent: this.#isReachable }
+      return voting.value!.voteCaption(proof ?? vote, context)
     }
-    this.#stopListening = [room.on('peer-join', update), room.on('peer-leave', update), room.on('peer-change', update)]
-    update()
+    return voting.value!.startCaption(this.#otherVoters.length + 1, t)
   }
 
-  #closeSession(): void {
-    for (const stop of this.#stopListening) stop()
-    this.#stopListening = []
-    this.#session?.close()
-    this.#session = null
-  }
-
-  /** The cache keeps a draft while the vote of another member is shown. */
-  protected override render(): TemplateResult {
-    const { t, code } = this.#language
-    const vote = this.isDraftOpen ? null : (this.#session?.vote ?? null)
-    const previous = this.#session?.previousVote ?? null
-    return html`<section class="card" part="card" aria-labelledby="title">
-      ${cache(vote === null ? this.#renderBeginning() : this.#renderVote(vote))}
-      ${this.#connectionNotice.render()}
-      ${previous === null ? nothing : renderPreviousVote({ vote: previous, t, language: code, save: () => void this.#save(previous) })}
-      ${this.#fileCheck.render(t, code)}
-    </section>`
-  }
-
-  #renderVote(vote: CurrentVote): TemplateResult {
-    const { t, code } = this.#language
-    const session = this.#session!
-    const room = this.currentRoom!
-    return renderCurrentVote({
+  protected override renderOverview(): TemplateResult | typeof nothing {
+    const { t, code: language } = this.language
+    const visitor = this.#visitor
+    const vote = visitor?.session.vote
+    if (!visitor || !vote) return nothing
+    const leave = () => {
+      for (const peer of this.sessions.values()) peer.session.abandon()
+    }
+    return html`<div class="part">${renderCurrentVote({
       vote,
-      latecomers: session.latecomers,
-      isImpersonated: vote.isImpersonated(room.self),
-      isPresent: member => member === room.self || room.peers.has(member),
+      latecomers: visitor.session.latecomers,
+      isImpersonated: vote.isImpersonated(visitor.id),
+      isPresent: this.#isReachable,
       t,
-      language: code,
-      join: () => void session.join().catch(() => {}), // the chair has left
+      language,
       save: () => void this.#save(vote),
-      repeat: () => {
-        this.isDraftOpen = true
-      },
-      leave: () => {
-        session.abandon()
-        this.isDraftOpen = vote.phase !== 'closed' // otherwise the next announced vote would hide the form at once
-      },
+      leave,
+    })}</div>`
+  }
+
+  protected override renderDetails(): TemplateResult | typeof nothing {
+    const { t, code: language } = this.language
+    const session = this.#visitor?.session
+    if (session === undefined) return nothing
+    const { vote, previousVote } = session
+    return html`${vote === null ? nothing : renderRounds({ vote, rounds: this.#rounds!.of(vote.id), t, replay: round => this.#animate(round, vote) })}
+      <div class="more">
+        ${renderDraft({
+          t,
+          hasQuestion: this.question !== '',
+          others: this.#others.map(({ id }) => ({ id, name: this.nameOf(id) })),
+          excludedVoters: this.#excludedVoters,
+          isDisabled: !this.#canStart,
+          toggleVoter: this.#toggleVoter,
+          start: this.#submitDraft,
+        })}
+        ${previousVote === null ? nothing : renderPreviousVote({ vote: previousVote, t, language, save: () => void this.#save(previousVote) })}
+        ${this.#fileCheck.render(t, language)}
+      </div>`
+  }
+
+  protected override annotate({ id }: SwarmMember): Annotation {
+    const { t } = this
+    const vote = this.#visitor?.session.vote
+    const choice = vote?.result.choices.find(({ voter }) => voter.id === id)?.choice ?? 'none'
+    const ballot =
+      choice === 'none' ? [] : [choice === 'unopened' ? t('Secret ballot') : vote!.election.options[choice]!]
+    if (vote?.election.traitors.includes(id)) return { lines: [t('traitor'), ...ballot], mark: 'faulty' }
+    if (this.#visitor?.isTraitor(id)) return { lines: [t('traitor next time'), ...ballot], mark: 'faulty' }
+    return { lines: ballot, mark: ballot.length > 0 ? 'done' : undefined }
+  }
+
+  get #visitor(): VotePeer | undefined {
+    return [...this.sessions].find(([peer]) => peer.isVisitor)?.[1]
+  }
+
+  readonly #isReachable = (member: PeerId): boolean =>
+    [...this.sessions.keys()].some(
+      ({ isVisitor, room }) => isVisitor && (member === room.self || room.peers.has(member)),
+    )
+
+  get #others(): readonly SwarmMember[] {
+    return this.participants.filter(({ id, place }) => place !== 'you' && this.#isReachable(id))
+  }
+
+  get #otherVoters(): readonly PeerId[] {
+    return this.#others.map(({ id }) => id).filter(id => !this.#excludedVoters.has(id))
+  }
+
+  /** Waits for the page's own peers, or an early click would start a vote without them. */
+  get #canStart(): boolean {
+    const ready = [...this.sessions.keys()].map(({ id }) => id).filter(this.#isReachable)
+    const expected = this.members.filter(({ place, isOnline }) => place === 'page' && isOnline)
+    const isComplete = !this.swarm?.isStarting && expected.every(({ id }) => ready.includes(id))
+    return isComplete && !this.isStarting && this.#others.length > 0
+  }
+
+  /** The question of the current vote, which the next one repeats. */
+  get #currentQuestion(): Question {
+    const election = this.#visitor?.session.vote?.election
+    if (election) return { question: election.question, options: election.options, isSecret: election.isSecret }
+    const { t } = this
+    if (this.question !== '') return this.#questionFrom(this.question, this.options)
+    return this.#questionFrom(t('Tabs or spaces?'), this.options || `${t('Tabs', {}, 'indentation')},${t('Spaces')}`)
+  }
+
+  #questionFrom(question: string, typedOptions: string, isSecret = false): Question {
+    const options = voteOptions(typedOptions, question)
+    return { question, options: options.length < 2 ? [this.t('Yes'), this.t('No')] : options, isSecret }
+  }
+
+  #renderChoices({ session }: VotePeer): TemplateResult {
+    const { vote } = session
+    const canCast =
+      vote?.isVoter === true &&
+      vote.phase === 'voting' &&
+      vote.provenTraitors.length === 0 &&
+      (!vote.hasVoted || (vote.hasSendingFailed && vote.ownChoice === null))
+    const canStart = this.#canStart && (vote === null || voting.value!.isOver(vote))
+    const choose = async (choice: number) => {
+      if (!canCast && !(await this.#start(this.#currentQuestion))) return
+      session.vote?.vote(choice).catch(() => {}) // the card reports it
+      this.requestUpdate()
+    }
+    return renderChoices({
+      ...this.#currentQuestion,
+      chosen: canStart ? null : (vote?.ownChoice ?? null),
+      isDisabled: !canCast && !canStart,
+      choose,
     })
   }
 
-  #renderBeginning(): TemplateResult {
-    const { t } = this.#language
-    return html`<h2 id="title">${this.question || t('Vote')}</h2>
-      <p>${t('The laptops agree on every ballot before they count it.')}</p>
-      ${this.#session === null ? this.#renderJoinForm() : this.#renderDraft(this.#session)}
-      ${this.errorText === null ? nothing : html`<p class="warning" role="alert">${this.errorText(t)}</p>`}`
+  #renderPreset(peer: VotePeer): TemplateResult {
+    const { options } = this.#currentQuestion
+    const select = ({ target }: Event) => {
+      peer.presetChoice = (target as HTMLSelectElement).selectedIndex
+    }
+    return html`<label>${this.t('Will vote')} <select @change=${select}>
+      ${options.map((option, index) => html`<option .selected=${live(index === peer.presetChoice! % options.length)}>${option}</option>`)}
+    </select></label>`
   }
 
-  #renderJoinForm(): TemplateResult | typeof nothing {
-    const { t } = this.#language
-    if (this.currentRoom !== null) return nothing
-    if (this.room === '') return html`<p class="quiet">${t('Join a room to vote.')}</p>`
-    const isJoining = this.progress === 'joining'
-    return html`<form @submit=${this.#join}>
-      <div class="fields"><label>${t('Your name')}
-        <input name="name" required maxlength="40" autocomplete="nickname" .value=${this.name || savedDisplayName()} /></label></div>
-      <button class="primary" part="button" ?disabled=${isJoining}>${isJoining ? t('Joining…') : t('Take part')}</button>
-    </form>`
+  /** Every card shows its own peer's count, so that agreement and disagreement are both visible. */
+  #renderTally({ election, result, phase, checkCode, provenTraitors }: CurrentVote): TemplateResult | typeof nothing {
+    const { t } = this
+    if (result.counts.every(count => count === 0)) return nothing
+    const tally = election.options.map((option, index) => `${option} ${result.counts[index]}`).join(', ')
+    return html`<p class="tally">${phase === 'closed' ? t('Result: {tally} (code {code})', { tally, code: checkCode.slice(0, 4) }) : t('So far: {tally}', { tally })}</p>
+      ${provenTraitors.length === 0 ? nothing : html`<p class="equivocation">${t('Saw a conflicting version.')}</p>`}`
   }
 
-  #renderDraft({ traitorsMax }: VoteSession): TemplateResult {
-    return renderDraft({
-      t: this.#language.t,
-      hasQuestion: this.question !== '',
-      members: this.#members(),
-      excludedVoters: this.#excludedVoters,
-      traitorsMax,
-      isStarting: this.progress === 'starting',
-      toggleVoter: this.#toggleVoter,
-      start: this.#start,
-    })
+  /** Rendering after each of a vote's hundreds of messages would take time from the replicas, which run on the same thread. */
+  readonly #updateSoon = (): void => {
+    this.#updateTimer ??= setTimeout(() => {
+      this.#updateTimer = null
+      this.requestUpdate()
+    }, updateIntervalMs)
+  }
+
+  /** Ballots commit much faster than they can be shown, so this animates one round and the table offers the rest. */
+  #observe(observer: PeerId, observed: ObservedMessage): void {
+    const round = this.#rounds!.add(observer, observed)
+    if (round === null) return
+    this.#updateSoon()
+    if (performance.now() < this.#animationEndsMs || (this.#nextAnimation?.round ?? round) !== round) return
+    clearTimeout(this.#nextAnimation?.timer)
+    this.#nextAnimation = { round, timer: setTimeout(() => this.#animate(round, observed.vote), roundQuietMs) }
+  }
+
+  #animate(round: PbftRound, vote: CurrentVote): void {
+    const steps = stepsOf(round, vote)
+    clearTimeout(this.#nextAnimation?.timer)
+    this.#nextAnimation = null
+    this.#animationEndsMs = performance.now() + steps.length * stepDurationMs
+    this.showMessages(steps)
   }
 
   readonly #toggleVoter = ({ target }: Event): void => {
     const { checked, value } = target as HTMLInputElement
     if (checked) this.#excludedVoters.delete(value)
     else this.#excludedVoters.add(value)
+    this.requestUpdate()
   }
 
-  /** This page comes first. */
-  #members(): readonly NamedMember[] {
-    const room = this.currentRoom!
-    return [{ id: room.self, name: room.name }, ...room.peers.values()].map(({ id, name }) => ({
-      id,
-      name: name || id.slice(-4),
-    }))
-  }
-
-  readonly #join = async (event: SubmitEvent): Promise<void> => {
+  readonly #submitDraft = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
-    const name = String(new FormData(event.target as HTMLFormElement).get('name')).trim()
-    const { room, password, meet } = this
-    saveDisplayName(name)
-    this.progress = 'joining'
-    this.errorText = null
-    try {
-      const relays = parseRelaysAttribute(this.relays)
-      const joined = await acquireRoom({ room, name, password, relays, meet })
-      joined.value.setName(name) // another element may have joined before
-      if (this.isConnected && room === this.room && password === this.password) this.ownRoom = joined
-      else joined.release()
-    } catch (error) {
-      console.warn(error)
-      this.errorText = t =>
-        t('Could not join: {reason}', { reason: joinErrorText(error, this.#connectionNotice.language.t) })
-    }
-    this.progress = 'idle'
-  }
-
-  readonly #start = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
-    const { t } = this.#language
-    const session = this.#session!
     const form = event.target as HTMLFormElement
     const fields = new FormData(form)
     const question = this.question || String(fields.get('question'))
-    const options = voteOptions(this.options || String(fields.get('options') ?? ''), question)
-    const tooLong = options.find(option => utf8Length(option) > optionBytesMax)
+    const options = (this.question !== '' && this.options) || String(fields.get('options') ?? '')
+    if (!(await this.#start(this.#questionFrom(question, options, fields.has('secret'))))) return
+    form.reset()
+    form.closest('details')!.open = false
+    this.renderRoot.querySelector<HTMLElement>('.choice')?.focus()
+  }
+
+  /** Resolves to whether the vote has begun. */
+  async #start(question: Question): Promise<boolean> {
+    const visitor = this.#visitor!
+    const { session } = visitor
+    const tooLong = question.options.find(option => utf8Length(option) > optionBytesMax)
     this.errorText = null
-    if (options.length > optionsMax)
+    if (question.options.length > optionsMax)
       this.errorText = t => t('A vote can have {max} options at most.', { max: optionsMax })
     else if (tooLong !== undefined) this.errorText = t => t('Shorten this option: “{option}”', { option: tooLong })
-    if (this.errorText !== null) return
-    this.progress = 'starting'
-    const chosen = (field: string) => fields.getAll(field).map(id => peerId(String(id)))
-    const draft = {
-      question,
-      options: options.length < 2 ? [t('Yes'), t('No')] : options,
-      isSecret: fields.has('secret'),
-      traitors: chosen('traitor'),
-    }
-    const hasBegun = await session.start(draft, chosen('voter'))
-    this.progress = 'idle'
-    if (hasBegun) form.reset()
-    if (hasBegun || session.busyMembers.length === 0) this.isDraftOpen = false
-    if (hasBegun || session !== this.#session) return
-    const busy = this.#members().flatMap(({ id, name }) => (session.busyMembers.includes(id) ? [name] : []))
+    if (this.errorText !== null) return false
+    const voters = this.#otherVoters
+    // A local peer's latest record may not have reached the visitor yet.
+    const peerOf = (id: PeerId) => [...this.sessions.values()].find(peer => peer.id === id) ?? visitor
+    const traitors = [visitor.id, ...voters].filter(id => peerOf(id).isTraitor(id))
+    this.isStarting = true
+    this.#animationEndsMs = 0
+    const hasBegun = await session.start({ ...question, traitors }, voters)
+    this.isStarting = false
+    if (hasBegun || visitor !== this.#visitor) return hasBegun
+    const busy = session.busyMembers.map(id => this.nameOf(id))
     this.errorText = t =>
       busy.length === 0
-        ? t('The vote did not start. Somebody else is starting one, or still votes. Try again.')
+        ? t('The vote did not start, because another one is starting or still open. Try again.')
         : t(
-            'The vote did not start. Busy with another vote, or invited too often: {names}. Try again in a minute, or uncheck these names to start without them.',
-            { names: new Intl.ListFormat(this.#language.code).format(busy) },
+            'The vote did not start. These peers are in another vote or were invited too often: {names}. Try again in a minute, or start without them.',
+            { names: new Intl.ListFormat(this.language.code).format(busy) },
           )
+    return false
   }
 
   async #save({ record, election }: CurrentVote): Promise<void> {
     const { resultFileText } = await import('../../services/voting/vote-result.ts')
     const date = new Date(election.startedMs).toISOString().slice(0, 10)
     const content = new Blob([resultFileText(record!)], { type: 'application/json' })
-    downloadFile(`${this.#language.t('vote')}-${date}.json`, content)
+    downloadFile(`${this.t('vote')}-${date}.json`, content)
   }
 }

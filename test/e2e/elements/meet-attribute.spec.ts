@@ -67,7 +67,7 @@ test('each element says once that it contacts third parties, and why a device is
   const room = 'room="cs101" name="Ann" password="secret" meet="anywhere"'
   const ann = await visit(
     browser,
-    `<swarm-board ${room} document="plan" lang="es"></swarm-board><swarm-vote ${room}></swarm-vote>
+    `<swarm-board ${room} document="plan" lang="es"></swarm-board><swarm-editor ${room} document="notes"></swarm-editor>
     <swarm-lab protocol="ping" ${room} loading="eager"></swarm-lab><swarm-classroom meet="anywhere"></swarm-classroom>`,
   )
   await expect(
@@ -82,7 +82,6 @@ test('each element says once that it contacts third parties, and why a device is
   await expect(shown(ann, spanish('Someone uses another password for this room. Compare your passwords.'))).toHaveCount(
     1,
   )
-  await ann.getByRole('button', { name: 'Take part' }).click() // shares the room of the board, after its failure
   await ann.getByRole('button', { name: 'Start a class' }).click()
   await expect(ann.locator('swarm-live-cluster .hosts')).toBeVisible()
   await expect(
@@ -124,8 +123,7 @@ test('each element explains a failed join in its current language, and logs the 
   const page = await visit(
     browser,
     `<script>navigator.locks.request = () => Promise.reject(new Error('no locks'))</script>
-    <div lang="es">${editor}<swarm-classroom code="ABCDEFGH"></swarm-classroom><swarm-room room=" "></swarm-room></div>
-    <swarm-vote room="cs101" name="Ann" meet="anywhere"></swarm-vote>`,
+    <div lang="es">${editor}<swarm-classroom code="ABCDEFGH"></swarm-classroom><swarm-room room=" "></swarm-room></div>`,
   )
   await expect(
     shown(page, spanish('check your connection and reload the page. If it keeps failing, try another browser.')),
@@ -136,18 +134,23 @@ test('each element explains a failed join in its current language, and logs the 
     shown(page, spanish('the name of the room must have 1 to {lengthMax} characters.', { lengthMax: 256 })),
   ).toHaveCount(1)
   const logged = page.waitForEvent('console', message => message.text().includes('no locks'))
-  await page.getByRole('button', { name: 'Take part' }).click()
+  await page.evaluate(() =>
+    document.body.insertAdjacentHTML(
+      'afterbegin',
+      '<swarm-board room="cs101" document="plan" meet="anywhere"></swarm-board>',
+    ),
+  )
   await expect(
     shown(page, 'check your connection and reload the page. If it keeps failing, try another browser.'),
   ).toHaveCount(1)
   await logged
 
   await page.locator('body > div').evaluate(parent => parent.setAttribute('lang', 'en'))
-  await page.locator('swarm-vote').evaluate(vote => vote.setAttribute('lang', 'es'))
+  await page.locator('swarm-board').evaluate(board => board.setAttribute('lang', 'es'))
   await expect(
     shown(page, english('the name of the room must have 1 to {lengthMax} characters.', { lengthMax: 256 })),
   ).toHaveCount(1)
-  await expect(page.locator('swarm-vote').getByRole('alert')).toContainText(
+  await expect(page.locator('swarm-board').getByRole('alert')).toContainText(
     spanish('check your connection and reload the page. If it keeps failing, try another browser.'),
   )
   await expect(

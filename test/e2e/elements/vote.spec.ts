@@ -1,5 +1,5 @@
-// The element <swarm-vote> in real tabs: they agree on a result although one is closed and another lies, and a saved result is
-// accepted only as it was saved.
+// Tests <swarm-vote> in real tabs. They agree on a result even if one is closed and another lies, and a saved result is
+// accepted only if it is unchanged.
 
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
@@ -19,48 +19,54 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-const joinAll = (context: BrowserContext, room: string, names: readonly string[]): Promise<Page[]> =>
-  names.reduce<Promise<Page[]>>(
-    async (joined, name) => [...(await joined), await joinRoomsPage(context, { origin: pages.origin, room, name })],
-    Promise.resolve([]),
-  )
-
 const voteOn = (page: Page): Locator => page.locator('swarm-vote')
+const questionOn = (page: Page): Locator => voteOn(page).getByRole('textbox', { name: 'Question' })
 
-async function start(page: Page, otherCount: number, traitor?: string): Promise<void> {
-  await expect(page.locator('swarm-room').getByRole('listitem').filter({ hasText: '·' })).toHaveCount(otherCount)
-  await voteOn(page).getByLabel('Question').fill('Zoo or sea?')
-  if (traitor !== undefined) {
-    await voteOn(page).getByText('Practice with traitors').click()
-    const traitors = voteOn(page).getByRole('group', { name: 'Practice with traitors' })
-    await traitors.getByRole('checkbox', { name: traitor }).check()
-  }
+/** Only the first member opens the widget, which opens it for the others. */
+async function joinAll(context: BrowserContext, room: string, names: readonly string[]): Promise<Page[]> {
+  const tabs: Page[] = []
+  for (const name of names) tabs.push(await joinRoomsPage(context, { origin: pages.origin, room, name }))
+  await tabs[0]!.getByText('Hold a vote in this room').click()
+  for (const tab of tabs) await expect(voteOn(tab)).toContainText(`with n = ${names.length}`)
+  return tabs
+}
+
+async function openDraft(page: Page): Promise<void> {
+  if ((await voteOn(page).locator('.draft').getAttribute('open')) === null)
+    await voteOn(page).locator('.draft summary').press('Enter')
+}
+
+async function start(page: Page, otherCount: number): Promise<void> {
+  await openDraft(page)
+  await expect(voteOn(page).getByRole('group', { name: 'Other voters' }).getByRole('checkbox')).toHaveCount(otherCount)
+  await questionOn(page).fill('Zoo or sea?')
   await voteOn(page).getByRole('button', { name: 'Start the vote' }).press('Enter')
 }
 
-/** By keyboard. */
 async function cast(page: Page, option: string): Promise<void> {
-  await voteOn(page).getByRole('radio', { name: option }).press('Space')
-  await voteOn(page).getByRole('button', { name: 'Vote', exact: true }).press('Enter')
+  await expect(voteOn(page)).toContainText('have voted.')
+  await voteOn(page).getByRole('button', { name: option, exact: true }).press('Enter')
 }
 
 async function castAndWait(page: Page, option: string): Promise<void> {
   await cast(page, option)
-  await expect(voteOn(page)).toContainText(`You chose ${option}.`)
+  await expect(voteOn(page)).toContainText(`Voted for ${option}.`)
 }
 
 /** As somebody who opens a file. */
 async function check(page: Page, text: string, answer: string): Promise<void> {
   const file = { name: 'vote.json', mimeType: 'application/json', buffer: Buffer.from(text) }
   await voteOn(page).locator('input[type=file]').setInputFiles(file)
-  await expect(voteOn(page).getByRole('status')).toContainText(answer)
+  await expect(voteOn(page).locator('.file').getByRole('status')).toContainText(answer)
 }
 
 test('seven tabs agree although one lies, one is closed and one is reloaded; then four of them vote again', async ({
   context,
 }) => {
   const tabs = await joinAll(context, 'trip', ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gina'])
-  await start(tabs[0]!, 6, 'Eve')
+  await voteOn(tabs[4]!).getByRole('checkbox', { name: 'Traitor' }).press('Space')
+  await expect(voteOn(tabs[0]!).getByRole('img', { name: /Eve.*traitor/ })).toBeVisible()
+  await start(tabs[0]!, 6)
   for (const tab of tabs) await expect(voteOn(tab)).toContainText('For practice only. Traitors: Eve')
   const [ann, ben, cleo, dan, eve, finn, gina] = tabs as [Page, Page, Page, Page, Page, Page, Page]
   await castAndWait(ann, 'Zoo')
@@ -69,7 +75,7 @@ test('seven tabs agree although one lies, one is closed and one is reloaded; the
   await ben.reload()
   await ben.getByLabel('Your name').fill('Ben')
   await ben.getByRole('button', { name: 'Join' }).click()
-  await expect(voteOn(ben)).toContainText('You chose Sea.')
+  await expect(voteOn(ben)).toContainText('Voted for Sea.')
   for (const tab of [cleo, dan, finn]) await castAndWait(tab, 'Sea')
   await cast(eve, 'Sea')
   await cast(gina, 'Sea')
@@ -79,7 +85,6 @@ test('seven tabs agree although one lies, one is closed and one is reloaded; the
   expect(new Set(results).size).toBe(1)
 
   for (const tab of [eve, finn]) await tab.close()
-  await voteOn(cleo).getByRole('button', { name: 'Another vote' }).press('Enter')
   await start(cleo, 3)
   await castAndWait(dan, 'Sea')
   await expect(voteOn(cleo)).toContainText('1 of 4 have voted.')
@@ -100,7 +105,7 @@ test('four tabs agree although one is closed, and save the result', async ({ con
   const download = cleo.waitForEvent('download')
   await voteOn(cleo).getByRole('button', { name: 'Save the result' }).press('Enter')
   const saved = await readFile(await (await download).path(), 'utf8')
-  await ben.reload() // nobody needs to be in a room to check a file
+  await ben.goto(`${pages.origin}#vote`) // checking a file does not require the vote's room
   await voteOn(ben).getByText('Check a saved result').click()
   await check(ben, saved.replace('"votes": 3', '"votes": 1'), 'Somebody has changed the part “votes”.')
   await check(ben, saved.slice(0, -9), 'It is not a saved vote')
@@ -109,7 +114,7 @@ test('four tabs agree although one is closed, and save the result', async ({ con
   const titles = { en: 'Save the result', es: 'Guardar el resultado', pt: 'Salvar o resultado' }
   await cleo.setViewportSize({ width: 390, height: 800 })
   await expectAccessible(cleo, {
-    part: { fromShadowDom: ['swarm-vote', 'section'] },
+    part: { fromShadowDom: ['swarm-vote', '.widget'] },
     inEachLanguage: async language => {
       await expect(voteOn(cleo).getByRole('button', { name: titles[language] })).toBeVisible()
       expect(await cleo.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
@@ -117,35 +122,27 @@ test('four tabs agree although one is closed, and save the result', async ({ con
   })
 })
 
-test('an element with its own room asks for a name, and keeps secret ballots closed until all have voted', async ({
-  context,
-}) => {
+test('an element with a room and a question keeps secret ballots closed until all have voted', async ({ context }) => {
   const [ann, ben] = [await openWindow(context), await openWindow(context)]
-  for (const [page, name] of [
-    [ann, 'Ann'],
-    [ben, 'Ben'],
-  ] as const) {
+  for (const page of [ann, ben]) {
     await page.goto(`${pages.origin}demo/room.html`)
-    await page.evaluate(() => {
-      const element = document.createElement('swarm-vote')
-      for (const [attribute, value] of Object.entries({ room: 'cs101', question: 'Zoo or sea?' }))
-        element.setAttribute(attribute, value)
-      document.querySelector('main')!.replaceChildren(element)
-    })
-    await page.getByLabel('Your name').fill(name)
-    await page.getByRole('button', { name: 'Take part' }).press('Enter')
+    await page
+      .locator('main')
+      .evaluate(main => void (main.innerHTML = '<swarm-vote room="cs101" question="Zoo or sea?"></swarm-vote>'))
   }
-  await expect(voteOn(ann).getByRole('group', { name: 'Who votes with you' })).toContainText('Ben')
-  await voteOn(ann).getByRole('checkbox', { name: 'Keep the ballots closed' }).press('Space')
+  for (const page of [ann, ben]) await expect(voteOn(page)).toContainText('with n = 2')
+  await openDraft(ann)
+  await voteOn(ann).getByRole('checkbox', { name: 'Secret ballot' }).press('Space')
   await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
   await castAndWait(ann, 'Zoo')
   await expect(voteOn(ben)).toContainText('1 of 2 have voted.')
+  await expect(voteOn(ben).getByRole('table')).not.toContainText('Zoo')
   await cast(ben, 'Sea')
   for (const page of [ann, ben]) await expect(voteOn(page)).toContainText('A tie between Zoo and Sea')
-  const [checkCode] = (await voteOn(ann).getByText('Check code:').innerText()).split('\n') as [string]
+  const checkCode = await voteOn(ann).getByText('Check code:').innerText()
   await expect(voteOn(ben)).toContainText(checkCode)
 
-  await voteOn(ann).getByRole('button', { name: 'Another vote' }).press('Enter')
+  await openDraft(ann)
   await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
   await expect(voteOn(ben)).toContainText('0 of 2 have voted.')
   const previous = voteOn(ben).locator('.previous')
@@ -153,20 +150,21 @@ test('an element with its own room asks for a name, and keeps secret ballots clo
   await expect(previous).toContainText('A tie between Zoo and Sea')
   await expect(previous).toContainText(checkCode)
 
-  // A selection does not carry over to a vote with which the chair replaces this one.
-  await voteOn(ben).getByRole('radio', { name: 'Zoo' }).press('Space')
-  await voteOn(ann).getByRole('button', { name: 'Leave this vote' }).press('Enter')
+  // The focus does not carry over to a vote with which the chair replaces this one.
+  await voteOn(ben).getByRole('button', { name: 'Zoo', exact: true }).focus()
   await voteOn(ann).evaluate(element => element.setAttribute('options', 'Tea, Coffee'))
+  await openDraft(ann)
   await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
-  await expect(voteOn(ben).getByRole('radio', { name: 'Tea' })).not.toBeChecked()
+  await expect(voteOn(ben).getByRole('button', { name: 'Tea' })).not.toBeFocused()
 
   await voteOn(ben).getByRole('button', { name: 'Leave this vote' }).press('Enter')
-  await expect(voteOn(ben).getByRole('button', { name: 'Start the vote' })).toBeVisible()
+  await expect(voteOn(ben)).toContainText('Pick an option to start a vote.')
 })
 
 test('a member that the chair has left out is still left out after joining again', async ({ context }) => {
   const [ann, eve] = (await joinAll(context, 'excluded', ['Ann', 'Eve'])) as [Page, Page]
-  const checkbox = voteOn(ann).getByRole('group', { name: 'Who votes with you' }).getByRole('checkbox')
+  await openDraft(ann)
+  const checkbox = voteOn(ann).getByRole('group', { name: 'Other voters' }).getByRole('checkbox')
   await checkbox.uncheck()
   await eve.locator('swarm-room').getByRole('button', { name: 'Leave' }).click()
   await expect(checkbox).toHaveCount(0)
@@ -176,11 +174,13 @@ test('a member that the chair has left out is still left out after joining again
 
 test('a question that is being typed is still there after the vote of another member', async ({ context }) => {
   const [ann, eve] = (await joinAll(context, 'draft', ['Ann', 'Eve'])) as [Page, Page]
-  await voteOn(ann).getByLabel('Question').fill('Tea or')
+  await openDraft(ann)
+  await questionOn(ann).fill('Tea or')
   await start(eve, 1)
   for (const page of [ann, eve]) await voteOn(page).getByRole('button', { name: 'Leave this vote' }).click()
-  expect(await voteOn(ann).getByLabel('Question').inputValue()).toBe('Tea or')
-  expect(await voteOn(eve).getByLabel('Question').inputValue()).toBe('')
+  await expect(questionOn(ann)).toHaveValue('Tea or')
+  await openDraft(eve)
+  await expect(questionOn(eve)).toHaveValue('')
 })
 
 test('the button that admits a latecomer moves no other, and does not get the focus from that for another', async ({
@@ -207,6 +207,7 @@ test('options that do not fit on a ballot are refused, and so is a second elemen
   context,
 }) => {
   const [ann] = (await joinAll(context, 'options', ['Ann', 'Ben'])) as [Page, Page]
+  await openDraft(ann)
   for (const [options, alert] of [
     [[...'abcdefghijk'].join(), 'A vote can have 10 options at most.'],
     [`yes, ${'ñ'.repeat(33)}`, 'Shorten this option'],
@@ -218,19 +219,5 @@ test('options that do not fit on a ballot are refused, and so is a second elemen
   await voteOn(ann).evaluate((first: SwarmVote) =>
     first.after(Object.assign(document.createElement('swarm-vote'), { joinedRoom: first.joinedRoom })),
   )
-  await expect(voteOn(ann).last().getByRole('alert')).toHaveText('This page already shows this vote elsewhere.')
-})
-
-test('an element leaves its own room when its page names another password', async ({ context }) => {
-  const [ann] = (await joinAll(context, 'lobby', ['Ann'])) as [Page]
-  const ben = await openWindow(context)
-  await ben.goto(`${pages.origin}demo/room.html`)
-  await ben
-    .locator('main')
-    .evaluate(main => void (main.innerHTML = '<swarm-vote room="lobby" name="Ben"></swarm-vote>'))
-  await ben.getByRole('button', { name: 'Take part' }).press('Enter')
-  await expect(voteOn(ann).getByRole('checkbox', { name: 'Ben' })).toBeVisible()
-  await voteOn(ben).evaluate(element => element.setAttribute('password', 'several secret words'))
-  await expect(ben.getByRole('button', { name: 'Take part' })).toBeVisible()
-  await expect(voteOn(ann).getByRole('checkbox', { name: 'Ben' })).toBeHidden()
+  await expect(voteOn(ann).last().getByRole('alert')).toContainText('this page already shows this vote elsewhere.')
 })

@@ -41,11 +41,13 @@ test('hold a vote among four tabs', async ({ newTab }) => {
   const voters = [chair]
   for (const name of ['Bob', 'Cleo', 'Dan']) voters.push(await joinRoom(newTab, 'vote', name))
   await expect(connectedPeers(chair)).toHaveCount(3)
-  await chair.getByLabel('Question').fill('Zoo or sea?')
+  await chair.getByText('Hold a vote in this room').click()
+  for (const page of voters) await expect(page.locator('swarm-vote')).toContainText('with n = 4', { timeout: 60_000 })
+  await chair.getByText('Ask your own question').click()
+  await chair.getByRole('textbox', { name: 'Question' }).fill('Zoo or sea?')
   await chair.getByRole('button', { name: 'Start the vote' }).press('Enter')
   for (const page of voters) {
-    await page.getByRole('radio', { name: page === chair ? 'Zoo' : 'Sea' }).press('Space')
-    await page.getByRole('button', { name: 'Vote', exact: true }).press('Enter')
+    await page.getByRole('button', { name: page === chair ? 'Zoo' : 'Sea' }).press('Enter')
   }
   for (const page of voters) {
     await expect(page.locator('swarm-vote')).toContainText('Sea, with 3 of 4 votes', { timeout: 60_000 })

@@ -202,10 +202,7 @@ it('the next vote prevents neither the comparison of a result nor its warning', 
   await vi.advanceTimersByTimeAsync(3_000)
   const view = renderPreviousVote({ vote: annsPage.session.previousVote!, t: english, language: 'en', save: () => {} })
   expect(JSON.stringify(view)).toContain(
-    english(
-      'There are two conflicting versions of this vote, and both are signed. {names} signed both: too many laptops lie. Do not trust this vote.',
-      { names: 'eve' },
-    ),
+    english('Do not trust this vote. {names} signed two conflicting versions of it.', { names: 'eve' }),
   )
 })
 

@@ -1,14 +1,22 @@
 // What <swarm-vote> offers to a user who is stuck in a vote, using pages in memory.
 
 import { expect, it } from 'vitest'
-import { renderCurrentVote, renderPreviousVote } from '../../../../src/elements/vote/current-vote-view.ts'
+import {
+  renderBallotStatus,
+  renderCurrentVote,
+  renderPreviousVote,
+} from '../../../../src/elements/vote/current-vote-view.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import { eventually } from '../../network/eventually.ts'
 import { countsOn, openPages, phaseOn, type VotingPage, zooOrSea } from '../../services/voting/in-memory-votes.ts'
 
-const view = { t: english, language: 'en', join() {}, save() {}, repeat() {}, leave() {}, isPresent: () => true }
+const view = { t: english, language: 'en', join() {}, save() {}, leave() {}, isPresent: () => true }
 const currentVoteOn = ({ session }: VotingPage, isPresent = view.isPresent): string =>
-  JSON.stringify(renderCurrentVote({ ...view, isPresent, vote: session.vote!, latecomers: [], isImpersonated: false }))
+  JSON.stringify(
+    [renderBallotStatus, renderCurrentVote].map(render =>
+      render({ ...view, isPresent, vote: session.vote!, latecomers: [], isImpersonated: false }),
+    ),
+  )
 
 it('a vote whose chair stays and never ends it can be left, and followed by another', async () => {
   const { pages } = await openPages('ann', 'ben', 'eve')
@@ -44,7 +52,9 @@ it('a latecomer is told that the chair is away, instead of being offered to ask 
   await eve.session.start(zooOrSea, [])
   await eventually(() => currentVoteOn(ann)).toContain('Ask to vote')
   const withoutChair = currentVoteOn(ann, () => false)
-  expect(withoutChair).toContain(english('Only {chair} can admit you, and is not here now.', { chair: 'eve' }))
+  expect(withoutChair).toContain(
+    english('Joined after the vote started. Only {chair} can admit voters, and is not connected.', { chair: 'eve' }),
+  )
   expect(withoutChair).not.toContain('Ask to vote')
 })
 
@@ -57,11 +67,9 @@ it('a latecomer whose ballot no replica confirms is told so', async () => {
   await eve.session.vote!.admit(eve.session.latecomers[0]!)
   await eventually(() => ann.session.vote!.isVoter).toBe(true)
   expect(currentVoteOn(ann)).not.toContain(
-    'Your ballot was not confirmed. Vote again: only the first one that arrives counts.',
+    'The ballot was not confirmed. Vote again: only the first one to arrive counts.',
   )
   await eve.room.leave()
   await expect(ann.session.vote!.vote(0)).rejects.toThrow()
-  expect(currentVoteOn(ann)).toContain(
-    'Your ballot was not confirmed. Vote again: only the first one that arrives counts.',
-  )
+  expect(currentVoteOn(ann)).toContain('The ballot was not confirmed. Vote again: only the first one to arrive counts.')
 })
