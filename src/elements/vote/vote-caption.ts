@@ -2,10 +2,9 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { faultyMax } from '../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import type { CurrentVote } from '../../services/voting/current-vote.ts'
 import { committeeMax } from '../../services/voting/election.ts'
-import { areTraitorsSilent, quorumOverlapOf } from '../../services/voting/two-faced-replica.ts'
+import { areTraitorsSilent, quorumOverlapOf, traitorsMaxOf } from '../../services/voting/two-faced-replica.ts'
 import { namesOf } from './current-vote-view.ts'
 
 interface CaptionContext {
@@ -23,7 +22,7 @@ export function startCaption(voterCount: number, t: Translator): string {
   if (n === 1) return t('A vote needs at least one more peer.')
   return t(
     'Pick an option to start a vote. PBFT needs 3f + 1 replicas to tolerate f traitors, so with n = {n}, f = {f}.',
-    { n, f: faultyMax(n) },
+    { n, f: traitorsMaxOf(n) },
   )
 }
 

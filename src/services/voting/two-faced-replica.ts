@@ -13,6 +13,9 @@ export interface TwoFacedReplicaOptions extends VoteReplicaOptions {
   readonly conspire: (to: PeerId, face: number, message: Message<Pbft>) => void
 }
 
+/** How many traitors a committee of this size tolerates. */
+export const traitorsMaxOf = (replicas: number): number => faultyMax(replicas)
+
 /** Two quorums overlap in this many replicas. It takes as many traitors to get two conflicting results signed. */
 export const quorumOverlapOf = (replicas: number): number => 2 * replicaDecisions.quorum(replicas) - replicas
 
