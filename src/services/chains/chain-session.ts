@@ -3,7 +3,7 @@
 
 import type { Wallet } from '../../algorithms/blockchain/wallet.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
+import type { Message, Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
@@ -22,7 +22,7 @@ export interface ChainSessionOptions extends Pick<ClusterOptions, 'store'> {
   /** How long to look for a run before creating one. Stagger this among peers that open at the same time. */
   readonly discoveryMs: number
   readonly onChange: () => void
-  /** This peer has sent or received a new block. */
+  /** This peer has sent or received a new block that is worth animating. */
   readonly onBlockMessage: (from: PeerId, to: PeerId) => void
 }
 
@@ -52,8 +52,7 @@ export abstract class ChainSession<V extends ProtocolSchema = any, Node = any> {
   protected readonly options: ChainSessionOptions
   #cancelRestart: (() => void) | null = null
 
-  /** `blockMessage` is the type of the protocol's message that announces a block. */
-  protected constructor(cluster: RoomCluster<V, Node>, options: ChainSessionOptions, blockMessage: string) {
+  protected constructor(cluster: RoomCluster<V, Node>, options: ChainSessionOptions) {
     this.cluster = cluster
     this.options = options
     const update = () => {
@@ -62,7 +61,7 @@ export abstract class ChainSession<V extends ProtocolSchema = any, Node = any> {
     }
     cluster.on('run', update)
     cluster.on('change', update)
-    cluster.watch(event => this.#reportStep(event, blockMessage))
+    cluster.watch(event => this.#reportStep(event))
     options.signal.addEventListener('abort', () => {
       this.#cancelRestart?.()
       void cluster.close()
@@ -120,21 +119,24 @@ export abstract class ChainSession<V extends ProtocolSchema = any, Node = any> {
     })
   }
 
-  #reportStep(event: TraceEvent, blockMessage: string): void {
+  #reportStep(event: TraceEvent<V>): void {
     if (event.type !== 'step') return
     const { input, effects } = event
     const report = (from: PeerId, to: PeerId) => {
       const [sender, receiver] = [this.peerOf(from), this.peerOf(to)]
       if (sender !== undefined && receiver !== undefined) this.options.onBlockMessage(sender, receiver)
     }
-    if (input.type === 'message' && input.message.type === blockMessage) report(input.from, event.node)
+    if (input.type === 'message' && this.isShownBlock(input.message)) report(input.from, event.node)
     for (const effect of effects)
-      if (effect.type === 'send' && effect.message.type === blockMessage) report(event.node, effect.to)
+      if (effect.type === 'send' && this.isShownBlock(effect.message)) report(event.node, effect.to)
     if (this.isVisibleStep(event)) this.options.onChange()
   }
 
+  /** Whether the message announces a block that is worth animating. */
+  protected abstract isShownBlock(message: Message<V>): boolean
+
   /** Idle nodes keep polling each other, which must not cause redraws. */
-  protected isVisibleStep({ effects }: Extract<TraceEvent, { type: 'step' }>): boolean {
+  protected isVisibleStep({ effects }: Extract<TraceEvent<V>, { type: 'step' }>): boolean {
     return effects.some(({ type }) => type === 'emit' || type === 'save')
   }
 }

@@ -5,6 +5,7 @@ import { type BlockHeader, hashOfHeader } from '../../algorithms/blockchain/bloc
 import { targetOf } from '../../algorithms/blockchain/difficulty.ts'
 import { findNonce } from '../../algorithms/blockchain/nonce-search.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Message } from '../../engine/core/protocol.ts'
 import { bool, type Infer, list, nullable, record, textOf, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
@@ -73,7 +74,7 @@ export class MinerSession extends ChainSession<ProofOfWork, ProofOfWorkNode> {
   }
 
   private constructor(cluster: RoomCluster<ProofOfWork, ProofOfWorkNode>, options: ChainSessionOptions) {
-    super(cluster, options, 'blocks')
+    super(cluster, options)
     this.#statuses = options.room.records('widget proof-of-work miner', minerStatus)
     const unsubscribe = this.#statuses.subscribe(options.onChange)
     options.signal.addEventListener('abort', () => {
@@ -155,6 +156,10 @@ export class MinerSession extends ChainSession<ProofOfWork, ProofOfWorkNode> {
 
   heal(): void {
     this.cluster.injectFault({ type: 'heal' })
+  }
+
+  protected isShownBlock({ type }: Message<ProofOfWork>): boolean {
+    return type === 'blocks'
   }
 
   get #groups(): readonly (readonly PeerId[])[] | undefined {

@@ -1,6 +1,7 @@
 // One peer of a proof-of-stake chain runs a validator, which can be told to equivocate.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Message } from '../../engine/core/protocol.ts'
 import { branchTo } from '../../protocols/proof-of-stake/block-tree.ts'
 import {
   activeStakes,
@@ -65,7 +66,7 @@ export class ValidatorSession extends ChainSession<ProofOfStake, ProofOfStakeNod
   }
 
   private constructor(cluster: RoomCluster<ProofOfStake, ProofOfStakeNode>, options: ChainSessionOptions) {
-    super(cluster, options, 'block')
+    super(cluster, options)
     cluster.on('run', () => (this.isEquivocating = false))
     cluster.watch(event => {
       if (event.type !== 'step' || this.node === undefined) return
@@ -100,6 +101,11 @@ export class ValidatorSession extends ChainSession<ProofOfStake, ProofOfStakeNod
   /** Makes the node Byzantine: it sends its next vote twice, for different blocks, and signs both copies. */
   equivocate(): void {
     this.#setEquivocating(true)
+  }
+
+  /** Every slot has a block, so animating the empty ones would keep an idle page busy. */
+  protected isShownBlock(message: Message<ProofOfStake>): boolean {
+    return message.type === 'block' && message.block.transactions.length + message.block.evidence.length > 0
   }
 
   protected override isVisibleStep(): boolean {

@@ -20,6 +20,8 @@ test('a payment is final within three slots', async () => {
   expect(await pay(ann, bob, 30)).toMatchObject({ type: 'answered' })
   expect(Date.now() - startMs).toBeLessThan(6500)
   expect([balanceOf(bob, 'ann'), balanceOf(bob, 'bob')]).toEqual([70, 130])
+  // Only the block with the payment is reported, by both ends of its three messages.
+  expect(peers.onBlockMessage).toHaveBeenCalledTimes(6)
   expect(ann.summary!.blocks.slice(-3)).toMatchObject([
     { finality: 'finalized', paymentCount: 1, attestationCount: 4 },
     { finality: 'justified', attestationCount: 4 },
