@@ -163,7 +163,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'while the network is cut, both sides rent out the last bike, or one of them must be silent',
     query: 'scenario=rather-a-wrong-answer',
     async follow(page, lab) {
-      await expect(lab.getByText('Ana and Emil were both told that bike 1 is theirs')).toBeVisible()
+      await expect(lab.getByText('Ana and Emil were both told that bike 1 is theirs').first()).toBeVisible()
       await chooseScenario(page, lab, 'Rather no answer', 'rather-no-answer')
       await onUntilTold(page, lab, 'n1 tells Ana to try later.')
     },
@@ -181,7 +181,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'a liar tells two stories, and nodes that ask each other believe only one',
     query: 'scenario=liar',
     async follow(page, lab) {
-      await expect(lab.getByText('n4 hears “drill”, and another one heard “fire”')).toBeVisible()
+      await expect(lab.getByText('n4 hears “drill”, and another one heard “fire”').first()).toBeVisible()
       await chooseScenario(page, lab, 'Agreed', 'agreed')
       await onUntilTold(page, lab, 'n4 hears the alarm of n1: fire.')
     },
@@ -190,7 +190,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'three visitors have been counted, and the counter says two',
     query: 'scenario=read-then-write',
     async follow(page, lab) {
-      await expect(lab.getByText('3 visitors have been counted, and the counter says 2')).toBeVisible()
+      await expect(lab.getByText('3 visitors have been counted, and the counter says 2').first()).toBeVisible()
       await chooseScenario(page, lab, 'Version number', 'version-number')
       await onUntilTold(page, lab, 'The counter says 3 now.')
     },
@@ -199,7 +199,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'what was “saved” on one server is lost with it',
     query: 'scenario=saved-at-once',
     async follow(page, lab) {
-      await expect(lab.getByText('n2 leads, and has never heard of essay 3 of Mia')).toBeVisible()
+      await expect(lab.getByText('n2 leads, and has never heard of essay 3 of Mia').first()).toBeVisible()
       await chooseScenario(page, lab, 'Saved by two', 'saved-by-two')
       await onUntilTold(page, lab, 'n2 leads now, with 3 essays.')
     },
@@ -208,7 +208,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'who asks one server may be told old news, and who asks two of three is not',
     query: 'scenario=tell-one-ask-one',
     async follow(page, lab) {
-      await expect(lab.getByText('n3 says 4 for 8:44, and it should be 9')).toBeVisible()
+      await expect(lab.getByText('n3 says 4 for 8:44, and it should be 9').first()).toBeVisible()
       await chooseScenario(page, lab, 'Tell two ask two', 'tell-two-ask-two')
       await page.keyboard.press('End')
       await openByKey(page, lab, 'Look inside')
@@ -324,7 +324,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'whoever comes later carries on what may be decided already',
     query: 'scenario=insists-on-the-museum',
     async follow(page, lab) {
-      await expect(lab.getByText('beach was chosen, and then museum')).toBeVisible()
+      await expect(lab.getByText('beach was chosen, and then museum').first()).toBeVisible()
       await chooseScenario(page, lab, 'Keep the beach', 'keep-the-beach')
       await onUntilTold(page, lab, 'n5 learns the outcome of decision 1.')
       await expect(lab.getByRole('button', { name: 'n5, knows: beach' })).toBeVisible()
@@ -334,7 +334,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'a cut network has two leaders, unless more than half must agree',
     query: 'scenario=two-captains',
     async follow(page, lab) {
-      await expect(lab.getByText('is elected in epoch 1, as')).toBeVisible()
+      await expect(lab.getByText('is elected in epoch 1, as').first()).toBeVisible()
       await chooseScenario(page, lab, 'Three of five', 'three-of-five')
       await onUntilTold(page, lab, 'n4 leads now.')
     },

@@ -52,7 +52,7 @@ test('on a phone, an action in a section below shows its effect in the diagram',
   await page.setViewportSize({ width: 390, height: 800 })
   await openLab(page, 'protocol=proof-of-work')
   const lab = page.locator('swarm-lab')
-  const diagram = lab.locator('swarm-diagram')
+  const diagram = lab.locator('swarm-diagram[part=diagram]')
   const slowFiles: Route[] = []
   await page.route(/double-spend/, route => void slowFiles.push(route))
   await sectionButton(lab, 'Break something').click()

@@ -137,10 +137,10 @@ test('a trace is saved, opened again as a recording, and done again in the simul
   await share(page)
   await offer(page, trace.text)
   await expect(lab.locator('h2')).toHaveText('Ping: who is there?')
-  await expect(lab.getByText('recording', { exact: true })).toBeVisible()
+  await expect(lab.getByText('Recording', { exact: true })).toBeVisible()
   await expect(lab.locator('.place .number')).toHaveText(`0 of ${length} events`)
   await lab.getByRole('button', { name: 'Run again in the simulator' }).click()
-  await expect(lab.getByText('recording', { exact: true })).toHaveCount(0)
+  await expect(lab.getByText('Recording', { exact: true })).toHaveCount(0)
   await expect(lab).toHaveAttribute('seed', '3')
 })
 
