@@ -30,7 +30,7 @@ async function runFromLink(page: Page, code: string): Promise<void> {
 test('a protocol is written, broken and shared by its link', async ({ page, browser }) => {
   await page.goto(`${pages.origin}demo/playground.html`)
   await expect(statusOf(page)).toContainText('It runs')
-  await expect(labOf(page).getByText('All properties hold')).toBeVisible()
+  await expect(labOf(page).locator('p.verdict')).toHaveText('All properties hold')
   await page.emulateMedia({ colorScheme: 'dark' })
   expect(await findAccessibilityViolations(page)).toEqual([])
 
