@@ -1,4 +1,4 @@
-// The part of gifenc that `record-lab.ts` uses: the package has no types.
+// The part of gifenc that `record-swarm.ts` uses: the package has no types.
 
 declare module 'gifenc' {
   type Palette = (readonly number[])[]

@@ -1,0 +1,111 @@
+// The swarm widgets on a static host: embedding, fallbacks, consent to public servers, and accessibility.
+
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { expect, type Page, test } from '@playwright/test'
+import { builtSiteFolder } from '../build-pages.ts'
+import { expectFullMesh, widgetOn } from '../journeys/swarm.ts'
+import { openWindow } from '../open-window.ts'
+import { findAccessibilityViolations } from './accessibility-checks.ts'
+import { type ServedSite, serveSite } from './site-server.ts'
+
+const tags = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'].map(kind => `swarm-${kind}`)
+
+let site: ServedSite
+test.beforeAll(async () => {
+  const pageWith = (body: string) => `<!doctype html><script type="module" src="./elements.js"></script>${body}`
+  await writeFile(join(builtSiteFolder(), 'widgets.html'), pageWith(tags.map(tag => `<${tag}></${tag}>`).join('')))
+  await writeFile(join(builtSiteFolder(), 'widget-room.html'), pageWith('<swarm-gossip room="cs101"></swarm-gossip>'))
+  site = await serveSite()
+})
+test.afterAll(() => site.close())
+
+function collectErrors(page: Page): string[] {
+  const errors: string[] = []
+  page.on('pageerror', error => errors.push(error.message))
+  page.on('console', message => message.type() === 'error' && errors.push(message.text()))
+  return errors
+}
+
+/** Replaces WebSocket, so that a test can see which servers a page would contact without letting it. */
+const recordSockets = (page: Page) =>
+  page.addInitScript(`window.sockets = []
+    window.WebSocket = class extends EventTarget { constructor(url) { super(); sockets.push(url) } send() {} close() {} }
+    delete window.RTCPeerConnection`)
+
+test('all six widgets work without attributes, and share one swarm', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.goto(`${site.origin}widgets.html`)
+  for (const tag of tags) await expect(page.locator(`${tag} .graph .link`)).toHaveCount(6)
+  await expect(page.getByText('Starting…', { exact: true })).toHaveCount(0)
+  await page.getByRole('button', { name: 'Close Fox' }).first().click()
+  for (const tag of tags) await expect(page.locator(`${tag} .graph .member`)).toHaveCount(3)
+  expect(errors).toEqual([])
+})
+
+test('with a room, every tab is exactly one peer', async ({ context }) => {
+  const tabs = [await openWindow(context), await openWindow(context)]
+  for (const tab of tabs) await tab.goto(`${site.origin}widget-room.html`)
+  for (const tab of tabs) await expect(tab.locator('.graph .member')).toHaveCount(2)
+})
+
+test('without WebRTC, the peers use a BroadcastChannel and say so', async ({ page }) => {
+  await page.addInitScript('delete window.RTCPeerConnection')
+  await page.goto(site.origin)
+  await expectFullMesh(page, 4)
+  await expect(page.getByText('use a BroadcastChannel instead')).toBeVisible()
+})
+
+test('without storage, tabs still meet and every widget starts', async ({ context }) => {
+  await context.addInitScript(`
+    const deny = () => { throw new DOMException('denied', 'SecurityError') }
+    for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: deny })
+    IDBFactory.prototype.open = deny
+    LockManager.prototype.request = async () => deny()`)
+  const first = await openWindow(context)
+  await first.goto(`${site.origin}widgets.html`)
+  await expect(first.getByText('Storage is blocked')).toHaveCount(tags.length)
+  await expect(first.locator('swarm-gossip .graph .link')).toHaveCount(6)
+  await expect(first.getByText('Starting…', { exact: true })).toHaveCount(0)
+  await expect(first.getByText('Could not start')).toHaveCount(0)
+  const second = await openWindow(context)
+  await second.goto(site.origin)
+  await expect(widgetOn(second).locator('.graph [data-place="device"], .graph [data-place="tab"]')).toHaveCount(4)
+})
+
+test('both host and guest are asked before their page contacts public servers', async ({ page, browser }) => {
+  const guest = await browser.newPage()
+  for (const visitor of [page, guest]) await recordSockets(visitor)
+  async function consent(visitor: Page): Promise<void> {
+    await expect(visitor.getByText('Those servers are run by third parties')).toBeVisible()
+    await expect(widgetOn(visitor).getByText(/^Live: .*no server/)).toBeVisible()
+    expect(await visitor.evaluate('sockets')).toEqual([])
+    await visitor.getByRole('button', { name: 'Use public servers' }).click()
+    await expect.poll(() => visitor.evaluate('sockets.length')).toBeGreaterThan(0)
+  }
+  await page.goto(site.origin)
+  await page.getByRole('button', { name: 'Invite a device' }).click()
+  await consent(page)
+  await guest.goto(await page.getByLabel('Invitation link').inputValue())
+  await consent(guest)
+  await guest.close()
+})
+
+test('a damaged invitation link gets a clear error', async ({ page }) => {
+  await page.goto(`${site.origin}?swarm=<b>oops`)
+  await expect(widgetOn(page).getByRole('alert')).toContainText('this invitation link is damaged')
+})
+
+test('every widget can be reached by keyboard, fits a phone, and passes axe', async ({ page }) => {
+  test.slow()
+  await page.setViewportSize({ width: 360, height: 740 })
+  await page.goto(site.origin)
+  await page.getByRole('tab').first().focus()
+  for (const [index, tag] of tags.entries()) {
+    await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' })
+    await expect(widgetOn(page).locator(`${tag} .caption`)).not.toBeEmpty()
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), tag).toBeLessThanOrEqual(360)
+    expect(await findAccessibilityViolations(page, '#swarm'), tag).toEqual([])
+    await page.keyboard.press('ArrowRight')
+  }
+})
