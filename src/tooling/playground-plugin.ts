@@ -14,7 +14,7 @@ const sandboxPolicy =
 
 /** Elements that need other peers, which the sandbox cannot reach, and a megabyte of code. */
 const networkElements =
-  /src\/elements\/(board|classroom|editor|files|live-cluster|mesh|mining|room|vote|wallet)\/swarm-.*\.ts$/
+  /src\/elements\/(board|chains|classroom|dht|document-widget|editor|files|gossip|live-cluster|mining|room|swarm|vote|wallet)\/swarm-.*\.ts$/
 
 export const playgroundPlugin: Plugin = {
   name: 'playground',

@@ -41,18 +41,24 @@ export function renderGraph(options: GraphOptions): TemplateResult {
   const isDrawn = ({ from, to }: SwarmMessage) => from !== to && positions.has(from) && positions.has(to)
   const shown = replay.steps.slice(0, replay.position + 1).map(step => step.filter(isDrawn))
   const hasFewMessages = replay.steps.flat().length <= labeledMessagesMax
-  const busyPairs = new Set(shown.flat().map(({ from, to }) => [from, to].sort().join()))
-  const hasLabel = ({ a, b }: SwarmLink) =>
-    members.length <= (widthPx < 480 ? 4 : 6) && !busyPairs.has([a, b].sort().join())
+  // Several steps can use the same link, so their labels are stacked.
+  const labelCounts = new Map<string, number>()
   const messages = shown.flatMap((step, index) =>
     step.map(message => {
+      const { from, to } = message
       const isCurrent = index === replay.position
       const isLabeled = hasFewMessages || (isCurrent && step.length <= labeledMessagesMax)
       const label = isLabeled ? `${shown.length > 1 ? `${index + 1}. ` : ''}${message.label}` : ''
-      const ends = [positions.get(message.from)!, positions.get(message.to)!] as const
-      return renderMessage(message, ...ends, { radius, label, isCurrent })
+      const line = labelCounts.get(`${from} ${to}`) ?? 0
+      if (isLabeled) labelCounts.set(`${from} ${to}`, line + 1)
+      return renderMessage(message, positions.get(from)!, positions.get(to)!, { radius, label, line, isCurrent })
     }),
   )
+  const hasLabel = ({ a, b }: SwarmLink) =>
+    members.length <= (widthPx < 480 ? 4 : 6) &&
+    !replay.isPlaying &&
+    !labelCounts.has(`${a} ${b}`) &&
+    !labelCounts.has(`${b} ${a}`)
   return html`<svg class="graph" part="graph" height=${heightPx} role="group" aria-label=${t('Peers and their connections')}>
     <defs>
       <marker id="head" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="5" markerHeight="5" orient="auto">
@@ -60,8 +66,9 @@ export function renderGraph(options: GraphOptions): TemplateResult {
       </marker>
     </defs>
     <g aria-hidden="true">
-      ${links.map(link => renderLink(link, positions, options.showsLink(link.a, link.b), hasLabel(link) ? linkText(link, widthPx, t) : ''))}
+      ${links.map(link => renderLink(link, positions, options.showsLink(link.a, link.b)))}
       ${keyed(replay.frame, messages)}
+      ${links.filter(hasLabel).map(link => renderLinkLabel(link, positions, linkText(link, widthPx, t)))}
     </g>
     ${repeat(
       members,
@@ -89,23 +96,22 @@ function linkText({ route, roundTripMs }: SwarmLink, widthPx: number, t: Transla
   return widthPx < 480 ? `${roundTripMs} ms` : `${routeName(route, t)}, ${roundTripMs} ms`
 }
 
-function renderLink(
-  link: SwarmLink,
-  positions: Map<PeerId, Point>,
-  style: LinkStyle,
-  label: string,
-): SVGTemplateResult {
+function renderLink(link: SwarmLink, positions: Map<PeerId, Point>, style: LinkStyle): SVGTemplateResult {
+  const [a, b] = [positions.get(link.a)!, positions.get(link.b)!]
+  return svg`<line class="link ${style}" data-route=${link.route} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>`
+}
+
+function renderLinkLabel(link: SwarmLink, positions: Map<PeerId, Point>, label: string): SVGTemplateResult {
   const [a, b] = [positions.get(link.a)!, positions.get(link.b)!]
   const { x, y } = between(a, b, Math.abs(a.y - b.y) < 1 ? 0.33 : 0.55) // Diagonals cross in the middle.
-  return svg`<line class="link ${style}" data-route=${link.route} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>
-    ${label === '' ? nothing : svg`<text class="halo quiet" x=${x} y=${y + 4}>${label}</text>`}`
+  return svg`<text class="halo quiet" x=${x} y=${y + 4}>${label}</text>`
 }
 
 function renderMessage(
   { isDuplicate }: SwarmMessage,
   sender: Point,
   receiver: Point,
-  { radius, label, isCurrent }: { radius: number; label: string; isCurrent: boolean },
+  { radius, label, line, isCurrent }: { radius: number; label: string; line: number; isCurrent: boolean },
 ): SVGTemplateResult {
   const length = Math.hypot(receiver.x - sender.x, receiver.y - sender.y)
   // Each direction keeps to its own side of the link, so that a reply does not cover its request.
@@ -119,7 +125,7 @@ function renderMessage(
   return svg`<g class="message ${isCurrent ? 'current' : ''} ${isDuplicate ? 'duplicate' : ''}">
     <line x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} marker-end="url(#head)"></line>
     ${isCurrent ? svg`<circle r="6" cx=${from.x} cy=${from.y} .style=${`--dx: ${to.x - from.x}px; --dy: ${to.y - from.y}px`}></circle>` : nothing}
-    ${label === '' ? nothing : svg`<text class="halo" x=${text.x} y=${text.y + 4}>${label}</text>`}
+    ${label === '' ? nothing : svg`<text class="halo" x=${text.x} y=${text.y + 4 + (side.y < 0 ? -line : line) * lineHeightPx}>${label}</text>`}
   </g>`
 }
 
