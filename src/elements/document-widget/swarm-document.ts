@@ -22,7 +22,7 @@ const styles = css`
   .peer .body:has(.text) { padding: 0; gap: 0; }
   .text { block-size: var(--swarm-editor-height, 10.5rem); }
   .text .cm-editor .cm-scroller { font-size: inherit; line-height: 1.4; }
-  .text .cm-editor .cm-content { padding-block: 1.25rem var(--space-2); }
+  .text .cm-editor .cm-content { padding-block: var(--space-4) var(--space-2); }
   .text .md-1 { font-size: 1.15em; }
   .sync { padding: 0 var(--space-3) var(--space-1); }
 `
