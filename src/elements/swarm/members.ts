@@ -58,9 +58,16 @@ export interface SwarmView {
 export const linksOf = ({ peers }: RoomWithServices): MemberRecord['links'] =>
   [...peers.values()].filter(({ route }) => route !== viaOtherPeers).map(({ id, route }) => ({ to: id, route }))
 
+/** Ignores jitter of up to 2 ms or a quarter, which would otherwise redraw an idle page with almost every pong. */
+const steadyRoundTripMs = (measuredMs: number, shownMs: number | null): number =>
+  shownMs !== null && Math.abs(measuredMs - shownMs) <= Math.max(2, shownMs / 4)
+    ? shownMs
+    : Math.max(1, Math.round(measuredMs))
+
 export function viewOfSwarm(
   localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
   own: Pick<MemberRecord, 'browser' | 'widgets'>,
+  previous: SwarmView,
 ): SwarmView {
   const known = new Map<PeerId, { member: Omit<SwarmMember, 'color'>; number: number; links: MemberRecord['links'] }>()
   for (const { id, name, number, isVisitor, isOnline, room } of localPeers.keys()) {
@@ -93,7 +100,8 @@ export function viewOfSwarm(
       // Where one end is on this page, that end knows better than the other end's last record.
       if (!known.has(to) || links.has(pair) || (isLocal(to) && !isLocal(member.id))) continue
       const measuredMs = member.id === visitor?.id ? (visitor.room.peers.get(to)?.roundTripMs ?? null) : null
-      const roundTripMs = measuredMs === null ? null : Math.max(1, Math.round(measuredMs))
+      const shownMs = previous.links.find(({ a, b }) => a === member.id && b === to)?.roundTripMs ?? null
+      const roundTripMs = measuredMs === null ? null : steadyRoundTripMs(measuredMs, shownMs)
       links.set(pair, { a: member.id, b: to, route, roundTripMs })
     }
   return { members, links: [...links.values()] }

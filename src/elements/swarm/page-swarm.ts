@@ -264,7 +264,7 @@ export class PageSwarm {
       const current: MemberRecord = { browser: own.browser, number, widgets: own.widgets, links: linksOf(room) }
       if (!room.signal.aborted && !isEqual(current, records.get(id))) records.publish(current)
     }
-    const view = viewOfSwarm(this.#peers, own)
+    const view = viewOfSwarm(this.#peers, own, this.view)
     if (isEqual(view, this.view)) return
     this.view = view
     for (const { id, name } of view.members) this.#names.set(id, name)
