@@ -14,3 +14,5 @@ const t = await loadPageTranslator()
 showWidgetTabs(document.getElementById('swarm')!, t).catch(console.error)
 const { showLabCards } = await import('./lab-gallery.ts')
 showLabCards(document.getElementById('cards')!, document.getElementById('topics')!, t)
+// Without its cards, the page was too short for the browser to scroll this far.
+if (location.hash === '#labs') document.getElementById('labs')!.scrollIntoView()

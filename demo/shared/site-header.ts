@@ -30,6 +30,8 @@ export interface SiteHeader {
 
 export function renderSiteHeader({ root, page, t = english, language, translationOf }: SiteHeader): string {
   const query = language === undefined ? '' : `?lang=${language}`
+  // On the home page, a full URL would reload the page and restart its swarm.
+  const labsUrl = root === './' ? '#labs' : `${root}index.html${query}#labs`
   const pageLinks = Object.entries(pages).map(
     ([name, text]) =>
       `<a href="${root}demo/${name}.html${query}" data-page="${name}" data-translate${name === page ? ' aria-current="page"' : ''}>${escapeHtml(t(text))}</a>`,
@@ -40,7 +42,7 @@ export function renderSiteHeader({ root, page, t = english, language, translatio
   )
   return `<header class="site">
       <a class="name" href="${root}index.html${query}">Tabswarm</a>
-      <nav aria-label="${escapeHtml(t('Pages'))}" data-translate="aria-label"><a href="${root}index.html${query}#labs" data-translate>${escapeHtml(t('Labs'))}</a>
+      <nav aria-label="${escapeHtml(t('Pages'))}" data-translate="aria-label"><a href="${labsUrl}" data-translate>${escapeHtml(t('Labs'))}</a>
         ${pageLinks.join('\n        ')}</nav>
       <nav class="languages" aria-label="${escapeHtml(t('Languages'))}" data-translate="aria-label">${languageLinks.join('\n        ')}</nav>
     </header>`

@@ -27,6 +27,8 @@ export const labStyles = css`
   .settings, .try-it { margin-inline: calc(-1 * var(--inset)); padding: var(--space-1) var(--space-3); background: var(--raised); }
   .settings { min-block-size: 2.75rem; column-gap: var(--space-3); border-radius: var(--radius-surface) var(--radius-surface) 0 0; }
   .try-it { order: 2; display: grid; grid-template-columns: minmax(0, 1fr); align-content: center; min-block-size: 3.25rem; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
+  .stage[hidden] { display: none; }
+  .stage.waiting { place-content: center; min-block-size: 20rem; text-align: center; }
   .stage:where(:has(.badge:is(.tabs, .laptops))) { border-color: var(--green); box-shadow: 0 0 0 1px var(--green); }
   .side:not(:has(*)) { display: none; }
   @container (inline-size >= 68rem) {

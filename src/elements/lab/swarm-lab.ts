@@ -152,6 +152,8 @@ export class SwarmLab extends LitElement {
   /** What was shown before a mutant was chosen. */
   #beforeMutant: { readonly attributes: LabAttributes; readonly scenario: string | null } | null = null
   #continueAtMs: number | null = null
+  /** Hides the simulation until the live run appears, or the reader would mistake it for their cluster. */
+  #isAwaitingLiveRun = false
   #unsubscribe: () => void = () => {}
 
   constructor() {
@@ -175,7 +177,10 @@ export class SwarmLab extends LitElement {
       this.#shownKey = '' // the same name may stand for another lab now
     }
     if (changed.has('protocol')) this.#followLiveLink()
-    if (changed.has('runOn')) this.#returnToSimulation()
+    if (changed.has('runOn')) {
+      this.#isAwaitingLiveRun = livePlaceOf(this.runOn) !== null
+      this.#returnToSimulation()
+    }
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
     if (!this.#intersection.isVisible && this.getAttribute('loading') !== 'eager') return
     void loadElement('swarm-diagram') // in parallel with the lab
@@ -263,6 +268,7 @@ export class SwarmLab extends LitElement {
     this.#unsubscribe()
     this.error = null
     this.session = session
+    if (session.run.backend !== 'simulated') this.#isAwaitingLiveRun = false
     if (!this.mutant)
       this.#beforeMutant = { attributes: this.#attributes, scenario: keyMomentsOf(session.run).scenario?.name ?? null }
     const stops = [session, selectionOf(session)].map(shown => shown.watch(() => this.requestUpdate()))
@@ -359,7 +365,8 @@ export class SwarmLab extends LitElement {
     }
     const comparison = this.beside === null ? null : this.#comparison.value
     return html`<div class="columns">
-        <div class="stage" part="stage">
+        ${this.#isAwaitingLiveRun ? html`<p class="stage waiting quiet">${t('The live run appears here once this tab has joined it.')}</p>` : nothing}
+        <div class="stage" part="stage" ?hidden=${this.#isAwaitingLiveRun}>
           <div class="bar settings">
             ${renderBackendBadge(session, t)}
             ${renderScenarioChoice(session, labTexts, t, change => this.#changeRun(session, change))}

@@ -57,6 +57,12 @@ test('crash a node and send the run to a friend', async ({ newTab, newDevice }) 
   await expect(nodeOn(friend)).toHaveAccessibleName(/down|crashed/)
 })
 
+test('the Labs link leads to the gallery from another page', async ({ newTab }) => {
+  const page = await newTab('Course')
+  await page.getByRole('banner').getByRole('link', { name: 'Labs' }).click()
+  await expect(page.locator('.card[data-lab="raft"]').getByRole('link')).toBeInViewport()
+})
+
 test('switch to Spanish and stay in it from page to page', async ({ newTab }) => {
   const page = await newTab('Español')
   await expect(page.locator('html')).toHaveAttribute('lang', 'es')
