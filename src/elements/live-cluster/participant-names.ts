@@ -1,13 +1,15 @@
 // The names of a live lab's participants. This tab's name survives a reload, and the others' outlast their tabs.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { textOf } from '../../engine/core/schema.ts'
+import { list, peer, record, textOf } from '../../engine/core/schema.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { Room } from '../../network/room/room.ts'
 import { randomPeerName } from '../swarm/peer-names.ts'
 import { load, save } from '../swarm/web-storage.ts'
 
 export const nameLengthMax = 24
+const savedNamesMax = 128
+const savedNames = list(record({ peer, name: textOf(4 * nameLengthMax) }), savedNamesMax)
 
 export class ParticipantNames {
   readonly #room: Room
@@ -22,6 +24,12 @@ export class ParticipantNames {
     this.#storageKey = `tabswarm name of ${room.self}`
     const saved = load('sessionStorage', this.#storageKey, textOf(4 * nameLengthMax))
     this.rename(saved ?? defaultName)
+    for (const { peer, name } of load('sessionStorage', this.#knownKey, savedNames) ?? []) this.#known.set(peer, name)
+  }
+
+  /** A tab that closes while this one reloads is still called by its name afterward. */
+  get #knownKey(): string {
+    return `tabswarm names seen by ${this.#room.self}`
   }
 
   rename(name: string): void {
@@ -33,7 +41,14 @@ export class ParticipantNames {
   nameOf(peer: PeerId): string {
     const current = peer === this.#room.self ? this.#room.name : this.#room.peers.get(peer)?.name
     const name = current?.replace(/[{}]/g, '').trim().slice(0, nameLengthMax)
-    if (name) this.#known.set(peer, name)
+    if (name && name !== this.#known.get(peer)) {
+      this.#known.set(peer, name)
+      save(
+        'sessionStorage',
+        this.#knownKey,
+        [...this.#known].slice(-savedNamesMax).map(([peer, name]) => ({ peer, name })),
+      )
+    }
     return this.#known.get(peer) ?? `${this.#language.t('Guest')} ${peer.slice(-4)}`
   }
 }

@@ -115,7 +115,7 @@ export default defineLab({
   ],
   requestForms,
   /** A class can watch each round. With rounds of 100 ms, thirty nodes fill the recording in six minutes. */
-  onRealPeers: { options: { cycleMs: 1_000 }, initialNodes: 8 },
+  onRealPeers: { options: { cycleMs: 1_000 }, initialNodes: 8, quorum: () => 1 },
   faultSchedule: churnFaultSchedule,
   variedOptions: { variant: ['push-pull-feedback-counter', 'push-blind-coin', 'pull-feedback-coin'] },
   displayNames: {
