@@ -82,7 +82,7 @@ const formOf = (page: Page): Locator => page.getByRole('region', { name: 'Client
 const send = (page: Page): Promise<void> => formOf(page).getByRole('button', { name: 'Send to' }).click()
 
 async function tilesOfRunningWorkers(page: Page): Promise<number> {
-  const counts = (await diagramOf(page).ariaSnapshot()).matchAll(/button "n[23], drew (\d+)"/g)
+  const counts = (await diagramOf(page).ariaSnapshot()).matchAll(/button "n[23], drew (\d+)/g)
   return [...counts].reduce((sum, [, count]) => sum + Number(count), 0)
 }
 
