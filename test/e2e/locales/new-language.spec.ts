@@ -23,11 +23,18 @@ test.afterAll(async () => {
   await rm(folder, { recursive: true })
 })
 
-/** The people and seats in scenarios, and random class codes. */
-const data = /\b(Ana|Ben|Cleo|Dan|Emil|Finn|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
+/** The people and seats in scenarios, peers that were named before the language changed, and random class codes. */
+const data = /\b(Ana|Ben|Cleo|Dan|Emil|Finn|Elk|Fox|Owl|Yak|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
 const propertyIds = new Set(raft.properties.map(({ id }) => id))
 /** Proper names and unit symbols, which are the same in every language. */
-const untranslatable = new Set(['Tabswarm', 'WebRTC', 'BroadcastChannel', ...Object.values(languageNames), 'ms'])
+const untranslatable = new Set([
+  'Tabswarm',
+  'WebRTC',
+  'gossipsub',
+  'BroadcastChannel',
+  ...Object.values(languageNames),
+  'ms',
+])
 
 /** Text and labels on the page, including its shadow roots, that still contain an English word. */
 async function untranslatedText(page: Page): Promise<string[]> {
