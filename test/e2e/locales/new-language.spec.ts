@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { languageNames } from '../../../src/locales/languages.ts'
+import cap from '../../../src/protocols/cap/lab.ts'
+import concurrentUpdates from '../../../src/protocols/concurrent-updates/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
 import { type ServedSite, serveSite } from '../elements/site-server.ts'
 import { buildPseudoLocalizedSite, pseudo, pseudoLanguage } from './pseudo-locale.ts'
@@ -25,7 +27,8 @@ test.afterAll(async () => {
 
 /** The people and seats in scenarios, peers that were named before the language changed, and random class codes. */
 const data = /\b(Ana|Ben|Cleo|Dan|Emil|Finn|Elk|Fox|Owl|Yak|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
-const propertyIds = new Set(raft.properties.map(({ id }) => id))
+/** The labs on these pages list their properties by ID, next to a translated description. */
+const propertyIds = new Set([raft, cap, concurrentUpdates].flatMap(lab => lab.properties.map(({ id }) => id)))
 /** Proper names and unit symbols, which are the same in every language. */
 const untranslatable = new Set([
   'Tabswarm',
