@@ -10,7 +10,7 @@ import { randomId } from '../../network/identity/random-id.ts'
 import { baseStyles } from '../base-styles.ts'
 import { loadElement } from '../element-loaders.ts'
 import { LiveSessionOpenedEvent } from '../lab/events.ts'
-import { type LiveLink, type LivePlace, liveLinkInUrl, withLiveLink } from '../lab/live-link.ts'
+import { type LiveLink, liveLinkInUrl, withLiveLink } from '../lab/live-link.ts'
 import { absenceText } from '../lab/node-owners.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
 import { type OpenedSession, requireLab } from '../lab/session/open-from-attributes.ts'
@@ -88,7 +88,7 @@ export class SwarmLiveCluster extends LitElement {
   /** The name of the lab to run. */
   declare protocol: string
   /** `tabs` stays inside this browser, and `devices` also uses the relays. */
-  declare runOn: LivePlace
+  declare runOn: 'tabs' | 'devices'
   /** The room in which devices meet. Defaults to the one in the page's URL, or a new one. */
   declare room: string
   /** The user's display name. Defaults to a generated one. */
