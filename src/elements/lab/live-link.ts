@@ -8,7 +8,7 @@ export interface LiveLink {
   readonly protocol: string
   readonly place: LivePlace
   readonly room: string
-  /** The room meets through public servers. Whoever follows the link is still asked first. */
+  /** The room uses public servers. A visitor who opens the link is asked before the page contacts them. */
   readonly meetsAnywhere: boolean
 }
 

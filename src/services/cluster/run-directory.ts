@@ -129,7 +129,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     const { room, runId = randomId(), isClient } = this.#options
     const { config = '', acceptsJoins = false, participants = [room.self, ...room.peers.keys()] } = settings
     if (!this.mayStart(room.self)) throw new ClusterError('This peer does not have permission to start a run.')
-    // Each run gets a new clock, because that of the previous run may have come from a peer that lied.
+    // Each run gets a new clock, because the previous one may have been synchronized with a dishonest peer.
     const clock = new SynchronizedClock()
     setAsLatest(this.preparedClocks, runId, clock, reservationsMax)
     const nodeCount = nodeIdsFor(settings, participants.length).length

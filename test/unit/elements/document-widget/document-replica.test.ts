@@ -71,7 +71,7 @@ it('keeps offline edits apart, and merges them with diffs after reconnecting', a
   expect(transfers).toContainEqual({ from: 'ben', to: 'ann', kind: 'diff', bytes: expect.any(Number) })
 })
 
-it("restores a peer's own text after a reload, and never that of another peer in the tab", () => {
+it("restores each peer's own text after a reload, even when several peers share a tab", () => {
   const items = new Map<string, string>()
   textOf(open(new InMemoryNetwork(), 'ann', items)).insert(0, 'A')
   expect(open(new InMemoryNetwork(), 'ann', items).text).toBe(`A${starterText}`)
