@@ -56,7 +56,10 @@ const codeSplitting = {
     { name: 'core', test: /src\/engine\/core\// },
     { name: 'host', test: /src\/engine\/(faults\/|host\/|trace\/(event-listeners|node-replayer))/ },
     { name: 'locales', test: /src\/locales\/[\w-]+\.ts/ },
-    { name: 'elements', test: /node_modules\/@?lit|src\/elements\/(base-styles|lazy-loading|[\w-]+-controller)\.ts/ },
+    {
+      name: 'elements',
+      test: /node_modules\/@?lit|src\/elements\/shared\/(base-styles|lazy-loading|[\w-]+-controller)\.ts/,
+    },
     { name: 'lab', test: /src\/elements\/lab\/lab-chunk\.ts/ },
   ],
 }

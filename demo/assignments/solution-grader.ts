@@ -3,7 +3,7 @@
 import type { Assignment } from '../../src/assignments/define-assignment.ts'
 import { type GradingOptions, gradeAssignment } from '../../src/assignments/grade.ts'
 import { ProgramError } from '../../src/assignments/program.ts'
-import { Lazy } from '../../src/elements/lazy-loading.ts'
+import { Lazy } from '../../src/elements/shared/lazy-loading.ts'
 import { Compiler } from '../playground/compiler/compiler.ts'
 import { downloadPyodide } from './download-pyodide.ts'
 import type { Extension } from './programming-languages.ts'

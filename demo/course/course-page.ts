@@ -2,7 +2,7 @@
 
 import '../../src/elements/autoloader.ts'
 import { loadElement } from '../../src/elements/element-loaders.ts'
-import { nextPaint } from '../../src/elements/lazy-loading.ts'
+import { nextPaint } from '../../src/elements/shared/lazy-loading.ts'
 import type { ChallengeGoal } from '../../src/lab/interactive/challenge.ts'
 import type { LabSession } from '../../src/lab/interactive/session.ts'
 import { type Progress, type RecordStore, recordStoreFrom, reportProgress, takeLaunchQuery } from './progress-report.ts'

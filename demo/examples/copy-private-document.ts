@@ -3,7 +3,7 @@
 
 import { Doc, encodeStateAsUpdate, Map as SharedMap, Text } from 'yjs'
 import { sha256 } from '../../src/algorithms/crypto/hash.ts'
-import { cardsMapName, columnsMapName, readBoard } from '../../src/elements/board/document-reader.ts'
+import { cardsMapName, columnsMapName, readBoard } from '../../src/elements/documents/board/document-reader.ts'
 import { utf8Encode } from '../../src/engine/core/bytes.ts'
 import { openDocument } from '../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../src/services/documents/public-types.ts'

@@ -1,7 +1,7 @@
 // Document with an owner: separate links for the owner, for writers and for readers. Secret keys are in the URL hash, which
 // is never sent to a server.
 
-import type { SwarmEditor } from '../../src/elements/editor/swarm-editor.ts'
+import type { SwarmEditor } from '../../src/elements/documents/editor/swarm-editor.ts'
 
 const documentName = 'notice'
 

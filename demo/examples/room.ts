@@ -1,7 +1,7 @@
 // This is the script of the Rooms page.
 
 import '../../src/elements/autoloader.ts'
-import { memberRecord } from '../../src/elements/swarm/members.ts'
+import { memberRecord } from '../../src/elements/activities/swarm/members.ts'
 import type { RoomWithServices } from '../../src/services/join-room.ts'
 import { applyPageLanguage } from '../shared/page-language.ts'
 

@@ -2,7 +2,7 @@
 // have content that has not arrived yet.
 
 import type { Doc } from 'yjs'
-import { savedDisplayName } from '../../src/elements/document/saved-display-name.ts'
+import { savedDisplayName } from '../../src/elements/documents/saved-display-name.ts'
 import { loadPageTranslator } from '../shared/page-language.ts'
 
 export function showSampleDocuments(): void {

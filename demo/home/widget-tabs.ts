@@ -69,7 +69,7 @@ export async function showWidgetTabs(container: HTMLElement, t: Translator): Pro
   addEventListener('hashchange', followHash)
   followHash()
 
-  const { acquirePageSwarm } = await import('../../src/elements/swarm/page-swarm.ts')
+  const { acquirePageSwarm } = await import('../../src/elements/activities/swarm/page-swarm.ts')
   const { loadTranslator } = await import('../../src/locales/load-translator.ts')
   const { value: swarm } = await acquirePageSwarm('', await loadTranslator(language, 'ui'))
   swarm.subscribe(() => {

@@ -3,8 +3,8 @@
 import { loadElement } from '../../src/elements/element-loaders.ts'
 import { clusterMomentOf } from '../../src/elements/lab/diagram/cluster-moment.ts'
 import { drawMoment } from '../../src/elements/lab/diagram/draw-moment.ts'
+import { MessageArrivalTimes } from '../../src/elements/lab/network/state/message-arrival-times.ts'
 import { openFromAttributes } from '../../src/elements/lab/session/open-from-attributes.ts'
-import { MessageArrivalTimes } from '../../src/elements/network/state/message-arrival-times.ts'
 import { loadLabTexts } from '../../src/lab/texts.ts'
 import { language } from '../shared/page-language.ts'
 

@@ -1,7 +1,7 @@
 // Defines <swarm-playground>, which shows a project's source files next to the lab that they produce in the sandbox.
 
 import { html, LitElement, nothing, type TemplateResult } from 'lit'
-import { baseStyles } from '../../src/elements/base-styles.ts'
+import { baseStyles } from '../../src/elements/shared/base-styles.ts'
 import { ellipsize } from '../../src/engine/core/ellipsize.ts'
 import { language, loadPageTranslator } from '../shared/page-language.ts'
 import { CodeEditor } from './code-editor.ts'

@@ -1,6 +1,6 @@
 // Queries the Pagefind index that demo/tooling/search-plugin.ts builds, in the language of the page.
 
-import { Lazy } from '../../src/elements/lazy-loading.ts'
+import { Lazy } from '../../src/elements/shared/lazy-loading.ts'
 import { matchLanguage } from '../../src/locales/languages.ts'
 
 const sections = ['docs', 'labs', 'course', 'assignments'] as const

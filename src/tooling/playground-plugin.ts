@@ -16,7 +16,7 @@ const sandboxPolicy =
 
 /** These elements need other peers, which the sandbox cannot reach. Leaving them out saves a megabyte. */
 const networkElements =
-  /src\/elements\/(board|chains|classroom|dht|document-widget|editor|files|gossip|live-cluster|mining|room|swarm|vote|wallet)\/swarm-.*\.ts$/
+  /src\/elements\/(activities|calculators\/mining|classroom|documents|lab\/live-cluster|room)\/(.*\/)?swarm-.*\.ts$/
 
 export const playgroundPlugin: Plugin = {
   name: 'playground',

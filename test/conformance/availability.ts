@@ -1,6 +1,6 @@
 // Availability: the usual table of downtimes, and services that need some of their machines.
 
-import { atLeastWorking, hoursPerYear } from '../../src/elements/availability/availability.ts'
+import { atLeastWorking, hoursPerYear } from '../../src/elements/calculators/availability/availability.ts'
 import { count, listOf, mapOf, matching, number, objectOf, parseJson } from './format.ts'
 import { compareWithin, defineTopic } from './topic.ts'
 

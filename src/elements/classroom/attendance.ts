@@ -6,7 +6,7 @@ import type { RoomPeer } from '../../network/room/room.ts'
 import { listedMax } from '../../network/roster/roster-state.ts'
 import type { Lesson } from '../../services/classroom/lesson.ts'
 import { generatedNameOf, studentNameOf, studentsWithTakenNames } from '../../services/classroom/student-names.ts'
-import { animalsIn } from '../swarm/peer-names.ts'
+import { animalsIn } from '../activities/swarm/peer-names.ts'
 
 export const seatsMax = listedMax
 

@@ -2,7 +2,7 @@
 
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { type StudentRole, studentRoles } from '../../services/classroom/lesson.ts'
-import { traitorFaults } from '../faults/node-fault-actions.ts'
+import { traitorFaults } from '../lab/faults/node-fault-actions.ts'
 
 export function rolesIn(session: LabSession | null): readonly StudentRole[] {
   const node = session?.members[0]

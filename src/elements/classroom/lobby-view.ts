@@ -4,7 +4,7 @@ import { html, nothing, render, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import { formatCode, shortIdOf } from '../../network/roster/owner-key.ts'
-import { qrCode } from '../qr-code.ts'
+import { qrCode } from '../shared/qr-code.ts'
 import { classLink, typedAddress } from './join-link.ts'
 
 export function renderLobby(keyHash: string, t: Translator): TemplateResult {

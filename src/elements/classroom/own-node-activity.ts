@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
-import { leadersOf } from '../faults/send-request.ts'
+import { leadersOf } from '../lab/faults/send-request.ts'
 import { mainActionsOf, type RequestAction } from '../lab/panels/perform-main-action.ts'
 
 const messagesShownMax = 4

@@ -15,8 +15,8 @@ import {
   questionBytesMax,
   questionsMax,
 } from '../../services/classroom/lesson.ts'
-import { barOf } from '../vote/result-view.ts'
-import { voteOptions } from '../vote/vote-options.ts'
+import { barOf } from '../activities/vote/result-view.ts'
+import { voteOptions } from '../activities/vote/vote-options.ts'
 import { countPredictions } from './class-report.ts'
 
 /** A UTF-8 character takes up to four bytes. */

@@ -12,8 +12,8 @@ import type { LabTexts } from '../../lab/texts.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { RunSummary, SummaryNode } from '../../services/classroom/run-summary.ts'
 import { loadElement } from '../element-loaders.ts'
+import { nodeLabel } from '../lab/live-cluster/node-labels.ts'
 import { ownerLabel } from '../lab/node-owners.ts'
-import { nodeLabel } from '../live-cluster/node-labels.ts'
 
 export interface RunSummaryViewOptions {
   readonly summary: RunSummary

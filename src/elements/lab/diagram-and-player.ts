@@ -7,9 +7,6 @@ import type { NodeSelected } from '../../diagrams/swarm-diagram.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
-import { withTerms } from '../glossary/with-terms.ts'
-import { selectionOf } from '../lab-view/selection.ts'
-import { MessageArrivalTimes } from '../network/state/message-arrival-times.ts'
 import {
   type Caption,
   type CaptionTexts,
@@ -22,12 +19,15 @@ import {
 } from './caption.ts'
 import { clusterMomentOf } from './diagram/cluster-moment.ts'
 import { drawLiveMoment, drawMoment } from './diagram/draw-moment.ts'
+import { withTerms } from './glossary/with-terms.ts'
+import { MessageArrivalTimes } from './network/state/message-arrival-times.ts'
 import { ownerLabelsOf, ownNodeOf } from './node-owners.ts'
 import type { PlaybackController } from './playback/controller.ts'
 import { renderPlayer } from './playback/play-button-and-track.ts'
 import { secondsText } from './playback/steps.ts'
 import type { LabAttributes } from './session/experiment-from-attributes.ts'
 import { optionsWith } from './session/options-attribute.ts'
+import { selectionOf } from './view/selection.ts'
 
 export interface OverviewOptions {
   readonly session: LabSession

@@ -3,7 +3,7 @@
 
 import { css, html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
 import type { Room } from '../../network/room/room.ts'
-import { LocalizeController } from '../localize-controller.ts'
+import { LocalizeController } from '../shared/localize-controller.ts'
 import { type ConnectionStatus, connectionStatusOf } from './connection-status.ts'
 import { publicServersText, unreachedDevicesText } from './connectivity-steps.ts'
 

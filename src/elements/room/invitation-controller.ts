@@ -6,7 +6,7 @@ import type { Translator } from '../../locales/translator.ts'
 import { InvitationError } from '../../network/invitations/invitation-error.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
-import { qrCode } from '../qr-code.ts'
+import { qrCode } from '../shared/qr-code.ts'
 import { invitationLink, type LinkedRoom } from './room-link.ts'
 
 /** Why an invitation or its answer was not accepted. */

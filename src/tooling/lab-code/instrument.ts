@@ -7,7 +7,7 @@ import { declaredName, walkSource } from './syntax-tree.ts'
 /** Marks the instrumented copy of a module. */
 export const instrumentedQuery = '?instrumented'
 
-/** Returns TypeScript with the same line numbers. The probes have the format that src/elements/code/coverage.ts reads. */
+/** Returns TypeScript with the same line numbers. The probes have the format that src/elements/lab/code/coverage.ts reads. */
 export function instrument(path: string, text: string, coverageModule: string): string {
   const probes: (readonly (number | string)[])[] = []
   const insertions: { readonly at: number; readonly code: string; readonly order: number }[] = []

@@ -10,7 +10,7 @@ interface ObjectLiteral {
   readonly properties: ReadonlyMap<string | undefined, ESTree.ObjectProperty>
 }
 
-/** Returns the changes by mutant name, in the format of `MutantChange` in src/elements/code/built-in-labs.ts. */
+/** Returns the changes by mutant name, in the format of `MutantChange` in src/elements/lab/code/built-in-labs.ts. */
 export function mutantChanges(lab: string, sources: Readonly<Record<string, string>>): Record<string, unknown> {
   const objects = Object.entries(sources)
     .filter(([, text]) => /Decisions\b[^\n]* = |\bbreaks: |satisfies .*Decisions/.test(text))

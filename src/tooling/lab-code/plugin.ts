@@ -10,7 +10,7 @@ import { instrument, instrumentedQuery } from './instrument.ts'
 import { mutantChanges } from './mutant-changes.ts'
 
 const protocolsFolder = join(import.meta.dirname, '../../protocols').replaceAll('\\', '/')
-const coverageModule = posix.join(protocolsFolder, '../elements/code/coverage.ts')
+const coverageModule = posix.join(protocolsFolder, '../elements/lab/code/coverage.ts')
 const labModule = /virtual:lab-code\/([\w-]+)-code$/
 
 /** Only the site has a playground to link to. */
@@ -18,7 +18,7 @@ export const labCodePlugin = ({ hasPlayground = false } = {}): Plugin => ({
   name: 'lab-code',
   resolveId: { filter: { id: /^virtual:lab-code\// }, handler: id => `\0${id}` },
   load: {
-    filter: { id: [/[\\/]elements[\\/]code[\\/]built-in-labs\.ts$/, labModule, /\.ts\?instrumented$/] },
+    filter: { id: [/[\\/]elements[\\/]lab[\\/]code[\\/]built-in-labs\.ts$/, labModule, /\.ts\?instrumented$/] },
     handler(id) {
       const map = { mappings: '' }
       if (id.endsWith(instrumentedQuery)) {

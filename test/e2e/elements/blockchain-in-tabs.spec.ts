@@ -2,7 +2,7 @@
 // agree again, pay each other, and lose nothing when the browser ends.
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
-import type { SwarmWallet } from '../../../src/elements/wallet/swarm-wallet.ts'
+import type { SwarmWallet } from '../../../src/elements/activities/wallet/swarm-wallet.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { enterName, runOn } from './lab-sections.ts'

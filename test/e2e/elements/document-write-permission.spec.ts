@@ -1,7 +1,7 @@
 // A document with an owner, as an element shows it: who may write, who may not and why, and what its page hears.
 
 import { type BrowserContext, expect, type Page } from '@playwright/test'
-import type {} from '../../../src/elements/document/events.ts'
+import type {} from '../../../src/elements/documents/events.ts'
 import type { DocumentWarning, SharedDocument } from '../../../src/services/documents/public-types.ts'
 import { grantWriting, newDocumentKeys, type WritePermit } from '../../../src/services/documents/write-permission.ts'
 import { type DocumentsPageFixture, test } from './documents-page-fixture.ts'

@@ -2,8 +2,8 @@
 
 import { readFile, utimes, writeFile } from 'node:fs/promises'
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
-import { automaticBytesMax } from '../../../src/elements/files/automatic-downloads.ts'
-import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
+import { automaticBytesMax } from '../../../src/elements/room/files/automatic-downloads.ts'
+import type { SwarmFiles } from '../../../src/elements/room/files/swarm-files.ts'
 import { fileBytesMax } from '../../../src/services/files/pieces.ts'
 import type { RoomFile } from '../../../src/services/files/room-files.ts'
 import { expectAccessible } from './accessibility-checks.ts'

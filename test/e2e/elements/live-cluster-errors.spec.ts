@@ -1,8 +1,8 @@
 // What a reader is told when a live cluster cannot be joined or restarted.
 
 import { expect, type Locator, test } from '@playwright/test'
+import type { SwarmLiveCluster } from '../../../src/elements/lab/live-cluster/swarm-live-cluster.ts'
 import type { LabAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'
-import type { SwarmLiveCluster } from '../../../src/elements/live-cluster/swarm-live-cluster.ts'
 import { portuguese, spanish } from '../../support/translators.ts'
 import { runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'

@@ -1,8 +1,8 @@
 // The element <swarm-editor> with the text and presence of a malicious peer: the page of another stays usable.
 
 import { expect, type Page } from '@playwright/test'
-import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/editor/split-long-text.ts'
-import type { SwarmEditor } from '../../../src/elements/editor/swarm-editor.ts'
+import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/documents/editor/split-long-text.ts'
+import type { SwarmEditor } from '../../../src/elements/documents/editor/swarm-editor.ts'
 import { documentOf, test } from './documents-page-fixture.ts'
 
 const textIn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })

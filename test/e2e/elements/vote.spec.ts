@@ -3,7 +3,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
-import type { SwarmVote } from '../../../src/elements/vote/swarm-vote.ts'
+import type { SwarmVote } from '../../../src/elements/activities/vote/swarm-vote.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'

@@ -1,7 +1,7 @@
 // The always-on peer, started with the command that the Documents page shows.
 
 import { expect, type Page } from '@playwright/test'
-import type {} from '../../../src/elements/document/events.ts'
+import type {} from '../../../src/elements/documents/events.ts'
 import { PeerProcess } from '../../support/peer-process.ts'
 import { test } from './visitor.ts'
 

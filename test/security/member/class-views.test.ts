@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { rolesIn } from '../../../src/elements/classroom/available-roles.ts'
 import { LabOverview, type OverviewOptions } from '../../../src/elements/lab/diagram-and-player.ts'
-import { LiveLabSession } from '../../../src/elements/live-cluster/live-lab-session.ts'
+import { LiveLabSession } from '../../../src/elements/lab/live-cluster/live-lab-session.ts'
 import type { Lab } from '../../../src/lab/define-lab.ts'
 import type { LabSession } from '../../../src/lab/interactive/session.ts'
 import { englishLabTexts } from '../../../src/lab/texts.ts'

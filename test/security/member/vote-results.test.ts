@@ -3,7 +3,7 @@
 
 import { beforeEach, expect, it, vi } from 'vitest'
 import { sha256Hex } from '../../../src/algorithms/crypto/hash.ts'
-import { renderPreviousVote } from '../../../src/elements/vote/current-vote-view.ts'
+import { renderPreviousVote } from '../../../src/elements/activities/vote/current-vote-view.ts'
 import { encode } from '../../../src/engine/core/codec.ts'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { english } from '../../../src/locales/translator.ts'

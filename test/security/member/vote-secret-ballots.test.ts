@@ -2,7 +2,7 @@
 // when a voter has left. The chair is an honest page whose messages the test filters.
 
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { renderResult } from '../../../src/elements/vote/result-view.ts'
+import { renderResult } from '../../../src/elements/activities/vote/result-view.ts'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { english } from '../../../src/locales/translator.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import { Doc } from 'yjs'
 import { boardUpdates, copyText } from '../../../demo/examples/copy-private-document.ts'
-import { BoardEdits } from '../../../src/elements/board/card-and-column-edits.ts'
-import { readBoard } from '../../../src/elements/board/document-reader.ts'
+import { BoardEdits } from '../../../src/elements/documents/board/card-and-column-edits.ts'
+import { readBoard } from '../../../src/elements/documents/board/document-reader.ts'
 import { importUpdate } from '../../../src/services/documents/sync/import-update.ts'
 
 function copy(source: Doc, target: Doc): void {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
 import { clearSample, fillNewDocument, isUntouchedSample } from '../../../demo/examples/sample-content.ts'
-import { readBoard } from '../../../src/elements/board/document-reader.ts'
+import { readBoard } from '../../../src/elements/documents/board/document-reader.ts'
 import { english } from '../../../src/locales/translator.ts'
 
 const contentOf = (doc: Doc) => [

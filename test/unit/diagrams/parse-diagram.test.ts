@@ -4,9 +4,9 @@ import { expect, it } from 'vitest'
 import { parseDiagram } from '../../../src/diagrams/parse-diagram.ts'
 import { clusterMomentOf } from '../../../src/elements/lab/diagram/cluster-moment.ts'
 import { drawMoment } from '../../../src/elements/lab/diagram/draw-moment.ts'
+import { MessageArrivalTimes } from '../../../src/elements/lab/network/state/message-arrival-times.ts'
 import { labNames } from '../../../src/elements/lab/protocol-loaders.ts'
 import { openFromAttributes } from '../../../src/elements/lab/session/open-from-attributes.ts'
-import { MessageArrivalTimes } from '../../../src/elements/network/state/message-arrival-times.ts'
 import { englishLabTexts } from '../../../src/lab/texts.ts'
 
 it.each(labNames)('accepts the diagrams of the %s lab', { tags: ['extended'] }, async name => {

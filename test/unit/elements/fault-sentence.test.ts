@@ -1,7 +1,7 @@
 // The sentence that tells of a fault.
 
 import { expect, test } from 'vitest'
-import { faultSentence } from '../../../src/elements/event-log/trace-event-sentences.ts'
+import { faultSentence } from '../../../src/elements/lab/event-log/trace-event-sentences.ts'
 import { memberIds } from '../../../src/engine/core/ids.ts'
 import { english } from '../../../src/locales/translator.ts'
 

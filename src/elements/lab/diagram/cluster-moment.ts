@@ -9,9 +9,9 @@ import type { ClusterMoment, MessageMoment, NodeMoment } from '../../../lab/prot
 import { DiagramMemory } from '../../../lab/recording/diagram-memory.ts'
 import type { RunHistory } from '../../../lab/recording/run-history.ts'
 import { declaredName, displayName, type LabTexts } from '../../../lab/texts.ts'
-import { connectedGroupsOf, partitionGroupsOf } from '../../network/state/active-partitions.ts'
-import type { MessageArrivalTimes } from '../../network/state/message-arrival-times.ts'
-import { networkTrafficAt } from '../../network/state/network-traffic.ts'
+import { connectedGroupsOf, partitionGroupsOf } from '../network/state/active-partitions.ts'
+import type { MessageArrivalTimes } from '../network/state/message-arrival-times.ts'
+import { networkTrafficAt } from '../network/state/network-traffic.ts'
 import { nodeStatusOf } from '../node-owners.ts'
 import { genericDiagram } from './draw-moment.ts'
 

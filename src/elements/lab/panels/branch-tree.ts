@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession, RunBranch } from '../../../lab/interactive/session.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { type SentenceContext, traceEventSentences } from '../../event-log/trace-event-sentences.ts'
+import { type SentenceContext, traceEventSentences } from '../event-log/trace-event-sentences.ts'
 
 interface BranchTreeOptions {
   readonly session: LabSession

@@ -13,15 +13,13 @@ import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { loadElement } from '../../element-loaders.ts'
-import { FormatterController } from '../../lab-view/formatter-controller.ts'
-import { selectionOf } from '../../lab-view/selection.ts'
-import { adoptStyles, Lazy } from '../../lazy-loading.ts'
-import type { SwarmLiveCluster } from '../../live-cluster/swarm-live-cluster.ts'
-import { LocalizeController } from '../../localize-controller.ts'
-import type { ContextMenu } from '../../network/interaction/context-menu.ts'
+import { adoptStyles, Lazy } from '../../shared/lazy-loading.ts'
+import { LocalizeController } from '../../shared/localize-controller.ts'
 import type { RunCaptions } from '../caption.ts'
 import { DiagramHeight } from '../diagram-height.ts'
+import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 import type { LivePlace } from '../live-link.ts'
+import type { ContextMenu } from '../network/interaction/context-menu.ts'
 import { runPlaybackCommand } from '../playback/commands.ts'
 import { renderControlBar } from '../playback/control-bar.ts'
 import type { PlaybackController } from '../playback/controller.ts'
@@ -37,6 +35,8 @@ import type { Opening } from '../session/opening-position.ts'
 import { optionsWith } from '../session/options-attribute.ts'
 import { attributesForSettings, fixFor, settingsOfFix } from '../session/run-settings.ts'
 import type { UrlHashController } from '../url-hash-controller.ts'
+import { FormatterController } from '../view/formatter-controller.ts'
+import { selectionOf } from '../view/selection.ts'
 import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
 import { BrokenPropertyEvents } from './broken-property-events.ts'
@@ -121,7 +121,7 @@ export class LabPanels {
     host.addEventListener('swarm-live', ({ detail }) => void this.#followLiveSession(detail))
     host.addEventListener('swarm-reconnect', () => reconnectNetwork(host.session!, () => playback.play()))
     this.#contextMenu = new Lazy(async () => {
-      const { ContextMenu } = await import('../../network/interaction/context-menu.ts')
+      const { ContextMenu } = await import('../network/interaction/context-menu.ts')
       return new ContextMenu(host, this.#language, peer => this.#showState(peer))
     })
   }

@@ -3,7 +3,7 @@
 
 import type { LitElement } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import type { SwarmLiveCluster } from '../../live-cluster/swarm-live-cluster.ts'
+import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 import type { LabAttributes } from '../session/experiment-from-attributes.ts'
 import { discardOptionChanges } from '../session/options-attribute.ts'
 

@@ -6,8 +6,8 @@ import { isLinkCut } from '../../../engine/faults/network-conditions.ts'
 import { protocolOptionsOf } from '../../../lab/experiment.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { ClusterState, MainAction } from '../../../lab/main-action.ts'
-import { injectFaults, traitorFaults } from '../../faults/node-fault-actions.ts'
-import { requestFormsOf, type SentRequest, sendRequest } from '../../faults/send-request.ts'
+import { injectFaults, traitorFaults } from '../faults/node-fault-actions.ts'
+import { requestFormsOf, type SentRequest, sendRequest } from '../faults/send-request.ts'
 
 export interface ActionContext {
   readonly session: LabSession

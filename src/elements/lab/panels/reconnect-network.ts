@@ -2,7 +2,7 @@
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { momentsOf } from '../../../lab/player-moments.ts'
-import { connectedGroupsOf } from '../../network/state/active-partitions.ts'
+import { connectedGroupsOf } from '../network/state/active-partitions.ts'
 
 /** Calls `play` afterward to show the effect. */
 export function reconnectNetwork(session: LabSession, play: () => void): void {

@@ -5,8 +5,8 @@ import { css, html, type LitElement, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { adoptStyles } from '../../lazy-loading.ts'
-import type { SwarmLiveCluster } from '../../live-cluster/swarm-live-cluster.ts'
+import { adoptStyles } from '../../shared/lazy-loading.ts'
+import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 
 const styles = css`
   .restart-notice { order: 1; flex-basis: 100%; }

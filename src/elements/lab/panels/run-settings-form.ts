@@ -13,7 +13,7 @@ import {
   InvalidFieldError,
   readSchemaControls,
   renderSchemaControl,
-} from '../../schema-control.ts'
+} from '../../shared/schema-control.ts'
 import { withoutMutantName } from '../comparison/compared-run.ts'
 import { attributesForMutant, type LabAttributes, simulatedNodesMax } from '../session/experiment-from-attributes.ts'
 import { optionsWith } from '../session/options-attribute.ts'

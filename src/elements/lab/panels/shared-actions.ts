@@ -4,10 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import type { OutcomeContext } from '../../faults/request-outcomes.ts'
-import { type SentRequest, statusOf } from '../../faults/send-request.ts'
-import type { ActionReport } from '../../live-cluster/action-feed.ts'
-import type { SwarmLiveCluster } from '../../live-cluster/swarm-live-cluster.ts'
+import type { OutcomeContext } from '../faults/request-outcomes.ts'
+import { type SentRequest, statusOf } from '../faults/send-request.ts'
+import type { ActionReport } from '../live-cluster/action-feed.ts'
+import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 
 /** The label of a toggle's button while its fault is in effect. */
 export function undoingLabel(step: 'heal' | 'restart' | 'resume', node: PeerId | null, t: Translator): string {

@@ -2,8 +2,8 @@
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { loadElement } from '../../element-loaders.ts'
-import { nextPaint } from '../../lazy-loading.ts'
-import type { SwarmTimeline } from '../../timeline/swarm-timeline.ts'
+import { nextPaint } from '../../shared/lazy-loading.ts'
+import type { SwarmTimeline } from '../timeline/swarm-timeline.ts'
 import { svgTag, vectorize } from './vectorize.ts'
 
 /** Twice the CSS size stays sharp on a projector. */

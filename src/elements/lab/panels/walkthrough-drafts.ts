@@ -5,7 +5,7 @@ import { list, record, textOf, uint } from '../../../engine/core/schema.ts'
 import { serializeShareLink } from '../../../lab/interactive/share-link.ts'
 import type { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { isEmptyWalkthrough, setWalkthrough, type Walkthrough, walkthroughOf } from '../../../lab/walkthrough.ts'
-import { load, save } from '../../swarm/web-storage.ts'
+import { load, save } from '../../activities/swarm/web-storage.ts'
 import type { OpenedSession } from '../session/open-from-attributes.ts'
 import { openFromShareLink } from '../session/open-from-share-link-or-trace.ts'
 

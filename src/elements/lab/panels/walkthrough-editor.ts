@@ -13,7 +13,7 @@ import {
   withCaption,
 } from '../../../lab/walkthrough.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { adoptStyles } from '../../lazy-loading.ts'
+import { adoptStyles } from '../../shared/lazy-loading.ts'
 import type { PlaybackController } from '../playback/controller.ts'
 import { secondsText } from '../playback/steps.ts'
 import type { OpenedSession } from '../session/open-from-attributes.ts'

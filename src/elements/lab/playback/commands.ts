@@ -1,7 +1,7 @@
 // Executes playback commands from shortcuts and buttons.
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { selectionOf } from '../../lab-view/selection.ts'
+import { selectionOf } from '../view/selection.ts'
 import type { PlaybackController } from './controller.ts'
 import type { PlaybackCommand } from './keyboard-shortcuts.ts'
 import { stepToMoment } from './steps.ts'

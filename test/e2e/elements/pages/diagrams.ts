@@ -1,7 +1,7 @@
 // A page with the diagrams of one run, which its address chooses: `?lab=raft&scenario=split-vote&nodes=5&seed=7&ms=900`.
 
-import { SwarmNetwork } from '../../../../src/elements/network/swarm-network.ts'
-import { SwarmTimeline } from '../../../../src/elements/timeline/swarm-timeline.ts'
+import { SwarmNetwork } from '../../../../src/elements/lab/network/swarm-network.ts'
+import { SwarmTimeline } from '../../../../src/elements/lab/timeline/swarm-timeline.ts'
 import type { Lab } from '../../../../src/lab/define-lab.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'

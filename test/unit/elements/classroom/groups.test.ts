@@ -5,7 +5,7 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import { injectIntoGroups } from '../../../../src/elements/classroom/groups-view.ts'
 import { botActionsOf, ownActionsOf } from '../../../../src/elements/classroom/own-node-activity.ts'
-import type { SentRequest } from '../../../../src/elements/faults/send-request.ts'
+import type { SentRequest } from '../../../../src/elements/lab/faults/send-request.ts'
 import { performMainAction, targetsOf } from '../../../../src/elements/lab/panels/perform-main-action.ts'
 import { openFromAttributes } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { utf8Encode } from '../../../../src/engine/core/bytes.ts'

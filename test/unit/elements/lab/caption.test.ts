@@ -10,9 +10,9 @@ import {
   withHues,
 } from '../../../../src/elements/lab/caption.ts'
 import { clusterMomentOf } from '../../../../src/elements/lab/diagram/cluster-moment.ts'
+import { MessageArrivalTimes } from '../../../../src/elements/lab/network/state/message-arrival-times.ts'
 import { createRunCaptions } from '../../../../src/elements/lab/panels/run-captions.ts'
 import { openFromAttributes } from '../../../../src/elements/lab/session/open-from-attributes.ts'
-import { MessageArrivalTimes } from '../../../../src/elements/network/state/message-arrival-times.ts'
 import type { ByzantineAction } from '../../../../src/engine/faults/byzantine-action.ts'
 import { isLinkCut } from '../../../../src/engine/faults/network-conditions.ts'
 import { baseScenarioOf, type Lab } from '../../../../src/lab/define-lab.ts'

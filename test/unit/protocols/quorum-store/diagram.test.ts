@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import type { ColumnPart, NodesPart, QuorumOverlapPart } from '../../../../src/diagrams/model/parts.ts'
-import { describeOutcome } from '../../../../src/elements/faults/request-outcomes.ts'
-import { sendRequest } from '../../../../src/elements/faults/send-request.ts'
+import { describeOutcome } from '../../../../src/elements/lab/faults/request-outcomes.ts'
+import { sendRequest } from '../../../../src/elements/lab/faults/send-request.ts'
 import { changedOptionsOf } from '../../../../src/elements/lab/session/run-settings.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'

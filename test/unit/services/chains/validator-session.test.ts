@@ -1,8 +1,8 @@
 // These tests run validators on the in-memory network: finality, slashing, and peers that come and go.
 
 import { expect, test, vi } from 'vitest'
-import { stakeCaption, stakeText } from '../../../../src/elements/chains/stake-captions.ts'
-import { refusalText } from '../../../../src/elements/wallet/refusal-text.ts'
+import { stakeCaption, stakeText } from '../../../../src/elements/activities/chains/stake-captions.ts'
+import { refusalText } from '../../../../src/elements/activities/wallet/refusal-text.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import { stateOf } from '../../../../src/protocols/proof-of-stake/local-chain.ts'
 import { ValidatorSession } from '../../../../src/services/chains/validator-session.ts'

@@ -1,7 +1,7 @@
 // Gossip sessions spread messages among in-memory rooms, by rumor mongering and over the real gossipsub.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { traceSpread } from '../../../../src/elements/gossip/spread.ts'
+import { traceSpread } from '../../../../src/elements/activities/gossip/spread.ts'
 import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
 import { openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'

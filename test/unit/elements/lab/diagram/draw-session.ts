@@ -2,7 +2,7 @@
 
 import { clusterMomentOf } from '../../../../../src/elements/lab/diagram/cluster-moment.ts'
 import { type DrawnMoment, drawMoment } from '../../../../../src/elements/lab/diagram/draw-moment.ts'
-import { MessageArrivalTimes } from '../../../../../src/elements/network/state/message-arrival-times.ts'
+import { MessageArrivalTimes } from '../../../../../src/elements/lab/network/state/message-arrival-times.ts'
 import type { Lab } from '../../../../../src/lab/define-lab.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'

@@ -1,7 +1,8 @@
 // Performs every main action of every lab in the simulator, and checks how actions choose their nodes.
 
 import { assert, describe, expect, it } from 'vitest'
-import { statusOf } from '../../../../../src/elements/faults/send-request.ts'
+import { statusOf } from '../../../../../src/elements/lab/faults/send-request.ts'
+import { connectedGroupsOf } from '../../../../../src/elements/lab/network/state/active-partitions.ts'
 import {
   type ActionResult,
   mainActionsOf,
@@ -10,7 +11,6 @@ import {
 } from '../../../../../src/elements/lab/panels/perform-main-action.ts'
 import { labNames } from '../../../../../src/elements/lab/protocol-loaders.ts'
 import { openFromAttributes, requireLab } from '../../../../../src/elements/lab/session/open-from-attributes.ts'
-import { connectedGroupsOf } from '../../../../../src/elements/network/state/active-partitions.ts'
 import { msg } from '../../../../../src/engine/core/text.ts'
 import { type Lab, openingScenarioOf } from '../../../../../src/lab/define-lab.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'

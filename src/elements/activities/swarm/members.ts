@@ -1,0 +1,117 @@
+// Combines what a page's peers know into one view of the swarm: its members and the links between them.
+
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { type Infer, list, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
+import { adapterPeersMax, type PeerRoute, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
+import type { Records } from '../../../network/records/records.ts'
+import type { RoomWithServices } from '../../../services/join-room.ts'
+
+import { colourIndexFor } from '../../documents/collaborator-colours.ts'
+
+/** Every member publishes this, because a peer cannot see the links between two others. */
+export const memberRecord = record({
+  /** Equal for the tabs of one browser. */
+  browser: textOf(32),
+  /** The name of the visitor's peer on a page that runs several peers, and otherwise empty. */
+  host: textOf(64),
+  /** Orders the members, and picks their colors. */
+  number: uint,
+  widgets: list(textOf(32), 16),
+  links: list(record({ to: peer, route: textOf(16) }), adapterPeersMax),
+})
+
+export type MemberRecord = Infer<typeof memberRecord>
+
+/** A room member that runs on this page. */
+export interface LocalPeer {
+  readonly room: RoomWithServices
+  readonly id: PeerId
+  readonly name: string
+  readonly number: number
+  /** The page's first peer, which stands for the visitor and cannot be closed. */
+  readonly isVisitor: boolean
+  readonly isOnline: boolean
+}
+
+export interface SwarmMember {
+  readonly id: PeerId
+  readonly name: string
+  /** An index into `collaboratorColours`. The class `hue-N` sets `--hue` and `--on-hue` to it. */
+  readonly color: number
+  /** A member says where it runs only once it has a widget open. */
+  readonly place: 'you' | 'page' | 'tab' | 'device' | 'unknown'
+  /** Names the other page that the member shares with more peers, all of which leave when it closes. Otherwise empty. */
+  readonly host: string
+  readonly isOnline: boolean
+  /** The kinds of widgets that the member's page has open. */
+  readonly widgets: readonly string[]
+}
+
+export interface SwarmLink {
+  readonly a: PeerId
+  readonly b: PeerId
+  readonly route: PeerRoute
+  /** Measured by the visitor's peer, so null on other links. */
+  readonly roundTripMs: number | null
+}
+
+export interface SwarmView {
+  readonly members: readonly SwarmMember[]
+  readonly links: readonly SwarmLink[]
+}
+
+export const linksOf = ({ peers }: RoomWithServices): MemberRecord['links'] =>
+  [...peers.values()].filter(({ route }) => route !== viaOtherPeers).map(({ id, route }) => ({ to: id, route }))
+
+/** Ignores jitter of up to 2 ms or a quarter, which would otherwise redraw an idle page with almost every pong. */
+const steadyRoundTripMs = (measuredMs: number, shownMs: number | null): number =>
+  shownMs !== null && Math.abs(measuredMs - shownMs) <= Math.max(2, shownMs / 4)
+    ? shownMs
+    : Math.max(1, Math.round(measuredMs))
+
+export function viewOfSwarm(
+  localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
+  own: Pick<MemberRecord, 'browser' | 'widgets'>,
+  previous: SwarmView,
+): SwarmView {
+  const known = new Map<PeerId, { member: Omit<SwarmMember, 'color'>; number: number; links: MemberRecord['links'] }>()
+  for (const { id, name, number, isVisitor, isOnline, room } of localPeers.keys()) {
+    const place = isVisitor ? 'you' : 'page'
+    known.set(id, {
+      member: { id, name, place, host: '', isOnline, widgets: own.widgets },
+      number,
+      links: linksOf(room),
+    })
+  }
+  for (const [{ room }, records] of localPeers)
+    for (const { id, name } of room.peers.values()) {
+      if (known.has(id)) continue
+      const { browser, host = '', number = Infinity, widgets = [], links = [] } = records.get(id) ?? {}
+      const place = browser === undefined ? 'unknown' : browser === own.browser ? 'tab' : 'device'
+      known.set(id, { member: { id, name, place, host, isOnline: true, widgets }, number, links })
+    }
+
+  const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
+  const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)
+  const entries = [...known.values()].sort((x, y) => x.number - y.number || (x.member.id < y.member.id ? -1 : 1))
+  // Colors are dealt in an order that every page agrees on. After that, the visitor moves to the front.
+  const taken = new Set<number>()
+  const members = entries.map(({ member, number }) => {
+    const color = colourIndexFor(Number.isFinite(number) ? number : 0, taken)
+    taken.add(color)
+    return { ...member, color }
+  })
+  members.sort((x, y) => Number(y.place === 'you') - Number(x.place === 'you'))
+  const links = new Map<string, SwarmLink>()
+  for (const { member, links: outgoing } of members.map(({ id }) => known.get(id)!))
+    for (const { to, route } of outgoing) {
+      const pair = [member.id, to].sort().join()
+      // Where one end is on this page, that end knows better than the other end's last record.
+      if (!known.has(to) || links.has(pair) || (isLocal(to) && !isLocal(member.id))) continue
+      const measuredMs = member.id === visitor?.id ? (visitor.room.peers.get(to)?.roundTripMs ?? null) : null
+      const shownMs = previous.links.find(({ a, b }) => a === member.id && b === to)?.roundTripMs ?? null
+      const roundTripMs = measuredMs === null ? null : steadyRoundTripMs(measuredMs, shownMs)
+      links.set(pair, { a: member.id, b: to, route, roundTripMs })
+    }
+  return { members, links: [...links.values()] }
+}

@@ -1,0 +1,86 @@
+// The <swarm-invite> element.
+
+import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
+import { ConnectionNotice, connectionNoticeStyles } from '../../room/connection-notice.ts'
+import { baseStyles } from '../../shared/base-styles.ts'
+import { LocalizeController } from '../../shared/localize-controller.ts'
+import { textAttribute } from '../../shared/text-attribute.ts'
+import { invitePanelStyles, pageHasRelay, renderInvitation, renderPublicServerConsent } from './invite-panel.ts'
+import type { PageSwarm } from './page-swarm.ts'
+import { PageSwarmController } from './page-swarm-controller.ts'
+
+const styles = css`
+  :host { container-type: normal; }
+  .buttons { display: flex; flex-wrap: wrap; gap: var(--space-2); }
+  .connection-notice { max-inline-size: 26rem; }
+  dialog { padding: var(--space-4); border: 1px solid var(--line); border-radius: var(--radius-surface); background: var(--ground); color: inherit; }
+  dialog[open] { display: grid; gap: var(--space-3); }
+  dialog::backdrop { background: #0008; }
+  h2 { font-size: var(--large); }
+`
+
+/**
+ * Buttons that grow the page's swarm: one opens another tab, and one shows a link and a QR code for another device.
+ * Every swarm widget includes them unless it has `no-invite`.
+ *
+ * @tag swarm-invite
+ * @csspart button
+ * @csspart qr
+ */
+export class SwarmInvite extends LitElement {
+  static override readonly styles = [baseStyles, invitePanelStyles, connectionNoticeStyles, styles]
+  static override readonly properties = { room: textAttribute, isOpen: { state: true } }
+
+  /** The `room` of the widgets that these buttons belong to. */
+  declare room: string
+  declare private isOpen: boolean
+  readonly #language = new LocalizeController(this)
+  readonly #connection = new PageSwarmController(this, this.#language)
+  readonly #notice = new ConnectionNotice(this, () => (this.isOpen ? this.#connection.swarm?.peers[0]?.room : null))
+
+  constructor() {
+    super()
+    this.room = ''
+    this.isOpen = false
+  }
+
+  protected override render(): TemplateResult {
+    const { t } = this.#language
+    const { swarm } = this.#connection
+    const usePublicServers = () => swarm?.setReach('public')
+    if (swarm?.address.needsConsent) return renderPublicServerConsent(usePublicServers, t)
+    return html`<div class="buttons">
+        <button type="button" class="primary" part="button" @click=${this.#openTab}>${t('Open another tab')}</button>
+        <button type="button" part="button" ?disabled=${swarm === null} @click=${this.#invite}>${t('Invite a device')}</button>
+      </div>
+      <dialog aria-labelledby="title" @close=${() => (this.isOpen = false)}>
+        <h2 id="title">${t('Invite a device')}</h2>
+        ${swarm === null || !this.isOpen ? nothing : swarm.address.reach === 'browser' ? renderPublicServerConsent(usePublicServers, t) : this.#renderInvitation(swarm)}
+        <form method="dialog" class="buttons">
+          <button part="button" autofocus>${t('Close')}</button>
+          ${swarm?.address.source === 'own' && swarm.address.reach !== 'browser' ? html`<button part="button" @click=${() => swarm.setReach('browser')}>${t('Make the swarm private')}</button>` : nothing}
+        </form>
+      </dialog>`
+  }
+
+  #renderInvitation({ address, view }: PageSwarm): TemplateResult {
+    const { t } = this.#language
+    const count = view.members.filter(({ place }) => place === 'device').length
+    return html`${renderInvitation(address.link, t)}${this.#notice.render()}
+      <p role="status">${t('{count, plural, =0 {No other device has joined yet.} one {# peer has joined from another device.} other {# peers have joined from other devices.}}', { count })}</p>`
+  }
+
+  /** Without `noopener`, the new tab would inherit this tab's session storage, and with it the names of its peers. */
+  readonly #openTab = (): void => {
+    const address = this.#connection.swarm?.address
+    const needsLink = address !== undefined && !address.hasStorage && address.reach !== 'browser'
+    open(needsLink ? address.link : location.href, '_blank', 'noopener')
+  }
+
+  readonly #invite = (): void => {
+    const swarm = this.#connection.swarm!
+    if (swarm.address.reach === 'browser' && pageHasRelay()) swarm.setReach('relay')
+    this.isOpen = true
+    this.renderRoot.querySelector('dialog')!.showModal()
+  }
+}

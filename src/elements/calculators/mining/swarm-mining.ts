@@ -1,0 +1,177 @@
+// The <swarm-mining> element.
+
+import { html, LitElement, nothing, type TemplateResult } from 'lit'
+import { hashOfHeader } from '../../../algorithms/blockchain/block-header.ts'
+import { msg } from '../../../engine/core/text.ts'
+import { MiningPool } from '../../../services/mining/mining-pool.ts'
+import { baseStyles } from '../../shared/base-styles.ts'
+import { LocalizeController } from '../../shared/localize-controller.ts'
+import { headerToMine, initialChain, type PracticeBlock, problemOf, withPayment } from './practice-chain.ts'
+import { miningStyles } from './styles.ts'
+
+/** The base-2 logarithm of the expected number of hashes. The maximum takes about a minute on a laptop. */
+const workBits = { min: 8, max: 26, initial: 18 } as const
+/** Kept low because the initial blocks are mined before the first render. */
+const initialWork = 2 ** 10
+const payments = ['Ana → Ben: 5', 'Ben → Cleo: 3', 'Cleo → Dan: 2', 'Dan → Ana: 1']
+
+type MiningResult =
+  | { readonly type: 'found'; readonly index: number; readonly hashes: number; readonly seconds: number }
+  | { readonly type: 'stopped' | 'noWorkers' }
+
+interface CurrentSearch {
+  readonly index: number
+  readonly stop: AbortController
+  readonly startedMs: number
+  readonly hashes: number
+}
+
+const problemMessages = {
+  tooLittleWork: msg('Invalid: its hash is above the target.'),
+  wrongPreviousHash: msg('Invalid: the previous block’s hash has changed.'),
+  invalidAncestor: msg('Invalid: it builds on an invalid block.'),
+}
+
+const resultMessages = {
+  stopped: msg('Stopped.'),
+  noWorkers: msg('Mining is unavailable because this page could not start a Web Worker.'),
+}
+
+/**
+ * Lets the user mine real blocks, and shows that changing an old payment invalidates every later block.
+ *
+ * @tag swarm-mining
+ * @csspart mining
+ */
+export class SwarmMining extends LitElement {
+  static override readonly styles = [baseStyles, miningStyles]
+  static override readonly properties = {
+    chain: { state: true },
+    workBits: { state: true },
+    search: { state: true },
+    result: { state: true },
+  }
+
+  declare private chain: readonly PracticeBlock[]
+  declare private workBits: number
+  declare private search: CurrentSearch | null
+  declare private result: MiningResult | null
+  readonly #language = new LocalizeController(this)
+
+  constructor() {
+    super()
+    this.chain = initialChain(payments, initialWork)
+    this.workBits = workBits.initial
+    this.search = this.result = null
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback()
+    this.search?.stop.abort()
+  }
+
+  protected override render(): TemplateResult {
+    const { t } = this.#language
+    return html`<section part="mining" aria-labelledby="title">
+      <h3 id="title">${t('Mine a block yourself')}</h3>
+      <p>${t('As in Bitcoin, mining searches for a nonce that puts the block’s hash below the target. Mine the last block, then edit an earlier payment to see which blocks must be mined again.')}</p>
+      <label class="difficulty">${t('Difficulty of the next block')}
+        <input type="range" min=${workBits.min} max=${workBits.max} .value=${`${this.workBits}`}
+          aria-valuetext=${this.#averageHashes} @input=${this.#changeDifficulty} />
+        <span class="number quiet">${this.#averageHashes}</span></label>
+      <ol>${this.chain.map((_, index) => this.#renderBlock(index))}</ol>
+      <p class="number" role="status">${this.#resultText}</p>
+    </section>`
+  }
+
+  #renderBlock(index: number): TemplateResult {
+    const { t } = this.#language
+    const { payment, header } = this.chain[index]!
+    const problem = problemOf(this.chain, index)
+    const isSearched = this.search?.index === index
+    return html`<li class=${problem === null ? 'valid' : 'invalid'}>
+      <h4>${t('Block {number}', { number: index + 1 })}</h4>
+      <label>${t('Payment')}
+        <input .value=${payment} maxlength="64" autocomplete="off" spellcheck="false" ?disabled=${this.search !== null}
+          @input=${({ target }: InputEvent) => this.#changePayment(index, (target as HTMLInputElement).value)} /></label>
+      <dl>
+        <dt>${t('Hash of the previous block')}</dt><dd>${header.previousHash}</dd>
+        <dt>${t('Nonce')}</dt><dd>${header.nonce}</dd>
+        <dt>${t('Hash')}</dt><dd class="hash">${hashOfHeader(header)}</dd>
+      </dl>
+      <p class="validity">${problem === null ? t('Valid') : t(problemMessages[problem])}</p>
+      ${
+        isSearched
+          ? html`<button type="button" @click=${() => this.search?.stop.abort()}>${t('Stop')}</button>
+            <p class="number quiet">${this.#progressText}</p>`
+          : html`<button type="button" class=${problem === null ? '' : 'primary'} ?disabled=${this.search !== null}
+              aria-label=${`${t('Mine')}: ${t('Block {number}', { number: index + 1 })}`} @click=${() => void this.#mine(index)}>${t('Mine')}</button>`
+      }
+    </li>`
+  }
+
+  get #averageHashes(): string {
+    return this.#language.t('{count} hashes on average', { count: this.#number(2 ** this.workBits) })
+  }
+
+  get #progressText(): string | typeof nothing {
+    if (this.search === null) return nothing
+    const { hashes, startedMs } = this.search
+    const perSecond = (1_000 * hashes) / Math.max(1, performance.now() - startedMs)
+    return this.#language.t('{hashes} hashes tried, {perSecond} per second', {
+      hashes: this.#number(hashes),
+      perSecond: this.#number(perSecond),
+    })
+  }
+
+  get #resultText(): string {
+    const { t } = this.#language
+    if (this.result === null) return ''
+    if (this.result.type !== 'found') return t(resultMessages[this.result.type])
+    const { index, hashes, seconds } = this.result
+    return t('Block {block} found after {hashes} hashes, in {seconds} seconds.', {
+      block: index + 1,
+      hashes: this.#number(hashes),
+      seconds: this.#number(seconds, 1),
+    })
+  }
+
+  #number(value: number, digits = 0): string {
+    return value.toLocaleString(this.#language.code, { maximumFractionDigits: digits })
+  }
+
+  readonly #changeDifficulty = ({ target }: Event): void => {
+    this.workBits = (target as HTMLInputElement).valueAsNumber
+  }
+
+  #changePayment(index: number, payment: string): void {
+    this.chain = withPayment(this.chain, index, payment)
+    this.result = null
+  }
+
+  async #mine(index: number): Promise<void> {
+    const stop = new AbortController()
+    const startedMs = performance.now()
+    this.result = null
+    this.search = { index, stop, startedMs, hashes: 0 }
+    const onProgress = (hashes: number) => {
+      this.search = { index, stop, startedMs, hashes }
+    }
+    const pool = new MiningPool()
+    try {
+      const header = await pool.mine(headerToMine(this.chain, index, 2 ** this.workBits), {
+        signal: stop.signal,
+        onProgress,
+      })
+      if (header !== null) this.chain = this.chain.with(index, { ...this.chain[index]!, header })
+      const seconds = (performance.now() - startedMs) / 1_000
+      this.result =
+        header === null ? { type: 'stopped' } : { type: 'found', index, hashes: this.search.hashes, seconds }
+    } catch {
+      this.result = { type: 'noWorkers' }
+    } finally {
+      pool.close()
+      this.search = null
+    }
+  }
+}

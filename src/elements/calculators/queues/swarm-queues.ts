@@ -1,0 +1,92 @@
+// The <swarm-queues> element.
+
+import { html, LitElement, type TemplateResult } from 'lit'
+import { anyServer, shorterOfTwo } from '../../../algorithms/load-balancing/strategies.ts'
+import type { ChartPart } from '../../../diagrams/model/parts.ts'
+import { loadElement } from '../../element-loaders.ts'
+import { baseStyles } from '../../shared/base-styles.ts'
+import { IntersectionController } from '../../shared/intersection-controller.ts'
+import { LocalizeController } from '../../shared/localize-controller.ts'
+import { TimeSlicingController } from '../../shared/time-slicing-controller.ts'
+import { queuesStyles } from './styles.ts'
+import { measureTimesByLoad, serverCount, type TimeAtLoad } from './times-by-load.ts'
+
+/**
+ * Compares waiting times when customers join a random queue or the shorter of two.
+ *
+ * @tag swarm-queues
+ * @csspart queues
+ */
+export class SwarmQueues extends LitElement {
+  static override readonly styles = [baseStyles, queuesStyles]
+  static override readonly properties = {
+    anyQueue: { state: true },
+    shorterQueue: { state: true },
+  }
+
+  declare private anyQueue: readonly TimeAtLoad[]
+  declare private shorterQueue: readonly TimeAtLoad[]
+  readonly #language = new LocalizeController(this)
+  readonly #viewport = new IntersectionController(this)
+  readonly #timeSlicing = new TimeSlicingController(this)
+
+  override connectedCallback(): void {
+    super.connectedCallback()
+    this.anyQueue = []
+    this.shorterQueue = []
+    void loadElement('swarm-diagram')
+  }
+
+  protected override willUpdate(): void {
+    if (this.#viewport.isVisible && this.anyQueue.length === 0 && !this.#timeSlicing.isBusy) this.#measure()
+  }
+
+  protected override render(): TemplateResult {
+    const { t } = this.#language
+    const [anyQueue, shorterQueue] = [this.anyQueue.at(-1), this.shorterQueue.at(-1)]
+    const result =
+      anyQueue === undefined || shorterQueue === undefined
+        ? t('Simulating requests…')
+        : t(
+            'At {busyPercent}% utilization, a second choice cuts the response time from {anyQueue} to {shorterQueue} times the service time.',
+            {
+              busyPercent: t.number(shorterQueue[0]),
+              anyQueue: t.number(rounded(anyQueue[1])),
+              shorterQueue: t.number(rounded(shorterQueue[1])),
+            },
+          )
+    return html`<section part="queues" aria-labelledby="title">
+      <h3 id="title">${t('The power of two choices')}</h3>
+      <p>${t('Requests arrive at random at {tillCount} servers, and their service times vary. Each request joins either a random queue or the shorter of two random queues. The higher the load, the more the second choice helps.', { tillCount: serverCount })}</p>
+      <swarm-diagram .diagram=${this.#chart()} .t=${t}></swarm-diagram>
+      <p class="result" role="status">${this.#timeSlicing.isBusy ? t('Simulating requests…') : result}</p>
+    </section>`
+  }
+
+  #chart(): ChartPart {
+    const { t } = this.#language
+    return {
+      type: 'chart',
+      x: { text: t('server utilization (%)'), ticks: [50, 60, 70, 80, 90, 100] },
+      y: { text: t('response time ÷ service time'), ticks: [0, 5, 10, 20] },
+      series: [
+        { hue: 'vermillion', text: t('random queue'), points: this.anyQueue },
+        { hue: 'blue', text: t('shorter of two'), points: this.shorterQueue },
+      ],
+    }
+  }
+
+  /** Runs both simulations in step, so that their lines grow together. */
+  #measure(): void {
+    const anyQueue = measureTimesByLoad(anyServer)
+    const shorterQueue = measureTimesByLoad(shorterOfTwo)
+    this.#timeSlicing.start(() => {
+      const [any, shorter] = [anyQueue.next(), shorterQueue.next()]
+      if (any.value) this.anyQueue = [...this.anyQueue, any.value]
+      if (shorter.value) this.shorterQueue = [...this.shorterQueue, shorter.value]
+      return any.done !== true
+    })
+  }
+}
+
+const rounded = (time: number): number => Number(time.toPrecision(2))

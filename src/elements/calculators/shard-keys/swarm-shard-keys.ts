@@ -1,0 +1,93 @@
+// The <swarm-shard-keys> element.
+
+import { html, LitElement, type TemplateResult } from 'lit'
+import { styled } from '../../../diagrams/style-map.ts'
+import { msg } from '../../../engine/core/text.ts'
+import { baseStyles } from '../../shared/base-styles.ts'
+import { LocalizeController } from '../../shared/localize-controller.ts'
+import { askedShards, ordersOfToday, type ShardKey, shardKeys, writeShares } from './shard-keys.ts'
+import { shardKeyStyles } from './styles.ts'
+
+/** A shard is hot if it gets more than one and a half times its fair share of the writes. */
+const hotShardFactor = 1.5
+
+const keyMessages = {
+  customer: msg('By customer'),
+  date: msg('By date'),
+  product: msg('By product'),
+}
+
+const queryMessages = {
+  customer: msg('“What has Ana ordered?”'),
+  date: msg('“What was ordered yesterday?”'),
+  product: msg('“Who has bought the teapot?”'),
+}
+
+/**
+ * Compares three shard keys by how evenly they spread writes and how many shards a query touches.
+ *
+ * @tag swarm-shard-keys
+ * @csspart shard-keys
+ */
+export class SwarmShardKeys extends LitElement {
+  static override readonly styles = [baseStyles, shardKeyStyles]
+  static override readonly properties = { bestsellerPercent: { state: true } }
+
+  declare private bestsellerPercent: number
+  readonly #language = new LocalizeController(this)
+
+  constructor() {
+    super()
+    this.bestsellerPercent = 50
+  }
+
+  protected override render(): TemplateResult {
+    const { t } = this.#language
+    const orders = ordersOfToday(this.bestsellerPercent)
+    const busiestByProduct = Math.max(...writeShares(orders, 'product'))
+    return html`<section part="shard-keys" aria-labelledby="title">
+      <h3 id="title">${t('Choosing a shard key')}</h3>
+      <p>${t('A shop stores its orders on four shards, drawn as boxes. A good shard key spreads writes evenly and lets a query go to a single shard.')}</p>
+      <table aria-labelledby="title">
+        <thead><tr>${shardKeys.map(key => html`<th scope="col">${t(keyMessages[key])}</th>`)}</tr></thead>
+        ${renderRow(t('Where do today’s orders go?'), key => this.#renderWrites(writeShares(orders, key)))}
+        ${shardKeys.map(field => renderRow(t(queryMessages[field]), key => this.#renderQuery(askedShards(field, key))))}
+      </table>
+      <label>${t('How popular is the teapot today?')}
+        <input type="range" min="0" max="100" step="10" .value=${`${this.bestsellerPercent}`}
+          @input=${({ target }: Event) => void ((this.bestsellerPercent = (target as HTMLInputElement).valueAsNumber))} />
+      </label>
+      <p role="status">${t('{bestseller}% of today’s orders are for the teapot. Sharded by product, the busiest shard gets {busiest}%.', { bestseller: this.bestsellerPercent, busiest: percentOf(busiestByProduct) })}</p>
+    </section>`
+  }
+
+  #renderWrites(shares: readonly number[]): TemplateResult {
+    const { t } = this.#language
+    const busiest = Math.max(...shares)
+    const isBalanced = busiest <= hotShardFactor / shares.length
+    return html`<td class="writes" data-hue=${isBalanced ? 'blue' : 'vermillion'}>
+      ${renderShards(shares)}${isBalanced ? t('evenly spread') : t('hot spot: {percent}%', { percent: percentOf(busiest) })}</td>`
+  }
+
+  #renderQuery(asked: readonly boolean[]): TemplateResult {
+    const { t } = this.#language
+    const isToAll = asked.every(Boolean)
+    return html`<td data-hue=${isToAll ? 'vermillion' : 'blue'}>
+      ${renderShards(asked.map(Number))}${isToAll ? t('all shards') : t('one shard')}</td>`
+  }
+}
+
+/** The header sits above its cells, so that three columns fit on a phone. */
+const renderRow = (header: string, renderCell: (key: ShardKey) => TemplateResult): TemplateResult =>
+  html`<tbody>
+    <tr><th scope="rowgroup" colspan=${shardKeys.length}>${header}</th></tr>
+    <tr>${shardKeys.map(renderCell)}</tr>
+  </tbody>`
+
+/** Draws one box per shard, filled in proportion to its share. */
+const renderShards = (shares: readonly number[]): TemplateResult =>
+  html`<div class="shards" aria-hidden="true">
+    ${shares.map(share => html`<div><div ${styled({ 'block-size': `${percentOf(share)}%` })}></div></div>`)}
+  </div>`
+
+const percentOf = (share: number): number => Math.round(100 * share)

@@ -1,0 +1,311 @@
+// Reactive controller that connects an element to its shared document: joins the room and opens the document when the
+// element becomes visible, reports status, errors and collaborators, and closes it. Independent of the type of
+// document.
+
+import type { LitElement, ReactiveController } from 'lit'
+import { msg } from '../../engine/core/text.ts'
+import type { Translator } from '../../locales/translator.ts'
+import type { DocumentStatus, DocumentWarning } from '../../services/documents/public-types.ts'
+import type { WritePermit } from '../../services/documents/write-permission.ts'
+import { ConnectionNotice } from '../room/connection-notice.ts'
+import { dispatchRoomEvent } from '../room/events.ts'
+import { joinErrorText, RoomSettingError } from '../room/join-error.ts'
+import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
+import { IntersectionController } from '../shared/intersection-controller.ts'
+import type { LocalizeController } from '../shared/localize-controller.ts'
+import { type Collaborator, Collaborators, displayNameOf } from './collaborators.ts'
+import { dispatchDocumentEvent } from './events.ts'
+import { takeInvitationFromUrl } from './invitation-panel.ts'
+import type { DocumentReference, OpenedDocument } from './reference-counted-documents.ts'
+import { onDisplayNameChange, savedDisplayName } from './saved-display-name.ts'
+
+const roomAttributeLengthMax = 64
+const documentAttributeLengthMax = 256
+const passwordAttributeLengthMax = 256
+
+export interface DocumentHandle extends OpenedDocument {
+  readonly collaborators: Collaborators
+}
+
+export type DocumentConnectionState =
+  | { readonly type: 'waiting' | 'opening' }
+  | { readonly type: 'failed'; readonly error: Error }
+  | { readonly type: 'open'; readonly handle: DocumentHandle }
+
+/** The element that shows the document. */
+export interface DocumentConnectionHost extends LitElement {
+  readonly room: string
+  readonly name: string
+  readonly password: string
+  readonly relays: string
+  readonly meet: string
+  readonly document: string
+  readonly owner: string
+  readonly permit: WritePermit | null
+  readonly language: LocalizeController
+  /** Loads the code for this type of document. */
+  loadModules(): Promise<void>
+  bindDocument(handle: DocumentHandle): void
+  /** Shows an invitation from the URL of the page. */
+  offerInvitation(handed: string): void
+  unbindDocument(): void
+}
+
+/** The share of main-thread time that reader-triggered updates may use, not counting layout. */
+const updateTimeShareMax = 1 / 20
+const updateIntervalMsMax = 1000
+
+export class DocumentConnectionController implements ReactiveController {
+  readonly notice: ConnectionNotice
+  readonly #host: DocumentConnectionHost
+  readonly #intersection: IntersectionController
+  #state: DocumentConnectionState = { type: 'waiting' }
+  #reference: DocumentReference | null = null
+  #addressKey = ''
+  #permitKey = ''
+  #publishedName = ''
+  #unsubscribers: (() => void)[] = []
+  /** Number of the latest attempt to open; results of earlier ones are discarded. */
+  #attempt = 0
+  #collaboratorsById: ReadonlyMap<number, Collaborator> = new Map()
+  #requestedFrame: number | null = null
+  #nextUpdateMs = 0
+  /** Text of the live region for screen readers. */
+  announcement = ''
+  /** Progress of a large update, in percent. */
+  receivedPercent: number | null = null
+
+  constructor(host: DocumentConnectionHost) {
+    this.#host = host
+    this.#intersection = new IntersectionController(host)
+    host.addController(this)
+    this.notice = new ConnectionNotice(host, () => this.handle?.room)
+  }
+
+  get state(): DocumentConnectionState {
+    return this.#state
+  }
+
+  get handle(): DocumentHandle | null {
+    return this.#state.type === 'open' ? this.#state.handle : null
+  }
+
+  /** The current error in the user's language; empty if there is none. */
+  get warning(): string {
+    if (this.state.type === 'failed') return this.#openingErrorText(this.state.error)
+    const warning = this.handle?.shownWarning()
+    return warning ? warningText(warning, this.#host.language.t) : ''
+  }
+
+  hostDisconnected(): void {
+    this.#disconnect()
+  }
+
+  hostUpdate(): void {
+    const { room, password, relays, meet, document, owner } = this.#host
+    const addressKey = JSON.stringify([room, password, relays, meet, document, owner])
+    if (addressKey !== this.#addressKey && this.#state.type !== 'waiting') this.#disconnect()
+    this.#addressKey = addressKey
+    if (this.#host.name !== this.#publishedName)
+      this.handle?.collaborators.publishDisplayName(this.#host.name || savedDisplayName())
+    this.#publishedName = this.#host.name
+  }
+
+  hostUpdated(): void {
+    const permitKey = JSON.stringify(this.#host.permit)
+    if (permitKey !== this.#permitKey && this.#state.type !== 'waiting') this.#changePermit()
+    this.#permitKey = permitKey
+    if (this.#state.type === 'waiting' && this.#intersection.isVisible) void this.#open()
+  }
+
+  /** Announces a text once to screen readers. */
+  announce(announcement: string): void {
+    this.announcement = announcement
+    this.#host.requestUpdate()
+  }
+
+  /** Changes the permit in place, which preserves the room, the undo history and unsaved edits. */
+  #changePermit(): void {
+    if (this.#reference === null) return this.#disconnect()
+    try {
+      this.#reference.setPermit(this.#host.permit ?? null)
+    } catch {
+      this.#disconnect() // the next attempt to open reports the invalid permit
+    }
+  }
+
+  async #open(): Promise<void> {
+    const attempt = ++this.#attempt
+    this.#setState({ type: 'opening' })
+    try {
+      const reference = await this.#acquireReference()
+      if (attempt !== this.#attempt) return reference.release() // disconnected or reconfigured while opening
+      this.#reference = reference
+      await reference.opened.document.loaded
+      if (attempt === this.#attempt) this.#start(reference.opened)
+    } catch (error) {
+      if (attempt !== this.#attempt) return
+      console.warn(error)
+      this.#setState({ type: 'failed', error: error as Error })
+      dispatchRoomEvent(this.#host, 'swarm-error', { message: (error as Error).message })
+    }
+  }
+
+  /**
+   * Matches `PermissionError` by name, because the class loads with the document. Its message starts with the invalid
+   * field.
+   */
+  #openingErrorText(error: Error): string {
+    if (error.name !== 'PermissionError') return joinErrorText(error, this.notice.language.t)
+    const { t } = this.#host.language
+    return error.message.startsWith('owner:')
+      ? t('owner: expected a public key of 64 hexadecimal digits')
+      : t('permit: the write permission is not valid for this document')
+  }
+
+  async #acquireReference(): Promise<DocumentReference> {
+    const { room, password, meet, document, owner, permit = null, language } = this.#host
+    await language.loaded
+    this.#checkLength('document', document, 1, documentAttributeLengthMax)
+    this.#checkLength('room', room, 0, roomAttributeLengthMax)
+    this.#checkLength('password', password, 0, passwordAttributeLengthMax)
+    const relays = parseRelaysAttribute(this.#host.relays)
+    const [{ acquireDocument }] = await Promise.all([
+      import('./reference-counted-documents.ts'),
+      this.#host.loadModules(),
+    ])
+    const name = this.#host.name || savedDisplayName()
+    return acquireDocument({ room, password, relays, meet, document, owner, permit, name })
+  }
+
+  #checkLength(field: string, text: string, least: number, most: number): void {
+    if (text.length < least || text.length > most)
+      throw new RoomSettingError(() =>
+        this.#host.language.t('{field}: expected {least} to {most} characters, got {got}', {
+          field,
+          least,
+          most,
+          got: text.length,
+        }),
+      )
+  }
+
+  #start(opened: OpenedDocument): void {
+    const { document, room } = opened
+    const collaborators = new Collaborators(document, () => this.#updateThrottled())
+    const handle = { ...opened, collaborators }
+    const network = () => this.#host.requestUpdate()
+    addEventListener('online', network)
+    addEventListener('offline', network)
+    this.#unsubscribers = [
+      document.on('status-change', status => this.#statusChanged(status)),
+      document.on('sync-progress', ({ bytes, size }) => {
+        this.receivedPercent = bytes < size ? Math.floor((100 * bytes) / size) : null
+        this.#updateThrottled()
+      }),
+      document.on('warning', warning => {
+        this.#updateThrottled()
+        dispatchDocumentEvent(this.#host, 'swarm-document-warning', warning)
+      }),
+      onDisplayNameChange(() => collaborators.publishDisplayName(savedDisplayName())),
+      () => removeEventListener('online', network),
+      () => removeEventListener('offline', network),
+    ]
+    collaborators.publishDisplayName(this.#host.name || savedDisplayName())
+    this.#collaboratorsById = byClientId(collaborators)
+    this.#setState({ type: 'open', handle })
+    this.#host.bindDocument(handle)
+    dispatchDocumentEvent(this.#host, 'swarm-document-opened', { document, room })
+    this.#statusChanged(document.status)
+    const handed = room && takeInvitationFromUrl()
+    if (handed !== null) this.#host.offerInvitation(handed)
+  }
+
+  #disconnect(): void {
+    const reference = this.#reference
+    this.#reference = null
+    this.#unbind()
+    reference?.release()
+  }
+
+  #unbind(): void {
+    this.#attempt++
+    const { handle } = this
+    this.announcement = ''
+    this.receivedPercent = null
+    this.#setState({ type: 'waiting' })
+    if (handle === null) return
+    this.#host.unbindDocument()
+    for (const stop of this.#unsubscribers.splice(0)) stop()
+    handle.collaborators.close()
+    dispatchDocumentEvent(this.#host, 'swarm-document-closed', { document: handle.document.name })
+  }
+
+  #statusChanged(status: DocumentStatus): void {
+    if (status.sync !== 'syncing') this.receivedPercent = null
+    this.#updateThrottled()
+    dispatchDocumentEvent(this.#host, 'swarm-document-status', status)
+  }
+
+  #announceCollaborators(): void {
+    const { handle } = this
+    if (handle === null) return
+    const { t } = this.#host.language
+    const before = this.#collaboratorsById
+    this.#collaboratorsById = byClientId(handle.collaborators)
+    const gone = [...before.values()].filter(({ clientId }) => !this.#collaboratorsById.has(clientId))
+    const arrived = [...this.#collaboratorsById.values()].filter(({ clientId }) => !before.has(clientId))
+    const announcements = [
+      ...arrived.map(one => t('{name} has joined.', { name: displayNameOf(one, t('Guest')) })),
+      ...gone.map(one => t('{name} has left.', { name: displayNameOf(one, t('Guest')) })),
+    ]
+    if (announcements.length > 0) this.announcement = announcements.join(' ')
+  }
+
+  /**
+   * Throttles changes that any reader can trigger hundreds of times a second, since an update may render the whole
+   * document.
+   */
+  #updateThrottled(): void {
+    this.#requestedFrame ??= requestAnimationFrame(async () => {
+      this.#requestedFrame = null
+      const startMs = performance.now()
+      if (startMs < this.#nextUpdateMs) return this.#updateThrottled()
+      this.#announceCollaborators()
+      this.#host.requestUpdate()
+      await this.#host.updateComplete
+      this.#nextUpdateMs = startMs + Math.min((performance.now() - startMs) / updateTimeShareMax, updateIntervalMsMax)
+    })
+  }
+
+  #setState(state: DocumentConnectionState): void {
+    this.#state = state
+    this.#host.requestUpdate()
+  }
+}
+
+const byClientId = ({ list }: Collaborators): ReadonlyMap<number, Collaborator> =>
+  new Map(list.map(one => [one.clientId, one]))
+
+const storageErrorMessages = {
+  missing: msg('This browser cannot store data for this page. Save a copy before you close the tab.'),
+  blocked: msg('Another tab prevents this document from being saved. Saving will be tried again.'),
+  full: msg('The disk is full. New changes exist only in this tab until there is free space.'),
+  damaged: msg('Some of the stored data is damaged and could not be read. The rest was loaded.'),
+  failed: msg('Saving failed and will be tried again.'),
+}
+
+function warningText(warning: DocumentWarning, t: Translator): string {
+  if (warning.is === 'storage') return t(storageErrorMessages[warning.reason])
+  if (warning.is === 'security')
+    return t('A peer sent invalid data and was disconnected. The document was not changed.')
+  if (warning.is === 'incompatible')
+    return t('A peer uses a newer version of this page, and its edits cannot be read here. Reload the page.')
+  if (warning.is === 'tooLarge')
+    return t('The document has reached its maximum size: some edits of others could not be added.')
+  if (warning.is === 'editTooLarge')
+    return t('Your edit is too large to be shared. Undo it and reload the page, so that others get your edits again.')
+  return warning.is === 'reader'
+    ? t('An edit by someone without write permission was rejected.')
+    : t('You do not have write permission: your changes are not shared.')
+}

@@ -1,0 +1,45 @@
+// These texts describe the nodes and the state of a live run.
+
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { Translator } from '../../../locales/translator.ts'
+import type { RoomCluster } from '../../../services/cluster/cluster.ts'
+import type { LiveLabSession } from './live-lab-session.ts'
+
+export const nodeLabel = ({ id, isBot }: Pick<RoomCluster['nodes'][number], 'id' | 'isBot'>, t: Translator): string =>
+  isBot ? t('{node} (bot)', { node: id }) : id
+
+/** Explains why the current run replaced the one that this page was showing. Null if the user asked for it here. */
+export function restartText(live: LiveLabSession, nameOf: (peer: PeerId) => string, t: Translator): string | null {
+  const { author, generation } = live.cluster.manifest
+  const isOwn = author === live.cluster.self
+  if (live.previous === null || (isOwn && !live.isAutomaticRun)) return null
+  if (!live.isAutomaticRun) return t('The lab switched to a run that {name} started.', { name: nameOf(author) })
+  const run = generation + 1
+  return isOwn
+    ? t('Run {run}: this tab joined, so the lab restarted in every tab.', { run })
+    : t('Run {run}: {name}’s tab joined, so the lab restarted. All nodes were reset.', {
+        run,
+        name: nameOf(author),
+      })
+}
+
+/** Says what closing this tab would crash, which includes its bots. Empty if it runs no node. */
+export function hostedNodesText({ self, nodes }: RoomCluster, t: Translator): string {
+  const hosted = nodes.filter(node => node.peer === self).map(node => node.id)
+  if (hosted.length === 0) return ''
+  return t(
+    '{count, plural, one {This tab runs {nodes}, so closing it crashes that node.} other {This tab runs {nodes}, so closing it crashes {count} of the {total} nodes.}}',
+    { nodes: new Intl.ListFormat(t.language).format(hosted), count: hosted.length, total: nodes.length },
+  )
+}
+
+export function lostQuorumText(
+  { nodes }: { readonly nodes: readonly { readonly isReachable: boolean }[] },
+  t: Translator,
+): string {
+  const reachable = nodes.filter(node => node.isReachable).length
+  return t('The run has lost its quorum: {reachable} of {total} nodes are reachable.', {
+    reachable,
+    total: nodes.length,
+  })
+}

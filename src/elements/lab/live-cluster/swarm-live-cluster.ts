@@ -1,0 +1,495 @@
+// The <swarm-live-cluster> element connects a lab to a room and lists the participants.
+
+import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { bool } from '../../../engine/core/schema.ts'
+import { msg } from '../../../engine/core/text.ts'
+import type { LabSession } from '../../../lab/interactive/session.ts'
+import type { Translator } from '../../../locales/translator.ts'
+import { randomId } from '../../../network/identity/random-id.ts'
+import { sharedPageUrl } from '../../../network/room/shared-page-url.ts'
+import { pageHasRelay, renderInvitation, renderPublicServerConsent } from '../../activities/swarm/invite-panel.ts'
+import { load, save } from '../../activities/swarm/web-storage.ts'
+import { loadElement } from '../../element-loaders.ts'
+import { ConnectionNotice } from '../../room/connection-notice.ts'
+import { joinErrorText, RoomSettingError } from '../../room/join-error.ts'
+import { parseRelaysAttribute } from '../../room/relay-attribute-parser.ts'
+import { joinRoomOfElement } from '../../room/room-from-attributes.ts'
+import { parseInvitationLink } from '../../room/room-link.ts'
+import { baseStyles } from '../../shared/base-styles.ts'
+import { LocalizeController } from '../../shared/localize-controller.ts'
+import { LiveSessionOpenedEvent } from '../events.ts'
+import { type LiveLink, liveLinkInUrl, withLiveLink } from '../live-link.ts'
+import { absenceText } from '../node-owners.ts'
+import type { LabAttributes } from '../session/experiment-from-attributes.ts'
+import { type OpenedSession, requireLab } from '../session/open-from-attributes.ts'
+import type { ActionReport } from './action-feed.ts'
+import type { LiveLabSession } from './live-lab-session.ts'
+import { hostedNodesText, lostQuorumText, nodeLabel, restartText } from './node-labels.ts'
+import { nameLengthMax, ParticipantNames } from './participant-names.ts'
+import { type Destination, RoomMoves } from './room-moves.ts'
+import { liveClusterStyles } from './styles.ts'
+import { announceTabsRoom, findTabsRoom } from './tabs-room.ts'
+import { liveNodesMax, TooManyNodesError } from './too-many-nodes-error.ts'
+
+type ClusterOperation = 'join' | 'restart'
+
+/** `password` and `consent` wait for the user before anything is contacted. */
+type JoinState = 'password' | 'consent' | 'joining' | 'joined' | 'failed'
+
+interface Joined {
+  readonly live: LiveLabSession
+  readonly names: ParticipantNames
+  readonly link: LiveLink
+}
+
+const tooManyNodeMessages = {
+  join: msg('Could not join the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes and try again.'),
+  restart: msg('Could not restart the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes.'),
+}
+
+const failedMessages = {
+  join: msg(
+    'Could not join the cluster. Reload the page, or use another room if it fails again. See the browser console for details.',
+  ),
+  restart: msg('Could not restart the cluster. Try again, or reload the page. See the browser console for details.'),
+}
+
+const runFailedMessage = msg(
+  'Part of the run failed, so this view may be incomplete. See the browser console for details.',
+)
+
+/**
+ * Runs a lab on the peers of a room for as long as it is on the page, shows who hosts each node, and invites others.
+ *
+ * @tag swarm-live-cluster
+ * @fires {CustomEvent} swarm-live - The lab joined a live run.
+ * @fires {Event} change - `runOn` changed, because another tab of this browser moved the run.
+ * @csspart live-cluster
+ * @csspart qr
+ */
+export class SwarmLiveCluster extends LitElement {
+  static override readonly styles = [baseStyles, liveClusterStyles]
+  static override readonly properties = {
+    protocol: { type: String },
+    runOn: { type: String, attribute: 'run-on' },
+    room: { type: String },
+    name: { type: String },
+    password: { type: String },
+    relays: { type: String },
+    meet: { type: String },
+    links: { type: String },
+    labAttributes: { attribute: false },
+    shownSession: { attribute: false },
+    joinState: { state: true },
+    isConfirmingRestart: { state: true },
+    error: { state: true },
+  }
+
+  /** The name of the lab to run. */
+  declare protocol: string
+  /** `tabs` stays inside this browser, and `devices` also uses the relays. */
+  declare runOn: 'tabs' | 'devices'
+  /** The room in which devices meet. Defaults to the one in the page's URL, or a new one. */
+  declare room: string
+  /** The user's display name. Defaults to a generated one. */
+  declare name: string
+  /** The room's password, if it has one. */
+  declare password: string
+  /** Space-separated relay addresses. Defaults to the relay that serves the page. */
+  declare relays: string
+  /** Set to `anywhere` to find devices through public third-party servers, once the user agrees. */
+  declare meet: string
+  /** Set to `off` to keep the room out of the page's URL. */
+  declare links: string
+  /** The setup of the runs that this page starts. */
+  declare labAttributes: LabAttributes
+  /** What the lab is showing, which may be an earlier run or a simulation. */
+  declare shownSession: LabSession | null
+  declare private joinState: JoinState
+  declare private error: ((t: Translator) => string) | null
+  declare private isConfirmingRestart: boolean
+  readonly #language = new LocalizeController(this)
+  readonly #connectionNotice = new ConnectionNotice(this, () => this.#joined?.live.room)
+  #joined: Joined | null = null
+  #roomName: string | null = null
+  #hasConsent = false
+  /** Stays open while this page is in its room or waiting to enter it. */
+  #moves: RoomMoves | null = null
+  /** The room to which another tab has just moved. */
+  #destination: Destination | null = null
+  /** Each room has its own identities, so the name is carried over by hand. */
+  #nameInLastRoom = ''
+  /** Joining again waits for this, in order to get the same identity. */
+  #leaving: Promise<unknown> = Promise.resolve()
+  /** Aborting it leaves the room, or cancels joining it. */
+  #membership = new AbortController()
+  #onRestartCancelled: (() => void) | null = null
+
+  constructor() {
+    super()
+    this.protocol = this.room = this.name = this.password = this.relays = this.meet = this.links = ''
+    this.runOn = 'tabs'
+    this.labAttributes = {}
+    this.shownSession = this.error = null
+    this.joinState = 'joining'
+    this.isConfirmingRestart = false
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback()
+    // Properties that were set before the element was defined are applied only by its first update.
+    void this.updateComplete.then(() => (this.isConnected ? this.#join() : undefined))
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback()
+    this.#leave()
+    this.#moves?.close()
+    this.#moves = null
+    // The element that replaces this one may have written its own link already.
+    if (liveLinkInUrl(this.protocol)?.room === this.#roomName) this.#writeUrl(null)
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (!changed.has('runOn') || !this.hasUpdated || !this.isConnected) return
+    this.#nameInLastRoom = this.userName || this.#nameInLastRoom
+    this.#roomName = null
+    this.#hasConsent = false
+    this.joinState = 'joining'
+    void this.#join()
+  }
+
+  #follow(destination: Destination): void {
+    this.#destination = destination
+    this.runOn = destination.place
+    this.dispatchEvent(new Event('change'))
+  }
+
+  /** Why the live run was replaced, for the lab to show above its diagram. @internal */
+  get latestRestart(): { readonly text: string; readonly showPrevious: () => void } | null {
+    if (this.#joined === null) return null
+    const { live, names } = this.#joined
+    const text = restartText(live, peer => names.nameOf(peer), this.#language.t)
+    return text === null ? null : { text, showPrevious: () => this.#show(live.previous!) }
+  }
+
+  /**
+   * Restarts the cluster with the current attributes, asking for confirmation first if there are other participants.
+   * Calls `onCancelled` if the user declines or the restart fails.
+   */
+  async requestRestart(onCancelled: () => void): Promise<void> {
+    this.#onRestartCancelled = onCancelled
+    if (this.#joined?.live.cluster.otherParticipants.length === 0) return await this.#restartCluster()
+    this.isConfirmingRestart = true
+    await this.updateComplete
+    this.renderRoot.querySelector<HTMLElement>('.confirmation')?.focus()
+  }
+
+  /** The name that the other participants see. It is empty until the room is joined. */
+  get userName(): string {
+    return this.#joined?.live.room.name ?? ''
+  }
+
+  /** @internal */
+  reportAction(report: ActionReport): void {
+    this.#joined?.live.actionFeed?.publish(report)
+  }
+
+  /** @internal */
+  actionsOfOthers(): readonly (ActionReport & { readonly name: string })[] {
+    if (this.#joined === null) return []
+    const { live, names } = this.#joined
+    return live.actionFeed?.ofOthers.map(report => ({ ...report, name: names.nameOf(report.author) })) ?? []
+  }
+
+  /** Starts the next run of a one-shot protocol without asking, since a finished run has nothing to lose. */
+  async runAgain(traitor: PeerId | null): Promise<void> {
+    await this.#attempt('restart', async () => await this.#joined?.live.restart(undefined, { traitor }))
+  }
+
+  async #restartCluster(): Promise<void> {
+    const onCancelled = this.#onRestartCancelled
+    this.#onRestartCancelled = null
+    this.isConfirmingRestart = false
+    const hasRestarted = await this.#attempt(
+      'restart',
+      async () => await this.#joined?.live.restart(this.labAttributes),
+    )
+    if (!hasRestarted) onCancelled?.()
+  }
+
+  #cancelRestart(): void {
+    this.isConfirmingRestart = false
+    this.#onRestartCancelled?.()
+    this.#onRestartCancelled = null
+  }
+
+  #toggleConfirmation(): void {
+    if (this.isConfirmingRestart) this.#cancelRestart()
+    else this.isConfirmingRestart = true
+    this.renderRoot.querySelector<HTMLElement>('.restart')?.focus()
+  }
+
+  #show(opened: OpenedSession): void {
+    this.#cancelRestart()
+    this.dispatchEvent(new LiveSessionOpenedEvent(opened))
+  }
+
+  async #join(): Promise<void> {
+    this.#leave()
+    const { signal } = this.#membership
+    const { protocol, runOn: place } = this
+    const inUrl = liveLinkInUrl(protocol)
+    const linked = inUrl?.place === place ? inUrl : null
+    const followed = this.#destination?.place === place ? this.#destination.room : null
+    const room =
+      this.#roomName ??
+      followed ??
+      (place === 'tabs' ? (linked?.room ?? (await findTabsRoom(protocol))) : this.room || (linked?.room ?? randomId()))
+    if (signal.aborted) return
+    if (this.#roomName === null && followed === null) this.#moves?.announce({ place, room })
+    this.#moves?.close()
+    this.#moves = new RoomMoves({ protocol, place, room }, destination => this.#follow(destination))
+    this.#destination = null
+    this.#roomName = room
+    const hasConsent = load('sessionStorage', this.#consentKey, bool) === true || this.#hasConsent
+    const meetsAnywhere = place === 'devices' && (hasConsent || this.meet === 'anywhere' || !!linked?.meetsAnywhere)
+    const link = { protocol, place, room, meetsAnywhere }
+    this.#writeUrl(link)
+    const invitation = parseInvitationLink(location.href)
+    if (place === 'devices' && invitation.hasPassword && invitation.name === room && this.password === '')
+      return void (this.joinState = 'password')
+    if (meetsAnywhere && !hasConsent) return void (this.joinState = 'consent')
+    if (place === 'tabs') announceTabsRoom(protocol, room, signal)
+    this.joinState = 'joining'
+    const hasJoined = await this.#attempt('join', () => this.#open(link, signal))
+    if (signal.aborted) return
+    if (!hasJoined) this.#leave()
+    this.joinState = hasJoined ? 'joined' : 'failed'
+  }
+
+  async #open(link: LiveLink, signal: AbortSignal): Promise<void> {
+    const [lab, { LiveLabSession }] = await Promise.all([requireLab(link.protocol), import('./live-lab-session.ts')])
+    // A link joins without a click, even in a hidden frame, and must not start mining.
+    if (lab.onRealPeers?.wallet !== undefined && navigator.userActivation?.hasBeenActive === false)
+      (await import('../../../services/mining/page-miner.ts')).pageMiner.stop('user')
+    await this.#leaving
+    signal.throwIfAborted()
+    const room = await joinRoomOfElement({
+      room: link.room,
+      name: '',
+      password: this.password,
+      relays: link.place === 'tabs' ? [] : parseRelaysAttribute(this.relays),
+      meet: link.meetsAnywhere ? 'anywhere' : '',
+    })
+    if (signal.aborted) return await room.leave()
+    let live: LiveLabSession | undefined
+    // The cluster closes first, so that the others see a crash rather than silence.
+    signal.addEventListener('abort', () => {
+      this.#leaving = Promise.allSettled([live?.close()]).then(() => room.leave())
+    })
+    const names = new ParticipantNames(room, this.#language, this.#nameInLastRoom || this.name)
+    live = await LiveLabSession.open({
+      lab,
+      room,
+      attributes: this.labAttributes,
+      isPrivate: link.place === 'tabs',
+      nameOf: peer => names.nameOf(peer),
+      onRun: opened => {
+        this.error = null
+        this.#show(opened)
+      },
+      onChange: () => this.requestUpdate(),
+      onError: details => this.#showError(t => t(runFailedMessage), details),
+    })
+    if (signal.aborted) return await live.close()
+    room.on('peer-change', () => this.#redraw())
+    this.#joined = { live, names, link }
+    this.#show(live.current)
+  }
+
+  #redraw(): void {
+    this.requestUpdate()
+    this.#joined?.live.session.notifyListeners()
+  }
+
+  #leave(): void {
+    this.#membership.abort()
+    this.#membership = new AbortController()
+    this.#joined = null
+    this.#cancelRestart()
+  }
+
+  #writeUrl(link: LiveLink | null): void {
+    if (this.links !== 'off' && location.protocol.startsWith('http'))
+      history.replaceState(history.state, '', withLiveLink(location.href, link))
+  }
+
+  /** The answer is kept for this tab and this room, so that a reload does not ask again. */
+  get #consentKey(): string {
+    return `tabswarm public servers for ${this.#roomName}`
+  }
+
+  readonly #usePublicServers = async (): Promise<void> => {
+    const wasAlone = this.#joined?.live.cluster.otherParticipants.length === 0
+    this.#hasConsent = true
+    save('sessionStorage', this.#consentKey, true)
+    await this.#join()
+    // Rejoining leaves a gap in the recording, which a new run avoids.
+    if (wasAlone && this.#joined?.live.cluster.otherParticipants.length === 0) await this.#restartCluster()
+  }
+
+  async #attempt(operation: ClusterOperation, run: () => Promise<void>): Promise<boolean> {
+    const { signal } = this.#membership
+    this.error = null
+    try {
+      await run()
+      return true
+    } catch (error) {
+      if (signal.aborted) return false
+      const sentence = (t: Translator) => {
+        if (error instanceof RoomSettingError) return `${t('Could not join')}: ${joinErrorText(error, t)}`
+        return error instanceof TooManyNodesError
+          ? t(tooManyNodeMessages[operation], { nodesMax: liveNodesMax })
+          : t(failedMessages[operation])
+      }
+      this.#showError(sentence, (error as Error).message)
+      return false
+    }
+  }
+
+  /** `details` are for developers: they are in English, and may quote other peers. */
+  #showError(sentence: (t: Translator) => string, details: string): void {
+    console.warn(details.slice(0, errorLengthMax))
+    this.error = sentence
+  }
+
+  protected override render(): TemplateResult {
+    const { t } = this.#language
+    const { error } = this
+    return html`<section class="live-cluster" part="live-cluster" aria-labelledby="title">
+      <h3 id="title">${t('Participants')}</h3>
+      ${error === null ? nothing : html`<p class="error" role="alert">${t('An error occurred')}. ${error(t)}</p>`}
+      ${this.#joined === null ? this.#renderJoining(t) : this.#renderLive(this.#joined, t)}
+      ${this.#connectionNotice.render()}
+    </section>`
+  }
+
+  #renderJoining(t: Translator): TemplateResult {
+    if (this.joinState === 'consent') return renderPublicServerConsent(this.#usePublicServers, t)
+    if (this.joinState === 'failed')
+      return html`<p><button type="button" @click=${() => void this.#join()}>${t('Try again')}</button></p>`
+    if (this.joinState !== 'password') return html`<p role="status">${t('Joining the cluster…')}</p>`
+    const submit = (event: SubmitEvent) => {
+      event.preventDefault()
+      this.password = String(new FormData(event.target as HTMLFormElement).get('password')).trim()
+      void this.#join()
+    }
+    return html`<form class="row" @submit=${submit}>
+      <label class="row">${t('Password')}<input name="password" type="password" autocomplete="off" required></label>
+      <button class="primary">${t('Join')}</button>
+    </form>`
+  }
+
+  #renderInvitation({ live, link }: Joined, t: Translator): TemplateResult {
+    if (link.place === 'tabs')
+      return html`<p class="quiet">${t('This run is private to this browser.')} ${hostedNodesText(live.cluster, t)}</p>`
+    const isReachable = link.meetsAnywhere || this.relays !== '' || pageHasRelay()
+    return html`<details ?open=${live.cluster.otherParticipants.length === 0}>
+      <summary>${t('Invite a device')}</summary>
+      ${isReachable ? renderInvitation(withLiveLink(this.#pageUrlForDevices(), link).href, t) : renderPublicServerConsent(this.#usePublicServers, t)}
+      <p class="quiet">${t('Participants can see each other’s IP addresses.')}</p>
+    </details>`
+  }
+
+  #pageUrlForDevices(): URL {
+    const url = sharedPageUrl()
+    url.search = location.search
+    return url
+  }
+
+  #renderLive(joined: Joined, t: Translator): TemplateResult {
+    const { live, names, link } = joined
+    const { cluster, current, previous } = live
+    const everyone = [cluster.self, ...cluster.otherParticipants]
+    const rename = ({ target }: Event) => {
+      names.rename((target as HTMLInputElement).value)
+      this.#redraw()
+    }
+    return html`<p class="unseen" role="status">${t('{participants, plural, one {You are the only participant} other {{participants} participants}}', { participants: everyone.length })}</p>
+      ${this.#renderWallet(joined, t) ?? this.#renderHosts(joined, t)}
+      <div role="status">${this.#renderNotice(joined, t)}</div>
+      ${this.#renderWorkloadSwitch(live, t)} ${this.#renderInvitation(joined, t)}
+      <p class="row">
+        <button type="button" class="primary" @click=${() => void open(withLiveLink(location.href, link), '_blank', 'noopener')}>${t('Open another tab')}</button>
+        <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
+          @click=${() => this.#toggleConfirmation()}>${t('Restart for everyone…')}</button></p>
+      ${
+        this.isConfirmingRestart
+          ? html`<p class="row confirmation" role="alert" tabindex="-1"><span>${t('All nodes restart with empty disks and this lab’s current settings. Every participant keeps the recording of the current run.')}</span>
+            <button type="button" class="primary" @click=${() => void this.#restartCluster()}>${t('{participants, plural, one {Restart} other {Restart for all {participants} participants}}', { participants: everyone.length })}</button>
+            <button type="button" @click=${() => this.#toggleConfirmation()}>${t('Cancel')}</button></p>`
+          : nothing
+      }
+      <div class="row">
+        <label class="row">${t('Your name')}<input name="name" maxlength=${nameLengthMax} autocomplete="nickname" .value=${live.room.name} @change=${rename}></label>
+        ${this.shownSession !== current.session ? this.#renderShow(current, t('Show the live run')) : previous && this.#renderShow(previous, t('Show the previous run'))}
+      </div>`
+  }
+
+  #renderWorkloadSwitch({ workload, workloadSwitch }: LiveLabSession, t: Translator): TemplateResult | typeof nothing {
+    if (workload === undefined || workloadSwitch === null) return nothing
+    return html`<label class="row"><input type="checkbox" .checked=${workloadSwitch.isOn}
+      @change=${({ target }: Event) => workloadSwitch.set((target as HTMLInputElement).checked)}>${t('Background requests')}</label>`
+  }
+
+  /** Says why the run cannot continue, or why this page has no node. */
+  #renderNotice({ live }: Joined, t: Translator): TemplateResult | typeof nothing {
+    const { cluster } = live
+    const startNextRun = () => void this.#attempt('restart', () => live.restart())
+    const notice = (text: string, action: string) =>
+      html`<p class="row notice">${text}
+        <button type="button" class="primary" @click=${startNextRun}>${action}</button></p>`
+    if (!cluster.hasQuorum) return notice(lostQuorumText(cluster, t), t('Restart with those who are here'))
+    if (live.needsNextRun)
+      return notice(t('This run started without you, so you are a client.'), t('Start the next run with everyone'))
+    return nothing
+  }
+
+  #renderHosts(joined: Joined, t: Translator): TemplateResult {
+    const { cluster, session } = joined.live
+    const peers = new Set([cluster.self, ...cluster.otherParticipants, ...cluster.nodes.map(node => node.peer)])
+    const renderHost = (peer: PeerId) => {
+      const nodes = cluster.nodes.filter(node => node.peer === peer)
+      const host = nodes[0] && session.hostOf(nodes[0].id)
+      const absence = host && absenceText(host, t)
+      return html`<li class=${absence ? 'absent' : ''}><span class="who">${absence ?? listedNameOf(peer, joined, t)}</span>
+        ${nodes.length === 0 ? html`<span class="quiet">${t('client')}</span>` : nodes.map(node => html`<span class="node">${nodeLabel(node, t)}</span>`)}
+      </li>`
+    }
+    return html`<ul class="hosts" aria-label=${t('Nodes by participant')}>${[...peers].map(renderHost)}</ul>`
+  }
+
+  /** The wallet also lists the participants. Returns null if the lab has no wallet. */
+  #renderWallet(joined: Joined, t: Translator): TemplateResult | null {
+    const { cluster, session } = joined.live
+    const wallet = session.lab.onRealPeers?.wallet
+    if (wallet === undefined) return null
+    void loadElement('swarm-wallet')
+    const names = new Map(
+      cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, listedNameOf(peer, joined, t)]),
+    )
+    return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-wallet>`
+  }
+
+  #renderShow(opened: OpenedSession, label: string): TemplateResult {
+    return html`<button type="button" @click=${() => this.#show(opened)}>${label}</button>`
+  }
+}
+
+/** Error text can come from other peers, so it is truncated. */
+const errorLengthMax = 300
+
+const listedNameOf = (peer: PeerId, { live, names }: Joined, t: Translator): string =>
+  peer === live.cluster.self ? `${names.nameOf(peer)} (${t('you')})` : names.nameOf(peer)

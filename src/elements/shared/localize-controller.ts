@@ -1,0 +1,65 @@
+// Reactive controller that loads an element's translator for the language of the nearest `lang` attribute, and follows its
+// changes.
+
+import type { LitElement, ReactiveController } from 'lit'
+import { type Language, matchLanguage } from '../../locales/languages.ts'
+import { loadTranslator } from '../../locales/load-translator.ts'
+import type { Translator } from '../../locales/translator.ts'
+import { english } from '../../locales/translator.ts'
+
+export class LocalizeController implements ReactiveController {
+  readonly #host: LitElement
+  readonly #langObserver = new MutationObserver(() => this.#updateLanguage())
+  #code: Language | null = null
+  #t = english
+  /** Resolves once the host's language has loaded. If loading fails, it still resolves and the text stays unchanged. */
+  loaded: Promise<void> | null = null
+
+  constructor(host: LitElement) {
+    this.#host = host
+    host.addController(this)
+  }
+
+  /** English until the catalog has loaded. */
+  get t(): Translator {
+    return this.#t
+  }
+
+  get code(): Language {
+    return this.#code ?? 'en'
+  }
+
+  hostConnected(): void {
+    for (const ancestor of ancestorsOf(this.#host))
+      this.#langObserver.observe(ancestor, { attributes: true, attributeFilter: ['lang'] })
+    this.#updateLanguage()
+  }
+
+  hostDisconnected(): void {
+    this.#langObserver.disconnect()
+  }
+
+  #updateLanguage(): void {
+    const tag = ancestorsOf(this.#host).find(ancestor => ancestor.lang !== '')?.lang ?? 'en'
+    const code = matchLanguage(tag)
+    if (code !== this.#code) this.loaded = this.#load(code).catch(reportError)
+  }
+
+  async #load(code: Language): Promise<void> {
+    this.#code = code
+    const t = await loadTranslator(code, 'ui')
+    if (this.#code !== code) return // changed again while loading
+    this.#t = t
+    this.#host.requestUpdate()
+  }
+}
+
+/** The element and its ancestors, across shadow boundaries. */
+function ancestorsOf(element: HTMLElement): HTMLElement[] {
+  const ancestors: HTMLElement[] = []
+  for (let ancestor: Node | null = element; ancestor !== null; ancestor = ancestor.parentNode ?? shadowHostOf(ancestor))
+    if (ancestor instanceof HTMLElement) ancestors.push(ancestor)
+  return ancestors
+}
+
+const shadowHostOf = (node: Node): Element | null => (node instanceof ShadowRoot ? node.host : null)

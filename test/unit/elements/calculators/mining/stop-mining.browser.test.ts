@@ -1,0 +1,37 @@
+// The wallet always offers a way to stop this page's miner.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { SwarmWallet } from '../../../../../src/elements/activities/wallet/swarm-wallet.ts'
+import { memberIds, peerId } from '../../../../../src/engine/core/ids.ts'
+import { pageMiner } from '../../../../../src/services/mining/page-miner.ts'
+
+customElements.define('swarm-wallet', SwarmWallet)
+afterEach(() => {
+  document.body.replaceChildren()
+  vi.restoreAllMocks()
+})
+
+/** The page hosts two nodes. */
+async function buttonsIfUp(runningNodes: readonly string[]): Promise<string[]> {
+  const [self, members] = [peerId('ann'), memberIds(2)]
+  const cluster = {
+    self,
+    members,
+    node: (node: string) => (runningNodes.includes(node) ? {} : undefined),
+  }
+  const wallet = document.body.appendChild(
+    Object.assign(new SwarmWallet(), { cluster, wallet: { accountsIn: () => [] } }),
+  )
+  await wallet.updateComplete
+  return [...wallet.renderRoot.querySelectorAll('button')].map(button => button.textContent)
+}
+
+it('the wallet is that of a node that runs, if the first one of the page has crashed', async () => {
+  expect(await buttonsIfUp(['n2'])).toEqual(['Stop mining', 'Pay'])
+})
+
+it('a miner can be stopped although the cluster shows no running node of the page', async () => {
+  expect(await buttonsIfUp([])).toEqual([])
+  vi.spyOn(pageMiner, 'hasSearches', 'get').mockReturnValue(true)
+  expect(await buttonsIfUp([])).toEqual(['Stop mining'])
+})

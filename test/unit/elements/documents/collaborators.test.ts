@@ -1,0 +1,65 @@
+// Collaborators from awareness states: whatever a peer sends, it yields a short name and a colour from our list.
+
+import { expect, test } from 'vitest'
+import { Awareness } from 'y-protocols/awareness'
+import { Doc } from 'yjs'
+import {
+  Collaborators,
+  collaboratorsMax,
+  displayNameLengthMax,
+  displayNameOf,
+  initialsOf,
+  sanitizeDisplayName,
+} from '../../../../src/elements/documents/collaborators.ts'
+
+function present(states: Readonly<Record<number, object>>, mayWrite = (_client: number) => true): Collaborators {
+  const awareness = new Awareness(new Doc())
+  for (const [client, state] of Object.entries(states)) awareness.states.set(Number(client), state)
+  const people = new Collaborators({ awareness, mayWrite }, () => {})
+  awareness.destroy()
+  return people
+}
+
+test('the user comes first, then the others by client id, with different colours while there are enough', () => {
+  const { list } = present({ 9: { user: { name: 'Bob' } }, 1: { user: { name: 'Ann' } } })
+  expect(list.map(({ name, isSelf }) => [name, isSelf])).toEqual([
+    ['', true],
+    ['Ann', false],
+    ['Bob', false],
+  ])
+  expect(new Set(list.map(({ colourIndex }) => colourIndex)).size).toBe(3)
+})
+
+test.each([
+  ['no user field', {}],
+  ['null', { user: null }],
+  ['a user that is a string', { user: 'Eve' }],
+  ['a name that is an object', { user: { name: { toString: 1 } } }],
+])('%s: the collaborator is shown as a numbered guest', (_, state) => {
+  const { list } = present({ 12345: state })
+  expect(displayNameOf(list[1]!, 'Guest')).toBe('Guest 345')
+})
+
+test('a name is one short line without text direction marks', () => {
+  expect(sanitizeDisplayName('  Ann\n\u202eLee\u0000 ')).toBe('AnnLee')
+  expect([...sanitizeDisplayName('👩‍🏫'.repeat(100))].length).toBeLessThanOrEqual(displayNameLengthMax)
+})
+
+test('collaborators beyond the limit are ignored', () => {
+  const crowd = Object.fromEntries(Array.from({ length: 2 * collaboratorsMax }, (_, index) => [index + 1, {}]))
+  expect(present(crowd).list).toHaveLength(collaboratorsMax)
+})
+
+test('initials come from the first and the last word', () => {
+  expect(['Ann', 'ann lee', 'María José Díaz', '  ', '👩 x'].map(initialsOf)).toEqual(['A', 'AL', 'MD', '?', '👩X'])
+})
+
+test('readers with low client ids do not displace a writer, whose permission may be proven later', () => {
+  const readers = Object.fromEntries(Array.from({ length: collaboratorsMax }, (_, index) => [index + 1, {}]))
+  const writers = new Set<number>()
+  const collaborators = present({ ...readers, 5000: { user: { name: 'Ann' } } }, client => writers.has(client))
+  const placeOfAnn = () => collaborators.list.findIndex(({ name }) => name === 'Ann')
+  expect(placeOfAnn()).toBe(-1)
+  writers.add(5000)
+  expect(placeOfAnn()).toBe(1)
+})

@@ -1,0 +1,101 @@
+// The editor and the board can show and edit a text whatever it contains, including embeds from other yjs bindings.
+
+import { EditorState } from '@codemirror/state'
+import { describe, expect, it } from 'vitest'
+import { applyUpdate, Doc, Map as SharedMap, XmlText } from 'yjs'
+import { BoardEdits } from '../../../../src/elements/documents/board/card-and-column-edits.ts'
+import { readBoard } from '../../../../src/elements/documents/board/document-reader.ts'
+import { diffLines, shownLengthMax, shownTextsOf } from '../../../../src/elements/documents/editor/line-diff.ts'
+import { deletePlainText, plainTextChangesOf, plainTextOf } from '../../../../src/elements/documents/plain-text.ts'
+import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
+import { bytesOf } from '../../services/documents/raw-updates.ts'
+
+/** An update of client 7 with one item at the start of the text. */
+const itemInText = (contentType: number, ...content: readonly (number | string)[]) =>
+  bytesOf(1, 1, 7, 0, contentType, 1, 'text', content, 0)
+
+describe.each([
+  ['an embedded string', itemInText(5, '"abcdef"'), 1],
+  ['an embedded number', itemInText(5, '5'), 1],
+  ['the values of an array', itemInText(8, 3, 120, 120, 120), 3],
+  ['bytes', itemInText(3, 'abc'), 1],
+])('%s in a text', (_name, update, length) => {
+  it('takes as many positions in the editor as in the document, and can be deleted', () => {
+    const doc = new Doc()
+    const text = doc.getText('text')
+    const editor = follow(doc)
+    applyUpdate(doc, update)
+    text.insert(editor().length, 'precious')
+    expect([editor(), plainTextOf(text)]).toEqual(Array(2).fill(`${'\ufffc'.repeat(length)}precious`))
+    deletePlainText(text, 0, length)
+    expect([editor(), text.toString(), text.length]).toEqual(['precious', 'precious', 8])
+  })
+})
+
+it('an editor follows transactions of many insertions, deletions and formats', () => {
+  const random = new SeededRandom(1)
+  const doc = new Doc()
+  const text = doc.getText('text')
+  const editor = follow(doc)
+  const edit = () => {
+    const at = random.between(0, text.length)
+    const length = random.between(0, Math.min(4, text.length - at))
+    random.pick([
+      () => text.insert(at, `${random.between(0, 99_999)}`),
+      () => {
+        const before = text.toString()
+        deletePlainText(text, at, length)
+        expect(text.toString()).toBe(before.slice(0, at) + before.slice(at + length))
+      },
+      () => text.format(at, length, { bold: true }),
+    ])()
+  }
+  for (let round = 0; round < 200; round++) {
+    doc.transact(() => Array.from({ length: 6 }, edit))
+    expect(editor()).toBe(text.toString())
+  }
+})
+
+it('a card whose text cannot be converted to a string is shown, and can be edited', () => {
+  const doc = new Doc()
+  const text = new XmlText()
+  doc.getMap('cards').set('card', new SharedMap([['text', text]]))
+  text.insertEmbed(0, JSON.parse('{"toString":1}'))
+  const shown = () => readBoard(doc).columns[0]!.cards.map(card => card.text)
+  expect(shown()).toEqual(['\ufffc'])
+  new BoardEdits(doc).startCardTextEdit('card')('milk')
+  expect(shown()).toEqual(['milk'])
+})
+
+it('a card or column with an empty id, which no selector can name, is not shown', () => {
+  const doc = new Doc()
+  doc.getMap('cards').set('', new SharedMap())
+  doc.getMap('columns').set('', { title: 'nameless', order: '1' })
+  expect(readBoard(doc)).toEqual(readBoard(new Doc()))
+})
+
+it.each([
+  ['its first half', 'a\u{1f600}b', 'a\u{1f601}b'],
+  ['its second half', 'a\u{1f600}b', 'a\u{1f200}b'],
+])('an emoji on a card is replaced whole by one that shares %s', (_name, before, typed) => {
+  const doc = new Doc()
+  const edits = new BoardEdits(doc)
+  edits.startCardTextEdit(edits.addCard(before, { column: 'todo', index: 0 }))(typed)
+  expect(readBoard(doc).columns[0]!.cards[0]!.text).toBe(typed)
+})
+
+it('a version can be looked at, and so restored, after a writer has added megabytes to the text', () => {
+  const texts = shownTextsOf(diffLines('first\nprecious', `first\n${'a\n'.repeat(shownLengthMax)}last`))
+  expect(texts.slice(0, 2)).toEqual(['first', 'precious'])
+  expect(texts[2]).toMatch(/^a\n.*….*\nlast$/s)
+  expect(texts.join('').length).toBeLessThan(shownLengthMax)
+})
+
+/** Returns what an editor shows that has been told all changes. */
+function follow(doc: Doc): () => string {
+  let state = EditorState.create()
+  doc.getText('text').observe(event => {
+    state = state.update({ changes: plainTextChangesOf(event) }).state
+  })
+  return () => state.doc.toString()
+}

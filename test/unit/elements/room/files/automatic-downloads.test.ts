@@ -1,0 +1,50 @@
+// Which files a page downloads without a click.
+
+import { expect, it } from 'vitest'
+import { AutomaticDownloads, automaticBytesMax } from '../../../../../src/elements/room/files/automatic-downloads.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+
+const [ann, bob, eve] = [peerId('ann'), peerId('bob'), peerId('eve')]
+const file = (id: string, size: number, ...seeders: (typeof ann)[]) => ({ id, size, seeders })
+
+it('downloads each file once, and none that the user has removed', () => {
+  const downloads = new AutomaticDownloads()
+  expect(downloads.begin(file('a', 1000, ann))).toBe(true)
+  expect(downloads.begin(file('a', 1000, ann))).toBe(false)
+  downloads.exclude('b')
+  expect(downloads.begin(file('b', 1000, ann))).toBe(false)
+})
+
+it('small files of others still come after a member has offered all that it can', () => {
+  const downloads = new AutomaticDownloads()
+  let bytes = 0
+  for (let size = automaticBytesMax; size >= 1; size /= 2) {
+    while (downloads.begin(file(`${bytes}`, size, eve))) bytes += size
+  }
+  expect(bytes).toBe(automaticBytesMax / 2)
+  expect(downloads.begin(file('notes', 10_000_000, ann))).toBe(true)
+  expect(downloads.begin(file('slides', 50_000_000, bob))).toBe(true)
+})
+
+it('who offers the files of others, too, does not keep them from coming', () => {
+  const downloads = new AutomaticDownloads()
+  downloads.begin(file('large', automaticBytesMax / 2, eve))
+  expect(downloads.begin(file('notes', 1000, eve))).toBe(false)
+  expect(downloads.begin(file('notes', 1000, eve, ann))).toBe(true)
+})
+
+it('tiny files are limited in number', () => {
+  const downloads = new AutomaticDownloads()
+  const begun = Array.from({ length: 1_000 }, (_, number) => downloads.begin(file(`${number}`, 1, eve)))
+  expect(begun.filter(Boolean)).toHaveLength(256)
+})
+
+it('a resumed download counts once, with the bytes that it lacks, unless it needed a click', () => {
+  const downloads = new AutomaticDownloads()
+  const halfDone = { id: 'half', size: automaticBytesMax / 2, bytes: automaticBytesMax / 4 }
+  for (const resumed of [halfDone, halfDone, { id: 'clicked', size: automaticBytesMax, bytes: 0 }])
+    downloads.countResumed(resumed)
+  const share = (3 / 8) * automaticBytesMax
+  expect(downloads.begin(file('a', share + 1, eve))).toBe(false)
+  expect(downloads.begin(file('a', share, eve))).toBe(true)
+})
