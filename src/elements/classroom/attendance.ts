@@ -51,12 +51,12 @@ export class Attendance {
 
   /** When there are too many seats, drops those that have been empty longest. */
   update(peers: ReadonlyMap<PeerId, RoomPeer>, lesson: Lesson, nowMs: number): void {
-    const { lecturers } = lesson
-    for (const page of lecturers) this.#seats.delete(page)
+    const { instructors } = lesson
+    for (const page of instructors) this.#seats.delete(page)
     for (const [student, seat] of this.#seats)
       if (seat.leftMs === null && !peers.has(student)) this.#seats.set(student, { ...seat, leftMs: nowMs })
     for (const [student, peer] of peers) {
-      if (lecturers.includes(student)) continue
+      if (instructors.includes(student)) continue
       if (this.#claims.get(student) !== peer.name) this.#claims.delete(student)
       this.#claims.set(student, peer.name)
       const { joinedMs = nowMs } = this.#seats.get(student) ?? {}

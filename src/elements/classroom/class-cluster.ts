@@ -41,7 +41,7 @@ const openTimeoutMs = 45_000
 
 export interface ClassClusterOptions {
   readonly room: Room
-  readonly session: Pick<ClassSession, 'isLecturer' | 'lesson' | 'summary'> & {
+  readonly session: Pick<ClassSession, 'isInstructor' | 'lesson' | 'summary'> & {
     readonly roster: Pick<ClassSession['roster'], 'removed'>
   }
   readonly runId: string
@@ -118,9 +118,9 @@ export class ClassCluster {
     this.nameOf = nameOf
     this.#live = live
     this.uneventfulTimers = exercises?.uneventfulTimers ?? []
-    this.player = exercises === null || options.session.isLecturer ? null : new NodePlayer(live.cluster, exercises)
+    this.player = exercises === null || options.session.isInstructor ? null : new NodePlayer(live.cluster, exercises)
     live.cluster.watch(event => this.#observeOwnNode(event))
-    if (options.session.isLecturer) this.#faults = new ClassFaults(live.cluster)
+    if (options.session.isInstructor) this.#faults = new ClassFaults(live.cluster)
   }
 
   static async open(options: ClassClusterOptions): Promise<ClassCluster> {
@@ -133,16 +133,16 @@ export class ClassCluster {
     const isUnused = globalThis.navigator?.userActivation?.hasBeenActive === false
     if (isUnused && lab.onRealPeers?.wallet !== undefined) pageMiner.stop('user')
     // Where nodes come and go with the students, the instructor runs the first one, which often coordinates the rest.
-    const lecturerHosts = !isGroup && lab.onRealPeers?.hasNodePerParticipant === true
+    const instructorHosts = !isGroup && lab.onRealPeers?.hasNodePerParticipant === true
     const { signal, clear } = deadline(openTimeoutMs, options.signal)
     const shared = {
       name: clusterNameOf(options.groupIndex ?? 0),
       runId,
-      isClient: session.isLecturer && !lecturerHosts,
+      isClient: session.isInstructor && !instructorHosts,
       permissions: classPermissions(() => session.lesson, runId),
       signal,
       // A browser keeps only a few saved runs. After a reload, the students hand the groups' manifests back.
-      ...(isGroup && session.isLecturer && { store: memoryClusterStore() }),
+      ...(isGroup && session.isInstructor && { store: memoryClusterStore() }),
     }
     const nameOf = rememberNames(options)
     const live = await LiveLabSession.open({
@@ -155,7 +155,7 @@ export class ClassCluster {
       onError,
       async openCluster(settings) {
         await options.prepare()
-        const participants = lecturerHosts ? [room.self, ...hosts] : hosts
+        const participants = instructorHosts ? [room.self, ...hosts] : hosts
         if (isNew) return await createCluster(room, { ...settings, ...shared, participants, readyTimeoutMs })
         if (hosts.includes(room.self)) await waitForHosts(options, connectUntilMs)
         return await joinCluster(room, { ...settings, ...shared })
@@ -290,7 +290,7 @@ export class ClassCluster {
 function rememberNames({ room, session, translator }: ClassClusterOptions): ClassCluster['nameOf'] {
   const names = new Map<PeerId, string>()
   return peer => {
-    if (session.lesson.lecturers.includes(peer)) return ''
+    if (session.lesson.instructors.includes(peer)) return ''
     // The name may be the reason for the removal, and it would stay on the projector for the rest of the run.
     if (session.roster.removed.includes(peer)) {
       const t = translator()

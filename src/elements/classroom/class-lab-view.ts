@@ -11,7 +11,7 @@ export type FirstLab = { readonly protocol: string } & Partial<
 
 export interface ClassLabOptions {
   /** The instructor's lab is broadcast to the class, so it must not open links from the URL by itself. */
-  readonly isLecturer: boolean
+  readonly isInstructor: boolean
   /**
    * If false, the lab only follows the instructor: it has no panels and ignores input, but screen readers can still
    * read it.
@@ -26,12 +26,12 @@ export interface ClassLabOptions {
 
 export function renderClassLab(
   firstLab: FirstLab,
-  { isLecturer, isFree, isHidden, isProjected, changed }: ClassLabOptions,
+  { isInstructor, isFree, isHidden, isProjected, changed }: ClassLabOptions,
 ): TemplateResult {
   const { protocol, scenario, seed, nodes, mutant, options, beside } = firstLab
   return html`<swarm-lab class=${isHidden ? 'joining' : nothing} loading="eager" run-on="off" protocol=${protocol} scenario=${scenario || nothing}
     seed=${seed || nothing} nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
-    ?compact=${!isFree || isProjected} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'} links=${isLecturer ? 'off' : nothing}
+    ?compact=${!isFree || isProjected} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'} links=${isInstructor ? 'off' : nothing}
     @swarm-run=${changed}></swarm-lab>`
 }
 

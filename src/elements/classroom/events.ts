@@ -1,9 +1,9 @@
 // DOM events of <swarm-classroom>.
 
 /** Fired when the user joins or starts a class. */
-export class ClassJoinedEvent extends CustomEvent<{ readonly classCode: string; readonly isLecturer: boolean }> {
-  constructor(classCode: string, isLecturer: boolean) {
-    super('swarm-class-joined', { detail: { classCode, isLecturer }, bubbles: true, composed: true })
+export class ClassJoinedEvent extends CustomEvent<{ readonly classCode: string; readonly isInstructor: boolean }> {
+  constructor(classCode: string, isInstructor: boolean) {
+    super('swarm-class-joined', { detail: { classCode, isInstructor }, bubbles: true, composed: true })
   }
 }
 

@@ -75,15 +75,15 @@ export function renderGroupName({
   session,
   t,
 }: Pick<GroupsViewOptions, 'session' | 't'>): TemplateResult | typeof nothing {
-  const { lesson, group, isLecturer, present } = session
+  const { lesson, group, isInstructor, present } = session
   if (group === null || !isSplit(lesson)) return nothing
   const number = groupsOf(lesson).indexOf(group) + 1
   const others = membersOf(group).filter(student => present.has(student))
   const names = new Intl.ListFormat(t.language).format(
     others.map(student => studentNameOf(lesson, student, present.get(student)?.name)),
   )
-  return html`<p class="group-name" role="status"><strong>${isLecturer ? t('Group {number}', { number }) : t('You are in group {number}.', { number })}</strong>
-    ${isLecturer || names === '' ? names : t('Your group also includes {names}.', { names })}</p>`
+  return html`<p class="group-name" role="status"><strong>${isInstructor ? t('Group {number}', { number }) : t('You are in group {number}.', { number })}</strong>
+    ${isInstructor || names === '' ? names : t('Your group also includes {names}.', { names })}</p>`
 }
 
 export function renderGroups(options: GroupsViewOptions & GroupCommandOptions): TemplateResult | typeof nothing {

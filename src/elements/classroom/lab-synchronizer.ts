@@ -52,7 +52,7 @@ export interface LabSynchronizerOptions {
   readonly session: ClassSession
   /** Supplies the labels for the summary's diagram. `labTexts` belongs to `liveLab`. */
   readonly texts: () => { readonly labTexts: LabTexts | null; readonly t: Translator }
-  readonly showError: (key: 'runNotFound' | 'runNotOpened' | 'onlyLecturer' | 'runProblem' | null) => void
+  readonly showError: (key: 'runNotFound' | 'runNotOpened' | 'onlyInstructor' | 'runProblem' | null) => void
 }
 
 export class LabSynchronizer {
@@ -105,8 +105,8 @@ export class LabSynchronizer {
   /** Whether the page shows the summary of a live run in place of the lab. */
   get showsSummary(): boolean {
     const { room, session } = this.#options
-    const { isLecturer, lesson } = session
-    if (isLecturer || lesson.shown?.type !== 'live') return false
+    const { isInstructor, lesson } = session
+    if (isInstructor || lesson.shown?.type !== 'live') return false
     return !mayUseLab(lesson, room.self) || this.#run === null || this.#run.runId !== session.group?.runId
   }
 
@@ -148,13 +148,13 @@ export class LabSynchronizer {
   /** Called after each update of the page. A student's page has no lab while it shows the summary. */
   update(lab: SwarmLab | null): void {
     const { room, session } = this.#options
-    const { isLecturer, isLeading, lesson } = session
-    if (isLecturer && lab === null) return
-    if (isLecturer && lab !== this.#lab) this.#watch(lab!)
+    const { isInstructor, isLeading, lesson } = session
+    if (isInstructor && lab === null) return
+    if (isInstructor && lab !== this.#lab) this.#watch(lab!)
     this.#lab = lab
     const runId = session.group?.runId ?? null
     const part = JSON.stringify(
-      isLecturer
+      isInstructor
         ? [isLeading, session.hasAdoptedLesson]
         : [lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
     )
@@ -164,10 +164,10 @@ export class LabSynchronizer {
     }
     this.#part = part
     // A run that the lesson no longer names may still be opening, which would hold up the next one.
-    if (!isLecturer || this.#shown === null) void this.#keepRuns(lesson.shown)
+    if (!isInstructor || this.#shown === null) void this.#keepRuns(lesson.shown)
     // An instructor's tab follows only once, to pick up the lesson from the tab that led before it.
-    if (!isLecturer || this.#shown === null) void this.#follow()
-    if (isLecturer) this.#applyLesson()
+    if (!isInstructor || this.#shown === null) void this.#follow()
+    if (isInstructor) this.#applyLesson()
     this.#run?.player?.handBack(isHandedBack(lesson, this.#run.runId, room.self))
   }
 
@@ -189,7 +189,7 @@ export class LabSynchronizer {
   /** The students who are present. */
   get #students(): readonly PeerId[] {
     const { present, lesson, roster } = this.#options.session
-    return [...present.keys()].filter(id => !lesson.lecturers.includes(id) && !roster.removed.includes(id))
+    return [...present.keys()].filter(id => !lesson.instructors.includes(id) && !roster.removed.includes(id))
   }
 
   /** Starts the lab's current setup as a live run on the first of these students' devices. Instructor only. */
@@ -328,7 +328,7 @@ export class LabSynchronizer {
     this.#summarize()
     const shown = this.#shown
     // After a reload, the instructor's page joins every group's run again. It keeps looking for any that it misses.
-    if (!session.isLecturer || shown?.type !== 'live' || !isSplit({ shown })) return
+    if (!session.isInstructor || shown?.type !== 'live' || !isSplit({ shown })) return
     for (const index of shown.groups.keys()) this.#runs.open(shown, index).catch(() => {})
   }
 
@@ -338,7 +338,7 @@ export class LabSynchronizer {
     const [run, lab, { labTexts, t }] = [this.#run, this.#lab, texts()]
     if (run === null || labTexts === null || this.#isBusy) return
     const isRecorder = isSplit(session.lesson)
-      ? !session.isLecturer && run.isFirstHost
+      ? !session.isInstructor && run.isFirstHost
       : session.isLeading && lab?.session === run.session
     if (!isRecorder) {
       session.withdrawSummary()
@@ -350,9 +350,9 @@ export class LabSynchronizer {
     const isPaused = lab?.session === run.session && !lab.playback.isPlaying
     session.publishSummary(() => {
       const { atMs } = run.session
-      const summary = summarizeRun(run, { labTexts, t, isPaused: isPaused && session.isLecturer })
+      const summary = summarizeRun(run, { labTexts, t, isPaused: isPaused && session.isInstructor })
       // A student who has rewound their own lab stays there, while the group sees the present.
-      if (isPaused && !session.isLecturer) run.session.goToTime(atMs)
+      if (isPaused && !session.isInstructor) run.session.goToTime(atMs)
       return summary
     })
   }
@@ -382,14 +382,16 @@ export class LabSynchronizer {
     const { host, session } = this.#options
     if (shown.type === 'simulated') {
       await this.#keepRuns(shown)
-      if (this.#lab !== null) await followSimulatedRun(this.#lab, shown, session.isLecturer)
+      if (this.#lab !== null) await followSimulatedRun(this.#lab, shown, session.isInstructor)
       return
     }
     this.#liveLab = await requireLab(shown.attributes.protocol)
     host.requestUpdate()
     if (this.#isClosed) return
     void this.#keepRuns(shown)
-    const index = session.isLecturer ? shown.projected : shown.groups.findIndex(({ runId }) => runId === this.#ownRunId)
+    const index = session.isInstructor
+      ? shown.projected
+      : shown.groups.findIndex(({ runId }) => runId === this.#ownRunId)
     if (shown.groups[index] === undefined) return
     const run = await this.#runs.open(shown, index)
     if (run !== this.#run) this.#switchTo(run)
@@ -397,7 +399,7 @@ export class LabSynchronizer {
     if (lab === null) return
     const isShown = lab.session === run.session
     if (!isShown) await showRun(lab, run)
-    if (session.isLecturer || !isSplit({ shown })) followClassRun(lab, shown.atMs)
+    if (session.isInstructor || !isSplit({ shown })) followClassRun(lab, shown.atMs)
     else if (!isShown) followClassRun(lab, null)
   }
 
@@ -405,7 +407,7 @@ export class LabSynchronizer {
     this.#run?.stopRecording()
     this.#run = run
     this.#options.host.requestUpdate()
-    if (!this.#options.session.isLecturer) return
+    if (!this.#options.session.isInstructor) return
     this.#previousRecording = this.#recording
     this.#recording = run.session
   }
@@ -418,8 +420,8 @@ export class LabSynchronizer {
 
   /** Closes the runs that this page no longer needs. */
   #keepRuns(shown: ShownRun | null): Promise<void> {
-    const { isLecturer } = this.#options.session
-    const runIds = groupsOf({ shown }).flatMap(({ runId }) => (isLecturer || runId === this.#ownRunId ? [runId] : []))
+    const { isInstructor } = this.#options.session
+    const runIds = groupsOf({ shown }).flatMap(({ runId }) => (isInstructor || runId === this.#ownRunId ? [runId] : []))
     if (this.#run !== null && !runIds.includes(this.#run.runId)) this.#run = null
     return this.#runs.keepOnly(runIds)
   }
@@ -445,7 +447,7 @@ export class LabSynchronizer {
   }
 
   #showRunProblem(why: string): void {
-    this.#options.showError(why.startsWith('fault: ') ? 'onlyLecturer' : 'runProblem')
+    this.#options.showError(why.startsWith('fault: ') ? 'onlyInstructor' : 'runProblem')
     console.warn(why.slice(0, errorLengthMax))
   }
 }

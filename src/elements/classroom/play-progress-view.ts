@@ -43,7 +43,7 @@ export function nextTimerText(
 
 /** Whether the instructor is showing a played run in which no student has been asked anything yet. */
 export function isBeforeFirstQuestion({ attributes, cluster }: ClassCluster, session: ClassSession): boolean {
-  if (!session.isLecturer || !attributes.isPlayed) return false
+  if (!session.isInstructor || !attributes.isPlayed) return false
   const reports = cluster.nodes.map(({ peer }) => session.progressOf(peer))
   return !reports.some(progress => progress !== null && (progress.isWaiting || progress.answerCount > 0))
 }
@@ -73,7 +73,7 @@ export function renderPlayStatus(
     ? html`<p class="news" role="timer">${t('No student has had a question yet.')} ${countdown()}</p>`
     : html`<p class="news" role="status">${awaited.length === 0 ? t('No node is waiting for an answer.') : t('Waiting for an answer from {nodes}.', { nodes: new Intl.ListFormat(t.language).format(awaited) })}</p>`
   const choices = run.cluster.nodes
-    .filter(({ isBot, peer }) => !isBot && !session.lesson.lecturers.includes(peer))
+    .filter(({ isBot, peer }) => !isBot && !session.lesson.instructors.includes(peer))
     .map(
       ({
         id,

@@ -134,7 +134,7 @@ export function renderBallot(session: ClassSession, t: Translator): TemplateResu
         )}</div>`
     }
     <p role="status">${own === null ? nothing : phase === 'counted' ? t('You predicted: {option}.', { option: options[own] ?? '' }) : t('You predict: {option}. You can change it until the predictions are shown.', { option: options[own] ?? '' })}
-      ${phase === 'open' && session.isPredictionPending && session.lecturer === null ? t('It will be sent when the instructor is back.') : nothing}</p>
+      ${phase === 'open' && session.isPredictionPending && session.instructor === null ? t('It will be sent when the instructor is back.') : nothing}</p>
   </section>`
 }
 

@@ -7,7 +7,7 @@ import { keyMomentsOf } from '../../lab/key-moments.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
 import { SimulatedRun } from '../../lab/simulated-run.ts'
 import { besideBytesMax, linkBytesMax, type ShownRun } from '../../services/classroom/lesson.ts'
-import { lecturerActions } from '../lab/panels/lecturer-actions.ts'
+import { instructorActions } from '../lab/panels/instructor-actions.ts'
 import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
 import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
@@ -55,23 +55,23 @@ export function goToFirstKeyMoment(session: LabSession): void {
 export async function followSimulatedRun(
   lab: SwarmLab,
   { link, beside, isPlaying, isAtEnd }: Extract<ShownRun, { type: 'simulated' }>,
-  isLecturer: boolean,
+  isInstructor: boolean,
 ): Promise<void> {
   const { session } = lab
   const isOpen = session?.run instanceof SimulatedRun && runIn(serializeShareLink(session.run, 0)) === runIn(link)
   if (isOpen) advanceTo(session, parseShareLink(link).position)
-  else await lab.openSession(isLecturer ? openFromShareLink(link) : openRunOfLecturer(link))
+  else await lab.openSession(isInstructor ? openFromShareLink(link) : openRunOfInstructor(link))
   if (isAtEnd && lab.session !== null) lab.session.play((lab.session.run.endMs ?? 0) - lab.session.atMs) // no event marks it
   lab.beside = beside
   play(lab, isPlaying)
 }
 
 /** Marks the run's actions as the instructor's, so that a student's captions do not attribute them to "you". */
-export async function openRunOfLecturer(link: string): Promise<OpenedSession> {
+export async function openRunOfInstructor(link: string): Promise<OpenedSession> {
   const opened = await openFromShareLink(link)
   const { run } = opened.session
   if (run instanceof SimulatedRun)
-    for (const { action } of run.experiment.manualActions ?? []) lecturerActions.add(action)
+    for (const { action } of run.experiment.manualActions ?? []) instructorActions.add(action)
   return opened
 }
 

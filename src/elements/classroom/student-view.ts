@@ -142,12 +142,12 @@ function runStateText({ room, session: { lesson, summary }, run, t }: StudentVie
 }
 
 function connectionText({ classCode, room, session, t }: StudentViewOptions): string {
-  const lecturer = session.lecturer === null ? undefined : room.peers.get(session.lecturer)
-  if (lecturer !== undefined)
+  const instructor = session.instructor === null ? undefined : room.peers.get(session.instructor)
+  if (instructor !== undefined)
     return t('Connected to the instructor: {route}.', {
-      route: t(routeMessages[stepOfPeerConnection(lecturer.route)]),
+      route: t(routeMessages[stepOfPeerConnection(instructor.route)]),
     })
-  if (session.lesson.lecturers.length === 0)
+  if (session.lesson.instructors.length === 0)
     return t('Looking for the class {code}. If this takes long, check the code and your network.', {
       code: formatCode(classCode),
     })

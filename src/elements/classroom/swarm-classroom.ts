@@ -31,10 +31,10 @@ import type { ClassConnections } from './connection-check.ts'
 import { ClassJoinedEvent } from './events.ts'
 import type { SkippedGroups } from './groups-view.ts'
 import { initialClass } from './initial-class.ts'
+import { renderInstructorView } from './instructor-view.ts'
 import { classLink } from './join-link.ts'
 import { LabChoice } from './lab-choice.ts'
 import { LabSynchronizer } from './lab-synchronizer.ts'
-import { renderLecturerView } from './lecturer-view.ts'
 import { LinkedRun } from './linked-run.ts'
 import { renderRunSummary } from './run-summary-view.ts'
 import { claimClass, forgetClass, hasSavedClass, restoreSavedClass, saveClass } from './saved-class.ts'
@@ -66,7 +66,7 @@ const errorMessages = {
   runNotOpened: msg(
     'Could not open the run. Reload the page. If it fails again, the instructor can choose another scenario or node count. See the browser console for details.',
   ),
-  onlyLecturer: msg('Only the instructor can do this.'),
+  onlyInstructor: msg('Only the instructor can do this.'),
   runProblem: msg('Part of the run failed, so this view may be incomplete. See the browser console for details.'),
 }
 
@@ -75,7 +75,7 @@ const errorMessages = {
  * predictions.
  *
  * @tag swarm-classroom
- * @fires {CustomEvent} swarm-class-joined - The user started or joined a class. `detail` has `classCode` and `isLecturer`.
+ * @fires {CustomEvent} swarm-class-joined - The user started or joined a class. `detail` has `classCode` and `isInstructor`.
  * @fires {CustomEvent} swarm-run - The class's lab opened a run. `detail.session` holds it.
  * @slot - Content that is shown until the user starts or joins a class.
  * @csspart button
@@ -299,7 +299,7 @@ export class SwarmClassroom extends LitElement {
   /** A resumed run may have ended while the instructor was away, so the page joins it only once a student is back in it. */
   get #isAwaitingRun(): boolean {
     const session = this.joined?.session
-    return this.#firstLab === null && session?.isLecturer === true && session.isRunUnattended
+    return this.#firstLab === null && session?.isInstructor === true && session.isRunUnattended
   }
 
   get #namedLab(): FirstLab {
@@ -315,12 +315,12 @@ export class SwarmClassroom extends LitElement {
     if (this.joined === null) return
     const { classCode, records, session, room, lab } = this.joined
     const { shown } = session.lesson
-    if (session.isLecturer) records.attendance.update(session.present, session.lesson, Date.now())
+    if (session.isInstructor) records.attendance.update(session.present, session.lesson, Date.now())
     // Only admitted students receive the lesson.
     else if (session.lesson.revision > 0 && remembered('admitted class') !== classCode)
       remember('admitted class', classCode)
     const stems = session.lesson.generatedNameStems
-    if (!session.isLecturer)
+    if (!session.isInstructor)
       setClientAlias(generatedNameOf(stems.length > 0 ? stems : animalsIn(this.#language.t), room.self))
     if (lab.showsSummary) this.#firstLab = null
     else if (shown !== null && !this.#isAwaitingRun) this.#firstLab ??= { protocol: protocolOf(shown) }
@@ -332,7 +332,7 @@ export class SwarmClassroom extends LitElement {
     // The page can use this to hide its own navigation.
     this.toggleAttribute(
       'data-projecting',
-      this.joined?.session.isLecturer === true && this.joined.records.isProjecting,
+      this.joined?.session.isInstructor === true && this.joined.records.isProjecting,
     )
     this.joined?.lab.update(this.#lab)
     if (this.joined !== null) this.#replaceTakenNames(this.joined)
@@ -349,7 +349,7 @@ export class SwarmClassroom extends LitElement {
     return html`<section part="classroom" aria-label=${this.#language.t('Live class')}>
       ${this.#connectionNotice.render()}
       ${this.joined === null && this.joining === null ? renderSharedRun() : nothing}
-      ${this.joined === null ? this.#renderEntrance() : this.joined.recoveryCode === null ? this.#renderStudent(this.joined) : this.#renderLecturer(this.joined, this.joined.recoveryCode)}
+      ${this.joined === null ? this.#renderEntrance() : this.joined.recoveryCode === null ? this.#renderStudent(this.joined) : this.#renderInstructor(this.joined, this.joined.recoveryCode)}
     </section>`
   }
 
@@ -405,7 +405,7 @@ export class SwarmClassroom extends LitElement {
     })
   }
 
-  #renderLecturer(joined: JoinedClass, recoveryCode: string): TemplateResult {
+  #renderInstructor(joined: JoinedClass, recoveryCode: string): TemplateResult {
     const { classCode, keyHash, session, lab, records } = joined
     const linked = this.#linkedRun.protocol
     const { shown } = session.lesson
@@ -413,7 +413,7 @@ export class SwarmClassroom extends LitElement {
     const isOffered = linked !== null || (this.#isNamedLabOffered && this.protocol !== current)
     const open = () => (linked === null ? this.#chooseLab(this.#namedLab) : this.#chooseLinkedRun(linked))
     const title = isOffered ? this.#labChoice.titleOf(linked ?? this.protocol, this.#language.code) : null
-    return renderLecturerView({
+    return renderInstructorView({
       classCode,
       keyHash,
       recoveryCode,
@@ -460,9 +460,9 @@ export class SwarmClassroom extends LitElement {
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
     if (this.#firstLab === null) return nothing
     const isHidden = this.joined?.lab.isJoiningRun === true
-    const isLecturer = this.joined?.session.isLecturer === true
+    const isInstructor = this.joined?.session.isInstructor === true
     return renderClassLab(this.#firstLab, {
-      isLecturer,
+      isInstructor,
       isFree,
       isHidden,
       isProjected: this.joined?.records.isProjecting === true,

@@ -6,14 +6,14 @@ import { groupOf, isSplit } from './groups.ts'
 import { type Lesson, mayUseLab, roleOf } from './lesson.ts'
 
 export function classPermissions(lesson: () => Lesson, runId: string): ClusterPermissions {
-  const isLecturer = (peer: PeerId) => lesson().lecturers.includes(peer)
+  const isInstructor = (peer: PeerId) => lesson().instructors.includes(peer)
   const isInGroup = (peer: PeerId) => !isSplit(lesson()) || groupOf(lesson(), peer)?.runId === runId
   return {
-    mayStart: isLecturer,
+    mayStart: isInstructor,
     mayJoin: isInGroup,
     // A network adversary may disturb links, but not nodes.
     mayInject: (peer, fault) =>
-      isLecturer(peer) || (isInGroup(peer) && !('node' in fault) && roleOf(lesson(), peer) === 'adversary'),
-    mayRequest: peer => isLecturer(peer) || (isInGroup(peer) && mayUseLab(lesson(), peer)),
+      isInstructor(peer) || (isInGroup(peer) && !('node' in fault) && roleOf(lesson(), peer) === 'adversary'),
+    mayRequest: peer => isInstructor(peer) || (isInGroup(peer) && mayUseLab(lesson(), peer)),
   }
 }

@@ -110,18 +110,18 @@ export class ClassSession {
     this.#groupSummaries = room.records('group summary', nullable(runSummary))
     this.#progress = room.records('play progress', playProgress)
     this.#channel = room.channel('predictions', { request: prediction, response: empty })
-    if (this.isLecturer) this.#record.restore(contentOf(storedLesson), Math.max(1, storedLesson.revision))
+    if (this.isInstructor) this.#record.restore(contentOf(storedLesson), Math.max(1, storedLesson.revision))
     const memberChanges = new Throttle<'members', true>(() => changeIntervalMsPerMember * room.peers.size, changed)
     const membersChanged = () => memberChanges.receive('members', true)
     this.#stopFunctions = [
       this.#record.subscribe(() => {
         this.#lesson = null
-        if (this.isLecturer) this.#lessonChanged()
+        if (this.isInstructor) this.#lessonChanged()
         changed()
       }),
       this.roster.subscribe(() => {
         this.#lesson = null
-        if (this.isLecturer) this.#withdrawRemovedPredictions()
+        if (this.isInstructor) this.#withdrawRemovedPredictions()
         membersChanged()
       }),
       this.#summary.subscribe(changed),
@@ -141,13 +141,13 @@ export class ClassSession {
     if (room.peers.size > 0) this.#meetClass()
   }
 
-  get isLecturer(): boolean {
+  get isInstructor(): boolean {
     return this.roster.isOwner
   }
 
   /** Whether this is the instructor's tab that the students are connected to. The instructor may have others. */
   get isLeading(): boolean {
-    return this.isLecturer && this.roster.owner === this.#room.self
+    return this.isInstructor && this.roster.owner === this.#room.self
   }
 
   get lesson(): Lesson {
@@ -161,14 +161,14 @@ export class ClassSession {
     this.#lesson = {
       ...(this.#record.value ?? emptyLesson),
       revision: this.#record.version,
-      lecturers: [...new Set(owner === null ? ownerTabs : [...ownerTabs, owner])],
+      instructors: [...new Set(owner === null ? ownerTabs : [...ownerTabs, owner])],
       roles: members.flatMap(({ id, role }) => (isStudentRole(role) ? [{ student: id, role }] : [])),
     }
     return this.#lesson
   }
 
   /** The instructor's tab; null while it is away. */
-  get lecturer(): PeerId | null {
+  get instructor(): PeerId | null {
     const { owner } = this.roster
     return owner !== null && (owner === this.#room.self || this.#room.peers.has(owner)) ? owner : null
   }
@@ -279,7 +279,7 @@ export class ClassSession {
   /** The group whose run this page shows: a student's own, or the one that the instructor is projecting. */
   get group(): LessonGroup | null {
     const { lesson } = this
-    if (!this.isLecturer) return groupOf(lesson, this.#room.self)
+    if (!this.isInstructor) return groupOf(lesson, this.#room.self)
     return lesson.shown?.type === 'live' ? (lesson.shown.groups[lesson.shown.projected] ?? null) : null
   }
 
@@ -301,10 +301,10 @@ export class ClassSession {
   /** Call this periodically. It skips a summary that has not changed, or that would exceed the bandwidth limit. */
   publishSummary(summarize: () => RunSummary): void {
     const [nowMs, { self, peers }] = [performance.now(), this.#room]
-    if ((this.isLecturer && !this.isLeading) || nowMs < this.#nextSummaryMs) return
+    if ((this.isInstructor && !this.isLeading) || nowMs < this.#nextSummaryMs) return
     const summary = summarize()
-    if (deepEqual(summary, this.isLecturer ? this.#summary.value : this.#groupSummaries.get(self))) return
-    if (this.isLecturer) this.#summary.publish(summary)
+    if (deepEqual(summary, this.isInstructor ? this.#summary.value : this.#groupSummaries.get(self))) return
+    if (this.isInstructor) this.#summary.publish(summary)
     else this.#groupSummaries.publish(summary)
     // The limit applies both to the copies that this page sends and to those that the instructor gets from all groups.
     const bytes = encodeWithSchema(runSummary, summary).length * Math.max(peers.size, groupsOf(this.lesson).length)
@@ -359,7 +359,7 @@ export class ClassSession {
   }
 
   #meetClass(): void {
-    if (!this.isLecturer || this.#hasMetClass) return
+    if (!this.isInstructor || this.#hasMetClass) return
     this.#hasMetClass = true
     const cancel = startTimeout(resumeMs, () => {
       this.#isProvisional = false
@@ -371,7 +371,7 @@ export class ClassSession {
   /** Resolves, and so acknowledges the prediction, only once it has been saved. */
   async #receivePrediction(from: PeerId, { question, option }: Prediction): Promise<undefined> {
     const current = currentQuestionOf(this.lesson)
-    const isExpected = this.isLecturer && current?.id === question && current.phase === 'open'
+    const isExpected = this.isInstructor && current?.id === question && current.phase === 'open'
     if (!isExpected || option >= current.options.length) throw new RequestError('refused', 'the question is not open')
     if (this.#predictions.get(question)?.get(from) !== option) {
       this.#predictions.set(question, (this.#predictions.get(question) ?? new Map()).set(from, option))
@@ -397,12 +397,12 @@ export class ClassSession {
   }
 
   async #sendPrediction(): Promise<void> {
-    const [own, lecturer, question] = [this.#own, this.lecturer, currentQuestionOf(this.lesson)]
-    if (own === null || lecturer === null || own.receiver === lecturer) return
+    const [own, instructor, question] = [this.#own, this.instructor, currentQuestionOf(this.lesson)]
+    if (own === null || instructor === null || own.receiver === instructor) return
     if (question?.id !== own.question || question.phase !== 'open') return
     try {
-      await this.#channel.request(lecturer, { question: own.question, option: own.option })
-      own.receiver = lecturer
+      await this.#channel.request(instructor, { question: own.question, option: own.option })
+      own.receiver = instructor
       this.#changed()
     } catch {
       // The next interval tries again.

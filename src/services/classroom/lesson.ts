@@ -53,7 +53,7 @@ const group = record({
 })
 export type LessonGroup = Infer<typeof group>
 
-/** What the lecturer's lab shows, for all others to follow. */
+/** What the instructor's lab shows, for all others to follow. */
 const shownRun = variantOf({
   /** A share link, from which each page simulates the same run, and the lab's attribute that names runs to compare it with. */
   simulated: { link: textOf(linkBytesMax), beside: nullable(textOf(besideBytesMax)), isPlaying: bool, isAtEnd: bool },
@@ -78,7 +78,7 @@ const question = record({
   phase: enumOf('open', 'counted', 'closed'),
   /** How many chose each option; empty while the question is open. */
   counts: list(uint, optionsMax),
-  /** What happened: the index of an option, once the lecturer has marked it. */
+  /** What happened: the index of an option, once the instructor has marked it. */
   outcome: nullable(uint),
 })
 export type Question = Infer<typeof question>
@@ -107,14 +107,14 @@ export type LessonContent = Infer<typeof lessonContent>
 export interface Lesson extends LessonContent {
   readonly revision: number
   /** Every tab that the instructor has used for this class. */
-  readonly lecturers: readonly PeerId[]
+  readonly instructors: readonly PeerId[]
   /** A student in the audience knows only its own role. */
   readonly roles: readonly { readonly student: PeerId; readonly role: StudentRole }[]
 }
 
 export const emptyLesson: Lesson = {
   revision: 0,
-  lecturers: [],
+  instructors: [],
   shown: null,
   questions: [],
   roles: [],

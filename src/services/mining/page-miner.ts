@@ -7,7 +7,7 @@ import { MiningPool } from './mining-pool.ts'
 /** In the background, a worker rests for three quarters of the time. */
 const restFactorInBackground = 3
 
-/** Kept apart, so that the lecturer of a class cannot undo the choice of the user. */
+/** Kept apart, so that the instructor of a class cannot undo the choice of the user. */
 type MinerStopReason = 'user' | 'role'
 
 interface CurrentSearch {

@@ -50,7 +50,7 @@ class StudentInNode implements Student {
   }
 
   get hasInstructor(): boolean {
-    return this.#session.lecturer !== null
+    return this.#session.instructor !== null
   }
 
   seeLesson(): Promise<number> {

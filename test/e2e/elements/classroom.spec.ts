@@ -27,11 +27,11 @@ async function open(context: BrowserContext, query = ''): Promise<Page> {
   return page
 }
 
-async function startClass(context: BrowserContext, query = ''): Promise<{ lecturer: Page; student: Page }> {
-  const lecturer = await open(context, query)
-  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const { search } = new URL((await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
-  return { lecturer, student: await open(context, search) }
+async function startClass(context: BrowserContext, query = ''): Promise<{ instructor: Page; student: Page }> {
+  const instructor = await open(context, query)
+  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const { search } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  return { instructor, student: await open(context, search) }
 }
 
 const shownBy = (page: Page) =>
@@ -47,15 +47,15 @@ const ownNodeOn = (page: Page) => page.locator('.own-node').textContent()
 test('students follow the instructor, predict and host a run, which outlives the page of the instructor', async ({
   context,
 }) => {
-  const lecturer = await openWindow(context)
-  await lecturer.goto(`${pages.origin}demo/lab.html?protocol=raft&beside=split-vote`)
-  await lecturer.getByRole('link', { name: 'Classroom' }).press('Enter')
-  await expect(lecturer.getByText('A new class begins with “Raft')).toBeVisible()
-  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const code = (await lecturer.locator('.class-code').textContent())!
-  await lecturer.getByText('Recovery code', { exact: true }).click()
-  const recoveryCode = (await lecturer.locator('.recovery code').textContent())!
-  const { search } = new URL((await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  const instructor = await openWindow(context)
+  await instructor.goto(`${pages.origin}demo/lab.html?protocol=raft&beside=split-vote`)
+  await instructor.getByRole('link', { name: 'Classroom' }).press('Enter')
+  await expect(instructor.getByText('A new class begins with “Raft')).toBeVisible()
+  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const code = (await instructor.locator('.class-code').textContent())!
+  await instructor.getByText('Recovery code', { exact: true }).click()
+  const recoveryCode = (await instructor.locator('.recovery code').textContent())!
+  const { search } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
   expect(search).toMatch(new RegExp(`^\\?class=${code.replace('-', '')}\\w{24}$`))
   const [ann, ben] = [await open(context, search), await open(context)]
   await ben.getByLabel('Class code').fill('AAAA-AAAA')
@@ -67,51 +67,51 @@ test('students follow the instructor, predict and host a run, which outlives the
   await ben.getByRole('button', { name: 'Join a class' }).press('Enter')
   await ann.getByLabel('Your name').fill('Ann')
   await ann.getByLabel('Your name').press('Enter')
-  await expect(lecturer.locator('.seat', { hasText: 'Ann' })).toContainText('direct')
+  await expect(instructor.locator('.seat', { hasText: 'Ann' })).toContainText('direct')
   await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
 
-  await lecturer.getByRole('button', { name: 'Hide the class code' }).press('Enter')
-  await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
-  await lecturer.locator('swarm-lab').evaluate((lab: SwarmLab) => void lab.session!.goTo(20))
-  const shown = await shownBy(lecturer)
+  await instructor.getByRole('button', { name: 'Hide the class code' }).press('Enter')
+  await expect(instructor.locator('swarm-lab .player')).toBeVisible()
+  await instructor.locator('swarm-lab').evaluate((lab: SwarmLab) => void lab.session!.goTo(20))
+  const shown = await shownBy(instructor)
   for (const page of [ann, ben]) await expect.poll(() => shownBy(page)).toEqual(shown)
   await expect(ann.locator('.compared h3')).toHaveText('Split vote')
 
-  await lecturer.getByLabel('Question').fill('Yes, or no?')
-  await lecturer.getByLabel('Question').press('Enter')
+  await instructor.getByLabel('Question').fill('Yes, or no?')
+  await instructor.getByLabel('Question').press('Enter')
   for (const page of [ann, ben]) await page.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
-  await expect(lecturer.getByText('2 of 2 have predicted.')).toBeVisible()
-  await lecturer.getByRole('button', { name: 'Show the predictions' }).press('Enter')
-  await lecturer.getByLabel('What happened?').selectOption('No')
+  await expect(instructor.getByText('2 of 2 have predicted.')).toBeVisible()
+  await instructor.getByRole('button', { name: 'Show the predictions' }).press('Enter')
+  await instructor.getByLabel('What happened?').selectOption('No')
   await expect(ann.locator('.counts')).toContainText('This happened')
-  await lecturer.getByText('Save', { exact: true }).click()
-  const download = lecturer.waitForEvent('download')
-  await lecturer.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
+  await instructor.getByText('Save', { exact: true }).click()
+  const download = instructor.waitForEvent('download')
+  await instructor.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
   expect(await readFile(await (await download).path(), 'utf8')).toContain('"Yes, or no?",No,2,yes')
-  const recording = lecturer.waitForEvent('download')
-  await lecturer.getByRole('button', { name: 'Recording' }).press('Enter')
+  const recording = instructor.waitForEvent('download')
+  await instructor.getByRole('button', { name: 'Recording' }).press('Enter')
   expect((await recording).suggestedFilename()).toMatch(/^class-\w+-raft\.jsonl$/)
 
-  await lecturer.getByRole('button', { name: 'Run on student devices' }).press('Enter')
+  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
   for (const page of [ann, ben]) await expect(page.getByText('This device runs')).toBeVisible()
   await expect(ben.getByRole('table', { name: 'Nodes' })).toContainText('Ann')
   await expect(ben.getByText('No property is violated')).toBeVisible()
   await expect(ben.locator('swarm-lab')).toHaveCount(0)
-  await expect(lecturer.locator('.seat', { hasText: '(leader)' })).toHaveCount(1)
-  await lecturer.getByRole('button', { name: 'Partition left and right' }).press('Enter')
-  await expect(lecturer.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
-  await expect(lecturer.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
+  await expect(instructor.locator('.seat', { hasText: '(leader)' })).toHaveCount(1)
+  await instructor.getByRole('button', { name: 'Partition left and right' }).press('Enter')
+  await expect(instructor.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
+  await expect(instructor.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
   await expect(ann.getByText('You are on side')).toBeVisible()
   await expect(ann.getByText('The network is partitioned:')).toBeVisible()
-  await lecturer.getByLabel('Students may use the lab themselves').check()
+  await instructor.getByLabel('Students may use the lab themselves').check()
   await expect.poll(async () => (await shownBy(ann)).backend).toBe('tabs')
   await ann.getByRole('button', { name: 'More faults' }).press('Enter')
   await expect(ann.locator('form.request')).toBeVisible()
   await expect(
-    lecturer.locator('swarm-diagram').getByRole('button', { name: 'Heal the network' }).first(),
+    instructor.locator('swarm-diagram').getByRole('button', { name: 'Heal the network' }).first(),
   ).toBeVisible()
   await expect(ann.getByRole('button', { name: /Crash node|Heal the network|Restart/ })).toHaveCount(0)
-  await lecturer.close()
+  await instructor.close()
   await expect(ann.getByRole('status').first()).toContainText('The instructor is away')
   const { position = 0 } = await shownBy(ann)
   await expect.poll(async () => (await shownBy(ann)).position).toBeGreaterThan(position)
@@ -150,39 +150,39 @@ test('students follow the instructor, predict and host a run, which outlives the
 })
 
 test('a removed student stays out, and the instructor decides about newcomers', async ({ context }) => {
-  const { lecturer, student: eve } = await startClass(context)
+  const { instructor, student: eve } = await startClass(context)
   const { search } = new URL(eve.url())
   const rename = async (page: Page, name: string) => {
     await page.getByLabel('Your name').fill(name)
     await page.getByLabel('Your name').press('Enter')
   }
   await rename(eve, 'Eve')
-  await lecturer.locator('.seat', { hasText: 'Eve' }).press('Enter')
-  await lecturer.getByRole('button', { name: 'Remove from the class' }).press('Enter')
+  await instructor.locator('.seat', { hasText: 'Eve' }).press('Enter')
+  await instructor.getByRole('button', { name: 'Remove from the class' }).press('Enter')
   await expect(eve.getByRole('alert')).toHaveText('The instructor has removed you from this class.')
-  await expect(lecturer.getByLabel('New students')).toHaveValue('ask')
-  await Promise.all([eve.reload(), lecturer.reload()])
+  await expect(instructor.getByLabel('New students')).toHaveValue('ask')
+  await Promise.all([eve.reload(), instructor.reload()])
   await expect(eve.getByRole('alert')).toHaveText('The instructor has removed you from this class.')
 
   const ann = await open(context, search)
   await expect(ann.getByRole('alert')).toContainText('Waiting for the instructor to admit you.')
   await rename(ann, 'Ann')
-  const admit = lecturer.getByRole('group', { name: 'Ann' }).getByRole('button', { name: 'Admit' })
+  const admit = instructor.getByRole('group', { name: 'Ann' }).getByRole('button', { name: 'Admit' })
   await admit.press('Enter')
   await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
 
-  await lecturer.getByLabel('New students').selectOption('Lock the class')
+  await instructor.getByLabel('New students').selectOption('Lock the class')
   await expect((await open(context, search)).getByRole('alert')).toContainText('This class is locked.')
   await ann.reload()
   await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
 
-  await lecturer.getByLabel('New students').selectOption('Ask me first')
-  await expect(lecturer.getByRole('button', { name: 'Deny' })).toBeVisible()
-  await expectAccessible(lecturer)
+  await instructor.getByLabel('New students').selectOption('Ask me first')
+  await expect(instructor.getByRole('button', { name: 'Deny' })).toBeVisible()
+  await expectAccessible(instructor)
 })
 
 test('the audience follows the instructor to a second tab and back', async ({ context }) => {
-  const { lecturer: first, student } = await startClass(context)
+  const { instructor: first, student } = await startClass(context)
   await expect(first.locator('.seat.here')).toHaveCount(1)
   await first.getByLabel('New students').selectOption('Lock the class')
   await first.getByText('Recovery code', { exact: true }).click()
@@ -200,23 +200,23 @@ test('the audience follows the instructor to a second tab and back', async ({ co
 })
 
 test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {
-  const lecturer = await open(context, '?protocol=ping')
-  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
-  await lecturer.getByRole('button', { name: 'Share' }).press('Enter')
-  const link = await lecturer.getByLabel('Link to this point of the run').first().inputValue()
+  const instructor = await open(context, '?protocol=ping')
+  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await instructor.getByRole('button', { name: 'Share' }).press('Enter')
+  const link = await instructor.getByLabel('Link to this point of the run').first().inputValue()
   const reader = await openWindow(context)
   await reader.goto(link)
   await expect(reader.locator('swarm-lab .player')).toBeVisible()
-  expect(await shownBy(reader)).toEqual(await shownBy(lecturer))
+  expect(await shownBy(reader)).toEqual(await shownBy(instructor))
 })
 
 test('the tab of an instructor keeps its class and records over a visit to another class', async ({ context }) => {
-  const { lecturer, student } = await startClass(context)
-  const url = lecturer.url()
-  const code = (await lecturer.locator('.class-code').textContent())!
-  const stored = () => lecturer.evaluate(() => sessionStorage.getItem('tabswarm records'))
-  const options = lecturer.getByLabel('Options')
-  await lecturer.getByLabel('Question').fill('Who leads next?')
+  const { instructor, student } = await startClass(context)
+  const url = instructor.url()
+  const code = (await instructor.locator('.class-code').textContent())!
+  const stored = () => instructor.evaluate(() => sessionStorage.getItem('tabswarm records'))
+  const options = instructor.getByLabel('Options')
+  await instructor.getByLabel('Question').fill('Who leads next?')
   for (const [typed, error] of [
     ['1,2,3,4,5,6,7,8,9', 'A question can have 8 options at most.'],
     [`${'👍'.repeat(26)}, No`, `Shorten this option: “${'👍'.repeat(26)}”`],
@@ -229,80 +229,80 @@ test('the tab of an instructor keeps its class and records over a visit to anoth
   await options.press('Enter')
   await expect(student.locator('.choices').getByRole('button')).toHaveText(['👍'.repeat(25), 'No'])
   await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
-  await expect(lecturer.getByText('1 of 1 ')).toBeVisible()
+  await expect(instructor.getByText('1 of 1 ')).toBeVisible()
   await student.close() // or it could repeat its prediction
 
   for (const other of ['AAAAAAAA', 'B'.repeat(32)]) {
-    await lecturer.goto(`${url}?class=${other}`)
-    await expect(lecturer.getByRole('status').first()).toContainText('Looking for the class')
+    await instructor.goto(`${url}?class=${other}`)
+    await expect(instructor.getByRole('status').first()).toContainText('Looking for the class')
     expect(await stored()).toContain('"option":1')
-    if (other !== 'AAAAAAAA') await lecturer.getByRole('button', { name: 'Leave' }).press('Enter')
-    await lecturer.goto(url)
-    await expect(lecturer.getByRole('button', { name: 'Show the class code' })).toBeVisible()
+    if (other !== 'AAAAAAAA') await instructor.getByRole('button', { name: 'Leave' }).press('Enter')
+    await instructor.goto(url)
+    await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
   }
-  await lecturer.goto(`${url}?class=${code}${'A'.repeat(24)}`) // the own code, with another key
-  await expect(lecturer.getByRole('button', { name: 'Show the class code' })).toBeVisible()
+  await instructor.goto(`${url}?class=${code}${'A'.repeat(24)}`) // the own code, with another key
+  await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
   expect(await stored()).toContain('"option":1')
 
-  await lecturer.goto(url)
-  await lecturer.locator('.leave summary').press('Enter')
-  await lecturer.getByRole('button', { name: 'Leave without ending' }).press('Enter')
-  await lecturer.reload()
-  await expect(lecturer.getByRole('button', { name: 'Start a class' })).toBeVisible()
+  await instructor.goto(url)
+  await instructor.locator('.leave summary').press('Enter')
+  await instructor.getByRole('button', { name: 'Leave without ending' }).press('Enter')
+  await instructor.reload()
+  await expect(instructor.getByRole('button', { name: 'Start a class' })).toBeVisible()
   expect(await stored()).toBeNull()
 })
 
 test('a restart needs a confirmation, and the recording before it can still be saved', async ({ context }) => {
-  const { lecturer, student } = await startClass(context, '?protocol=ping')
-  const nodes = lecturer.locator('#run').getByLabel('Nodes')
-  await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
-  await expect(lecturer.locator('.seat.here')).toHaveCount(1) // A latecomer would get no node.
+  const { instructor, student } = await startClass(context, '?protocol=ping')
+  const nodes = instructor.locator('#run').getByLabel('Nodes')
+  await expect(instructor.locator('swarm-lab .player')).toBeVisible()
+  await expect(instructor.locator('.seat.here')).toHaveCount(1) // A latecomer would get no node.
   await nodes.fill('2')
   await nodes.press('Enter')
   await expect(student.getByText('This device runs')).toBeVisible()
-  await lecturer.getByText('Save', { exact: true }).press('Enter')
-  await lecturer.getByText('Restart the run').press('Enter')
-  await expect(lecturer.getByText('Every node restarts')).toBeVisible()
-  await expect(lecturer.getByRole('button', { name: 'Previous recording' })).toHaveCount(0)
+  await instructor.getByText('Save', { exact: true }).press('Enter')
+  await instructor.getByText('Restart the run').press('Enter')
+  await expect(instructor.getByText('Every node restarts')).toBeVisible()
+  await expect(instructor.getByRole('button', { name: 'Previous recording' })).toHaveCount(0)
 
   await nodes.fill('4')
-  await lecturer.getByRole('button', { name: 'Restart for the whole class' }).press('Enter')
+  await instructor.getByRole('button', { name: 'Restart for the whole class' }).press('Enter')
   await expect(student.getByRole('table', { name: 'Nodes' }).getByRole('rowheader')).toHaveCount(4)
-  await expect(lecturer.getByText('Restart the run')).toBeFocused()
+  await expect(instructor.getByText('Restart the run')).toBeFocused()
   await expect(nodes).toBeHidden()
   for (const [name, count] of Object.entries({ 'Previous recording': 2, Recording: 4 })) {
-    const download = lecturer.waitForEvent('download')
-    await lecturer.getByRole('button', { name, exact: true }).press('Enter')
+    const download = instructor.waitForEvent('download')
+    await instructor.getByRole('button', { name, exact: true }).press('Enter')
     const trace = await readFile(await (await download).path(), 'utf8')
     expect(parseTraceHeader(trace).nodes).toHaveLength(count)
   }
 })
 
 test('a latecomer gets a node in the next run, and a run without a quorum offers a restart', async ({ context }) => {
-  const { lecturer, student } = await startClass(context, '?protocol=raft&nodes=3')
+  const { instructor, student } = await startClass(context, '?protocol=raft&nodes=3')
   const nodesOf = (page: Page) => page.getByText(/^This device (runs|has no node)/)
-  await expect(lecturer.locator('.seat.here')).toHaveCount(1)
-  await lecturer.getByRole('button', { name: 'Run on student devices' }).press('Enter')
+  await expect(instructor.locator('.seat.here')).toHaveCount(1)
+  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
   await expect(nodesOf(student)).toContainText('n1, n2 (bot), n3 (bot)')
 
   const latecomer = await open(context, new URL(student.url()).search)
   await expect(nodesOf(latecomer)).toHaveText('This device has no node in the current run.')
   await expect(latecomer.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
   await expect(latecomer.locator('swarm-diagram .node').first()).toBeVisible()
-  await expect(lecturer.getByText('1 student has no node in this run.')).toBeVisible()
-  await lecturer.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
+  await expect(instructor.getByText('1 student has no node in this run.')).toBeVisible()
+  await instructor.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
   await expect(nodesOf(latecomer)).toContainText('This device runs n2.')
 
   await student.close({ runBeforeUnload: true })
-  for (const page of [lecturer, latecomer]) await expect(page.getByText('The run has lost its quorum')).toBeVisible()
-  await lecturer.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
+  for (const page of [instructor, latecomer]) await expect(page.getByText('The run has lost its quorum')).toBeVisible()
+  await instructor.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
   await expect(nodesOf(latecomer)).toContainText('n1, n2 (bot), n3 (bot)')
 })
 
 test('a link in the URL changes the lesson only after a click of the instructor', async ({ context }) => {
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
-  const { lecturer, student } = await startClass(context, hash)
-  const offer = lecturer.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
+  const { instructor, student } = await startClass(context, hash)
+  const offer = instructor.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
   const acceptOffer = async () => {
     await offer.press('Enter')
     await expect(student.locator('swarm-lab')).toHaveAttribute('scenario', 'four-generals')
@@ -310,30 +310,30 @@ test('a link in the URL changes the lesson only after a click of the instructor'
     await expect(offer).toHaveCount(0)
   }
   await acceptOffer() // before the class has a lab
-  await lecturer.locator('.lab-choice select').selectOption('ping')
+  await instructor.locator('.lab-choice select').selectOption('ping')
   await expect(student.locator('swarm-lab')).toHaveAttribute('protocol', 'ping')
-  await lecturer.getByRole('button', { name: 'Run on student devices' }).press('Enter')
+  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
   await expect(student.getByText('This device runs')).toBeVisible()
 
   // The site that has opened a tab can do both.
-  for (const navigate of [() => lecturer.goto(`${lecturer.url()}${hash}`), () => lecturer.reload()]) {
+  for (const navigate of [() => instructor.goto(`${instructor.url()}${hash}`), () => instructor.reload()]) {
     await navigate()
     await expect(offer).toBeVisible()
-    await expect.poll(async () => (await shownBy(lecturer)).backend).toBe('tabs')
+    await expect.poll(async () => (await shownBy(instructor)).backend).toBe('tabs')
     const before = await ownNodeOn(student)
     await expect.poll(() => ownNodeOn(student)).not.toBe(before)
-    expect((await shownBy(lecturer)).backend).toBe('tabs')
+    expect((await shownBy(instructor)).backend).toBe('tabs')
   }
   await acceptOffer()
 })
 
 test('the recovery code is in the page only while the instructor has opened it', async ({ context }) => {
-  const lecturer = await open(context)
-  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const [summary, code] = [lecturer.locator('.recovery summary'), lecturer.locator('.recovery code')]
+  const instructor = await open(context)
+  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const [summary, code] = [instructor.locator('.recovery summary'), instructor.locator('.recovery code')]
   for (const toggle of [() => summary.click(), () => summary.press('Enter'), () => summary.press('Space')]) {
     // As the browser does for a link with a text fragment.
-    await lecturer.locator('.recovery').evaluate(details => details.setAttribute('open', ''))
+    await instructor.locator('.recovery').evaluate(details => details.setAttribute('open', ''))
     expect(await code.count()).toBe(0)
     await toggle()
     await toggle()
@@ -343,20 +343,20 @@ test('the recovery code is in the page only while the instructor has opened it',
 })
 
 test('a frame resumes only a class that was started under the same embedding origin', async ({ context }) => {
-  const lecturer = await open(context)
-  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const frame = lecturer.frameLocator('iframe')
-  const html = `<!doctype html><iframe src="${lecturer.url()}"></iframe>`
+  const instructor = await open(context)
+  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const frame = instructor.frameLocator('iframe')
+  const html = `<!doctype html><iframe src="${instructor.url()}"></iframe>`
   for (let count = 0; count < 2; count++) {
     // Another port is another origin of the same site.
     const platform = createServer((_, response) => response.end(html)).unref()
     await once(platform.listen(0, '127.0.0.1'), 'listening')
-    await lecturer.goto(`http://127.0.0.1:${(platform.address() as AddressInfo).port}`)
+    await instructor.goto(`http://127.0.0.1:${(platform.address() as AddressInfo).port}`)
     await frame.locator('.start, .recovery').waitFor()
     expect(await frame.locator('.recovery').count()).toBe(0)
     await frame.getByRole('button', { name: 'Start a class' }).press('Enter')
     const code = (await frame.locator('.class-code').textContent())!
-    await lecturer.reload()
+    await instructor.reload()
     await expect(frame.locator('.bar .number')).toHaveText(code)
     platform.close()
   }
@@ -365,51 +365,53 @@ test('a frame resumes only a class that was started under the same embedding ori
 test('an instructor who reloads after all have left saves the predictions, and waits for no run', async ({
   context,
 }) => {
-  const { lecturer, student } = await startClass(context, '?protocol=ping')
-  await lecturer.getByLabel('Question').fill('Yes, or no?')
-  await lecturer.getByLabel('Question').press('Enter')
+  const { instructor, student } = await startClass(context, '?protocol=ping')
+  await instructor.getByLabel('Question').fill('Yes, or no?')
+  await instructor.getByLabel('Question').press('Enter')
   await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
-  await expect(lecturer.getByText('1 of 1 ')).toBeVisible()
-  await lecturer.getByRole('button', { name: 'Run on student devices' }).press('Enter')
+  await expect(instructor.getByText('1 of 1 ')).toBeVisible()
+  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
   await expect(student.getByText('This device runs')).toBeVisible()
   await student.close()
-  await lecturer.reload()
-  await lecturer.getByText('Save', { exact: true }).click()
-  const download = lecturer.waitForEvent('download')
-  await lecturer.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
+  await instructor.reload()
+  await instructor.getByText('Save', { exact: true }).click()
+  const download = instructor.waitForEvent('download')
+  await instructor.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
   expect(await readFile(await (await download).path(), 'utf8')).toContain('"Yes, or no?",No,1')
-  expect(await lecturer.locator('.shown > *').count()).toBe(0)
-  await expect(lecturer.getByText('The live run will resume when its students reconnect.')).toBeVisible()
-  await lecturer.locator('.lab-choice select').selectOption('raft')
-  await expect(lecturer.getByRole('button', { name: 'Run on student devices' })).toBeEnabled()
-  await expect(lecturer.locator('swarm-lab')).toHaveAttribute('protocol', 'raft')
+  expect(await instructor.locator('.shown > *').count()).toBe(0)
+  await expect(instructor.getByText('The live run will resume when its students reconnect.')).toBeVisible()
+  await instructor.locator('.lab-choice select').selectOption('raft')
+  await expect(instructor.getByRole('button', { name: 'Run on student devices' })).toBeEnabled()
+  await expect(instructor.locator('swarm-lab')).toHaveAttribute('protocol', 'raft')
 })
 
-test('an element that is removed and moved keeps the records of its lecturer, and joins once', async ({ context }) => {
-  const { lecturer, student } = await startClass(context)
+test('an element that is removed and moved keeps the records of its instructor, and joins once', async ({
+  context,
+}) => {
+  const { instructor, student } = await startClass(context)
   const moveTwice = (page: Page) =>
     page.locator('swarm-classroom').evaluate(element => {
       for (const _ of [1, 2]) element.parentNode!.append(element)
     })
-  await expect(lecturer.locator('.seat.here')).toHaveCount(1)
+  await expect(instructor.locator('.seat.here')).toHaveCount(1)
   await moveTwice(student)
   await student.getByRole('button', { name: 'Leave', exact: true }).press('Enter')
-  await expect(lecturer.locator('.seat.here')).toHaveCount(0)
-  const seats = lecturer.locator('.seat.left')
+  await expect(instructor.locator('.seat.here')).toHaveCount(0)
+  const seats = instructor.locator('.seat.left')
   const seatCount = await seats.count()
-  await moveTwice(lecturer)
-  await expect(lecturer.getByLabel('Question')).toBeVisible()
+  await moveTwice(instructor)
+  await expect(instructor.getByLabel('Question')).toBeVisible()
   expect(seatCount).toBeGreaterThan(0)
   await expect(seats).toHaveCount(seatCount)
 })
 
 test('a page that has only followed the link to a class mines after a click', async ({ context }) => {
-  const { lecturer, student } = await startClass(context, '?protocol=proof-of-work')
+  const { instructor, student } = await startClass(context, '?protocol=proof-of-work')
   const miningWorkers = () => student.workers().filter(worker => worker.url().includes('mining-worker'))
-  await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
-  await lecturer.getByRole('button', { name: 'Run on student devices' }).press('Enter')
+  await expect(instructor.locator('swarm-lab .player')).toBeVisible()
+  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
   // Seen from the instructor, as a query of Playwright counts as a gesture of the user.
-  await expect(lecturer.locator('swarm-wallet tbody tr', { hasNotText: /Instructor|away/ })).toHaveCount(1)
+  await expect(instructor.locator('swarm-wallet tbody tr', { hasNotText: /Instructor|away/ })).toHaveCount(1)
   await expect(student.getByText('Mining is stopped.')).toBeVisible()
   expect(miningWorkers()).toEqual([])
   await student.getByRole('button', { name: 'Start mining' }).press('Enter')
@@ -417,10 +419,10 @@ test('a page that has only followed the link to a class mines after a click', as
 })
 
 test('a lab with a node for each student asks for no number of nodes', async ({ context }) => {
-  const lecturer = await open(context, '?protocol=ping')
-  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const nodes = lecturer.locator('#run').getByLabel('Nodes')
+  const instructor = await open(context, '?protocol=ping')
+  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const nodes = instructor.locator('#run').getByLabel('Nodes')
   await expect(nodes).toBeVisible()
-  await lecturer.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
+  await instructor.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
   await expect(nodes).toHaveCount(0)
 })

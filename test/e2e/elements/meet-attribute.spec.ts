@@ -181,7 +181,7 @@ test.describe('the page of classes', () => {
     await expect(page.locator('swarm-classroom')).toHaveAttribute('meet', 'anywhere')
   })
 
-  test('does not ask a lecturer who has just chosen public servers', async ({ page }) => {
+  test('does not ask an instructor who has just chosen public servers', async ({ page }) => {
     await page.goto(`${site.origin}/demo/classroom.html`)
     await page.getByRole('link', { name: 'Use public servers' }).click()
     await expect(page.locator('swarm-classroom')).toHaveAttribute('meet', 'anywhere')

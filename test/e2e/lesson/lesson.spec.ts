@@ -17,18 +17,18 @@ test.describe.configure({ timeout: 900_000 })
 const names = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eva'] as const
 
 let network: ClassNetwork
-let lecturer: Page
+let instructor: Page
 let computers: ClassComputer[]
 let students: Page[]
 const pageErrors: string[] = []
 
 test.beforeAll(async () => {
   network = await createClassNetwork()
-  lecturer = (await network.computer(1)).page
+  instructor = (await network.computer(1)).page
   computers = []
   for (const index of names.keys()) computers.push(await network.computer(index + 2))
   students = computers.map(({ page }) => page)
-  for (const page of [lecturer, ...students]) page.on('pageerror', error => pageErrors.push(`${error.stack}`))
+  for (const page of [instructor, ...students]) page.on('pageerror', error => pageErrors.push(`${error.stack}`))
 })
 test.afterAll(() => network.close())
 
@@ -46,15 +46,15 @@ test('an instructor and five students hold the lesson on Raft', async () => {
 })
 
 async function meet(): Promise<void> {
-  await lecturer.goto(network.url)
+  await instructor.goto(network.url)
   for (const name of ['Course', 'Raft: one seat, two leaders', 'a live class'])
-    await lecturer.getByRole('link', { name }).first().click()
-  await press(lecturer, 'Start a class')
-  const link = (await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!
+    await instructor.getByRole('link', { name }).first().click()
+  await press(instructor, 'Start a class')
+  const link = (await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!
   const [typing, ...scanning] = students as [Page, ...Page[]]
   await Promise.all(scanning.map(page => page.goto(link)))
-  await typing.goto(`http://${await lecturer.locator('.address').textContent()}`)
-  await typing.getByLabel('Class code').fill((await lecturer.locator('.class-code').textContent())!)
+  await typing.goto(`http://${await instructor.locator('.address').textContent()}`)
+  await typing.getByLabel('Class code').fill((await instructor.locator('.class-code').textContent())!)
   await press(typing, 'Join a class')
   const generatedName = await typing.getByLabel('Your name').inputValue()
   await typing.reload()
@@ -65,28 +65,29 @@ async function meet(): Promise<void> {
     await expect(connectionOf(page)).toHaveText('Connected to the instructor: direct.')
     await expect(seatOf(names[index]!)).toContainText('direct')
   }
-  await press(lecturer, 'Hide the class code')
+  await press(instructor, 'Hide the class code')
 }
 
 async function predict(): Promise<void> {
-  for (const page of [lecturer, ...students]) await expect(page.locator('swarm-lab time').first()).toHaveText('0.24 s')
-  await press(lecturer, /^Partition(?! the)/)
+  for (const page of [instructor, ...students])
+    await expect(page.locator('swarm-lab time').first()).toHaveText('0.24 s')
+  await press(instructor, /^Partition(?! the)/)
   for (const page of students)
     await expect(page.getByText('Seats A and B are committed on every server.').first()).toBeVisible()
   await request('Who gets seat C?', 'Cleo, Emil, both')
   for (const [index, page] of students.entries()) await choose(page, index < 2 ? 'Cleo' : 'Emil')
   await showPredictions()
-  await press(lecturer, /^Two leaders/)
+  await press(instructor, /^Two leaders/)
   for (const page of students) await expect(page.getByText('commits the sale of seat C to Emil').first()).toBeVisible()
   await markOutcome('Emil')
 }
 
 async function runOnDevices(): Promise<void> {
-  await press(lecturer, 'Run on student devices')
+  await press(instructor, 'Run on student devices')
   for (const page of students) await expect(page.getByText(/^This device runs n\d\. /)).toBeVisible()
   for (const page of students) await expect(page.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
   await seatOf('Ann').click()
-  await lecturer.getByLabel('Role').selectOption('Client')
+  await instructor.getByLabel('Role').selectOption('Client')
   await expect(students[0]!.getByText('You are a client')).toBeVisible()
 }
 
@@ -98,28 +99,28 @@ async function disconnectStudent(): Promise<void> {
   await expect(seatOf('Eva')).toContainText('has left')
   if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Not connected to the instructor')
   await sellSeat(students[0]!, 'Zoe')
-  expect(await nodesThatStore('Zoe', lecturer)).not.toContain(node)
+  expect(await nodesThatStore('Zoe', instructor)).not.toContain(node)
   await request('Will the server catch up?', '')
   plugIn()
   await expect(connectionOf(eva)).toContainText('Connected to the instructor')
   for (const page of students) await choose(page, 'Yes')
   await showPredictions()
-  await expect.poll(() => nodesThatStore('Zoe', lecturer)).toContain(node)
+  await expect.poll(() => nodesThatStore('Zoe', instructor)).toContain(node)
   await expect(eva.getByRole('row', { name: 'Eva (you)' })).toContainText('running')
   await markOutcome('Yes')
 }
 
 async function cutClass(): Promise<void> {
-  const seats = lecturer.locator('.seat')
+  const seats = instructor.locator('.seat')
   // The lab of the instructor leaves the viewport: the screens of the class must go on all the same.
-  await lecturer.setViewportSize({ width: 800, height: 300 })
+  await instructor.setViewportSize({ width: 800, height: 300 })
   await seats.first().evaluate(seat => seat.scrollIntoView())
-  await expect(lecturer.locator('swarm-lab')).not.toBeInViewport()
+  await expect(instructor.locator('swarm-lab')).not.toBeInViewport()
   const first = (await seats.first().boundingBox())!
-  await lecturer.mouse.move(first.x + first.width - 4, first.y + 4)
-  await lecturer.mouse.down()
-  await lecturer.mouse.move(first.x + first.width - 4, first.y + first.height - 4, { steps: 2 })
-  await lecturer.mouse.up()
+  await instructor.mouse.move(first.x + first.width - 4, first.y + 4)
+  await instructor.mouse.down()
+  await instructor.mouse.move(first.x + first.width - 4, first.y + first.height - 4, { steps: 2 })
+  await instructor.mouse.up()
   const cut = (page: Page) => page.locator('swarm-diagram .partition')
   await expect(seats.filter({ hasText: /side [AB]/ })).toHaveCount(names.length)
   // Ann is a client, so she has the whole lab. It comes after her own node, and plays only while it is in view.
@@ -128,22 +129,22 @@ async function cutClass(): Promise<void> {
     await expect(page.getByText('The class is split by a network partition.')).toBeVisible()
     await expect(cut(page)).toBeVisible()
   }
-  await lecturer.locator('.cut-buttons').getByRole('button', { name: 'Heal the network' }).press('Enter')
+  await instructor.locator('.cut-buttons').getByRole('button', { name: 'Heal the network' }).press('Enter')
   for (const page of students) await expect(cut(page)).toHaveCount(0)
-  await lecturer.setViewportSize({ width: 1280, height: 720 })
-  await lecturer.locator('swarm-lab').scrollIntoViewIfNeeded()
+  await instructor.setViewportSize({ width: 1280, height: 720 })
+  await instructor.locator('swarm-lab').scrollIntoViewIfNeeded()
 }
 
 async function saveFiles(): Promise<void> {
-  await press(lecturer, 'Back to the simulation')
+  await press(instructor, 'Back to the simulation')
   for (const page of students) await expect(page.getByText('This device runs')).toHaveCount(0)
-  await lecturer.getByText('Save', { exact: true }).click()
+  await instructor.getByText('Save', { exact: true }).click()
   expect((await readFile(await save('Predictions (CSV)'), 'utf8')).split('\r\n')).toEqual([
     'question,option,predictions,happened',
     ...['Who gets seat C?,Cleo,2,no', 'Who gets seat C?,Emil,3,yes', 'Who gets seat C?,both,0,no'],
     ...['Will the server catch up?,Yes,5,yes', 'Will the server catch up?,No,0,no', ''],
   ])
-  await lecturer.getByLabel('Include names and attendance').check()
+  await instructor.getByLabel('Include names and attendance').check()
   const report = JSON.parse(await readFile(await save('Report (JSON)'), 'utf8'))
   expect(report.attendance).toHaveLength(names.length)
   for (const name of names) expect(report.attendance).toContainEqual({ name, joined: expect.any(String), left: null })
@@ -159,45 +160,45 @@ async function saveFiles(): Promise<void> {
 
 async function workInGroups(): Promise<void> {
   const expectInEveryGroup = async (text: string) => {
-    for (const name of ['Group 1', 'Group 2']) await expect(lecturer.getByRole('group', { name })).toContainText(text)
+    for (const name of ['Group 1', 'Group 2']) await expect(instructor.getByRole('group', { name })).toContainText(text)
   }
-  await lecturer.getByLabel('Group size').selectOption('3')
-  await press(lecturer, 'Split into groups')
+  await instructor.getByLabel('Group size').selectOption('3')
+  await press(instructor, 'Split into groups')
   for (const page of students) await expect(page.locator('.group-name')).toContainText(/You are in group [12]\./)
   await expectInEveryGroup('(leader)')
-  await press(lecturer, 'Crash a node')
+  await press(instructor, 'Crash a node')
   await expectInEveryGroup('Nodes running: 2 of 3')
   await expectInEveryGroup('No property is violated')
-  await press(lecturer, 'Back to the simulation')
+  await press(instructor, 'Back to the simulation')
   for (const page of students) await expect(page.getByText('This device runs')).toHaveCount(0)
 }
 
 async function assignMiner(): Promise<void> {
   const [miner, other] = students as [Page, Page]
   const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop mining' })
-  await lecturer.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
+  await instructor.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
   await expect(other.getByRole('group', { name: /^Lab: Proof of work/ })).toBeVisible()
-  await lecturer.getByLabel('Role').selectOption('Miner') // the seat of Ann is still selected
-  await press(lecturer, 'Run on student devices')
+  await instructor.getByLabel('Role').selectOption('Miner') // the seat of Ann is still selected
+  await press(instructor, 'Run on student devices')
   await expect(stopButton(miner)).toBeVisible()
   await expect.poll(() => miningWorkersOf(miner)).toBeGreaterThan(0)
   await expect(other.locator('swarm-wallet table')).toBeVisible()
   await expect(stopButton(other)).toHaveCount(0)
   // Its node may have started a worker just before the page applied the roles.
   await expect.poll(() => miningWorkersOf(other)).toBe(0)
-  await lecturer.getByLabel('Role').selectOption('Student')
+  await instructor.getByLabel('Role').selectOption('Student')
   await expect.poll(() => miningWorkersOf(other)).toBeGreaterThan(0)
 }
 
 async function moderate(): Promise<void> {
   const eva = students.at(-1)!
-  const projected = lecturer.locator('swarm-lab')
+  const projected = instructor.locator('swarm-lab')
   await eva.getByLabel('Your name').fill('BORING')
   await eva.getByLabel('Your name').press('Enter')
   await seatOf('BORING').press('Enter')
   await projected.scrollIntoViewIfNeeded()
   await expect(projected).toContainText('BORING')
-  await press(lecturer, 'Remove from the class')
+  await press(instructor, 'Remove from the class')
   await expect(eva.getByText('The instructor has removed you from this class.')).toBeVisible()
   await projected.scrollIntoViewIfNeeded()
   await expect(projected).not.toContainText('BORING')
@@ -209,25 +210,25 @@ const miningWorkersOf = (page: Page): number =>
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).press('Enter')
 const choose = (page: Page, name: string) => page.locator('.choices').getByRole('button', { name }).press('Enter')
 /** By the exact name, which a generated name or a peer ID could otherwise contain. */
-const seatOf = (name: string) => lecturer.locator('.seat', { has: lecturer.getByText(name, { exact: true }) })
+const seatOf = (name: string) => instructor.locator('.seat', { has: instructor.getByText(name, { exact: true }) })
 const connectionOf = (page: Page) => page.getByRole('status').first()
 
 async function request(question: string, options: string): Promise<void> {
-  await lecturer.getByLabel('Question').fill(question)
-  await lecturer.getByLabel('Options', { exact: true }).fill(options)
-  await press(lecturer, 'Ask the class')
+  await instructor.getByLabel('Question').fill(question)
+  await instructor.getByLabel('Options', { exact: true }).fill(options)
+  await press(instructor, 'Ask the class')
 }
 
 async function showPredictions(): Promise<void> {
-  await expect(lecturer.getByText('5 of 5 have predicted.')).toBeVisible()
-  await press(lecturer, 'Show the predictions')
+  await expect(instructor.getByText('5 of 5 have predicted.')).toBeVisible()
+  await press(instructor, 'Show the predictions')
 }
 
 async function markOutcome(option: string): Promise<void> {
-  await lecturer.getByLabel('What happened?').selectOption(option)
+  await instructor.getByLabel('What happened?').selectOption(option)
   for (const page of students)
     await expect(page.locator('.counts dt', { hasText: option })).toContainText('This happened')
-  await press(lecturer, 'Continue')
+  await press(instructor, 'Continue')
 }
 
 /** Like any client of Raft, asks again until a majority has the sale: the leader may change. */
@@ -241,7 +242,9 @@ async function sellSeat(client: Page, buyer: string): Promise<void> {
     const [leader] = leaders.toSorted((left, right) => right.term - left.term)
     await form.locator('select').first().selectOption(leader!.node)
     await form.getByRole('button').press('Enter')
-    await expect.poll(async () => (await nodesThatStore(buyer, lecturer)).length, { timeout: 5_000 }).toBeGreaterThan(2)
+    await expect
+      .poll(async () => (await nodesThatStore(buyer, instructor)).length, { timeout: 5_000 })
+      .toBeGreaterThan(2)
   }).toPass({ timeout: 180_000 })
 }
 
@@ -259,8 +262,8 @@ const serversOn = (page: Page) =>
   )
 
 async function save(button: string): Promise<string> {
-  const download = lecturer.waitForEvent('download')
-  await lecturer.getByRole('button', { name: button, exact: true }).press('Enter')
+  const download = instructor.waitForEvent('download')
+  await instructor.getByRole('button', { name: button, exact: true }).press('Enter')
   const path = test.info().outputPath((await download).suggestedFilename())
   await (await download).saveAs(path)
   return path

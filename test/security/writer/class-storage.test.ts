@@ -17,7 +17,7 @@ beforeEach(() => void vi.stubGlobal('indexedDB', new IDBFactory()))
 afterEach(leaveRooms)
 
 async function startRuns(count: number): Promise<void> {
-  const room = join(new InMemoryNetwork(), peerId('lecturer'), { id: crypto.randomUUID() })
+  const room = join(new InMemoryNetwork(), peerId('instructor'), { id: crypto.randomUUID() })
   for (let run = 0; run < count; run++) {
     const cluster = await createCluster(room, { protocol: effectsProtocol, name: `class ${run}`, runId: 'run' })
     await cluster.close()

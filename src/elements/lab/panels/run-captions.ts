@@ -15,7 +15,7 @@ import type { Caption, RunCaptions } from '../caption.ts'
 import { faultSentence } from '../event-log/trace-event-sentences.ts'
 import { absenceText } from '../node-owners.ts'
 import { renderCaptionActions } from './caption-actions.ts'
-import { lecturerActions } from './lecturer-actions.ts'
+import { instructorActions } from './instructor-actions.ts'
 import { describeChangedSettings } from './parameters.ts'
 import { mainActionsOf, targetsOf } from './perform-main-action.ts'
 
@@ -77,13 +77,13 @@ export const createRunCaptions = ({ language, lab }: CaptionSources): RunCaption
   },
   ofScenarioFault: fault => `${faultSentence(fault, language.t)} ${language.t('That is part of the scenario.')}`,
   ofActions: actions =>
-    lab.isFollowing || lecturerActions.has(actions[0]!)
-      ? lecturerActionSentence(actions, language.t)
+    lab.isFollowing || instructorActions.has(actions[0]!)
+      ? instructorActionSentence(actions, language.t)
       : readerActionSentence(actions, language.t),
   ofReachedProperty: sentence => `${language.t('Worth noticing')}: ${sentence}`,
   ofOutcome: (session, labTexts) => outcomeCaption(session, labTexts, language.t),
   ofOverruledFault: (fault, { actions }) =>
-    lab.isFollowing || actions.some(({ action }) => lecturerActions.has(action))
+    lab.isFollowing || actions.some(({ action }) => instructorActions.has(action))
       ? {
           title: language.t('The change stays'),
           text: language.t('The scenario would have undone a change to this run, but the change stays.'),
@@ -183,7 +183,7 @@ function readerActionSentence(actions: readonly ManualAction<any>[], t: Translat
   return isolated === null ? ofFault(fault, t) : t('You isolated {node}.', { node: highlighted(isolated) })
 }
 
-function lecturerActionSentence([action, ...others]: readonly ManualAction<any>[], t: Translator): string {
+function instructorActionSentence([action, ...others]: readonly ManualAction<any>[], t: Translator): string {
   const isOneFault = action?.type === 'fault' && others.length === 0
   return isOneFault
     ? `${t('The instructor intervened.')} ${faultSentence(action.fault, t)}`

@@ -34,10 +34,10 @@ const groupsIn = ({ session: { history } }: ClassCluster) =>
   history.activeFaultsAt(history.length).flatMap(({ fault }) => (fault.type === 'partition' ? fault.groups : []))
 
 it('gives each student a node and the instructor none, and makes a latecomer a client', async () => {
-  const { ofLecturer } = await startClass('ping')
+  const { ofInstructor } = await startClass('ping')
   const latecomer = await advanceTimeUntilSettled(theClass.open(theClass.pages.join('cleo')))
   await vi.advanceTimersByTimeAsync(2000)
-  for (const { cluster } of [ofLecturer, latecomer]) {
+  for (const { cluster } of [ofInstructor, latecomer]) {
     const placement = cluster.nodes.map(({ id, peer, isBot }) => `${id} ${peer}${isBot ? ' bot' : ''}`)
     expect(placement).toEqual(['n1 ann', 'n2 bob', 'n3 ann bot', 'n4 bob bot'])
   }
@@ -46,8 +46,8 @@ it('gives each student a node and the instructor none, and makes a latecomer a c
 })
 
 it('names the students in the instructor’s diagram, even after they have left', async () => {
-  const { ofLecturer, ofBob } = await startClass('ping')
-  const { session } = ofLecturer
+  const { ofInstructor, ofBob } = await startClass('ping')
+  const { session } = ofInstructor
   const labelsLater = async () => {
     await vi.advanceTimersByTimeAsync(1000)
     session.goTo(session.history.length)
@@ -62,7 +62,7 @@ it('does not report a host ready before it has met the other hosts, whose messag
   theClass = new InMemoryClass('ping')
   await requireLab('ping')
   vi.useFakeTimers()
-  const instructor = theClass.pages.join('lecturer')
+  const instructor = theClass.pages.join('instructor')
   const channel = instructor.channel('cluster class', { request: clusterRequest, response: clusterResponse })
   const probe = { type: 'nodeMessage', runId, from: ann, to: ann, cause: 0, bytes: new Uint8Array() } as const
   const isAnnAnswering = async () => {
@@ -76,33 +76,33 @@ it('does not report a host ready before it has met the other hosts, whose messag
 })
 
 it('makes the node of a traitor honest again if she loses the role while she is away', async () => {
-  const { ofLecturer, ofAnn } = await startClass('pbft')
+  const { ofInstructor, ofAnn } = await startClass('pbft')
   const { history } = ofAnn.session
   const honesty = () => ofAnn.nodesOf(ann).map(({ id }) => history.nodeAt(id, history.length).isHonest)
   const roles = [{ student: ann, role: 'traitor' }] as const
-  await applyFor(1000, ofLecturer, { roles })
+  await applyFor(1000, ofInstructor, { roles })
   expect(honesty()).toEqual([false, true]) // Her second node is a bot.
   theClass.pages.cut(ann)
-  await applyFor(500, ofLecturer, { roles })
-  await applyFor(500, ofLecturer, { roles: [] })
+  await applyFor(500, ofInstructor, { roles })
+  await applyFor(500, ofInstructor, { roles: [] })
   theClass.pages.cut()
-  await applyFor(3000, ofLecturer, { roles: [] })
+  await applyFor(3000, ofInstructor, { roles: [] })
   expect(honesty()).toEqual([true, true])
   expect(theClass.errors).toEqual([])
 })
 
 it('keeps a partition that is made before the previous heal is recorded, until someone heals it in the lab', async () => {
-  const { ofLecturer, ofBob } = await startClass('ping')
-  await applyFor(1000, ofLecturer, { sides: [[ann], [bob]] })
-  ofLecturer.applyLesson(theClass.lesson)
-  await applyFor(1000, ofLecturer, { sides: [[bob], [ann]] })
+  const { ofInstructor, ofBob } = await startClass('ping')
+  await applyFor(1000, ofInstructor, { sides: [[ann], [bob]] })
+  ofInstructor.applyLesson(theClass.lesson)
+  await applyFor(1000, ofInstructor, { sides: [[bob], [ann]] })
   expect(groupsIn(ofBob)).toEqual([
     ['n2', 'n4'],
     ['n1', 'n3'],
   ])
-  ofLecturer.cluster.injectFault({ type: 'heal' })
+  ofInstructor.cluster.injectFault({ type: 'heal' })
   await vi.advanceTimersByTimeAsync(1000)
-  expect(ofLecturer.applyLesson({ ...theClass.lesson, sides: [[bob], [ann]] })).toBe(false)
+  expect(ofInstructor.applyLesson({ ...theClass.lesson, sides: [[bob], [ann]] })).toBe(false)
 })
 
 it('does not restart a miner that its user has stopped when roles change or the run ends', async () => {

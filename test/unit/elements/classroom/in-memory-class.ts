@@ -10,14 +10,14 @@ import { emptyLesson, type Lesson, type RunAttributes } from '../../../../src/se
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { InMemoryPages } from '../../services/cluster/in-memory-pages.ts'
 
-const lecturer = peerId('lecturer')
+const instructor = peerId('instructor')
 export const [ann, bob] = [peerId('ann'), peerId('bob')]
 export const runId = 'run'
 
 export class InMemoryClass {
   readonly pages = new InMemoryPages()
   readonly errors: string[] = []
-  lesson: Lesson = { ...emptyLesson, lecturers: [lecturer] }
+  lesson: Lesson = { ...emptyLesson, instructors: [instructor] }
   readonly #attributes: RunAttributes
 
   constructor(protocol: string, attributes: Partial<RunAttributes> = {}) {
@@ -38,23 +38,23 @@ export class InMemoryClass {
     await lab.exercises?.()
     vi.useFakeTimers()
     const opening = Promise.all([
-      this.open(this.pages.join(lecturer)),
+      this.open(this.pages.join(instructor)),
       this.open(this.pages.join(ann)),
       this.open(this.pages.join(bob)),
     ])
-    const [ofLecturer, ofAnn, ofBob] = await advanceTimeUntilSettled(opening)
+    const [ofInstructor, ofAnn, ofBob] = await advanceTimeUntilSettled(opening)
     await vi.advanceTimersByTimeAsync(2000)
-    return { ofLecturer, ofAnn, ofBob }
+    return { ofInstructor, ofAnn, ofBob }
   }
 
   /** Every page records, as it does when students may use the lab. */
   async open(room: Room): Promise<ClassCluster> {
-    const isLecturer = room.self === lecturer
+    const isInstructor = room.self === instructor
     const lesson = () => this.lesson
     const run = await ClassCluster.open({
       room,
       session: {
-        isLecturer,
+        isInstructor,
         summary: null,
         roster: { removed: [] },
         get lesson() {
@@ -64,7 +64,7 @@ export class InMemoryClass {
       runId,
       attributes: this.#attributes,
       hosts: [ann, bob],
-      isNew: isLecturer,
+      isNew: isInstructor,
       prepare: async () => {},
       translator: () => english,
       onChange: () => {},

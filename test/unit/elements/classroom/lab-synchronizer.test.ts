@@ -136,7 +136,7 @@ it('keeps the nodes running and the last summary without the instructor, who can
   const { received } = run!.ownNode!
   await wait(5000)
   expect(run!.ownNode!.received).toBeGreaterThan(received)
-  expect([viewer.session.lecturer, viewer.session.summary]).toEqual([null, summary])
+  expect([viewer.session.instructor, viewer.session.summary]).toEqual([null, summary])
 
   const laptop = await join('laptop', key)
   await wait(5000)

@@ -64,7 +64,7 @@ function answer(run: ClassCluster, label: string): string {
 }
 
 it.each(labNames)('follows a node of %s, and sends its actions to no other', { tags: ['extended'] }, async name => {
-  const { ofLecturer, ofAnn, ofBob } = await startClass(name, { nodes: null })
+  const { ofInstructor, ofAnn, ofBob } = await startClass(name, { nodes: null })
   for (const run of [ofAnn, ofBob]) {
     const own = run.cluster.ownNode!
     for (const [index, action] of ownActionsOf(run.localSession).entries()) {
@@ -73,7 +73,7 @@ it.each(labNames)('follows a node of %s, and sends its actions to no other', { t
       if (isPossible) expect(run.localSession.run.actions.at(-1)!.action).toMatchObject({ node: own })
     }
     await wait(500)
-    ofLecturer.cluster.injectFault({ type: 'pause', node: own })
+    ofInstructor.cluster.injectFault({ type: 'pause', node: own })
     await wait(500)
     expect(latest(run).replayedNode(own).node).toEqual(run.cluster.node(own))
     expect(run.cluster.node(own)).toBeDefined()
@@ -84,7 +84,7 @@ it('reads no log of another device, and lists a stream of heartbeats once', asyn
   const { ofAnn, ofBob } = await startClass('raft')
   const readFor = vi.spyOn(EventLog.prototype, 'readFor')
   await wait(5000)
-  expect(new Set(readFor.mock.calls.map(([reader]) => reader))).toEqual(new Set(['lecturer']))
+  expect(new Set(readFor.mock.calls.map(([reader]) => reader))).toEqual(new Set(['instructor']))
   expect(latest(ofAnn).replayedNode(n2).node).toBeUndefined()
   const follower = [ofAnn, ofBob].find(({ ownNode }) => ownNode!.role === 'follower')!
   const { id, received } = follower.ownNode!
@@ -111,13 +111,13 @@ it('names nodes after their students, and tells apart those who share a name', (
 })
 
 it('paces a played election for people, and asks about a candidate by name', async () => {
-  const { ofLecturer, ofAnn, ofBob } = await startClass('raft', { nodes: '2', isPlayed: true })
-  expect(ofLecturer.session.run.header.options).toMatchObject({ electionTimeoutMs: [10_000, 30_000] })
-  expect(ofLecturer.attributes.options).toBeNull()
+  const { ofInstructor, ofAnn, ofBob } = await startClass('raft', { nodes: '2', isPlayed: true })
+  expect(ofInstructor.session.run.header.options).toMatchObject({ electionTimeoutMs: [10_000, 30_000] })
+  expect(ofInstructor.attributes.options).toBeNull()
   // Bob's node is down until Ann's timer has expired, so that she is the only candidate.
-  ofLecturer.cluster.injectFault({ type: 'crash', node: n2, disk: 'synced' })
+  ofInstructor.cluster.injectFault({ type: 'crash', node: n2, disk: 'synced' })
   await wait(30_000)
-  ofLecturer.cluster.injectFault({ type: 'restart', node: n2 })
+  ofInstructor.cluster.injectFault({ type: 'restart', node: n2 })
   await wait(500)
   answer(ofAnn, 'Wait for more votes')
   await wait(500)
@@ -133,14 +133,14 @@ it('paces a played election for people, and asks about a candidate by name', asy
 })
 
 it('lets a wrong answer play out until the instructor sees a violation', async () => {
-  const { ofLecturer, ofBob } = await startClass('byzantine-generals', { scenario: 'loyal', isPlayed: true })
+  const { ofInstructor, ofBob } = await startClass('byzantine-generals', { scenario: 'loyal', isPlayed: true })
   await wait(30_000)
   answer(ofBob, 'Retreat')
   await wait(3000)
   expect(ofBob.player!.answers).toMatchObject([{ isCorrect: false }])
-  expect(violationsOf(ofLecturer.session.run).map(({ property }) => property)).toEqual(['agreement', 'validity'])
-  const { properties } = summarizeRun(ofLecturer, {
-    labTexts: englishLabTexts(ofLecturer.lab),
+  expect(violationsOf(ofInstructor.session.run).map(({ property }) => property)).toEqual(['agreement', 'validity'])
+  const { properties } = summarizeRun(ofInstructor, {
+    labTexts: englishLabTexts(ofInstructor.lab),
     t: english,
     isPaused: false,
   })
@@ -148,11 +148,11 @@ it('lets a wrong answer play out until the instructor sees a violation', async (
 })
 
 it('ignores an answer to a question that a crash has withdrawn', async () => {
-  const { ofLecturer, ofAnn } = await startClass('two-phase-commit', { isPlayed: true })
+  const { ofInstructor, ofAnn } = await startClass('two-phase-commit', { isPlayed: true })
   const [sent] = perform(ofAnn, 0) as [SentRequest]
   await wait(500)
   const question = ofAnn.player!.question!
-  ofLecturer.cluster.injectFault({ type: 'crash', node: n1, disk: 'synced' })
+  ofInstructor.cluster.injectFault({ type: 'crash', node: n1, disk: 'synced' })
   await wait(500)
   ofAnn.player!.answer(question, question.answers[0]!)
   expect([ofAnn.player!.question, ofAnn.player!.answers]).toEqual([null, []])

@@ -1,4 +1,4 @@
-// Seats of a class, the line that cuts it in two, and the files that the lecturer saves.
+// Seats of a class, the line that cuts it in two, and the files that the instructor saves.
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Attendance, seatsMax } from '../../../../src/elements/classroom/attendance.ts'
@@ -41,13 +41,13 @@ test('only miners mine, unless none is present', () => {
 
 test('a seat stays when its student leaves, and is the same when the student returns', () => {
   const list = new Attendance()
-  list.update(peersOf('lecturer', 'ann', 'bob'), { ...emptyLesson, lecturers: [peerId('lecturer')] }, 1)
-  list.update(peersOf('lecturer', 'bob'), { ...emptyLesson, lecturers: [peerId('lecturer')] }, 2)
+  list.update(peersOf('instructor', 'ann', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 1)
+  list.update(peersOf('instructor', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 2)
   expect(list.all.map(({ name, leftMs }) => [name, leftMs])).toEqual([
     ['ann', 2],
     ['bob', null],
   ])
-  list.update(peersOf('ann', 'bob'), { ...emptyLesson, lecturers: [peerId('lecturer')] }, 3)
+  list.update(peersOf('ann', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 3)
   expect(list.all.map(({ name, joinedMs, leftMs }) => [name, joinedMs, leftMs])).toEqual([
     ['ann', 1, null],
     ['bob', 1, null],

@@ -1,7 +1,7 @@
 // Goal: the caption says what is seen, with the names of those who took part, and is never false.
 
 import { expect, test } from 'vitest'
-import { openRunOfLecturer } from '../../../../src/elements/classroom/shown-run.ts'
+import { openRunOfInstructor } from '../../../../src/elements/classroom/shown-run.ts'
 import {
   type CaptionTexts,
   captionOf,
@@ -122,7 +122,7 @@ test('the scenario is not said to repair a network that the reader has repaired'
   expect(captionOf(session, textsOf(lostWrites)).text).toBe(before)
 })
 
-test('a student who follows a class is told that the lecturer has acted', () => {
+test('a student who follows a class is told that the instructor has acted', () => {
   const session = atTwoLeaders()
   session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[3]!, disk: 'synced' } })
   expect(captionOf(session, textsOf(raft, true)).text).toBe(
@@ -130,10 +130,10 @@ test('a student who follows a class is told that the lecturer has acted', () => 
   )
 })
 
-test('a student who may use the lab is told which actions were those of the lecturer', async () => {
+test('a student who may use the lab is told which actions were those of the instructor', async () => {
   const shown = atTwoLeaders()
   shown.perform({ type: 'fault', fault: { type: 'crash', node: shown.members[3]!, disk: 'synced' } })
-  const { session } = await openRunOfLecturer(serializeShareLink(shown.run as SimulatedRun, shown.position))
+  const { session } = await openRunOfInstructor(serializeShareLink(shown.run as SimulatedRun, shown.position))
   session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[0]!, disk: 'synced' } })
   const actions = momentsOf(session.run).filter(({ type }) => type === 'action')
   expect(actions.map(moment => textsOfMoment(moment, session, textsOf(raft)).text)).toEqual([

@@ -49,7 +49,7 @@ it('tells a student the lesson and its own role, and nothing about other student
   instructor.change({ shown })
   instructor.roster.setRole(ann.self, 'miner')
   await settle()
-  expect([ann.roster.standing, ann.lecturer, ann.lesson.shown]).toEqual(['audience', 'instructor', shown])
+  expect([ann.roster.standing, ann.instructor, ann.lesson.shown]).toEqual(['audience', 'instructor', shown])
   expect([ann.lesson.roles, bob.lesson.roles]).toEqual([[{ student: 'ann', role: 'miner' }], []])
 })
 
@@ -59,9 +59,9 @@ it('keeps the lesson while the instructor is away, and lets a latecomer in once 
   await settle()
   await instructor.leave()
   const bob = await join('bob')
-  expect([ann.lecturer, ann.lesson.shown, bob.lesson.shown]).toEqual([null, shown, null])
+  expect([ann.instructor, ann.lesson.shown, bob.lesson.shown]).toEqual([null, shown, null])
   await join('instructor', key)
-  expect([bob.lecturer, bob.lesson.shown]).toEqual(['instructor', shown])
+  expect([bob.instructor, bob.lesson.shown]).toEqual(['instructor', shown])
 })
 
 it('counts a student as present while it moves out of the audience, but not if it never rejoins', async () => {
@@ -136,10 +136,10 @@ it('continues with the same lesson and roles on another laptop', async () => {
   await settle()
   await instructor.leave()
   const laptop = await join('laptop', key)
-  expect(ann.lecturer).toBe('laptop')
-  expect(ann.lesson).toEqual({ ...laptop.lesson, lecturers: ['laptop'] })
+  expect(ann.instructor).toBe('laptop')
+  expect(ann.lesson).toEqual({ ...laptop.lesson, instructors: ['laptop'] })
   expect(laptop.lesson).toMatchObject({ shown, mayExplore: true, roles: [{ student: 'ann', role: 'miner' }] })
-  expect(laptop.lesson.lecturers).toEqual(['instructor', 'laptop'])
+  expect(laptop.lesson.instructors).toEqual(['instructor', 'laptop'])
 })
 
 it('keeps a lesson that arrives before the recovered instructor opens its session', async () => {

@@ -31,7 +31,7 @@ import { renderPredictions, renderProjectedQuestion, renderQuestionForm } from '
 import type { SeatMap } from './seat-map.ts'
 import { renderRunWallet } from './wallet-view.ts'
 
-export interface LecturerViewOptions extends GroupCommandOptions {
+export interface InstructorViewOptions extends GroupCommandOptions {
   readonly classCode: string
   readonly keyHash: string
   readonly recoveryCode: string
@@ -62,7 +62,7 @@ export interface LecturerViewOptions extends GroupCommandOptions {
 }
 
 /** The lab stays in the same place in both views, so that switching between them keeps its run. */
-export function renderLecturerView(options: LecturerViewOptions): TemplateResult {
+export function renderInstructorView(options: InstructorViewOptions): TemplateResult {
   const { classCode, session, attendance, t, isProjecting, isLobbyOpen, toggleLobby, toggleProjector, lab } = options
   const [students, waiting] = [attendance.present.length, session.roster.waiting.length]
   const hasOnlyLobby = isProjecting && lab === nothing
@@ -92,13 +92,13 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
     </div>`
 }
 
-function renderProjectorTools(options: LecturerViewOptions): TemplateResult {
+function renderProjectorTools(options: InstructorViewOptions): TemplateResult {
   const { session, t } = options
   const asking = html`<details><summary>${t('New prediction')}</summary>${renderQuestionForm(session, t)}</details>`
   return html`<div class="tools">${renderGroupTools(options)} ${currentQuestionOf(session.lesson) === null ? asking : nothing}</div>`
 }
 
-function renderClassPanel(options: LecturerViewOptions): TemplateResult {
+function renderClassPanel(options: InstructorViewOptions): TemplateResult {
   const { classCode, session, attendance, t } = options
   return html`<div class="class">
     <section aria-labelledby="seats"><h3 id="seats">${t('Seats')}</h3>${renderSeats(options)}
@@ -109,7 +109,7 @@ function renderClassPanel(options: LecturerViewOptions): TemplateResult {
   </div>`
 }
 
-const renderLeaving = ({ session, leave, t }: LecturerViewOptions): TemplateResult =>
+const renderLeaving = ({ session, leave, t }: InstructorViewOptions): TemplateResult =>
   html`<details class="leave"><summary>${t('End class')}</summary>
     <p>${t('This browser remembers your class so that you can resume it. Both buttons erase it here, including attendance and predictions, so save your results first.')}</p>
     <p class="row">
@@ -119,11 +119,11 @@ const renderLeaving = ({ session, leave, t }: LecturerViewOptions): TemplateResu
     <p class="quiet small">${t('If you leave without ending the class, students stay in it and you need the recovery code to return.')}</p>
   </details>`
 
-const renderTakeOver = ({ session, t }: LecturerViewOptions): TemplateResult =>
+const renderTakeOver = ({ session, t }: InstructorViewOptions): TemplateResult =>
   html`<div class="news row"><p role="status">${t('Another tab or device is leading this class, and the students are connected to it.')}</p>
     <button type="button" @click=${() => session.roster.takeOver()}>${t('Lead from this tab')}</button></div>`
 
-function renderControls(options: LecturerViewOptions): TemplateResult {
+function renderControls(options: InstructorViewOptions): TemplateResult {
   const { labChoice, t, language, error, lab, labElement, chooseLab, namedLab } = options
   return html`${namedLab === null ? nothing : html`<button type="button" class="primary" @click=${namedLab.open}>${t('Show “{labTitle}” to the class', { labTitle: namedLab.title })}</button>`}
     <div class="row">
@@ -135,12 +135,16 @@ function renderControls(options: LecturerViewOptions): TemplateResult {
     ${options.session.isLeading && !isSplit(options.session.lesson) ? renderNextRunOffer(options) : nothing}`
 }
 
-const renderPermission = ({ session, t }: LecturerViewOptions): TemplateResult =>
+const renderPermission = ({ session, t }: InstructorViewOptions): TemplateResult =>
   html`<label class="check"><input type="checkbox" .checked=${session.lesson.mayExplore}
     @change=${(event: Event) => session.change({ mayExplore: (event.target as HTMLInputElement).checked })} /> ${t('Students may use the lab themselves')}</label>`
 
 /** Offers a restart when the run has lost its quorum, or when it would give a node to students who have none. */
-function renderNextRunOffer({ labSynchronizer, attendance, t }: LecturerViewOptions): TemplateResult | typeof nothing {
+function renderNextRunOffer({
+  labSynchronizer,
+  attendance,
+  t,
+}: InstructorViewOptions): TemplateResult | typeof nothing {
   const { run, isBusy } = labSynchronizer
   if (run === null) return nothing
   const { cluster } = run
@@ -168,7 +172,7 @@ function renderNextRunOffer({ labSynchronizer, attendance, t }: LecturerViewOpti
   return offer('next-run', text, t('Start the next run with everyone'), acceptsJoins ? null : nodes)
 }
 
-function statusOf({ labSynchronizer: { run, isBusy }, session, t }: LecturerViewOptions): string {
+function statusOf({ labSynchronizer: { run, isBusy }, session, t }: InstructorViewOptions): string {
   if (isBusy) return t('Starting…')
   if (run === null) return t('Students see what you see in this lab. Choose a scenario, then play, step or rewind.')
   if (isSplit(session.lesson))
@@ -184,7 +188,7 @@ function statusOf({ labSynchronizer: { run, isBusy }, session, t }: LecturerView
   )
 }
 
-function renderRunForm(options: LecturerViewOptions): TemplateResult {
+function renderRunForm(options: InstructorViewOptions): TemplateResult {
   const { labSynchronizer, attendance, t, labElement } = options
   const { isBusy } = labSynchronizer
   const isLive = labSynchronizer.run !== null || labSynchronizer.isJoiningRun // joining covers a restart
@@ -233,7 +237,7 @@ function renderSeats({
   attendance,
   seatMap,
   t,
-}: LecturerViewOptions): TemplateResult {
+}: InstructorViewOptions): TemplateResult {
   const { lesson, predictions } = session
   return seatMap.render({
     seats: attendance.all,

@@ -3,4 +3,4 @@
 
 import type { ManualAction } from '../../../engine/trace/manual-actions.ts'
 
-export const lecturerActions = new WeakSet<ManualAction<any>>()
+export const instructorActions = new WeakSet<ManualAction<any>>()
