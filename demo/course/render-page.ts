@@ -32,7 +32,7 @@ export function renderCoursePage(
   const renderEnd = () => {
     if (name === contentsName) return contentsOf(page, sources, t)
     if (name === glossaryName) return renderGlossary(glossary, language, chapter => titleOf(sources.get(chapter)!))
-    return neighbourLinks(name, sources, t)
+    return neighborLinks(name, sources, t)
   }
   const text = defineEmphasizedTerms(renderChapter(source), name, glossary)
   const body = `<main class="column" data-pagefind-body data-chapter="${name}" data-solved="${escapeHtml(t('Solved'))}" data-demonstrated="${escapeHtml(t('Watching a scenario does not solve the exercise. Reach the goal with your own changes.'))}" data-reported-to="${escapeHtml(t('Your answers and solved exercises are sent to:'))}" data-not-reported="${escapeHtml(t('The course platform does not hear of your progress:'))}">
@@ -101,13 +101,13 @@ function listOf(names: readonly string[], sources: ReadonlyMap<string, string>, 
   return `<ol class="contents">${items.join('\n')}</ol>`
 }
 
-function neighbourLinks(name: string, sources: ReadonlyMap<string, string>, t: Translator): string {
+function neighborLinks(name: string, sources: ReadonlyMap<string, string>, t: Translator): string {
   const names: readonly string[] = isChapter(name) ? chapterNames : lessonNames
   const at = names.indexOf(name)
-  const link = (neighbour: string | undefined, relation: 'prev' | 'next') =>
-    neighbour === undefined
+  const link = (neighbor: string | undefined, relation: 'prev' | 'next') =>
+    neighbor === undefined
       ? ''
-      : `<a rel="${relation}" href="./${neighbour}.html">${titleOf(sources.get(neighbour)!)}</a>`
+      : `<a rel="${relation}" href="./${neighbor}.html">${titleOf(sources.get(neighbor)!)}</a>`
   return `<button type="button" class="print" data-pagefind-ignore>${escapeHtml(t('Print with all diagrams'))}</button>
-    <nav class="neighbours" aria-label="${escapeHtml(isChapter(name) ? t('Chapters') : t('Lesson plans'))}">${link(names[at - 1], 'prev')}${link(names[at + 1], 'next')}</nav>`
+    <nav class="neighbors" aria-label="${escapeHtml(isChapter(name) ? t('Chapters') : t('Lesson plans'))}">${link(names[at - 1], 'prev')}${link(names[at + 1], 'next')}</nav>`
 }

@@ -5,9 +5,9 @@ import { randomUUID } from 'node:crypto'
 import type { BrowserContext, Page } from '@playwright/test'
 
 export async function openWindow(context: BrowserContext): Promise<Page> {
-  const neighbour = context.pages().at(-1) // an earlier one may have crashed
-  if (neighbour === undefined) return await context.newPage()
-  const devtools = await context.newCDPSession(neighbour)
+  const neighbor = context.pages().at(-1) // an earlier one may have crashed
+  if (neighbor === undefined) return await context.newPage()
+  const devtools = await context.newCDPSession(neighbor)
   const { browserContextId } = (await devtools.send('Target.getTargetInfo')).targetInfo
   const url = `about:blank#${randomUUID()}`
   const [page] = await Promise.all([

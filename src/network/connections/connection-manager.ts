@@ -13,11 +13,11 @@ import {
   type DialRule,
   directAudienceMax,
   directRoute,
-  fullMeshNeighboursMax,
+  fullMeshNeighborsMax,
   type NetworkAdapterListener,
   roomMembersMax,
 } from '../network-adapters/network-adapter.ts'
-import { NeighbourSelection } from './neighbour-selection.ts'
+import { NeighborSelection } from './neighbor-selection.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol, type RoutePolicy } from './peer-connector.ts'
 import { UnusedConnections } from './unused-connections.ts'
 
@@ -71,7 +71,7 @@ export class ConnectionManager {
   readonly #onDemand = new Map<PeerId, number>()
   readonly #unused = new UnusedConnections()
   readonly #connectedSinceMs = new Map<PeerId, number>()
-  readonly #selection = new NeighbourSelection()
+  readonly #selection = new NeighborSelection()
   readonly #dialRequests = new DialRequestBackoff()
   #cancelJoinBurstDelay: (() => void) | null = null
   #isOpen = true
@@ -124,7 +124,7 @@ export class ConnectionManager {
   /** Discovered peers that are neither connected nor neighbors. */
   unconnectedPeers(): PeerId[] {
     return this.#knownPeers().filter(
-      peer => !this.#bannedPeers.has(peer) && !this.#isNeighbour(peer) && !this.connectors.get(peer)?.route,
+      peer => !this.#bannedPeers.has(peer) && !this.#isNeighbor(peer) && !this.connectors.get(peer)?.route,
     )
   }
 
@@ -164,20 +164,20 @@ export class ConnectionManager {
     void this.#node.libp2p.unhandle(peerStreamProtocol)
   }
 
-  get #neighbours(): ReadonlySet<PeerId> {
+  get #neighbors(): ReadonlySet<PeerId> {
     return this.#pinned.size === 0
-      ? this.#selection.neighbours
-      : new Set([...this.#pinned, ...this.#selection.neighbours])
+      ? this.#selection.neighbors
+      : new Set([...this.#pinned, ...this.#selection.neighbors])
   }
 
-  #isNeighbour(peer: PeerId): boolean {
-    return this.#pinned.has(peer) || this.#selection.neighbours.has(peer)
+  #isNeighbor(peer: PeerId): boolean {
+    return this.#pinned.has(peer) || this.#selection.neighbors.has(peer)
   }
 
   /** Links outside the topology all end at the room's owner, who would need minutes to try WebRTC with a crowd. */
   #routePolicyFor(peer: PeerId): RoutePolicy {
     const count = this.#node.dialer.peers().length
-    if (count <= fullMeshNeighboursMax || this.#dialRuleFor(peer) === 'topology') return 'direct-first'
+    if (count <= fullMeshNeighborsMax || this.#dialRuleFor(peer) === 'topology') return 'direct-first'
     return count <= directAudienceMax ? 'tunnel-first' : 'tunnel-only'
   }
 
@@ -189,11 +189,11 @@ export class ConnectionManager {
   #peersChanged(peers: readonly PeerId[]): void {
     for (const peer of peers) addAsLatest(this.#metPeers, peer, metPeersMax)
     this.#dialPinned()
-    if (peers.length <= immediateDialsMax) this.selectNeighbours()
+    if (peers.length <= immediateDialsMax) this.selectNeighbors()
     else
       this.#cancelJoinBurstDelay ??= startTimeout(joinBurstDelayMs, () => {
         this.#cancelJoinBurstDelay = null
-        this.selectNeighbours()
+        this.selectNeighbors()
       })
     const discovered = new Set(peers)
     for (const peer of this.connectors.keys()) if (!discovered.has(peer)) this.#removeIfUnreachable(peer)
@@ -206,16 +206,16 @@ export class ConnectionManager {
     for (const peer of this.#pinned) if (!before.has(peer)) this.#connectOrRequestDial(peer)
   }
 
-  selectNeighbours(): void {
+  selectNeighbors(): void {
     this.#dialPinned()
     // Other members may not know the peers that are no longer discovered, so those must not make a small room large.
     const discovered = this.#node.dialer.peers()
-    const members = discovered.length <= fullMeshNeighboursMax ? discovered : this.#knownPeers()
+    const members = discovered.length <= fullMeshNeighborsMax ? discovered : this.#knownPeers()
     this.#node.dialSemaphore.permits =
-      members.length <= fullMeshNeighboursMax ? concurrentDialsMax : largeRoomConcurrentDialsMax
+      members.length <= fullMeshNeighborsMax ? concurrentDialsMax : largeRoomConcurrentDialsMax
     const candidates = members.filter(peer => this.#dialRuleFor(peer) === 'topology')
     this.#selection.select(this.#node.self, candidates, this.peers(), performance.now())
-    for (const peer of this.#neighbours) void this.#connectorFor(peer)?.connect()
+    for (const peer of this.#neighbors) void this.#connectorFor(peer)?.connect()
     this.#prune()
     this.#listener.peersChanged(this.peers())
   }
@@ -241,13 +241,13 @@ export class ConnectionManager {
     const unwanted = this.peers().filter(peer => this.#dialRuleFor(peer) === 'never')
     for (const peer of unwanted) this.#onDemand.delete(peer)
     if (unwanted.length > 0) this.#prune()
-    if (this.#knownPeers().length <= fullMeshNeighboursMax) return this.#requestMissingDials()
-    this.selectNeighbours()
-    for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
+    if (this.#knownPeers().length <= fullMeshNeighborsMax) return this.#requestMissingDials()
+    this.selectNeighbors()
+    for (const peer of [...this.#neighbors, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
   }
 
   #requestMissingDials(): void {
-    const missing = [...this.#neighbours].filter(peer => this.connectors.get(peer)?.route === null)
+    const missing = [...this.#neighbors].filter(peer => this.connectors.get(peer)?.route === null)
     for (const peer of this.#dialRequests.takeDue(missing))
       if (this.#node.self > peer) this.#node.dialer.requestDial(peer)
   }
@@ -263,14 +263,14 @@ export class ConnectionManager {
   }
 
   #isNeeded(peer: PeerId): boolean {
-    return this.#isNeighbour(peer) || this.#onDemand.has(peer)
+    return this.#isNeighbor(peer) || this.#onDemand.has(peer)
   }
 
   /** Closes unneeded connections, but keeps one for each needed connection that is not open yet. */
   #prune(): void {
     const nowMs = performance.now()
     const eldestMs = nowMs - connectionLifetimeMsMin
-    const missing = [...this.#neighbours].filter(
+    const missing = [...this.#neighbors].filter(
       peer => !this.connectors.get(peer)?.route && !this.#selection.isUnreachable(peer, nowMs),
     ).length
     const unneeded = [...this.connectors].filter(([peer]) => !this.#isNeeded(peer))

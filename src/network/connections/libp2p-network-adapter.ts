@@ -77,7 +77,7 @@ export function libp2pNetworkAdapter({
     keepConnected: peer => manager?.keepConnected(peer) ?? false,
     setDialRule(ruleFor) {
       dialRuleFor = ruleFor
-      manager?.selectNeighbours()
+      manager?.selectNeighbors()
     },
     routeTo(peer) {
       const route = manager?.connectors.get(peer)?.route ?? null

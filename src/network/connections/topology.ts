@@ -3,21 +3,21 @@
 
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../network-adapters/network-adapter.ts'
 
 /** The graph's degree. With 128 members, its diameter is at most four. */
-export const largeRoomNeighboursMax = 8
+export const largeRoomNeighborsMax = 8
 
 /** `members` may or may not include `self`. */
-export function neighboursOf(self: PeerId, members: Iterable<PeerId>): ReadonlySet<PeerId> {
+export function neighborsOf(self: PeerId, members: Iterable<PeerId>): ReadonlySet<PeerId> {
   const everyone = [...new Set([self, ...members])]
-  if (everyone.length <= fullMeshNeighboursMax + 1) return new Set(everyone.filter(peer => peer !== self))
+  if (everyone.length <= fullMeshNeighborsMax + 1) return new Set(everyone.filter(peer => peer !== self))
   const hashedPeers = everyone.map(peer => ({ peer, hash: hashOf(peer) })).sort(byHash)
   const graph = new TopologyGraph(hashedPeers.length)
   for (let at = 0; at < hashedPeers.length; at++) graph.addEdge(at, (at + 1) % hashedPeers.length)
   for (const [left, right] of edgesByWeight(hashedPeers)) graph.addEdge(left, right)
-  const neighbours = graph.neighboursOf(hashedPeers.findIndex(({ peer }) => peer === self))
-  return new Set(neighbours.map(at => hashedPeers[at]!.peer))
+  const neighbors = graph.neighborsOf(hashedPeers.findIndex(({ peer }) => peer === self))
+  return new Set(neighbors.map(at => hashedPeers[at]!.peer))
 }
 
 interface HashedPeer {
@@ -27,21 +27,21 @@ interface HashedPeer {
 
 /** Edges are added heaviest first while both ends have a free slot, so a join or leave changes few other edges. */
 class TopologyGraph {
-  readonly #neighbours: readonly Set<number>[]
+  readonly #neighbors: readonly Set<number>[]
 
   constructor(size: number) {
-    this.#neighbours = Array.from({ length: size }, () => new Set())
+    this.#neighbors = Array.from({ length: size }, () => new Set())
   }
 
   addEdge(left: number, right: number): void {
-    const [ofLeft, ofRight] = [this.#neighbours[left]!, this.#neighbours[right]!]
-    if (ofLeft.size >= largeRoomNeighboursMax || ofRight.size >= largeRoomNeighboursMax) return
+    const [ofLeft, ofRight] = [this.#neighbors[left]!, this.#neighbors[right]!]
+    if (ofLeft.size >= largeRoomNeighborsMax || ofRight.size >= largeRoomNeighborsMax) return
     ofLeft.add(right)
     ofRight.add(left)
   }
 
-  neighboursOf(at: number): number[] {
-    return [...this.#neighbours[at]!]
+  neighborsOf(at: number): number[] {
+    return [...this.#neighbors[at]!]
   }
 }
 

@@ -59,7 +59,7 @@ export interface GossipNetwork {
   /** Resolves when the slowest next hop can take more. */
   publish(bytes: Uint8Array): Promise<void>
   /** The subscribers to which we forward what we receive. */
-  meshNeighbours(): ReadonlySet<PeerId>
+  meshNeighbors(): ReadonlySet<PeerId>
   /** The connected members that take part in gossip. */
   subscribers(): ReadonlySet<PeerId>
   close(): Promise<void>
@@ -220,7 +220,7 @@ class GossipsubNetwork implements GossipNetwork {
     await Promise.all([...this.#neighbors.values()].map(({ link }) => link.drained))
   }
 
-  meshNeighbours(): ReadonlySet<PeerId> {
+  meshNeighbors(): ReadonlySet<PeerId> {
     return new Set(this.#gossipsub.getMeshPeers(this.#topic))
   }
 

@@ -173,31 +173,31 @@ export class InvitedConnections {
       port.listen({
         message: bytes => {
           if (isPending() && compareBytes(bytes, utf8Encode(id)) === 0) {
-            this.#addNeighbour(session, id, port)
+            this.#addNeighbor(session, id, port)
             resolve(true)
           } else if (this.#ports.get(id) !== port || !this.#forwarder.receive(id, bytes)) port.close()
         },
         closed: () => {
           if (isPending()) this.#discardInvitation(session)
-          this.#removeNeighbour(id, port)
+          this.#removeNeighbor(id, port)
           resolve(false)
         },
       }),
     )
   }
 
-  #addNeighbour(session: number, id: PeerId, port: FramedPort): void {
+  #addNeighbor(session: number, id: PeerId, port: FramedPort): void {
     this.#removePending(session)
     const former = this.#ports.get(id)
     this.#ports.set(id, port)
     former?.close()
-    this.#forwarder.addNeighbour(id, port)
+    this.#forwarder.addNeighbor(id, port)
   }
 
-  #removeNeighbour(id: PeerId, port: FramedPort): void {
+  #removeNeighbor(id: PeerId, port: FramedPort): void {
     if (this.#ports.get(id) !== port) return // It was replaced, or the adapter is closed.
     this.#ports.delete(id)
-    this.#forwarder.removeNeighbour(id)
+    this.#forwarder.removeNeighbor(id)
   }
 
   #nowMs(): number {

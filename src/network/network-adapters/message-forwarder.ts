@@ -7,11 +7,11 @@ import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax, adapterPeersMax, type NetworkAdapterListener } from './network-adapter.ts'
 
-/** `neighbours` lists the peers that the sender can forward to, and `requestNeighbours` asks for that list. */
+/** `neighbors` lists the peers that the sender can forward to, and `requestNeighbors` asks for that list. */
 const forwardingMessage = variantOf({
-  neighbours: { peers: list(peer, adapterPeersMax) },
+  neighbors: { peers: list(peer, adapterPeersMax) },
   message: { from: peer, to: peer, bytes: bytesOf(adapterMessageBytesMax) },
-  requestNeighbours: {},
+  requestNeighbors: {},
 })
 type ForwardedMessage = Extract<Infer<typeof forwardingMessage>, { type: 'message' }>
 
@@ -23,11 +23,11 @@ const announcementRate = { perSecond: 9, capacity: 64 } as const
 const idsPerAnnouncement = 512
 
 interface Route {
-  readonly neighbour: PeerId
+  readonly neighbor: PeerId
   readonly unansweredSinceMs?: number
 }
 
-export interface NeighbourLink {
+export interface NeighborLink {
   send(bytes: Uint8Array): Promise<void> | undefined
   /** Sends another peer's message. That peer gets no backpressure, so this may drop it. */
   forward(bytes: Uint8Array, from: PeerId): void
@@ -36,7 +36,7 @@ export interface NeighbourLink {
 export class MessageForwarder {
   readonly #self: PeerId
   readonly #listener: NetworkAdapterListener
-  readonly #links = new Map<PeerId, NeighbourLink>()
+  readonly #links = new Map<PeerId, NeighborLink>()
   /** Each neighbor's list. It can arrive before we know that its sender is a neighbor. */
   readonly #announced = new Map<PeerId, readonly PeerId[]>()
   readonly #announcementRate = new TokenBucket({ ...announcementRate, nowMs: performance.now() })
@@ -54,16 +54,16 @@ export class MessageForwarder {
     return this.#peers
   }
 
-  addNeighbour(id: PeerId, link: NeighbourLink): void {
+  addNeighbor(id: PeerId, link: NeighborLink): void {
     this.#links.set(id, link)
     // A neighbor that we dropped while it was suspended has seen no change, so it would not announce by itself.
-    if (!this.#announced.has(id)) void link.send(encodeWithSchema(forwardingMessage, { type: 'requestNeighbours' }))
-    this.#neighboursChanged()
+    if (!this.#announced.has(id)) void link.send(encodeWithSchema(forwardingMessage, { type: 'requestNeighbors' }))
+    this.#neighborsChanged()
   }
 
-  removeNeighbour(id: PeerId): void {
+  removeNeighbor(id: PeerId): void {
     this.#announced.delete(id)
-    if (this.#links.delete(id)) this.#neighboursChanged()
+    if (this.#links.delete(id)) this.#neighborsChanged()
   }
 
   send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined {
@@ -76,51 +76,51 @@ export class MessageForwarder {
     const message = decodeOrNull(forwardingMessage, bytes, 'forwarding')
     if (message === null) return false
     if (message.type === 'message') this.#forwardOrReceive(id, message)
-    else if (message.type === 'neighbours') this.#setAnnounced(id, message.peers)
+    else if (message.type === 'neighbors') this.#setAnnounced(id, message.peers)
     else this.#announceTo(id)
     return true
   }
 
   #setAnnounced(id: PeerId, peers: readonly PeerId[]): void {
     this.#announced.set(id, peers)
-    // `removeNeighbour` is never called for a sender that does not become a neighbor.
+    // `removeNeighbor` is never called for a sender that does not become a neighbor.
     const strangers = [...this.#announced.keys()].filter(sender => !this.#links.has(sender))
     if (strangers.length > adapterPeersMax) this.#announced.delete(strangers[0]!)
     this.#peersChanged()
   }
 
   /** Switches to the next neighbor when the current one brings no response. */
-  #linkThrough(to: PeerId): NeighbourLink | undefined {
-    const neighbours = [...this.#links.keys()].filter(id => this.#announced.get(id)?.includes(to))
+  #linkThrough(to: PeerId): NeighborLink | undefined {
+    const neighbors = [...this.#links.keys()].filter(id => this.#announced.get(id)?.includes(to))
     const nowMs = performance.now()
-    let { neighbour, unansweredSinceMs = nowMs } = this.#routes.get(to) ?? {}
-    const at = neighbours.indexOf(neighbour!)
+    let { neighbor, unansweredSinceMs = nowMs } = this.#routes.get(to) ?? {}
+    const at = neighbors.indexOf(neighbor!)
     if (at < 0 || nowMs - unansweredSinceMs > responseTimeoutMs) {
-      neighbour = neighbours[(at + 1) % neighbours.length]
+      neighbor = neighbors[(at + 1) % neighbors.length]
       unansweredSinceMs = nowMs
     }
-    if (neighbour === undefined) return
-    this.#routes.set(to, { neighbour, unansweredSinceMs })
-    return this.#links.get(neighbour)
+    if (neighbor === undefined) return
+    this.#routes.set(to, { neighbor, unansweredSinceMs })
+    return this.#links.get(neighbor)
   }
 
   /** The peer with the lower ID picks the neighbor, so that both directions use the same one. */
-  #updateRoute(from: PeerId, neighbour: PeerId): void {
-    if (this.#self > from || this.#routes.get(from)?.neighbour === neighbour) this.#routes.set(from, { neighbour })
+  #updateRoute(from: PeerId, neighbor: PeerId): void {
+    if (this.#self > from || this.#routes.get(from)?.neighbor === neighbor) this.#routes.set(from, { neighbor })
   }
 
   #forwardOrReceive(id: PeerId, message: ForwardedMessage): void {
     const { from, to, bytes } = message
-    const isFromNeighbour = from === id
+    const isFromNeighbor = from === id
     if (from === this.#self) return // A neighbor can announce any ID, including ours.
-    if (to === this.#self && (isFromNeighbour || this.#announced.get(id)?.includes(from))) {
-      if (!isFromNeighbour) this.#updateRoute(from, id)
+    if (to === this.#self && (isFromNeighbor || this.#announced.get(id)?.includes(from))) {
+      if (!isFromNeighbor) this.#updateRoute(from, id)
       this.#listener.receive(from, bytes)
-    } else if (isFromNeighbour && to !== id)
+    } else if (isFromNeighbor && to !== id)
       this.#links.get(to)?.forward(encodeWithSchema(forwardingMessage, message), from)
   }
 
-  #neighboursChanged(): void {
+  #neighborsChanged(): void {
     if (!this.#isAnnouncementDue) {
       const cost = Math.ceil(this.#links.size ** 2 / idsPerAnnouncement)
       const waitMs = this.#announcementRate.overdraw(cost, performance.now())
@@ -138,7 +138,7 @@ export class MessageForwarder {
 
   #announceTo(id: PeerId): void {
     const peers = [...this.#links.keys()].filter(other => other !== id).slice(0, adapterPeersMax)
-    void this.#links.get(id)?.send(encodeWithSchema(forwardingMessage, { type: 'neighbours', peers }))
+    void this.#links.get(id)?.send(encodeWithSchema(forwardingMessage, { type: 'neighbors', peers }))
   }
 
   #peersChanged(): void {

@@ -26,7 +26,7 @@ export const viaOtherPeers: PeerRoute = 'others'
 export const viaMember: PeerRoute = 'member'
 
 /** Up to 13 members form a full mesh, so that none is reached `viaOtherPeers`. */
-export const fullMeshNeighboursMax = 12
+export const fullMeshNeighborsMax = 12
 
 /** In a room with more peers than this, the links to its owner stay on their tunnels. Each WebRTC connection is costly. */
 export const directAudienceMax = 40

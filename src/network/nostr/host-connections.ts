@@ -4,7 +4,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { connectionLifetimeMsMin } from '../connections/connection-manager.ts'
-import { fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../network-adapters/network-adapter.ts'
 import type { Room } from '../room/room.ts'
 import { hostsAmong } from './rendezvous-hosts.ts'
 
@@ -13,7 +13,7 @@ export function stayConnectedWithHosts(room: Room, introducedPeers: () => readon
   const channel = room.channel('tabswarm hosts')
   const stop = startInterval(connectionLifetimeMsMin / 2, () => {
     const [{ self, peers }, introduced] = [room, introducedPeers()]
-    if (introduced.length <= fullMeshNeighboursMax) return
+    if (introduced.length <= fullMeshNeighborsMax) return
     for (const host of hostsAmong([self, ...introduced.filter(peer => peers.has(peer))]))
       if (host !== self) void channel.send(host, null)
   })

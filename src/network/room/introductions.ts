@@ -9,7 +9,7 @@ import { ForwardingLimit } from '../limits/forwarding-limit.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
 import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
 import { introductionsChannelName } from '../messaging/messages.ts'
-import { MessageForwarder, type NeighbourLink } from '../network-adapters/message-forwarder.ts'
+import { MessageForwarder, type NeighborLink } from '../network-adapters/message-forwarder.ts'
 import {
   assertMessageFits,
   type NetworkAdapter,
@@ -42,7 +42,7 @@ const smallMessageCost = (12 * ownRate.perSecond) / (0.9 * linkRate.perSecond)
 
 export function introductionAdapter(self: PeerId): IntroductionAdapter {
   let forwarder: MessageForwarder | null = null
-  let links = new Map<PeerId, NeighbourLink>()
+  let links = new Map<PeerId, NeighborLink>()
   return {
     self,
     messageBytesMax: introductionBytesMax,
@@ -55,7 +55,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
       assert(forwarder === null, 'a network adapter can only be open once')
       const opened = new MessageForwarder(self, listener)
       forwarder = opened
-      for (const [id, link] of links) opened.addNeighbour(id, link)
+      for (const [id, link] of links) opened.addNeighbor(id, link)
       return () => {
         if (forwarder === opened) forwarder = null
       }
@@ -73,15 +73,15 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
           .map(({ id }) => id)
         const before = links
         links = new Map(connected.map(id => [id, before.get(id) ?? linkOver(bytes => channel.send(id, bytes))]))
-        for (const id of before.keys()) if (!links.has(id)) forwarder?.removeNeighbour(id)
-        for (const [id, link] of links) if (!before.has(id)) forwarder?.addNeighbour(id, link)
+        for (const id of before.keys()) if (!links.has(id)) forwarder?.removeNeighbor(id)
+        for (const [id, link] of links) if (!before.has(id)) forwarder?.addNeighbor(id, link)
       }
       for (const event of ['peer-join', 'peer-change', 'peer-leave'] as const) room.on(event, update)
     },
   }
 }
 
-function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
+function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighborLink {
   const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage })
   const rate = new TokenBucket({ ...ownRate, nowMs: performance.now() })
   let unsentBytes = 0

@@ -37,7 +37,7 @@ export async function openGossipsubTopic(
       for (const from of senders.slice(message.reportedCount)) received(message.bytes, from)
       message.reportedCount = senders.length
     }
-    const neighbors = [...network.meshNeighbours()].sort()
+    const neighbors = [...network.meshNeighbors()].sort()
     if (neighbors.join() !== mesh) meshChanged(neighbors)
     mesh = neighbors.join()
   }

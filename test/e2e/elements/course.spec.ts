@@ -176,12 +176,12 @@ test.describe('opened by a course platform', () => {
         { ...shared, verb: { id: 'http://adlnet.gov/expapi/verbs/answered' }, result: { success: false } },
         { ...shared, verb: { id: 'http://adlnet.gov/expapi/verbs/completed' }, result: { success: true } },
       ])
-    const neighbour = page.locator('a[rel=next]')
-    await expect(neighbour).toHaveAttribute('href', /actor=/)
+    const neighbor = page.locator('a[rel=next]')
+    await expect(neighbor).toHaveAttribute('href', /actor=/)
     // Links to a run repeat the address, and must not pass on the credentials.
     expect(new URL(page.url()).search).toBe('')
     await page.reload()
-    await expect(neighbour).toHaveAttribute('href', /actor=/)
+    await expect(neighbor).toHaveAttribute('href', /actor=/)
   })
 })
 

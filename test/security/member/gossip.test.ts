@@ -57,7 +57,7 @@ type Member = Awaited<ReturnType<typeof join>>
 async function connect(left: Member, right: Member): Promise<void> {
   left.gossip.connected(right.self)
   right.gossip.connected(left.self)
-  await eventually(() => left.gossip.meshNeighbours().has(right.self)).toBe(true)
+  await eventually(() => left.gossip.meshNeighbors().has(right.self)).toBe(true)
 }
 
 const writeRpcs = (from: Member, to: Member, rpcs: Partial<RPC>[]) =>
@@ -144,7 +144,7 @@ it('the last messages of a departed neighbor are delivered, but do not subscribe
   writeRpcs(eve, ann, [{ ...rejoin, messages: [await eve.sign(1)] }, rejoin, { messages: [await eve.sign(2)] }])
   ann.gossip.disconnected(eve.self)
   await eventually(() => ann.receivedSizes).toEqual([1, 2])
-  expect([...ann.gossip.subscribers(), ...ann.gossip.meshNeighbours()]).toEqual([])
+  expect([...ann.gossip.subscribers(), ...ann.gossip.meshNeighbors()]).toEqual([])
 })
 
 it("a flood does not overflow a forwarder's connection to a slow neighbor, which still hears the others", async () => {

@@ -10,7 +10,7 @@ import { toHex, utf8Encode } from '../../../src/engine/core/bytes.ts'
 import { peerStreamProtocol } from '../../../src/network/connections/peer-connector.ts'
 import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
 import { libp2pNode } from '../../../src/network/libp2p/app-node.ts'
-import { fullMeshNeighboursMax } from '../../../src/network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../../../src/network/network-adapters/network-adapter.ts'
 import { relayProtocol } from '../../../src/network/network-adapters/relay-protocol.ts'
 import { ownerKey } from '../../../src/network/roster/owner-key.ts'
 import { visitorByteRate } from '../../../src/server/visitor-node.ts'
@@ -56,12 +56,12 @@ describe("a stock node that is connected to a member's added transport", () => {
     const libp2p = await libp2pNode({ ...stockOptions(), addresses: loopback }).start(privateKey)
     onTestFinished(libp2p.stop)
     const ann = enterWithKey(network, privateKey, { libp2p })
-    const members = await enter(network, fullMeshNeighboursMax + 1)
+    const members = await enter(network, fullMeshNeighborsMax + 1)
     const bob = members.at(-1)!
     await eventually(() => [ann, bob].map(({ room }) => room.peers.size), { timeout: 60_000 }).toEqual(
       [ann, bob].map(() => members.length - 1),
     )
-    await eventually(() => ann.gossip?.meshNeighbours().size).toBeGreaterThan(0)
+    await eventually(() => ann.gossip?.meshNeighbors().size).toBeGreaterThan(0)
 
     // Even an application that subscribes to the same topic does not bridge the two.
     const topic = toHex(sha256(utf8Encode('large')).subarray(0, 16))

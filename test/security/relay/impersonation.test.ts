@@ -95,7 +95,7 @@ it('a guest cannot impersonate its host to that host', () => {
   const host = new MessageForwarder(ann, { receive, peersChanged() {} })
   const ofGuest = new MessageForwarder(ann, { receive() {}, peersChanged() {} })
   const link = { send: (bytes: Uint8Array) => void host.receive(eve, bytes), forward() {} }
-  for (const id of [ann, eve]) ofGuest.addNeighbour(id, link) // which announces the id of the host
+  for (const id of [ann, eve]) ofGuest.addNeighbor(id, link) // which announces the id of the host
   ofGuest.send(ann, Uint8Array.of(1))
   expect(receive).not.toHaveBeenCalled()
 })

@@ -7,7 +7,7 @@ import { openGossipNetwork } from '../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../../src/network/libp2p/node.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
-import { fullMeshNeighboursMax } from '../../../src/network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../../../src/network/network-adapters/network-adapter.ts'
 import { signalingProtection } from '../../../src/network/password/signaling-protection.ts'
 import { Room } from '../../../src/network/room/room.ts'
 import { eventually } from './eventually.ts'
@@ -55,7 +55,7 @@ const linksOf = ({ room }: Guest) => [...room.peers.values()].filter(({ route })
 async function enterLarge(network: InMemoryNetwork, passwordKey: Uint8Array | null): Promise<Guest[]> {
   const all = await Promise.all(Array.from({ length: count }, () => enter(network, passwordKey)))
   await eventually(() => seen(all), timeout).toEqual(others(all))
-  await eventually(() => Math.max(...all.map(linksOf)), timeout).toBeLessThanOrEqual(fullMeshNeighboursMax)
+  await eventually(() => Math.max(...all.map(linksOf)), timeout).toBeLessThanOrEqual(fullMeshNeighborsMax)
   return all
 }
 

@@ -219,10 +219,10 @@ export class SwarmBoard extends DocumentElement {
   #removeCard(card: Card): void {
     const column = this.#columns.find(({ cards }) => cards.some(({ id }) => id === card.id))
     const at = column?.cards.findIndex(({ id }) => id === card.id) ?? 0
-    const neighbour = column?.cards[at + 1] ?? column?.cards[at - 1]
+    const neighbor = column?.cards[at + 1] ?? column?.cards[at - 1]
     this.#edits?.removeCard(card.id)
     this.openMenuCard = null
-    if (neighbour !== undefined) this.#focusCard(neighbour.id)
+    if (neighbor !== undefined) this.#focusCard(neighbor.id)
     else if (column !== undefined) this.#focusAfterUpdate = selectorInColumn(column.id, '.add')
     this.#announce(card, (text, t) => t('“{text}” deleted. You can undo this.', { text }))
   }

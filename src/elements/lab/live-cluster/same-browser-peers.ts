@@ -14,7 +14,7 @@ export class SameBrowserPeers {
 
   constructor(self: PeerId, changed: () => void) {
     this.#self = self
-    this.#channel = typeof BroadcastChannel === 'undefined' ? null : new BroadcastChannel('tabswarm neighbours')
+    this.#channel = typeof BroadcastChannel === 'undefined' ? null : new BroadcastChannel('tabswarm neighbors')
     if (this.#channel === null) return
     this.#channel.onmessage = ({ data }: MessageEvent<unknown>) => {
       const { id, isAsking } = (data ?? {}) as Partial<DiscoveryMessage>

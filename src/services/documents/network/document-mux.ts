@@ -6,7 +6,7 @@ import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
 import { randomInteger } from '../../../network/identity/random-id.ts'
 import type { RequestOptions } from '../../../network/messaging/request-response.ts'
 import type { Channel } from '../../../network/messaging/typed-channel.ts'
-import { fullMeshNeighboursMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../../network/room/room.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import {
@@ -197,7 +197,7 @@ export class DocumentChannel {
     if (remote.length === 0) return
     const { peers } = room
     // Even if we have links to many peers, sending over all of them would keep them open in a large room.
-    if (remote.length > fullMeshNeighboursMax || !remote.every(peer => this.isLinked(peer, peers)))
+    if (remote.length > fullMeshNeighborsMax || !remote.every(peer => this.isLinked(peer, peers)))
       return void messages.broadcast(muxed)
     for (const peer of remote) {
       if (message.type === 'update') void updates.send(peer, { alias: muxed.alias, bytes: message.bytes })

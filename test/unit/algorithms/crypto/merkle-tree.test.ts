@@ -58,7 +58,7 @@ describe('every tree up to 33 leaves', () => {
 
 describe('a proof', () => {
   test('about sizes beyond 32 bits is judged by the same arithmetic', () => {
-    // The last leaf of an odd tree stands alone up to the root's left neighbour: one hash proves it.
+    // The last leaf of an odd tree stands alone up to the root's left neighbor: one hash proves it.
     const root = parentHash(stranger, leafHash(utf8Encode('last')))
     const claim = { leafHash: leafHash(utf8Encode('last')), index: 2 ** 40, size: 2 ** 40 + 1, root, proof: [stranger] }
     expect(verifyInclusion(claim)).toBe(true)

@@ -1,4 +1,4 @@
-// Goal: chance that is the same everywhere, and fair. Method: the reference generator, chi-squared, and neighbours.
+// Goal: chance that is the same everywhere, and fair. Method: the reference generator, chi-squared, and neighbors.
 
 import { describe, expect, test } from 'vitest'
 import { deriveSeed, SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
@@ -99,7 +99,7 @@ describe('the seed of a part', () => {
     expect(deriveSeed(3, 12)).toBe(deriveSeed(3, '12'))
   })
 
-  test('has no relation to that of its neighbour: half of the first bits differ', () => {
+  test('has no relation to that of its neighbor: half of the first bits differ', () => {
     let differing = 0
     for (let seed = 0; seed < 1_000; seed++) {
       const here = new SeededRandom(deriveSeed(seed, 'node', 'n1')).uint32()

@@ -1,4 +1,4 @@
-// Goal: equal content has one digest, and other content another. Method: properties, and a million near neighbours.
+// Goal: equal content has one digest, and other content another. Method: properties, and a million near neighbors.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -78,7 +78,7 @@ describe('a digest', () => {
     expect(new Set(values.map(digest)).size).toBe(values.length)
   })
 
-  test('is never shared among a million near neighbours', { tags: ['extended'] }, () => {
+  test('is never shared among a million near neighbors', { tags: ['extended'] }, () => {
     const seen = new Set<string>()
     for (let left = 0; left < 500; left++) {
       for (let right = 0; right < 500; right++) {

@@ -33,7 +33,7 @@ describe.each([1, 2, 5, 9, ringNodesMax, 31, 100, labelledNodesMax, 1_000])('%i 
 })
 
 describe('the force-directed layout', () => {
-  /** Ten rings of ten nodes, with one edge between neighbouring rings. */
+  /** Ten rings of ten nodes, with one edge between neighboring rings. */
   const pairs: readonly LayoutEdge[] = Array.from({ length: 100 }, (_, node): readonly LayoutEdge[] => {
     const group = Math.floor(node / 10)
     const next: LayoutEdge = [node, group * 10 + ((node + 1) % 10)]

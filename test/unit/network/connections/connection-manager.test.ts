@@ -6,7 +6,7 @@ import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../../../src/network/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'
 import { peerStreamProtocol } from '../../../../src/network/connections/peer-connector.ts'
-import { largeRoomNeighboursMax, neighboursOf } from '../../../../src/network/connections/topology.ts'
+import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../../../src/network/connections/unused-connections.ts'
 import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
@@ -21,7 +21,7 @@ import {
 import { connectTimeoutMs } from '../../../../src/network/messaging/outbox.ts'
 import {
   directRoute,
-  fullMeshNeighboursMax,
+  fullMeshNeighborsMax,
   roomMembersMax,
 } from '../../../../src/network/network-adapters/network-adapter.ts'
 
@@ -142,13 +142,13 @@ it('a peer that was banned without a connection cannot open one, even after the 
 
 it('a banned peer keeps its place in the topology, or the others would close the connections that this page relies on', async () => {
   const { adapter, node, reportPeers } = await joinRoom()
-  const discovered = [...crowd.slice(0, fullMeshNeighboursMax), eve]
+  const discovered = [...crowd.slice(0, fullMeshNeighborsMax), eve]
   vi.spyOn(node.dialer, 'peers').mockReturnValue(discovered)
   adapter.ban(eve)
   reportPeers(discovered)
   await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
-  const neighbours = neighboursOf(node.self, discovered)
-  expect(adapter.unconnectedPeers()).toEqual(discovered.filter(peer => peer !== eve && !neighbours.has(peer)))
+  const neighbors = neighborsOf(node.self, discovered)
+  expect(adapter.unconnectedPeers()).toEqual(discovered.filter(peer => peer !== eve && !neighbors.has(peer)))
   expect(adapter.keepConnected(eve)).toBe(false)
 })
 
@@ -312,5 +312,5 @@ it('an instructor stays connected to a full class while sending, and only to nei
   await vi.advanceTimersByTimeAsync(onDemandIdleTimeoutMs - 1)
   expect(adapter.peers()).toEqual(crowd)
   await vi.advanceTimersByTimeAsync(maintenanceIntervalMs + 1)
-  expect(adapter.peers().length).toBeLessThanOrEqual(largeRoomNeighboursMax)
+  expect(adapter.peers().length).toBeLessThanOrEqual(largeRoomNeighborsMax)
 })

@@ -3,8 +3,8 @@
 
 import { describe, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { largeRoomNeighboursMax, neighboursOf } from '../../../../src/network/connections/topology.ts'
-import { fullMeshNeighboursMax } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
+import { fullMeshNeighborsMax } from '../../../../src/network/network-adapters/network-adapter.ts'
 
 const roomSizes = [14, 30, 60, 128] as const
 const seeds = [1, 2, 3] as const
@@ -12,7 +12,7 @@ const seeds = [1, 2, 3] as const
 const membersOf = (seed: number, size: number): PeerId[] =>
   Array.from({ length: size }, (_, number) => peerId(`12D3KooW${seed}.${number * 7919}`))
 
-const graphOf = (members: readonly PeerId[]) => new Map(members.map(self => [self, neighboursOf(self, members)]))
+const graphOf = (members: readonly PeerId[]) => new Map(members.map(self => [self, neighborsOf(self, members)]))
 
 function stepsFrom(start: PeerId, graph: ReadonlyMap<PeerId, ReadonlySet<PeerId>>): Map<PeerId, number> {
   const steps = new Map([[start, 0]])
@@ -24,11 +24,11 @@ function stepsFrom(start: PeerId, graph: ReadonlyMap<PeerId, ReadonlySet<PeerId>
 
 describe('up to thirteen members', () => {
   it('form a full mesh', () => {
-    const members = membersOf(1, fullMeshNeighboursMax + 1)
-    for (const [self, neighbours] of graphOf(members)) {
-      expect([...neighbours].sort()).toEqual(members.filter(peer => peer !== self).sort())
+    const members = membersOf(1, fullMeshNeighborsMax + 1)
+    for (const [self, neighbors] of graphOf(members)) {
+      expect([...neighbors].sort()).toEqual(members.filter(peer => peer !== self).sort())
     }
-    expect(neighboursOf(members[0]!, []).size).toBe(0)
+    expect(neighborsOf(members[0]!, []).size).toBe(0)
   })
 })
 
@@ -36,10 +36,10 @@ for (const size of roomSizes) {
   describe(`${size} members`, () => {
     it.each(seeds)('form an undirected graph with degree eight and diameter four at most (seed %i)', seed => {
       const graph = graphOf(membersOf(seed, size))
-      for (const [self, neighbours] of graph) {
-        expect(neighbours.size).toBeLessThanOrEqual(fullMeshNeighboursMax)
-        expect(neighbours.size).toBeGreaterThanOrEqual(largeRoomNeighboursMax / 2)
-        for (const other of neighbours) expect(graph.get(other)!.has(self)).toBe(true)
+      for (const [self, neighbors] of graph) {
+        expect(neighbors.size).toBeLessThanOrEqual(fullMeshNeighborsMax)
+        expect(neighbors.size).toBeGreaterThanOrEqual(largeRoomNeighborsMax / 2)
+        for (const other of neighbors) expect(graph.get(other)!.has(self)).toBe(true)
         const steps = stepsFrom(self, graph)
         expect(steps.size).toBe(size)
         expect(Math.max(...steps.values())).toBeLessThanOrEqual(4)
@@ -57,15 +57,15 @@ for (const size of roomSizes) {
     it.each(seeds)('compute the same graph in whatever order they were discovered (seed %i)', seed => {
       const members = membersOf(seed, size)
       const self = members[3]!
-      expect([...neighboursOf(self, members.toReversed())].sort()).toEqual([...neighboursOf(self, members)].sort())
+      expect([...neighborsOf(self, members.toReversed())].sort()).toEqual([...neighborsOf(self, members)].sort())
     })
     it.each(seeds)('keep nearly all edges when one member joins (seed %i)', seed => {
       const members = membersOf(seed, size + 1)
       const before = graphOf(members.slice(0, size))
       const after = graphOf(members)
       let moved = 0
-      for (const [self, neighbours] of before) {
-        for (const other of neighbours) if (!after.get(self)!.has(other)) moved++
+      for (const [self, neighbors] of before) {
+        for (const other of neighbors) if (!after.get(self)!.has(other)) moved++
       }
       expect(moved / size).toBeLessThan(2) // of eight edges for each member, on average
     })

@@ -219,7 +219,7 @@ describe('an invitation', () => {
 })
 
 describe('a peer with several invited connections', () => {
-  it('forwards messages between its neighbours, and is missed when it leaves', async () => {
+  it('forwards messages between its neighbors, and is missed when it leaves', async () => {
     const calls = new InMemorySignaling()
     const [teacher, ann, bob] = [await open(calls, 1), await open(calls, 2), await open(calls, 3)]
     for (const student of [ann, bob]) {

@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { utf8Encode } from '../../../../src/engine/core/bytes.ts'
 import { libp2pNode } from '../../../../src/network/libp2p/app-node.ts'
-import { fullMeshNeighboursMax, viaOtherPeers } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax, viaOtherPeers } from '../../../../src/network/network-adapters/network-adapter.ts'
 import { joinRoom } from '../../../../src/services/join-room.ts'
 import { startTestRelay } from '../../server/relay-client.ts'
 import { eventually } from '../eventually.ts'
@@ -129,7 +129,7 @@ it('dials a member of a large room that is not a neighbor', { tags: ['extended']
   onTestFinished(leaveLargeRooms)
   const network = new PartialMeshNetwork()
   const members = []
-  for (let count = 0; count < fullMeshNeighboursMax + 4; count++) {
+  for (let count = 0; count < fullMeshNeighborsMax + 4; count++) {
     const privateKey = await generateKeyPair('Ed25519')
     const libp2p = await libp2pNode().start(privateKey)
     onTestFinished(libp2p.stop)

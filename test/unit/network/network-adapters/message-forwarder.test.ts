@@ -1,4 +1,4 @@
-// Forwarding between the neighbours of a peer, one of which lies about its own.
+// Forwarding between the neighbors of a peer, one of which lies about its own.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -20,24 +20,24 @@ function connectWithLiar(announced: readonly PeerId[]) {
       peersChanged: () => {},
     })
   const peers = new Map([ann, bob, eve, host].map(id => [id, create(id)]))
-  const addNeighbour = (id: PeerId, neighbour: PeerId) => {
-    const send = (bytes: Uint8Array) => void peers.get(neighbour)?.receive(id, bytes)
-    peers.get(id)!.addNeighbour(neighbour, { send: bytes => void send(bytes), forward: send })
+  const addNeighbor = (id: PeerId, neighbor: PeerId) => {
+    const send = (bytes: Uint8Array) => void peers.get(neighbor)?.receive(id, bytes)
+    peers.get(id)!.addNeighbor(neighbor, { send: bytes => void send(bytes), forward: send })
   }
-  for (const peer of announced) peers.get(eve)!.addNeighbour(peer, { send: () => undefined, forward: () => {} })
+  for (const peer of announced) peers.get(eve)!.addNeighbor(peer, { send: () => undefined, forward: () => {} })
   for (const [left, right] of [
     [ann, eve],
     [ann, host],
     [bob, host],
   ] as const) {
-    addNeighbour(left, right)
-    addNeighbour(right, left)
+    addNeighbor(left, right)
+    addNeighbor(right, left)
   }
   vi.runAllTimers() // many changes are announced later
   return { peers, received }
 }
 
-it('tries another neighbour when the first forwards nothing', () => {
+it('tries another neighbor when the first forwards nothing', () => {
   const { peers, received } = connectWithLiar([bob])
   const send = (from: PeerId, to: PeerId, ...bytes: number[]) => peers.get(from)!.send(to, Uint8Array.from(bytes))
   send(ann, bob, 1)
@@ -56,18 +56,18 @@ it('lists a limited number of peers, starting with its neighbors', () => {
   expect(peers.get(ann)!.peers()).toEqual(expect.arrayContaining([eve, host]))
 })
 
-it('announces together that many neighbours have left, and its other neighbours hear of the newcomer after them', () => {
+it('announces together that many neighbors have left, and its other neighbors hear of the newcomer after them', () => {
   let sentBytes = 0
   const counting = { send: (bytes: Uint8Array) => void (sentBytes += bytes.length), forward: () => {} }
   const ofAnn = new MessageForwarder(ann, { receive: () => {}, peersChanged: () => {} })
   const ofHost = new MessageForwarder(host, { receive: () => {}, peersChanged: () => {} })
-  ofAnn.addNeighbour(host, { send: () => undefined, forward: () => {} })
-  ofHost.addNeighbour(ann, { send: bytes => void ofAnn.receive(host, bytes), forward: () => {} })
+  ofAnn.addNeighbor(host, { send: () => undefined, forward: () => {} })
+  ofHost.addNeighbor(ann, { send: bytes => void ofAnn.receive(host, bytes), forward: () => {} })
   for (let round = 0; round < 2; round++) {
-    for (const peer of invented.slice(0, 120)) ofHost.addNeighbour(peer, counting)
-    for (const peer of invented.slice(0, 120)) ofHost.removeNeighbour(peer)
+    for (const peer of invented.slice(0, 120)) ofHost.addNeighbor(peer, counting)
+    for (const peer of invented.slice(0, 120)) ofHost.removeNeighbor(peer)
   }
-  ofHost.addNeighbour(bob, counting)
+  ofHost.addNeighbor(bob, counting)
   vi.advanceTimersByTime(4000)
   expect(sentBytes).toBeLessThan(1_000_000)
   expect(ofAnn.peers()).toEqual([host, bob])

@@ -80,13 +80,13 @@ class Member {
   }
   readonly #forwarder: MessageForwarder
   readonly #onNostr = new Set<PeerId>()
-  #neighbours: readonly PeerId[] = []
+  #neighbors: readonly PeerId[] = []
   #reportTimer?: NodeJS.Timeout
 
   constructor(self: PeerId) {
     this.self = self
     this.#forwarder = new MessageForwarder(self, { receive() {}, peersChanged: () => this.#reportPeers() })
-    const listener = { receive() {}, peersChanged: (peers: readonly PeerId[]) => this.#setNeighbours(peers) }
+    const listener = { receive() {}, peersChanged: (peers: readonly PeerId[]) => this.#setNeighbors(peers) }
     this.manager = new ConnectionManager(this as never, listener, () => {}, new Set())
     const send = (to: PeerId) => this.manager.keepConnected(to) && members.get(to)!.manager.keepConnected(self)
     const room = { self, peers: members, channel: () => ({ send }), onLeave() {} }
@@ -104,14 +104,14 @@ class Member {
     this.#reportTimer = setTimeout(() => this.dialer.open.mock.lastCall![0].peersChanged(this.dialer.peers()))
   }
 
-  #setNeighbours(peers: readonly PeerId[]): void {
-    for (const peer of this.#neighbours) if (!peers.includes(peer)) this.#forwarder.removeNeighbour(peer)
-    for (const peer of peers.filter(peer => !this.#neighbours.includes(peer))) {
+  #setNeighbors(peers: readonly PeerId[]): void {
+    for (const peer of this.#neighbors) if (!peers.includes(peer)) this.#forwarder.removeNeighbor(peer)
+    for (const peer of peers.filter(peer => !this.#neighbors.includes(peer))) {
       const receiver = members.get(peer)!.#forwarder
       const send = (bytes: Uint8Array) => void setTimeout(() => receiver.receive(this.self, bytes), 10)
-      this.#forwarder.addNeighbour(peer, { send, forward() {} })
+      this.#forwarder.addNeighbor(peer, { send, forward() {} })
     }
-    this.#neighbours = peers
+    this.#neighbors = peers
   }
 }
 

@@ -86,7 +86,7 @@ describe('a member that is connected with two others', () => {
     expect(left.introductions.peers()).toEqual([host, bob])
   })
 
-  it('forwards no broadcast, of which its receiver would get a copy from each neighbour', async () => {
+  it('forwards no broadcast, of which its receiver would get a copy from each neighbor', async () => {
     const network = new InMemoryNetwork()
     const middle = join(network, host, [ann, bob])
     const [left, right] = [join(network, ann, [host]), join(network, bob, [host])]
@@ -127,7 +127,7 @@ describe('a member that is connected with two others', () => {
     expect(receiver.received.length).toBe(senderCount * count)
   })
 
-  it('forwards messages once, so that nobody reaches further than the neighbours of a neighbour', async () => {
+  it('forwards messages once, so that nobody reaches further than the neighbors of a neighbor', async () => {
     const network = new InMemoryNetwork()
     const first = join(network, ann, [bob])
     join(network, bob, [ann, host])

@@ -2,7 +2,7 @@
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { neighboursOf } from '../../../../src/network/connections/topology.ts'
+import { neighborsOf } from '../../../../src/network/connections/topology.ts'
 import { type GossipListener, type GossipNetwork, openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
@@ -29,7 +29,7 @@ export async function leaveLargeRooms(): Promise<void> {
   await Promise.all(guests.splice(0).map(({ room }) => room.leave()))
 }
 
-/** Network in which each member is connected with its topology neighbours, and on demand with others. */
+/** Network in which each member is connected with its topology neighbors, and on demand with others. */
 export class PartialMeshNetwork {
   readonly #hub = new InMemoryNetwork()
   readonly onDemandLinks = new Set<string>()
@@ -40,11 +40,11 @@ export class PartialMeshNetwork {
 
   adapter(self: PeerId): RoomNetworkAdapter {
     const inner = this.#hub.adapter(self)
-    let [neighbours, members] = [new Set<PeerId>() as ReadonlySet<PeerId>, '']
+    let [neighbors, members] = [new Set<PeerId>() as ReadonlySet<PeerId>, '']
     const isLinked = (peer: PeerId) => {
       const present = inner.peers()
-      if (present.join() !== members) [neighbours, members] = [neighboursOf(self, present), present.join()]
-      return neighbours.has(peer) || this.onDemandLinks.has([self, peer].sort().join())
+      if (present.join() !== members) [neighbors, members] = [neighborsOf(self, present), present.join()]
+      return neighbors.has(peer) || this.onDemandLinks.has([self, peer].sort().join())
     }
     return {
       ...inner,

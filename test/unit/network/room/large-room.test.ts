@@ -4,14 +4,14 @@
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { largeRoomNeighboursMax } from '../../../../src/network/connections/topology.ts'
+import { largeRoomNeighborsMax } from '../../../../src/network/connections/topology.ts'
 import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
 import { decodeBroadcast } from '../../../../src/network/gossip/broadcast-message.ts'
 import type { BroadcastCopies } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import { fullMeshNeighboursMax } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../../../../src/network/network-adapters/network-adapter.ts'
 import type { RoomOptions } from '../../../../src/network/room/room.ts'
 import { eventually } from '../eventually.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
@@ -55,7 +55,7 @@ describe('a room of thirty', longSimulation, () => {
   it('everyone sees everyone by name with at most eight connections, and receives a broadcast once', async () => {
     const all = await enterLarge()
     for (const guest of all) {
-      expect(linksOf(guest).length).toBeLessThanOrEqual(largeRoomNeighboursMax)
+      expect(linksOf(guest).length).toBeLessThanOrEqual(largeRoomNeighborsMax)
       expect(new Set([...guest.room.peers.values()].map(({ name }) => name)).size).toBe(large - 1)
     }
     for (const [number, { room }] of all.entries()) await room.broadcast(Uint8Array.of(number))
@@ -77,7 +77,7 @@ describe('a room of thirty', longSimulation, () => {
   it('a broadcast travels over a sparse mesh, and each member knows which neighbors sent it', async () => {
     const all = await enterLarge()
     const hasMesh = (guest: Guest) =>
-      Boolean(guest.gossip?.meshNeighbours().size) && linksOf(guest).every(id => guest.gossip!.subscribers().has(id))
+      Boolean(guest.gossip?.meshNeighbors().size) && linksOf(guest).every(id => guest.gossip!.subscribers().has(id))
     await advanceTimeUntil(() => all.every(hasMesh))
     const copies = new Map<PeerId, BroadcastCopies & { author: PeerId }>()
     for (const guest of all)
@@ -92,8 +92,8 @@ describe('a room of thirty', longSimulation, () => {
       expect(author).toBe(all[0]!.room.self)
       expect(duplicatesFrom).not.toContain(firstFrom)
       const others = [...room.peers.keys()]
-      expect(others).toEqual(expect.arrayContaining([firstFrom, ...duplicatesFrom, ...gossip!.meshNeighbours()]))
-      expect(gossip!.meshNeighbours().size).toBeLessThan(others.length)
+      expect(others).toEqual(expect.arrayContaining([firstFrom, ...duplicatesFrom, ...gossip!.meshNeighbors()]))
+      expect(gossip!.meshNeighbors().size).toBeLessThan(others.length)
     }
   })
   it('a message to an unconnected peer opens a connection, and only that peer receives it', async () => {
@@ -132,18 +132,18 @@ describe('a room of thirty', longSimulation, () => {
 })
 
 it('a room of thirteen never loads gossipsub', async () => {
-  const all = await enter(new PartialMeshNetwork(), fullMeshNeighboursMax + 1)
-  await eventually(() => seen(all)).toEqual(all.map(() => fullMeshNeighboursMax))
+  const all = await enter(new PartialMeshNetwork(), fullMeshNeighborsMax + 1)
+  await eventually(() => seen(all)).toEqual(all.map(() => fullMeshNeighborsMax))
   await all[0]!.room.broadcast(Uint8Array.of(1))
   await eventually(() => all.slice(1).map(({ broadcasts }) => broadcasts.length)).toEqual(
-    Array(fullMeshNeighboursMax).fill(1),
+    Array(fullMeshNeighborsMax).fill(1),
   )
-  expect(all.map(({ gossips }) => gossips)).toEqual(Array(fullMeshNeighboursMax + 1).fill(0))
+  expect(all.map(({ gossips }) => gossips)).toEqual(Array(fullMeshNeighborsMax + 1).fill(0))
 })
 
 it('broadcasts above the limit are dropped, and their author stays', longSimulation, async () => {
   // Everybody verifies each broadcast within the limit.
-  const size = fullMeshNeighboursMax + 2
+  const size = fullMeshNeighborsMax + 2
   const all = await enter(new PartialMeshNetwork(), size, {
     limits: { messagesPerSecondMax: 10, messageBurstMax: 200 },
   })
@@ -172,28 +172,24 @@ it('a connection is kept for a member that only sends messages over it', async (
   expect(keepConnected.mock.calls).toEqual([[bob.self], [bob.self]])
 })
 
-it(
-  'a quick reload is reported to neighbours and to the others, before the next broadcast',
-  longSimulation,
-  async () => {
-    const [place, key] = [new PartialMeshNetwork(), await generateKeyPair()]
-    const others = [...(await enter(place, fullMeshNeighboursMax + 3))]
-    const before = enterWithKey(place, key)
-    await advanceTimeUntil(() => seen([before, ...others]).every(count => count === others.length))
-    expect(linksOf(before).length).toBeLessThan(others.length)
-    const events = others.map(({ room }) => {
-      const names: string[] = []
-      for (const name of ['peer-leave', 'peer-join', 'broadcast'] as const) room.on(name, () => names.push(name))
-      return names
-    })
-    await before.room.leave()
-    const { room } = enterWithKey(place, key)
-    await advanceTimeUntil(() => room.peers.size === others.length)
-    await room.broadcast(Uint8Array.of(1))
-    await advanceTimeUntil(() => events.every(names => names.includes('broadcast')))
-    expect(events).toEqual(others.map(() => ['peer-leave', 'peer-join', 'broadcast']))
-  },
-)
+it('a quick reload is reported to neighbors and to the others, before the next broadcast', longSimulation, async () => {
+  const [place, key] = [new PartialMeshNetwork(), await generateKeyPair()]
+  const others = [...(await enter(place, fullMeshNeighborsMax + 3))]
+  const before = enterWithKey(place, key)
+  await advanceTimeUntil(() => seen([before, ...others]).every(count => count === others.length))
+  expect(linksOf(before).length).toBeLessThan(others.length)
+  const events = others.map(({ room }) => {
+    const names: string[] = []
+    for (const name of ['peer-leave', 'peer-join', 'broadcast'] as const) room.on(name, () => names.push(name))
+    return names
+  })
+  await before.room.leave()
+  const { room } = enterWithKey(place, key)
+  await advanceTimeUntil(() => room.peers.size === others.length)
+  await room.broadcast(Uint8Array.of(1))
+  await advanceTimeUntil(() => events.every(names => names.includes('broadcast')))
+  expect(events).toEqual(others.map(() => ['peer-leave', 'peer-join', 'broadcast']))
+})
 
 it(
   'a suspicion that is hidden from the suspected member does not make it seem to have left',
@@ -201,7 +197,7 @@ it(
   async () => {
     const place = new PartialMeshNetwork()
     const adapters = vi.spyOn(place, 'adapter')
-    const all = await enter(place, fullMeshNeighboursMax + 2)
+    const all = await enter(place, fullMeshNeighborsMax + 2)
     await advanceTimeUntil(() => seen(all).every(count => count === all.length - 1))
     const bob = all[0]!
     const adapterOfEve = adapters.mock.results.find(({ value }) => value.self === linksOf(bob)[0])!.value

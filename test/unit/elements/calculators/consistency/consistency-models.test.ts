@@ -61,7 +61,7 @@ test('what overlaps may take effect in any order', () => {
   expect(allowedBy(overlapping).size).toBe(consistencyModels.length)
 })
 
-test('a bar stays between its neighbours, however far it is moved or stretched', () => {
+test('a bar stays between its neighbors, however far it is moved or stretched', () => {
   const [first, second] = examples.readYourWrites as [ReadOrWrite, ReadOrWrite]
   expect(moved([first, second], 0, 100)[0]).toMatchObject({ start: 7, end: 11 })
   expect(moved([first, second], 0, -100)[0]).toMatchObject({ start: 0, end: 4 })

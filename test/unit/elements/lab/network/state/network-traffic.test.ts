@@ -157,7 +157,7 @@ describe('diagram geometry', () => {
     }
   })
 
-  test.each([254, 294, 340, 420, 604, 1_340])('at %i pixels neither labels nor neighbouring nodes overlap', width => {
+  test.each([254, 294, 340, 420, 604, 1_340])('at %i pixels neither labels nor neighboring nodes overlap', width => {
     for (let count = 2; count <= ringNodesMax; count++) {
       const geometry = diagramGeometryOf(width, layoutFor(count))
       const lines = geometry.labelDetail === 'all' ? 2 : 1

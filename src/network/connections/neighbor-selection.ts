@@ -1,33 +1,33 @@
 // Selects a peer's neighbors: those that the topology assigns, plus a substitute for each one that is unreachable.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { neighboursOf } from './topology.ts'
+import { neighborsOf } from './topology.ts'
 
 /** Longer than a dial takes. A neighbor that connects later makes its substitute unnecessary. */
-export const neighbourTimeoutMs = 15_000
+export const neighborTimeoutMs = 15_000
 
-export class NeighbourSelection {
-  neighbours: ReadonlySet<PeerId> = new Set()
+export class NeighborSelection {
+  neighbors: ReadonlySet<PeerId> = new Set()
   readonly #missingSinceMs = new Map<PeerId, number>()
 
   /** Call this periodically, and whenever the known peers change. */
   select(self: PeerId, known: readonly PeerId[], connected: readonly PeerId[], nowMs: number): void {
     for (const peer of this.#missingSinceMs.keys())
       if (connected.includes(peer) || !known.includes(peer)) this.#missingSinceMs.delete(peer)
-    const neighbours = neighboursOf(self, known)
+    const neighbors = neighborsOf(self, known)
     const isUnreachable = (peer: PeerId) => this.isUnreachable(peer, nowMs)
-    const unreachableCount = [...neighbours].filter(isUnreachable).length
-    const others = known.filter(peer => !neighbours.has(peer) && !isUnreachable(peer))
+    const unreachableCount = [...neighbors].filter(isUnreachable).length
+    const others = known.filter(peer => !neighbors.has(peer) && !isUnreachable(peer))
     const linked = others.filter(peer => connected.includes(peer))
     const untried = others.filter(peer => !connected.includes(peer))
-    const substitutes = linked.length < unreachableCount ? [...linked, ...neighboursOf(self, untried)] : linked
-    this.neighbours = new Set([...neighbours, ...substitutes.slice(0, unreachableCount)])
-    for (const peer of this.neighbours)
+    const substitutes = linked.length < unreachableCount ? [...linked, ...neighborsOf(self, untried)] : linked
+    this.neighbors = new Set([...neighbors, ...substitutes.slice(0, unreachableCount)])
+    for (const peer of this.neighbors)
       if (!connected.includes(peer) && !this.#missingSinceMs.has(peer)) this.#missingSinceMs.set(peer, nowMs)
   }
 
   /** An unreachable neighbor gets a substitute, but is still dialed. */
   isUnreachable(peer: PeerId, nowMs: number): boolean {
-    return nowMs - (this.#missingSinceMs.get(peer) ?? nowMs) >= neighbourTimeoutMs
+    return nowMs - (this.#missingSinceMs.get(peer) ?? nowMs) >= neighborTimeoutMs
   }
 }
