@@ -60,7 +60,7 @@ function renderStage(stage: Stage, number: number, isPassed: boolean | undefined
 }
 
 const renderFailure = (violation: Violation, list: StageList): TemplateResult =>
-  html`<div class="broken">
+  html`<div class="failure">
     ${renderViolation(violation, list)}
     <div class="bar">
       <button type="button" aria-haspopup="dialog" @click=${() => list.openCounterexample(violation)}>${list.t('Open the counterexample')}</button>

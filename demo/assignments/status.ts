@@ -48,7 +48,7 @@ export function renderStatus(status: Status, texts: Translators, goToLine: (line
     case 'failed': {
       const { error } = status
       const line = error instanceof ProgramError ? error.failure.line : null
-      return html`<p class="broken">${describeError(error, texts)} ${renderLineButton(line, t, goToLine)}</p>`
+      return html`<p class="failure">${describeError(error, texts)} ${renderLineButton(line, t, goToLine)}</p>`
     }
     default:
       return t(statusMessages[status.type])

@@ -11,7 +11,7 @@ export const workbenchStyles = css`
   .heading { display: flex; align-items: center; justify-content: space-between; gap: var(--space-3); }
   .passed { color: light-dark(#00694a, #5fd0a8); }
   .failed { color: light-dark(#a33b00, #f0a36b); }
-  .broken { padding-inline-start: var(--space-3); border-inline-start: 4px solid var(--vermillion); overflow-wrap: anywhere; }
+  .failure { padding-inline-start: var(--space-3); border-inline-start: 4px solid var(--vermillion); overflow-wrap: anywhere; }
   .explanation { white-space: pre-line; }
 
   .toolbar { margin-block-end: var(--space-2); }
@@ -41,7 +41,7 @@ export const workbenchStyles = css`
   dialog { inline-size: 82rem; max-inline-size: 100%; block-size: 100%; max-block-size: 100%; padding: var(--space-3); border: 0; background: var(--ground); color: var(--ink); overscroll-behavior: contain; }
   dialog::backdrop { background: color-mix(in srgb, var(--field) 50%, transparent); }
   dialog > * + * { margin-block-start: var(--space-3); }
-  dialog > .broken { margin-block-start: var(--space-1); }
+  dialog > .failure { margin-block-start: var(--space-1); }
   dialog h2 { font-size: var(--large); }
   .logs li { display: flex; align-items: baseline; gap: var(--space-2); font-size: var(--small); }
   .logs button { flex: none; padding: 0; border: 0; color: var(--accent); text-decoration: underline; }

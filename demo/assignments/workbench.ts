@@ -332,7 +332,7 @@ export class Workbench extends LitElement {
     const { t } = this.#content
     const { type, replaced } = this.notice ?? {}
     return html`<div aria-live="polite">
-      ${this.#work.hasSaveFailed ? html`<p class="notice broken">${t('Your browser could not save your code. Export it to keep it.')}</p>` : nothing}
+      ${this.#work.hasSaveFailed ? html`<p class="notice failure">${t('Your browser could not save your code. Export it to keep it.')}</p>` : nothing}
       ${
         type === undefined
           ? nothing
@@ -351,7 +351,7 @@ export class Workbench extends LitElement {
         <h2 id="counterexample-title">${t('Counterexample')}</h2>
         <button>${t('Close')}</button>
       </form>
-      ${counterexample === null ? nothing : html`<div class="broken">${renderViolation(counterexample.violation, this.#content)}</div> ${counterexample.render(t)}`}
+      ${counterexample === null ? nothing : html`<div class="failure">${renderViolation(counterexample.violation, this.#content)}</div> ${counterexample.render(t)}`}
     </dialog>`
   }
 }

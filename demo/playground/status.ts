@@ -52,7 +52,7 @@ export function renderStatus(
       const properties = new Intl.ListFormat(t.language).format(violated)
       return violated.length === 0
         ? html`<p>${t('The protocol is running. The scenario “{scenario}” violates no property. Search for a counterexample to try random faults.', { scenario })}</p>`
-        : html`<p class="broken">${t('The protocol is running. The scenario “{scenario}” violates {properties}.', { scenario, properties })}</p>`
+        : html`<p class="failure">${t('The protocol is running. The scenario “{scenario}” violates {properties}.', { scenario, properties })}</p>`
     }
     case 'progress': {
       const { runs, total } = status
@@ -69,7 +69,7 @@ export function renderStatus(
     case 'violation': {
       const { title, description, explanation, scenario, nodes, faults, atMs } = status
       const seconds = t.number(Math.round(atMs / 10) / 100)
-      return html`<div class="broken">
+      return html`<div class="failure">
         <p><strong>${t('Property violated: {title}.', { title })}</strong> ${description}</p>
         <p>${explanation}</p>
         <p class="quiet">${t('Minimal counterexample: scenario “{scenario}” with {nodes, plural, one {# node} other {# nodes}} and {faults, plural, =0 {no extra faults} one {# extra fault} other {# extra faults}}. It is shown below, paused at the violation ({seconds} s).', { scenario, nodes, faults, seconds })}</p>
@@ -78,7 +78,7 @@ export function renderStatus(
     case 'failed': {
       const { file, line } = status.problem
       const place = line === null ? file : `${file}:${line}`
-      return html`<p class="broken">
+      return html`<p class="failure">
         ${file === null ? '' : html`<button type="button" @click=${() => goTo(file, line)}>${place}</button>`}
         ${describeProblem(status.problem, t)}
       </p>`

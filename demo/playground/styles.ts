@@ -50,7 +50,7 @@ export const playgroundStyles = css`
   .status { min-block-size: 2.25rem; align-content: center; }
   .status p { max-inline-size: 42rem; margin-block-end: var(--space-1); }
   .status .quiet { font-size: var(--small); }
-  .broken { padding-inline-start: var(--space-3); border-inline-start: 4px solid var(--vermillion); overflow-wrap: anywhere; }
+  .failure { padding-inline-start: var(--space-3); border-inline-start: 4px solid var(--vermillion); overflow-wrap: anywhere; }
   iframe { display: block; inline-size: 100%; block-size: 0; border: 0; color-scheme: light dark; }
 
   @container (min-width: 60rem) {

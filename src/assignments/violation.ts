@@ -29,8 +29,10 @@ export function findViolation(experiment: Experiment): Violation | null {
     },
   })
   // A run that was cut short also fails its progress checks, so a violation during the run takes precedence.
-  const broken = report.properties.flatMap(({ id, verdict }) => (verdict.type === 'broken' ? { id, ...verdict } : []))
-  const first = broken.find(({ at }) => at !== null) ?? broken[0]
+  const violated = report.properties.flatMap(({ id, verdict }) =>
+    verdict.type === 'violated' ? { id, ...verdict } : [],
+  )
+  const first = violated.find(({ at }) => at !== null) ?? violated[0]
   if (first === undefined) return null
   const { id: property, explanation, at } = first
   return { property, explanation, at, failure, experiment: endingAt(experiment, report, at) }

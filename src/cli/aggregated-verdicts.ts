@@ -66,15 +66,15 @@ export class AggregatedVerdicts {
   }
 
   /** The lowest seed that broke a property or threw. */
-  get brokenSeed(): number | null {
-    const seeds = this.properties.flatMap(({ verdict, seed }) => (verdict === 'broken' ? [seed!] : []))
+  get violatingSeed(): number | null {
+    const seeds = this.properties.flatMap(({ verdict, seed }) => (verdict === 'violated' ? [seed!] : []))
     if (this.stopped !== null) seeds.push(this.stopped.seed)
     return seeds.length === 0 ? null : Math.min(...seeds)
   }
 
   /** A reachability property that was not reached is no failure; a check that ran out of time is undecided. */
   get exitCode(): ExitCode {
-    if (this.brokenSeed !== null) return 1
+    if (this.violatingSeed !== null) return 1
     return this.properties.some(({ type, verdict }) => type !== 'reachability' && verdict === 'unknown') ? 3 : 0
   }
 }
@@ -84,9 +84,9 @@ function mergeVerdict(
   seed: number,
   { verdict }: ExperimentReport['properties'][number],
 ): void {
-  if (property.verdict === 'broken') return
-  if (verdict.type === 'broken')
-    Object.assign(property, { verdict: 'broken', reason: english(verdict.explanation), seed })
+  if (property.verdict === 'violated') return
+  if (verdict.type === 'violated')
+    Object.assign(property, { verdict: 'violated', reason: english(verdict.explanation), seed })
   else if (property.type === 'reachability') {
     if (verdict.type === 'holds' && property.verdict === 'unknown')
       Object.assign(property, { verdict: 'holds', seed, reason: null })

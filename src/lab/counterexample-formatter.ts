@@ -33,8 +33,10 @@ function runAndFormatViolations(experiment: Experiment): readonly string[] {
     return [`the protocol stopped: ${(error as Error).message}`]
   }
   // Liveness verdicts are meaningless if a safety violation cut the run short.
-  const isCutShort = report.properties.some(({ type, verdict }) => type === 'safety' && verdict.type === 'broken')
+  const isCutShort = report.properties.some(({ type, verdict }) => type === 'safety' && verdict.type === 'violated')
   return report.properties.flatMap(({ id, type, verdict }) =>
-    verdict.type === 'broken' && (type === 'safety' || !isCutShort) ? [`[${id}] ${english(verdict.explanation)}`] : [],
+    verdict.type === 'violated' && (type === 'safety' || !isCutShort)
+      ? [`[${id}] ${english(verdict.explanation)}`]
+      : [],
   )
 }

@@ -27,7 +27,7 @@ export interface MinimizedExperiment {
   readonly runs: number
 }
 
-/** Throws `NotBroken` if the run does not violate the property. */
+/** Throws `NotViolated` if the run does not violate the property. */
 export function minimizeCounterexample(
   experiment: Experiment,
   propertyId: string,
@@ -36,8 +36,8 @@ export function minimizeCounterexample(
   return new CounterexampleMinimizer(experiment, propertyId, options).minimize()
 }
 
-export class NotBroken extends Error {
-  override readonly name = 'NotBroken'
+export class NotViolated extends Error {
+  override readonly name = 'NotViolated'
 }
 
 class CounterexampleMinimizer {
@@ -56,8 +56,8 @@ class CounterexampleMinimizer {
     this.#repairMs = isLiveness ? (experiment.faultSchedule?.untilMs ?? null) : null
     this.#experiment = experiment
     this.#report = this.#run(experiment)
-    if (this.#report !== null && !isPropertyBroken(this.#report, property))
-      throw new NotBroken(`property: expected a property that this run violates, got '${property}'`)
+    if (this.#report !== null && !isPropertyViolated(this.#report, property))
+      throw new NotViolated(`property: expected a property that this run violates, got '${property}'`)
   }
 
   minimize(): MinimizedExperiment {
@@ -146,13 +146,13 @@ class CounterexampleMinimizer {
   #tryExperiment(smaller: Experiment): boolean {
     const report = this.#run(smaller)
     if (report === null) return false
-    const isBroken = isPropertyBroken(report, this.#propertyId)
-    if (isBroken) {
+    const isViolated = isPropertyViolated(report, this.#propertyId)
+    if (isViolated) {
       this.#experiment = smaller
       this.#report = report
     }
     this.#options.onProgress?.({ runs: this.#runs, faults: this.#experiment.faults?.length ?? 0, nodes: this.nodes })
-    return isBroken
+    return isViolated
   }
 
   /** Returns null if the search is canceled during the run. */
@@ -185,12 +185,12 @@ class CounterexampleMinimizer {
 function verdictOf(
   { properties }: ExperimentReport,
   id: string,
-): { readonly isBroken: boolean; readonly at: number | null } {
+): { readonly isViolated: boolean; readonly at: number | null } {
   const verdict = properties.find(property => property.id === id)?.verdict
-  return verdict?.type === 'broken' ? { isBroken: true, at: verdict.at } : { isBroken: false, at: null }
+  return verdict?.type === 'violated' ? { isViolated: true, at: verdict.at } : { isViolated: false, at: null }
 }
 
-const isPropertyBroken = (report: ExperimentReport, id: string): boolean => verdictOf(report, id).isBroken
+const isPropertyViolated = (report: ExperimentReport, id: string): boolean => verdictOf(report, id).isViolated
 
 /** Whether a repair from `recoverMajority` undoes any of the earlier faults. */
 export function isNeeded(repair: Fault, earlier: readonly Fault[]): boolean {

@@ -207,7 +207,7 @@ interface RealPeersSettings<Options = any> {
   /** How many nodes must be reachable for the run to make progress. Defaults to a majority, or one with `hasNodePerParticipant`. */
   quorum?(nodeCount: number): number
   /**
-   * Timing assumptions that real peers may break, written as safety properties. Once one is broken, a later violation
+   * Timing assumptions that real peers may break, written as safety properties. Once one is violated, a later violation
    * is attributed to it instead of to the protocol.
    */
   readonly assumptions?: readonly Property<any, any, Options>[]

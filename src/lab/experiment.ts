@@ -83,7 +83,7 @@ export function runExperiment(experiment: Experiment): ExperimentReport {
     experiment.onTraceEvent?.(event)
   })
   const endMs = durationMsOf(experiment, scenario)
-  simulator.runUntil(() => experiment.stopsAtFirstViolation === true && monitor.firstBrokenProperty !== null, endMs)
+  simulator.runUntil(() => experiment.stopsAtFirstViolation === true && monitor.firstViolatedProperty !== null, endMs)
   const known = [...(scenario.script ?? []), ...triggeredFaults, ...(experiment.manualActions ?? []).flatMap(faultsIn)]
   return {
     properties: monitor.finalReports(),

@@ -46,14 +46,14 @@ export interface PropertyCounterexample {
 export function findCounterexample(lab: Lab, search: CounterexampleSearch = {}): PropertyCounterexample | null {
   if (search.mutant === undefined)
     for (const { name } of lab.scenarios) runExperiment({ lab, seed: defaultSeed, scenario: name, step: strictStep })
-  const found = findBrokenRun(lab, search)
+  const found = findViolatingRun(lab, search)
   if (found === null) return null
   const { property, explanation, experiment } = found
   const withOneProperty = { ...lab, properties: lab.properties.filter(({ id }) => id === property) } // Others may fail earlier.
   return { property, explanation, events: formatCounterexample({ ...experiment, lab: withOneProperty }) }
 }
 
-export interface BrokenRun {
+export interface ViolatingRun {
   readonly property: string
   readonly explanation: string
   /** The smallest failing experiment found. */
@@ -62,19 +62,19 @@ export interface BrokenRun {
 }
 
 /** Like `findCounterexample`, but returns the experiment so that the caller can display it. */
-export function findBrokenRun(lab: Lab, search: CounterexampleSearch): BrokenRun | null {
+export function findViolatingRun(lab: Lab, search: CounterexampleSearch): ViolatingRun | null {
   const mutant = search.mutant === undefined ? null : findMutant(lab, search.mutant)
   let runs = 0
   for (const experiment of experimentsOf(lab, mutant, search)) {
     const allowed = lab.scenarios.find(({ name }) => name === experiment.scenario)?.breaks ?? []
-    const broken = runExperiment(experiment).properties.find(
+    const violated = runExperiment(experiment).properties.find(
       ({ id, verdict }) =>
-        verdict.type === 'broken' && (mutant === null ? !allowed.includes(id) : id === mutant.breaks),
+        verdict.type === 'violated' && (mutant === null ? !allowed.includes(id) : id === mutant.breaks),
     )
     runs++
     search.onProgress?.(runs, 'searching')
-    if (broken !== undefined)
-      return minimized(experiment, broken.id, more => search.onProgress?.(runs + more, 'minimizing'))
+    if (violated !== undefined)
+      return minimized(experiment, violated.id, more => search.onProgress?.(runs + more, 'minimizing'))
   }
   return null
 }
@@ -113,9 +113,9 @@ export function withFaultSchedule(lab: Lab, faultSchedule: FaultSchedule, seed: 
   return { lab: checked, seed, scenario: name, options, ...size, faultSchedule, durationMs }
 }
 
-function minimized(longest: Experiment, property: string, onRun: (runs: number) => void): BrokenRun {
+function minimized(longest: Experiment, property: string, onRun: (runs: number) => void): ViolatingRun {
   const { experiment, report } = minimizeCounterexample(longest, property, { onProgress: ({ runs }) => onRun(runs) })
   const { verdict } = report!.properties.find(({ id }) => id === property)!
-  assert(verdict.type === 'broken', 'the smallest run breaks the same property')
+  assert(verdict.type === 'violated', 'the smallest run breaks the same property')
   return { property, explanation: english(verdict.explanation), experiment, report: report! }
 }

@@ -100,7 +100,8 @@ export class LivePropertyVerdicts extends PropertyVerdicts {
     return this.reportsBefore(stablePosition, this.isFinalAt(position)).map(report => {
       const { id, verdict } = report
       if (verdict.type === 'unknown') return fulfilledIds.includes(id) ? { ...report, verdict: holds } : report
-      const excuse = verdict.type === 'broken' && this.#excuseFor(id, verdict.explanation, verdict.at ?? stablePosition)
+      const excuse =
+        verdict.type === 'violated' && this.#excuseFor(id, verdict.explanation, verdict.at ?? stablePosition)
       if (excuse) return { ...report, verdict: excuse }
       // A verdict that was decided before the window points at the window's first event.
       return verdict.at == null
@@ -113,7 +114,7 @@ export class LivePropertyVerdicts extends PropertyVerdicts {
   #excuseFor(id: string, violation: Text, at: number): Unknown | OutsideFaultModel | null {
     const gapIndex = this.#gaps.firstIndex ?? Infinity
     const [assumption] = this.#assumptions.interimReports
-      .flatMap(({ verdict }) => (verdict.type === 'broken' && verdict.at! <= at ? [verdict] : []))
+      .flatMap(({ verdict }) => (verdict.type === 'violated' && verdict.at! <= at ? [verdict] : []))
       .toSorted((left, right) => left.at! - right.at!)
     const isAfterGap = gapIndex <= at && !this.#tolerantPropertyIds.has(id)
     if (isAfterGap && gapIndex < (assumption?.at ?? Infinity)) return unknown(gapReason)

@@ -34,7 +34,7 @@ export function rememberPlan(moment: KeyMoment, event: TraceEvent, start: number
 const violatedBetween = (start: number, { index }: TraceEvent, { propertyVerdicts }: Run): readonly string[] =>
   propertyVerdicts
     .reportsAt(index + 1)
-    .flatMap(({ id, verdict }) => (verdict.type === 'broken' && (verdict.at ?? index) >= start ? id : []))
+    .flatMap(({ id, verdict }) => (verdict.type === 'violated' && (verdict.at ?? index) >= start ? id : []))
 
 const matchCountAt = ({ when }: KeyMoment, { index }: TraceEvent, { history }: Run): number =>
   history.events.slice(0, index + 1).filter(event => matchesEvent(event, when)).length
@@ -66,9 +66,9 @@ export function isAsPlanned(moment: KeyMoment, event: TraceEvent, run: Run): boo
   return (
     plan !== undefined &&
     matchesEvent(event, moment.when) &&
-    (moment.brokenProperty === undefined
+    (moment.violatedProperty === undefined
       ? deepEqual(contentOf(moment, event, run), plan.content)
-      : isBrokenBy(event, moment.brokenProperty, run)) &&
+      : isViolatedBy(event, moment.violatedProperty, run)) &&
     !isOfReader(event, run) &&
     matchCountAt(moment, event, run) === plan.matchCount
   )
@@ -80,10 +80,10 @@ export const isPlannedOccurrence = (moment: KeyMoment, event: TraceEvent, run: R
 
 /** A title such as "Stale read" stays true only if the same thing happens and the same properties are violated by it. */
 export const isTitleTrue = (moment: KeyMoment, event: TraceEvent, run: Run): boolean =>
-  isAsPlanned(moment, event, run) && planOf(moment)!.violated.every(id => isBrokenBy(event, id, run))
+  isAsPlanned(moment, event, run) && planOf(moment)!.violated.every(id => isViolatedBy(event, id, run))
 
-const isBrokenBy = ({ index }: TraceEvent, property: string, { propertyVerdicts }: Run): boolean =>
-  propertyVerdicts.reportsAt(index + 1).some(({ id, verdict }) => id === property && verdict.type === 'broken')
+const isViolatedBy = ({ index }: TraceEvent, property: string, { propertyVerdicts }: Run): boolean =>
+  propertyVerdicts.reportsAt(index + 1).some(({ id, verdict }) => id === property && verdict.type === 'violated')
 
 /** Whether the event is a fault that the reader injected, or a scripted fault that the reader's actions overruled. */
 const isOfReader = (event: TraceEvent, { actions, overruledFaults }: Run): boolean =>

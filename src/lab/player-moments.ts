@@ -114,7 +114,7 @@ export function violationsOf(run: Run): readonly Extract<RunMoment, { type: 'vio
   const { propertyVerdicts, history } = run
   const mutantProperty = keyMomentsOf(run).mutant?.breaks
   const violations = propertyVerdicts.reportsAt(history.length).flatMap(({ id, verdict }) => {
-    if (verdict.type !== 'broken') return []
+    if (verdict.type !== 'violated') return []
     const position = verdict.at === null ? history.length : verdict.at + 1
     const atMs = history.timeAt(position)
     return [{ type: 'violation' as const, property: id, evidence: verdict.explanation, position, atMs }]

@@ -99,7 +99,7 @@ export class PropertyVerdicts {
 /** Real devices can miss any deadline, so a live run can never prove a liveness violation. */
 function withoutMissedDeadline(report: PropertyReport): PropertyReport {
   const { type, verdict } = report
-  if (type !== 'liveness' || verdict.type !== 'broken') return report
+  if (type !== 'liveness' || verdict.type !== 'violated') return report
   return { ...report, verdict: { type: 'unknown', reason: english(verdict.explanation) } }
 }
 

@@ -45,7 +45,7 @@ export interface KeyMoment<V extends ProtocolSchema = any> {
   /** The caption describes all nodes, so it holds only under the planned faults. This is implied for requests. */
   readonly isAboutAll?: true
   /** The ID of the property violated here. After the reader intervenes, the moment counts only if it still is. */
-  readonly brokenProperty?: string
+  readonly violatedProperty?: string
   /** The caption holds for any protocol options, so it is still shown after the reader changes them. */
   readonly isForAllOptions?: true
 }

@@ -64,7 +64,7 @@ export function explorationPropertiesOf(property: Property, options: object): re
           checkEvent: reportingFailures(id, (memory, event, cluster) => property.check(memory, event, cluster)),
           checkTerminalState: reportingFailures(id, (memory, cluster) => {
             const verdict = property.atEnd === undefined ? holds : resultOf(property.atEnd(memory, cluster))
-            return verdict.type !== 'broken' || verdict.explanation
+            return verdict.type !== 'violated' || verdict.explanation
           }),
         },
       ]

@@ -19,7 +19,7 @@ const checkHistories = (cases: readonly HistoryCase[]): CaseResult[] =>
   cases.map(({ name, history, isLinearizable }) => {
     const model = models.get(history.model!)
     if (model === undefined) return notCovered(`${name}: the model ${history.model}`)
-    return compare(name, isLinearizable ? 'holds' : 'broken', () => verdictOf(linearizable(history, model)).type)
+    return compare(name, isLinearizable ? 'holds' : 'violated', () => verdictOf(linearizable(history, model)).type)
   })
 
 const header = objectOf({ model: text, linearizable: boolean })

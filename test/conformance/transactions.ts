@@ -19,7 +19,7 @@ interface TransactionCase {
 const checkTransactions = (cases: readonly TransactionCase[]): CaseResult[] =>
   cases.flatMap(({ name, transactions, anomalies, violated, satisfied }) => {
     const judge = (level: IsolationLevel) => verdictOf(isolated(transactionHistory(...transactions), level))
-    const verdictUnder = (level: string, expected: 'holds' | 'broken'): CaseResult => {
+    const verdictUnder = (level: string, expected: 'holds' | 'violated'): CaseResult => {
       const known = isolationLevels.find(other => other === level)
       const claim = `${name}, ${level}`
       return known === undefined ? notCovered(claim) : compare(claim, expected, () => judge(known).type)
@@ -27,14 +27,14 @@ const checkTransactions = (cases: readonly TransactionCase[]): CaseResult[] =>
     /** Strict serializability forbids all anomalies. */
     const anomaliesFound = (): readonly string[] => {
       const verdict = judge('strict-serializable')
-      return verdict.type === 'broken' ? verdict.evidence.anomalies.map(({ name }) => name) : []
+      return verdict.type === 'violated' ? verdict.evidence.anomalies.map(({ name }) => name) : []
     }
     return [
       ...anomalies.map(({ name: anomaly, times }) =>
         compare(`${name}, ${anomaly}`, times, () => anomaliesFound().filter(found => found === anomaly).length),
       ),
       ...(anomalies.length === 0 ? [verdictUnder('strict-serializable', 'holds')] : []),
-      ...violated.map(level => verdictUnder(level, 'broken')),
+      ...violated.map(level => verdictUnder(level, 'violated')),
       ...satisfied.map(level => verdictUnder(level, 'holds')),
     ]
   })

@@ -7,7 +7,7 @@ export function findBrokenLinks(paths: readonly string[], read: (path: string) =
   const contents = new Map<string, string | null>()
   const contentOf = (path: string) => contents.get(path) ?? contents.set(path, read(path)).get(path)!
 
-  function isBroken(href: string, from: string): boolean {
+  function isViolated(href: string, from: string): boolean {
     if (/^(https?|mailto|data):/.test(href)) return false
     const url = new URL(href, origin + from)
     if (!url.href.startsWith(origin)) return true // It would work only if the site is at the root of its host.
@@ -23,6 +23,6 @@ export function findBrokenLinks(paths: readonly string[], read: (path: string) =
       /<(?:a|img|link|script) [^>]*?(?:href|src)="([^"]*)"|content="0; url=([^"]*)"/g,
     )
     const targets = new Set(Array.from(links, ([, href, redirect]) => href ?? redirect!))
-    return [...targets].filter(href => isBroken(href, path)).map(href => `${path}: ${href}`)
+    return [...targets].filter(href => isViolated(href, path)).map(href => `${path}: ${href}`)
   })
 }

@@ -2,7 +2,7 @@
 
 import type { DiagramCell, DiagramMessage, DiagramNode, Hue } from '../../../src/diagrams/model/marks.ts'
 import type { CellRow, CellsPart, Diagram, NetworkPart } from '../../../src/diagrams/model/parts.ts'
-import { broken, holds, message, node, type Story } from './moment.ts'
+import { holds, message, node, type Story, violated } from './moment.ts'
 
 const places: Readonly<Record<string, readonly [number, number]>> = {
   Ana: [9, 14],
@@ -76,7 +76,7 @@ const cap: Story = {
     {
       time: '4.0 s',
       sentence: 'The network is back, and the list keeps the later name. But two people stand before one bike.',
-      verdicts: [broken('One bike, two riders'), holds('Everybody got an answer')],
+      verdicts: [violated('One bike, two riders'), holds('Everybody got an answer')],
       diagram: bikes(
         'vermillion',
         'vermillion',
@@ -148,7 +148,7 @@ const commit: Story = {
     {
       time: '1 h',
       sentence: 'The agent is back, reads its notes, and says: book. {Lena blue} has all of it.',
-      verdicts: [holds('All or nothing, never a half'), broken('An hour in which nobody could book')],
+      verdicts: [holds('All or nothing, never a half'), violated('An hour in which nobody could book')],
       diagram: journey(
         { isChanged: true },
         [lenas, lenas, lenas],
@@ -198,7 +198,7 @@ const paxos: Story = {
       time: '2.2 s',
       sentence:
         'n2 and n3 write down the museum. That is two of three, and so was the beach. Half of the class takes the wrong bus.',
-      verdicts: [broken('Two decisions')],
+      verdicts: [violated('Two decisions')],
       diagram: notebooks(
         [mia('paused'), leo],
         [

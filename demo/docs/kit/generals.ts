@@ -2,7 +2,7 @@
 
 import type { DiagramMessage, DiagramNode, Hue } from '../../../src/diagrams/model/marks.ts'
 import type { CellRow, Diagram, MatrixPart } from '../../../src/diagrams/model/parts.ts'
-import { broken, holds, type Moment, message, node, type Story } from './moment.ts'
+import { holds, type Moment, message, node, type Story, violated } from './moment.ts'
 
 type Order = 'attack' | 'retreat'
 const hues: Readonly<Record<Order, Hue>> = { attack: 'vermillion', retreat: 'blue' }
@@ -106,7 +106,7 @@ const three: readonly Moment[] = [
   {
     time: '0.3 s',
     sentence: 'n2 cannot know, and retreats. {n1 vermillion} stands at the wall alone.',
-    verdicts: [broken('A loyal general left a loyal commander')],
+    verdicts: [violated('A loyal general left a loyal commander')],
     diagram: war([commander('attack'), lieutenant('n2', 118, 'retreat'), traitor(242)], [], threeHeads, [
       heardRow('n2', ['attack', 'retreat', 'retreat']),
     ]),

@@ -25,7 +25,7 @@ export interface Story {
 }
 
 export const holds = (text: string): Verdict => ({ holds: true, text })
-export const broken = (text: string): Verdict => ({ holds: false, text })
+export const violated = (text: string): Verdict => ({ holds: false, text })
 
 export const node = (id: string, hue?: Hue, more: Partial<DiagramNode> = {}): DiagramNode => ({
   id,

@@ -2,7 +2,7 @@
 
 import type { DiagramCell, DiagramNode, Hue } from '../../../src/diagrams/model/marks.ts'
 import type { CellRow, CellsPart, Diagram } from '../../../src/diagrams/model/parts.ts'
-import { broken, holds, node, type Story } from './moment.ts'
+import { holds, node, type Story, violated } from './moment.ts'
 
 const [n1, n2, n3] = [node('n1', 'blue'), node('n2', 'vermillion'), node('n3', 'green')]
 const rowsOf = (nodes: readonly DiagramNode[], cells: CellRow['cells']): readonly CellRow[] =>
@@ -91,7 +91,7 @@ export const replicatedData: readonly Story[] = [
       {
         title: 'Keep the latest',
         sentence: 'The later cart replaces the other, whole. Nobody is told.',
-        verdicts: [broken('The eggs are lost'), broken('The bread is back')],
+        verdicts: [violated('The eggs are lost'), violated('The bread is back')],
         diagram: carts([
           cart('they meet', breadAgain, lostEggs, milk, null),
           cart('then tea', breadAgain, lostEggs, milk, greenTea),
@@ -100,7 +100,7 @@ export const replicatedData: readonly Story[] = [
       {
         title: 'Keep both',
         sentence: 'Both carts are kept and shown. Whoever shops next makes one of them, and takes all.',
-        verdicts: [holds('Nothing is lost'), broken('The bread is back')],
+        verdicts: [holds('Nothing is lost'), violated('The bread is back')],
         diagram: carts([
           cart('they meet', bread, null, milk, null),
           cart('and', null, eggs, null, null),

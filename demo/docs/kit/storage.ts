@@ -2,7 +2,7 @@
 
 import type { DiagramCell, DiagramMessage, DiagramNode, Hue } from '../../../src/diagrams/model/marks.ts'
 import type { CellRow, Diagram, RingPart } from '../../../src/diagrams/model/parts.ts'
-import { broken, holds, message, node, type Story } from './moment.ts'
+import { holds, message, node, type Story, violated } from './moment.ts'
 
 const board = (id: string, platform: '4' | '9', more: Partial<DiagramCell> = {}) => ({
   node: { id },
@@ -59,7 +59,7 @@ const quorumStore: Story = {
       time: '2.1 s',
       sentence:
         'Both wake up, and Ana looks at them before the parcel is home. Two and two, and yet no board is in both.',
-      verdicts: [broken('After “done”, Ana was told the old platform')],
+      verdicts: [violated('After “done”, Ana was told the old platform')],
       diagram: boards(
         [
           board('n1', '9'),
@@ -259,7 +259,7 @@ const partitionedLog: Story = {
     {
       time: '9 min',
       sentence: '{n1 blue} takes the queue over, and begins behind the last tick. So Omar’s note is done once more.',
-      verdicts: [holds('Nothing was forgotten'), broken('One note was done twice')],
+      verdicts: [holds('Nothing was forgotten'), violated('One note was done twice')],
       diagram: {
         type: 'cells',
         rows: [

@@ -2,7 +2,7 @@
 
 import type { DiagramCell, Hue } from '../../../src/diagrams/model/marks.ts'
 import type { ChartPart, Diagram, LanesPart, SpaceTimePart } from '../../../src/diagrams/model/parts.ts'
-import { broken, holds, message, node, type Story } from './moment.ts'
+import { holds, message, node, type Story, violated } from './moment.ts'
 
 const friends: readonly (readonly [string, Hue])[] = [
   ['Ben', 'vermillion'],
@@ -145,7 +145,7 @@ const leases: Story = {
       time: 'minute 19',
       sentence:
         'Her lid opens, and {Ana blue}’s laptop does what it was about to do: it saves. It cannot feel that it slept.',
-      verdicts: [broken('Ben’s ten slides are gone')],
+      verdicts: [violated('Ben’s ten slides are gone')],
       diagram: night(
         [
           { start: 0, end: 13, text: '2', status: 'pending' },

@@ -4,7 +4,7 @@ import { type ExecutionMeter, InfiniteLoopError } from '../../../src/assignments
 import { PropertyError } from '../../../src/engine/checkers/properties/property-error.ts'
 import { defaultSeed, type Lab, openingScenarioOf } from '../../../src/lab/define-lab.ts'
 import { runExperiment } from '../../../src/lab/experiment.ts'
-import { findBrokenRun } from '../../../src/lab/find-counterexample.ts'
+import { findViolatingRun } from '../../../src/lab/find-counterexample.ts'
 import { serializeShareLink } from '../../../src/lab/interactive/share-link.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
 import { formatFields, mapDescriptions } from '../../../src/lab/texts.ts'
@@ -50,7 +50,7 @@ export function performTask(
     const t = createTranslator(task.language, task.catalog)
     if (task.type === 'search') return search(lab, t, report)
     const { propertyTitles, scenarioTitles } = mapDescriptions(lab, message => formatFields(t, message))
-    const violated = properties.flatMap(({ id, verdict }) => (verdict.type === 'broken' ? propertyTitles[id]! : []))
+    const violated = properties.flatMap(({ id, verdict }) => (verdict.type === 'violated' ? propertyTitles[id]! : []))
     return { type: 'running', scenario, scenarioTitle: scenarioTitles[scenario]!, violated }
   } catch (error) {
     return { type: 'failed', problem: problemOf(error, meter) }
@@ -59,7 +59,7 @@ export function performTask(
 
 function search(lab: Lab, t: Translator, report: (progress: SandboxReport) => void): SandboxReport {
   const total = lab.scenarios.length + seeds
-  const found = findBrokenRun(lab, {
+  const found = findViolatingRun(lab, {
     seeds,
     onProgress: (runs, phase) => report({ type: 'progress', runs, total: phase === 'searching' ? total : null }),
   })
@@ -68,7 +68,7 @@ function search(lab: Lab, t: Translator, report: (progress: SandboxReport) => vo
   // Without a scenario, an experiment uses the base scenario but a link uses the opening one.
   const experiment = { scenario: lab.baseScenario, ...found.experiment }
   const { verdict } = found.report.properties.find(({ id }) => id === found.property)!
-  const violation = verdict.type === 'broken' ? verdict : null
+  const violation = verdict.type === 'violated' ? verdict : null
   const run = new SimulatedRun(experiment)
   run.advanceTo(found.report.counts.simulatedMs)
   const position = violation?.at == null ? run.history.length : violation.at + 1

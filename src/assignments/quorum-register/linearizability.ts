@@ -68,7 +68,9 @@ function checkHistory(all: readonly Operation[]): Finding {
   const verdict = verdictOf(
     linearizable({ model: casRegister.name, operations: operations.map(toHistory) }, casRegister),
   )
-  return verdict.type !== 'broken' || explain(operations[verdict.evidence.inexplicable.process as number]!, operations)
+  return (
+    verdict.type !== 'violated' || explain(operations[verdict.evidence.inexplicable.process as number]!, operations)
+  )
 }
 
 function toHistory({ type, value, start, end }: Operation, process: number): HistoryOperation {

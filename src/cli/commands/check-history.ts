@@ -81,12 +81,12 @@ export const check: Command = {
       progress(index)
       const judged = checkFile(file, modelName, consistency, limitMs)
       if (!order.has('json')) io.writeOutput(formatVerdict(file, judged))
-      return { file, ...judged, ...(judged.type === 'broken' ? { explanation: english(judged.explanation) } : {}) }
+      return { file, ...judged, ...(judged.type === 'violated' ? { explanation: english(judged.explanation) } : {}) }
     })
     progress()
     if (order.has('json')) io.writeOutput(JSON.stringify(judged))
     const found = new Set(judged.map(verdict => verdict.type))
-    return found.has('broken') ? 1 : found.has('unknown') ? 3 : 0
+    return found.has('violated') ? 1 : found.has('unknown') ? 3 : 0
   },
 }
 
@@ -139,8 +139,8 @@ function formatVerdict(file: string, verdict: Verdict<unknown>): string {
       return `${file}: holds`
     case 'unknown':
       return `${file}: unknown, ${verdict.reason}`
-    case 'broken':
-      return `${file}: broken, ${english(verdict.explanation)}${formatLinearizedPrefix(verdict.evidence)}${formatOtherAnomalies(verdict.evidence)}`
+    case 'violated':
+      return `${file}: violated, ${english(verdict.explanation)}${formatLinearizedPrefix(verdict.evidence)}${formatOtherAnomalies(verdict.evidence)}`
   }
 }
 

@@ -1,4 +1,4 @@
-// `tabswarm explore`: searches every order of events in a small cluster for the shortest path to a broken property.
+// `tabswarm explore`: searches every order of events in a small cluster for the shortest path to a violated property.
 
 import { defaultExplorationBounds, type ExplorationBounds } from '../../engine/simulator/exploration/bounds.ts'
 import { toJson } from '../../engine/trace/extended-json.ts'
@@ -23,7 +23,7 @@ const faultsMax = 100
 
 export const explore: Command = {
   name: 'explore',
-  description: 'Searches every order of events in a small cluster for the shortest way to a broken property.',
+  description: 'Searches every order of events in a small cluster for the shortest way to a violated property.',
   positionalsUsage: 'PROTOCOL',
   options: {
     nodes: { valueName: 'N', description: 'Number of nodes; default: 3.' },
@@ -73,8 +73,8 @@ export const explore: Command = {
       io.writeOutput(JSON.stringify(result))
     } else if ('trace' in verdict) {
       const lines = verdict.trace.map(event => `#${event.index}`.padEnd(7) + formatTraceEvent(event))
-      const property = verdict.type === 'broken' ? `[${verdict.property}] ` : ''
-      io.writeOutput([...lines, property + verdict.explanation, `broken: ${count}`].join('\n'))
+      const property = verdict.type === 'violated' ? `[${verdict.property}] ` : ''
+      io.writeOutput([...lines, property + verdict.explanation, `violated: ${count}`].join('\n'))
     } else {
       const result =
         verdict.type === 'holds'

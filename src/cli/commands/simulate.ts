@@ -88,17 +88,17 @@ function printReport(
   args: ParsedArguments,
   io: ProcessIo,
 ): void {
-  const { properties, counts, digest, stopped, brokenSeed } = verdicts
-  const full = brokenSeed === null ? null : { ...experiment, seed: brokenSeed }
-  const broken = full === null ? null : minimizeWithinTimeLimit(full, properties)
-  const events = broken === null ? null : formatCounterexample(broken)
+  const { properties, counts, digest, stopped, violatingSeed } = verdicts
+  const full = violatingSeed === null ? null : { ...experiment, seed: violatingSeed }
+  const violated = full === null ? null : minimizeWithinTimeLimit(full, properties)
+  const events = violated === null ? null : formatCounterexample(violated)
   if (args.has('json')) {
     const header = traceHeaderOf(experiment)
     const repeat =
-      broken === null
+      violated === null
         ? null
-        : { seed: broken.seed, command: formatSimulateCommand(broken), full: formatSimulateCommand(full!), events }
-    const verdict = (['holds', 'broken', null, 'unknown'] as const)[verdicts.exitCode]
+        : { seed: violated.seed, command: formatSimulateCommand(violated), full: formatSimulateCommand(full!), events }
+    const verdict = (['holds', 'violated', null, 'unknown'] as const)[verdicts.exitCode]
     const { trace: _format, seed: _seed, ...run } = toJson(header) as Record<string, unknown>
     io.writeOutput(
       JSON.stringify({
@@ -109,7 +109,7 @@ function printReport(
         counts,
         digest,
         stopped,
-        broken: repeat,
+        violated: repeat,
       }),
     )
     return
@@ -136,15 +136,15 @@ function printReport(
   )
   io.writeOutput(`digest ${digest}`)
   if (stopped !== null) io.writeOutput(`the protocol stopped with seed ${stopped.seed}: ${stopped.reason}`)
-  if (broken !== null)
+  if (violated !== null)
     io.writeOutput(
-      `\n${events!.join('\n')}\n\nto repeat it:\n  ${formatSimulateCommand(broken)}\nbefore minimization:\n  ${formatSimulateCommand(full!)}`,
+      `\n${events!.join('\n')}\n\nto repeat it:\n  ${formatSimulateCommand(violated)}\nbefore minimization:\n  ${formatSimulateCommand(full!)}`,
     )
 }
 
 /** Minimizes for the first property that this run broke; a run that ended with an exception is not minimized. */
 function minimizeWithinTimeLimit(experiment: Experiment, properties: readonly PropertySummary[]): Experiment {
-  const property = properties.find(({ verdict, seed }) => verdict === 'broken' && seed === experiment.seed)
+  const property = properties.find(({ verdict, seed }) => verdict === 'violated' && seed === experiment.seed)
   if (property === undefined) return experiment
   const deadlineMs = performance.now() + minimizeLimitMs
   return minimizeCounterexample(experiment, property.id, { isCancelled: () => performance.now() > deadlineMs })

@@ -86,11 +86,11 @@ async function findKillingSeed(lab: Lab, name: string, seeds: number, io: Proces
         count,
         taskAt: index => ({ type: 'run', header: { ...header, seed: from + index } }) as const,
         onResult(result, index) {
-          const isBroken =
+          const isViolated =
             result.type === 'judged' &&
-            result.report.properties.some(({ id, verdict }) => id === breaks && verdict.type === 'broken')
-          if (isBroken) killingSeed = from + index
-          return !isBroken
+            result.report.properties.some(({ id, verdict }) => id === breaks && verdict.type === 'violated')
+          if (isViolated) killingSeed = from + index
+          return !isViolated
         },
       },
       io,

@@ -28,8 +28,8 @@ export const statusMessages = {
   paused: msg('paused', {}, 'node status'),
   down: msg('crashed'),
 }
-const verdictSigns = { holds: '✓', broken: '✗', unknown: '?' }
-const verdictMessages = { holds: msg('holds so far'), broken: msg('violated'), unknown: msg('not decided yet') }
+const verdictSigns = { holds: '✓', violated: '✗', unknown: '?' }
+const verdictMessages = { holds: msg('holds so far'), violated: msg('violated'), unknown: msg('not decided yet') }
 
 export function renderRunSummary(options: RunSummaryViewOptions): TemplateResult {
   const { summary, self, lab, labTexts, t } = options
@@ -69,7 +69,7 @@ export function renderProperties(
   labTexts: LabTexts,
   t: Translator,
 ): TemplateResult {
-  const violated = properties.filter(({ verdict }) => verdict === 'broken')
+  const violated = properties.filter(({ verdict }) => verdict === 'violated')
   const count = violated.length
   const descriptions = new Map(Object.entries(labTexts.properties))
   return html`<details class="verdicts">

@@ -47,7 +47,7 @@ export function summarizeRun(run: ClassCluster, { labTexts, t, isPaused }: Summa
     hasQuorum: cluster.hasQuorum,
     partitions: moment.partitions,
     properties: session.propertyReports.map(({ id, verdict }) => {
-      const event = verdict.type === 'broken' && verdict.at !== null ? session.history.events[verdict.at] : undefined
+      const event = verdict.type === 'violated' && verdict.at !== null ? session.history.events[verdict.at] : undefined
       return { id, verdict: verdict.type, node: event?.type === 'step' ? event.node : null }
     }),
     studentRoles: rolesIn(session),

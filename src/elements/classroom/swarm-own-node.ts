@@ -129,7 +129,7 @@ export class SwarmOwnNode extends LitElement {
     const { question, answers } = player
     const labTexts = { ...this.labTexts, t: formatter.t }
     const [latest, right] = [answers.at(-1), answers.filter(({ isCorrect }) => isCorrect).length]
-    const violated = (summary?.properties ?? []).filter(({ verdict }) => verdict === 'broken')
+    const violated = (summary?.properties ?? []).filter(({ verdict }) => verdict === 'violated')
     const titles = new Map(Object.entries(labTexts.propertyTitles))
     const renderViolation = ({ id, node }: RunSummary['properties'][number]) => {
       const property = titles.get(id) ?? id

@@ -22,16 +22,16 @@ export class LabErrorEvent extends CustomEvent<{ readonly message: string }> {
 }
 
 /** Fired when a property becomes violated at the current position. */
-export class PropertyBrokenEvent extends CustomEvent<BrokenProperty> {
-  constructor(property: BrokenProperty) {
+export class PropertyViolatedEvent extends CustomEvent<ViolatedProperty> {
+  constructor(property: ViolatedProperty) {
     super('swarm-property', { detail: property, ...bubblingAndComposed })
   }
 }
 
-export interface BrokenProperty {
+export interface ViolatedProperty {
   /** Such as `leader-append-only`. */
   readonly id: string
-  readonly verdict: 'broken'
+  readonly verdict: 'violated'
   /** In English. */
   readonly evidence: string
 }
@@ -47,7 +47,7 @@ export class LiveSessionOpenedEvent extends CustomEvent<OpenedSession> {
 export interface LabEventMap {
   'swarm-run': RunChangedEvent
   readonly 'swarm-error': CustomEvent<{ readonly message: string }>
-  'swarm-property': PropertyBrokenEvent
+  'swarm-property': PropertyViolatedEvent
   'swarm-live': LiveSessionOpenedEvent
 }
 

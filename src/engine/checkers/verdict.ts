@@ -2,14 +2,14 @@
 
 import type { Text } from '../core/text.ts'
 
-export type Verdict<Evidence> = Holds | Broken<Evidence> | Unknown
+export type Verdict<Evidence> = Holds | Violated<Evidence> | Unknown
 
 export interface Holds {
   readonly type: 'holds'
 }
 
-export interface Broken<Evidence> {
-  readonly type: 'broken'
+export interface Violated<Evidence> {
+  readonly type: 'violated'
   readonly evidence: Evidence
   readonly explanation: Text
 }

@@ -6,7 +6,7 @@ import type { ManualAction } from '../../engine/trace/manual-actions.ts'
 import type { Lab } from '../define-lab.ts'
 import { matchesEvent } from '../event-patterns.ts'
 import { SimulatedRun } from '../simulated-run.ts'
-import { brokenSafetyProperties } from './manual-delivery.ts'
+import { violatedSafetyProperties } from './manual-delivery.ts'
 import { type OperationCost, operationCostOf } from './operation-cost.ts'
 import type { LabSession } from './session.ts'
 
@@ -26,7 +26,7 @@ export interface Challenge {
 
 export type ChallengeGoal =
   /** The ID of a property to violate. */
-  { readonly broken: string } | EventGoal | CostGoal
+  { readonly violated: string } | EventGoal | CostGoal
 
 /** An event that a node must emit, with the given fields. */
 interface EventGoal {
@@ -88,9 +88,9 @@ const isForbiddenAction = ({ isNetworkOnly }: Challenge, action: ManualAction<an
 /** Returns when the goal was reached, or null if it has not been reached by the current position. */
 function goalReachedAtMs(goal: ChallengeGoal, cost: OperationCost | null, session: LabSession): number | null {
   if (isCostGoal(goal)) return cost !== null && isCostGoalReached(goal, cost, session) ? session.atMs : null
-  if ('broken' in goal) {
-    const verdict = session.propertyReports.find(({ id }) => id === goal.broken)?.verdict
-    return verdict?.type === 'broken' ? session.history.timeAt((verdict.at ?? session.position - 1) + 1) : null
+  if ('violated' in goal) {
+    const verdict = session.propertyReports.find(({ id }) => id === goal.violated)?.verdict
+    return verdict?.type === 'violated' ? session.history.timeAt((verdict.at ?? session.position - 1) + 1) : null
   }
   return eventEmittedAtMs(goal, session)
 }
@@ -114,5 +114,5 @@ function isCostGoalReached(
   session: LabSession,
 ): boolean {
   const isCheap = cost.messagesPerOperation! <= messagesPerOperationMax && cost.p99LatencyMs! <= p99LatencyMsMax
-  return cost.operationsAnswered >= answered && isCheap && brokenSafetyProperties(session)?.length === 0
+  return cost.operationsAnswered >= answered && isCheap && violatedSafetyProperties(session)?.length === 0
 }

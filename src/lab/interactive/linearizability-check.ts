@@ -21,7 +21,7 @@ const memoryBytesMax = 40_000_000
 export type LinearizabilityVerdict =
   | { readonly type: 'holds' }
   | {
-      readonly type: 'broken'
+      readonly type: 'violated'
       readonly explanation: Text
       /** The index of the first operation whose result is impossible in every order. */
       readonly unexplainedOperation: number
@@ -83,7 +83,7 @@ export class LinearizabilityCheck {
     const indexes = new Map(this.#history!.operations.map((operation, index) => [operation, index]))
     const { prefix, inexplicable } = verdict.evidence
     return {
-      type: 'broken',
+      type: 'violated',
       explanation: verdict.explanation,
       unexplainedOperation: indexes.get(inexplicable)!,
       linearizedPrefix: prefix.map(operation => indexes.get(operation)!),

@@ -90,10 +90,10 @@ export function countInterventions(session: Pick<LabSession, 'history' | 'positi
   return { ...operationCostOf(session), interventions, messagesLost, crashes }
 }
 
-export function brokenSafetyProperties({
+export function violatedSafetyProperties({
   propertyReports,
 }: Pick<LabSession, 'propertyReports'>): readonly PropertyReport[] {
-  return propertyReports.filter(({ type, verdict }) => type === 'safety' && verdict.type === 'broken')
+  return propertyReports.filter(({ type, verdict }) => type === 'safety' && verdict.type === 'violated')
 }
 
 export const isSentOrReceivedBy = ({ from, to }: MessageInFlight, peer: PeerId): boolean => from === peer || to === peer

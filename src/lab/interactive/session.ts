@@ -108,11 +108,11 @@ export class LabSession {
   }
 
   /** Null if the lab has no properties. */
-  get brokenPropertyCount(): number | null {
+  get violatedPropertyCount(): number | null {
     const { propertyReports } = this
     return propertyReports.length === 0
       ? null
-      : propertyReports.filter(({ verdict }) => verdict.type === 'broken').length
+      : propertyReports.filter(({ verdict }) => verdict.type === 'violated').length
   }
 
   /** Whether every liveness property has a verdict and no property has exceeded its memory limit. */

@@ -99,7 +99,7 @@ type IsolationLevel = Parameters<typeof isolated>[1]
 
 function checkHistory(history: History, level: IsolationLevel, suffix: string): Finding {
   const verdict = verdictOf(isolated(asListAppends(history), level))
-  const anomaly = verdict.type === 'broken' && verdict.evidence.anomalies.find(({ name }) => name.endsWith(suffix))
+  const anomaly = verdict.type === 'violated' && verdict.evidence.anomalies.find(({ name }) => name.endsWith(suffix))
   if (!anomaly) return true
   const transactions = anomaly.transactions.map(({ process }) => process).join(', ')
   return msg('the checker found the anomaly {anomaly} in the transactions {transactions}', {

@@ -170,7 +170,7 @@ export const scenarios: readonly Scenario<DistributedTransactions, TransactionOp
           'Both withdrawals have committed, and x + y is −$60. This is write skew: each transaction changed a value that the other had read. No serial order gives this result.',
         when: { emits: 'applied' },
         count: 2,
-        brokenProperty: 'serializability',
+        violatedProperty: 'serializability',
       },
     ],
   },
@@ -261,7 +261,7 @@ export const scenarios: readonly Scenario<DistributedTransactions, TransactionOp
         caption:
           '{n2} started later, but its slow clock gave it a lower timestamp, so its snapshot misses the transfer. The history is serializable, but not externally consistent.',
         when: { node: n2, emits: 'committed' },
-        brokenProperty: 'external-consistency',
+        violatedProperty: 'external-consistency',
       },
     ],
   },

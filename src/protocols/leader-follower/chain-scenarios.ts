@@ -207,7 +207,7 @@ export const chainScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOpt
         caption:
           '{Kim} reads from {n3} and misses {Mia}’s acknowledged write. To prevent this, a tail needs a lease that expires before the master may replace it.',
         when: { node: n3, receives: 'read' },
-        brokenProperty: 'strong-consistency',
+        violatedProperty: 'strong-consistency',
         isOpening: true,
       },
     ],

@@ -168,7 +168,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
         caption:
           'After a failover, {n2} leads epoch 2. {Kim} reads from it and gets only two writes. {Mia}’s write was acknowledged, but the new leader never received it.',
         when: { node: n2, receives: 'read' },
-        brokenProperty: 'durability',
+        violatedProperty: 'durability',
         isOpening: true,
       },
     ],

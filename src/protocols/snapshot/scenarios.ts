@@ -76,7 +76,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         caption:
           '{n2} pays {n1} 4 of the coins it has already recorded, and the payment overtakes the marker. It was sent after the cut but received before it, so the cut is inconsistent.',
         when: { node: n1, emits: 'gotCoins' },
-        brokenProperty: 'consistent-cut',
+        violatedProperty: 'consistent-cut',
       },
       {
         name: 'counted-twice',

@@ -34,7 +34,7 @@ export const runSummary = record({
   partitions: list(list(peer, clusterNodesMax), clusterNodesMax),
   /** `node` took the step that violated the property. */
   properties: list(
-    record({ id: textOf(128), verdict: enumOf('holds', 'broken', 'unknown'), node: nullable(peer) }),
+    record({ id: textOf(128), verdict: enumOf('holds', 'violated', 'unknown'), node: nullable(peer) }),
     128,
   ),
   /** The roles that have an effect in this run. */

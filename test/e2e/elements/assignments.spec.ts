@@ -113,10 +113,10 @@ test('Python loads from the site when it is chosen, and gives the same verdicts 
   await expect(page.locator('.logs li').first()).toContainText('n1 not saved')
   await page.keyboard.press('Escape')
 
-  await replaceCode(page, 'from tabswarm import Node\nclass Broken(Node)\n')
+  await replaceCode(page, 'from tabswarm import Node\nclass Violated(Node)\n')
   await runFirstStage(page)
   await expect(statusOf(page)).toContainText('Line 2: Syntax error', grading)
-  await expect(page.locator('.cm-lintRange-error')).toHaveText('class Broken(Node)')
+  await expect(page.locator('.cm-lintRange-error')).toHaveText('class Violated(Node)')
   expect(requests.filter(url => !url.startsWith(site.origin) && !url.startsWith('blob:'))).toEqual([])
   expect(errors).toEqual([])
 })

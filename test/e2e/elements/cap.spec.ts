@@ -14,7 +14,7 @@ test('opens with both stores, and other scenarios with their own comparison or n
   const titles = page.locator('.compared-title')
   await expect(titles).toHaveText(['Consistency first (CP)', 'Availability first (AP)'])
   await page.getByRole('slider', { name: 'Position' }).press('End')
-  await expect(page.locator('.compared-verdicts .broken')).toHaveText('Linearizability violated')
+  await expect(page.locator('.compared-verdicts .violated')).toHaveText('Linearizability violated')
   await expect(page.getByRole('button', { name: 'State', exact: true })).toBeVisible()
   await expect(page.locator('.verdict.holds:visible')).toHaveCount(1) // of the first store alone
   await page.locator('select.scenario').selectOption('nothing-is-cut')

@@ -91,7 +91,7 @@ test('an iframe is a lab, and its page hears how high it is', async ({ page }) =
   expect((await heard())[1]).toEqual({ type: 'tabswarm-height', height })
 })
 
-test('a frame that may keep nothing works all the same: stepped, broken, rewound', async ({ page }) => {
+test('a frame that may keep nothing works all the same: stepped, violated, rewound', async ({ page }) => {
   const frame = embeddingSnippet('An iframe').replace('<iframe', '<iframe sandbox="allow-scripts"')
   await openElsewhere(page, frame)
   const inside = page.frameLocator('iframe')

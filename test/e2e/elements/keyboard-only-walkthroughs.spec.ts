@@ -71,7 +71,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=three-generals',
     async follow(page, lab) {
       await page.keyboard.press('End')
-      await expect(property(lab, 'validity')).toHaveClass('broken')
+      await expect(property(lab, 'validity')).toHaveClass('violated')
       await chooseScenario(page, lab, 'Four generals', 'four-generals')
       await page.keyboard.press('End')
       await expect(property(lab, 'conflicting-orders')).toHaveClass('holds')
@@ -83,7 +83,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=two-traitors',
     async follow(page, lab) {
       await page.keyboard.press('End')
-      await expect(property(lab, 'agreement')).toHaveClass('broken')
+      await expect(property(lab, 'agreement')).toHaveClass('violated')
       await chooseScenario(page, lab, 'Equivocating primary', 'leader-lies')
       await page.keyboard.press('End')
       await expect(property(lab, 'agreement')).toHaveClass('holds')
@@ -112,7 +112,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=last-writer-wins',
     async follow(page, lab) {
       await onUntilTold(page, lab, 'discards a write that it had acknowledged')
-      await expect(property(lab, 'no-lost-adds')).toHaveClass('broken')
+      await expect(property(lab, 'no-lost-adds')).toHaveClass('violated')
     },
   },
   crdt: {
@@ -423,7 +423,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=write-skew',
     async follow(page, lab) {
       await page.keyboard.press('End')
-      await expect(property(lab, 'serializability')).toHaveClass('broken')
+      await expect(property(lab, 'serializability')).toHaveClass('violated')
       await chooseScenario(page, lab, 'Write skew prevented', 'wound-wait')
       await page.keyboard.press('End')
       await expect(property(lab, 'serializability')).toHaveClass('holds')

@@ -95,7 +95,7 @@ test('Raft lists the properties of Figure 3 first, Next stays in place, and one 
   }
   await page.getByRole('button', { name: 'Introduce a bug' }).click()
   await expect(page.locator('swarm-code .diff')).toBeVisible()
-  await expect(page.locator('swarm-properties li.broken').first()).toBeVisible()
+  await expect(page.locator('swarm-properties li.violated').first()).toBeVisible()
 })
 
 test('the footer leads to the next lab in the same language', async ({ page }) => {
@@ -242,7 +242,7 @@ test('a mutant leads to the property that it breaks, the page hears of it, and t
   const lab = page.locator('swarm-lab')
   const caption = lab.locator('.sentences > p').first()
   const before = await caption.textContent()
-  const brokenProperty = lab.evaluate(
+  const violatedProperty = lab.evaluate(
     element =>
       new Promise(resolve =>
         element.addEventListener('swarm-property', event => resolve((event as CustomEvent<{ id: string }>).detail.id)),
@@ -254,7 +254,7 @@ test('a mutant leads to the property that it breaks, the page hears of it, and t
   await expect(lab.locator('.about')).toContainText(
     'Switched to “Slow network (RTT > timeout)” with 3 nodes, which exposes this bug.',
   )
-  expect(await brokenProperty).toBe('fresh-responses')
+  expect(await violatedProperty).toBe('fresh-responses')
   await lab.getByRole('button', { name: 'Step back' }).click()
   await expect(lab.locator('.verdict')).toHaveText('No property is violated so far')
   await lab.getByRole('button', { name: 'Step forward' }).click()
@@ -283,7 +283,7 @@ test('a server is added from the diagram, and the player can be used while fault
   expect(await lab.locator('.play').evaluate(isOnTop)).toBe(true)
 })
 
-test('each broken property is named, and leads to where it broke', async ({ page }) => {
+test('each violated property is named, and leads to where it broke', async ({ page }) => {
   await openLab(page, 'protocol=raft&mutant=commitsOnAppend')
   const lab = page.locator('swarm-lab')
   await lab.locator('.lab').focus()
@@ -291,7 +291,7 @@ test('each broken property is named, and leads to where it broke', async ({ page
   await expect(lab.locator('.sentences > p').first()).toContainText(
     'The scenario is over, and 2 properties are violated.',
   )
-  const violated = lab.locator('swarm-properties li.broken')
+  const violated = lab.locator('swarm-properties li.violated')
   await expect(violated).toHaveCount(2)
   await violated
     .filter({ hasText: 'No two servers apply different entries' })
@@ -325,7 +325,7 @@ test('runs beside each other show the same time, with one player', async ({ page
   await expect(lab.locator('.compared-title')).toHaveText(['Last writer wins', 'Siblings', 'Observed-remove set'])
   await expect(lab.locator('.play:visible')).toHaveCount(1)
   await lab.locator('.player-track li button').last().click()
-  await expect(lab.locator('.compared-verdicts .broken')).toHaveCount(2)
+  await expect(lab.locator('.compared-verdicts .violated')).toHaveCount(2)
   await lab.getByRole('button', { name: 'Concurrent writes' }).first().click()
   await expect(lab.locator('.clock')).toHaveText(['1.50 s', '1.50 s', '1.50 s'])
   await expect(lab.locator('.compared-verdicts .holds')).toHaveCount(3)

@@ -120,7 +120,7 @@ test('a closed tab is a crash', async ({ context }) => {
   await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
 })
 
-test('loyal Byzantine generals in two tabs are not reported as broken, even if messages miss their round', async ({
+test('loyal Byzantine generals in two tabs are not reported as violated, even if messages miss their round', async ({
   context,
 }) => {
   const open = async (name: string) => {
@@ -138,7 +138,7 @@ test('loyal Byzantine generals in two tabs are not reported as broken, even if m
   await expect(restartNoticeOf(ann)).toContainText('Bob’s tab joined')
   for (const page of [ann, bob]) {
     await expect.poll(() => decidedCountOf(page), { timeout: 15_000 }).toBe(4)
-    await expect(page.locator('.verdict.broken')).toHaveCount(0)
+    await expect(page.locator('.verdict.violated')).toHaveCount(0)
   }
 
   // Delays every message of the next run from its first moment.
@@ -186,7 +186,7 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
 })
 
-test('a broken property is shown, but after a gap in the recording the lab says that it is undecided', async ({
+test('a violated property is shown, but after a gap in the recording the lab says that it is undecided', async ({
   page,
 }) => {
   const verdictAfterRestartOfNode = () =>
@@ -268,7 +268,7 @@ const raftRecordingOf = (page: Page) =>
     const { history, run, members } = session!
     const reports = run.propertyVerdicts.reportsAt(history.length)
     return {
-      brokenProperties: reports.filter(({ verdict }) => verdict.type === 'broken').map(({ id }) => id),
+      violatedProperties: reports.filter(({ verdict }) => verdict.type === 'violated').map(({ id }) => id),
       nodes: members.map(member => {
         const { status, node } = history.nodeAt(member, history.length)
         const { term = 0, commitIndex = 0 } = (node ?? {}) as { term?: number; commitIndex?: number }
@@ -310,7 +310,7 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
       )
     await expect.poll(advancedNodes, patiently).toHaveLength(5)
     await expect.poll(() => hostsOf(tab), patiently).toEqual(tabs.map(() => expect.stringMatching(/[\d)] n\d$/)))
-    expect((await raftRecordingOf(tab)).brokenProperties).toEqual([])
+    expect((await raftRecordingOf(tab)).violatedProperties).toEqual([])
     expect(await tab.locator('.error').allTextContents(), warnings.join('\n')).toEqual([])
   }
   expect(errors).toEqual([])

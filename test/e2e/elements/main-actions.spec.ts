@@ -106,7 +106,7 @@ const runOf = (page: Page) =>
       falseViolations: run.propertyVerdicts
         .reportsAt(history.length)
         .filter(
-          ({ id, type, verdict }) => type !== 'reachability' && verdict.type === 'broken' && !intended.includes(id),
+          ({ id, type, verdict }) => type !== 'reachability' && verdict.type === 'violated' && !intended.includes(id),
         ),
     }
   })

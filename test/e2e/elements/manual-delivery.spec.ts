@@ -60,11 +60,11 @@ test('what is dropped never arrives, and the focus stays in the list', async ({ 
 test('a mistake lets the reader break a property, and it is named', async ({ page }) => {
   await openHand(page, 'protocol=raft&scenario=calm&seed=1&mutant=votesTwice')
   const delivery = page.locator('swarm-manual-delivery')
-  for (let round = 0; round < 20 && (await delivery.locator('.safety.broken').count()) === 0; round++) {
+  for (let round = 0; round < 20 && (await delivery.locator('.safety.violated').count()) === 0; round++) {
     await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
     if (round % 3 === 2) await delivery.getByRole('button', { name: /^Deliver all/ }).click()
   }
-  await expect(delivery.locator('.safety.broken').first()).toContainText('is violated')
+  await expect(delivery.locator('.safety.violated').first()).toContainText('is violated')
 })
 
 test('of many messages only those of one node are shown, and a diagram has them all', async ({ page }) => {

@@ -28,7 +28,7 @@ test('[linearizability] a stale read: its verdict, the way to it, and before it 
   await expect(panel.locator('.verdict li').last()).toHaveText('append a “c8.32;”')
   await expect(panel.locator('.bar.unexplained')).toHaveCount(1)
   await panel.getByRole('button', { name: 'Go to the operation' }).click()
-  await expect(panel.locator('.verdict.broken')).toBeVisible()
+  await expect(panel.locator('.verdict.violated')).toBeVisible()
   await page.getByRole('button', { name: 'Step back' }).click()
   await expect(panel.getByRole('status')).toContainText('Linearizable:')
   await expect(panel.locator('.verdict.holds')).toBeVisible()
@@ -39,7 +39,7 @@ test('the list is the twin of the bars, is accessible, and leads to the same pla
   test.setTimeout(180_000)
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')
-  await expect(panel.locator('.verdict.broken')).toBeVisible()
+  await expect(panel.locator('.verdict.violated')).toBeVisible()
   await panel.getByText('Table', { exact: true }).click()
   await expectAccessiblePanel(page, 'swarm-operations') // the rest of the page has tests of its own
   const before = await page.locator('swarm-lab .place .number').textContent()

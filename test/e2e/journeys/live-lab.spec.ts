@@ -48,5 +48,5 @@ test('run Raft in three tabs, close the leader’s tab and see a new leader', as
   await survivor.bringToFront()
   await expect(survivor.locator('swarm-diagram').getByText(`${host}’s tab closed`).first()).toBeVisible()
   await expect.poll(async () => [null, ...hostedNodes].includes(await leaderOn(survivor))).toBe(false)
-  await expect(survivor.locator('.verdict.broken')).toHaveCount(0)
+  await expect(survivor.locator('.verdict.violated')).toHaveCount(0)
 })

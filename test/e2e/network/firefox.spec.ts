@@ -99,8 +99,8 @@ test('Firefox and Chromium connect directly through a relay, and run one Raft cl
     await expect.poll(() => page.evaluate(() => window.answered()), { timeout: 20_000 }).toBeGreaterThan(30)
   }
   const verdicts = await Promise.all(pages.map(page => page.evaluate(() => window.judge())))
-  for (const { divergence, broken, clients } of verdicts) {
-    expect({ divergence, broken, clients }).toEqual({ divergence: null, broken: [], clients: 4 })
+  for (const { divergence, violated, clients } of verdicts) {
+    expect({ divergence, violated, clients }).toEqual({ divergence: null, violated: [], clients: 4 })
   }
   for (const page of pages) expect(await page.evaluate(() => window.clusterWarnings)).toEqual([])
   await chrome.close()

@@ -81,8 +81,8 @@ test('elects a leader, commits, survives the loss of the leader’s tab, and sta
     const answered = await answeredIn(tab)
     await expect.poll(() => answeredIn(tab)).toBeGreaterThan(answered + 20)
   }
-  for (const { divergence, broken, lost, clients } of await Promise.all(left.map(judgedBy))) {
-    expect({ divergence, broken }).toEqual({ divergence: null, broken: [] })
+  for (const { divergence, violated, lost, clients } of await Promise.all(left.map(judgedBy))) {
+    expect({ divergence, violated }).toEqual({ divergence: null, violated: [] })
     expect(lost).toBeGreaterThan(0)
     expect(clients).toBe(6)
   }
@@ -102,7 +102,7 @@ test('a reloaded tab hosts its nodes again, with the content of their disks', as
   const answered = await answeredIn(third)
   await expect.poll(() => answeredIn(third)).toBeGreaterThan(answered + 10)
   // A reload discards the tab's log, so a recording may have a gap. That leaves properties undecided, never violated.
-  for (const { divergence, broken, undecided } of await Promise.all([first, again, third].map(judgedBy))) {
-    expect({ divergence, broken }).toEqual({ divergence: null, broken: undecided })
+  for (const { divergence, violated, undecided } of await Promise.all([first, again, third].map(judgedBy))) {
+    expect({ divergence, violated }).toEqual({ divergence: null, violated: undecided })
   }
 })

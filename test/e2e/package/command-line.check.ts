@@ -31,7 +31,7 @@ describe('installed from a package', () => {
       import { runExperiment } from 'tabswarm/protocol'
       import raft from 'tabswarm/protocols/raft'
       const { properties } = runExperiment({ lab: raft, seed: 7, scenario: 'calm' })
-      console.log(typeof joinRoom, properties.every(({ verdict }) => verdict.type !== 'broken'), properties.length === raft.properties.length)`,
+      console.log(typeof joinRoom, properties.every(({ verdict }) => verdict.type !== 'violated'), properties.length === raft.properties.length)`,
     )
     const ran = await call(process.execPath, [join(project, 'main.mjs')], project)
     expect(ran).toEqual({ code: 0, err: '', out: 'function true true\n' })

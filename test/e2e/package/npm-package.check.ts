@@ -228,7 +228,7 @@ test('on a server, all modules can be imported, and a relay runs', async () => {
     import { startRelay } from 'tabswarm/relay'
 
     const { properties } = runExperiment({ lab: raft, seed: 1 })
-    if (properties.some(({ verdict }) => verdict.type === 'broken')) throw new Error('a property is broken')
+    if (properties.some(({ verdict }) => verdict.type === 'violated')) throw new Error('a property is violated')
     const relay = await startRelay({ port: 0, host: '127.0.0.1' })
     const { status } = await (await fetch('http://127.0.0.1:' + relay.port + '/health')).json()
     await relay.stop()

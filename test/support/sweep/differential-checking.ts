@@ -17,7 +17,7 @@ export function findCheckerDisagreements(from: number, to: number): string[] {
     for (const [kind, model] of models as ReadonlyMap<RandomHistoryKind, Model>) {
       const history = randomHistory(new SeededRandom(seed), kind, size)
       const { type } = verdictOf(linearizable(history, model))
-      const expected = isLinearizable(history, model) ? 'holds' : 'broken'
+      const expected = isLinearizable(history, model) ? 'holds' : 'violated'
       if (type !== expected) sentences.push(`${kind}, seed ${seed}: expected ${expected}, got ${type}`)
     }
   }

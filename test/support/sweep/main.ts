@@ -52,10 +52,10 @@ function ranges(taskOf: (from: number, to: number) => SweepTask): SweepTask[] {
 }
 
 function tell(what: string, problem: string, results: readonly SweepTaskResult[]): void {
-  const broken = results.flatMap(result => (result.type === 'hunt' ? [] : result.broken))
-  console.log(`\n${what}: ${broken.length === 0 ? 'nothing broke' : `${broken.length} ${problem}`}`)
-  for (const sentence of broken) console.log(`  ${sentence}`)
-  if (broken.length > 0) process.exitCode = 1
+  const failures = results.flatMap(result => (result.type === 'hunt' ? [] : result.failures))
+  console.log(`\n${what}: ${failures.length === 0 ? 'nothing broke' : `${failures.length} ${problem}`}`)
+  for (const sentence of failures) console.log(`  ${sentence}`)
+  if (failures.length > 0) process.exitCode = 1
 }
 
 /** Keeps one process a core busy until all is done. */

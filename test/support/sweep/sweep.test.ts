@@ -32,7 +32,7 @@ describe('a sweep', { tags: ['extended'], timeout: 60_000 }, () => {
   test('runs random faults, and searches a seed that detects a mutant', async () => {
     expect(await runSweepTask({ type: 'random-faults', lab: 'ping', from: 1, to: 3 })).toEqual({
       type: 'random-faults',
-      broken: [],
+      failures: [],
     })
     expect(await runSweepTask({ type: 'hunt', lab: 'ping', mutant: 'forgetsItsRound' })).toMatchObject({
       seed: expect.any(Number),

@@ -12,22 +12,22 @@ export type SweepTask =
   | { readonly type: 'histories'; readonly from: number; readonly to: number }
 
 export type SweepTaskResult =
-  | { readonly type: 'random-faults'; readonly broken: readonly string[] }
+  | { readonly type: 'random-faults'; readonly failures: readonly string[] }
   | { readonly type: 'hunt'; readonly mutant: string; readonly seed: number | null }
-  | { readonly type: 'histories'; readonly broken: readonly string[] }
+  | { readonly type: 'histories'; readonly failures: readonly string[] }
 
 export async function loadLab(name: string): Promise<Lab> {
   return (await import(`../../../src/protocols/${name}/lab.ts`)).default
 }
 
 export async function runSweepTask(task: SweepTask): Promise<SweepTaskResult> {
-  if (task.type === 'histories') return { type: 'histories', broken: findCheckerDisagreements(task.from, task.to) }
+  if (task.type === 'histories') return { type: 'histories', failures: findCheckerDisagreements(task.from, task.to) }
   const lab = await loadLab(task.lab)
   if (task.type === 'hunt') return { type: 'hunt', mutant: task.mutant, seed: findKillingSeed(lab, task.mutant) }
   const faultSchedule = worstFaultScheduleOf(lab)
-  const broken: string[] = []
+  const failures: string[] = []
   for (let seed = task.from; seed <= task.to; seed++) {
-    runAndCollectFailures(withFaultSchedule(lab, faultSchedule, seed), broken)
+    runAndCollectFailures(withFaultSchedule(lab, faultSchedule, seed), failures)
   }
-  return { type: 'random-faults', broken }
+  return { type: 'random-faults', failures }
 }

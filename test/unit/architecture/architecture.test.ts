@@ -51,7 +51,7 @@ describe('this checkout', () => {
 
 describe.each(tidyRuleExamples)('rule: $rule.sentence', ({ rule, breaks, keeps }) => {
   for (const [path, text, expectedError] of breaks) {
-    test(`is broken by ${path}: ${firstLine(text)} (${expectedError})`, () => {
+    test(`is violated by ${path}: ${firstLine(text)} (${expectedError})`, () => {
       expect(rule.violations([{ path, text }]).join('\n')).toContain(expectedError)
     })
   }

@@ -31,7 +31,7 @@ test('a failure comes with a minimal counterexample that replays with states and
     ...experiment,
     onTraceEvent: event => event.type === 'step' && events.push(...event.effects),
   })
-  expect(properties.find(({ id }) => id === property)!.verdict).toMatchObject({ type: 'broken', at })
+  expect(properties.find(({ id }) => id === property)!.verdict).toMatchObject({ type: 'violated', at })
   expect(events).toContainEqual({ type: 'emit', event: { type: 'log', text: 'count [1]' } })
 
   const { simulator } = prepareExperiment(experiment)

@@ -15,7 +15,7 @@ const lab = {
 } as unknown as Lab
 
 const holds: PropertyVerdict = { type: 'holds' }
-const broken: PropertyVerdict = { type: 'broken', explanation: toText('two leaders'), at: 3 }
+const violated: PropertyVerdict = { type: 'violated', explanation: toText('two leaders'), at: 3 }
 const unknown: PropertyVerdict = { type: 'unknown', reason: 'the search ran out of time' }
 
 function judged(...[safety, reachability]: readonly [PropertyVerdict, PropertyVerdict]): RunTaskResult {
@@ -31,31 +31,31 @@ test.each([
   ['something rare was not reached', [judged(holds, unknown)], ['holds', 'unknown'], 0, null],
   [
     'one breaks a property',
-    [judged(holds, holds), judged(broken, holds), judged(unknown, holds)],
-    ['broken', 'holds'],
+    [judged(holds, holds), judged(violated, holds), judged(unknown, holds)],
+    ['violated', 'holds'],
     1,
     2,
   ],
   ['one is undecided', [judged(unknown, holds), judged(holds, holds)], ['unknown', 'holds'], 3, null],
   [
-    'an undecided one is followed by a broken one',
-    [judged(unknown, holds), judged(broken, holds)],
-    ['broken', 'holds'],
+    'an undecided one is followed by a violated one',
+    [judged(unknown, holds), judged(violated, holds)],
+    ['violated', 'holds'],
     1,
     2,
   ],
-  ['one stops at a mistake', [judged(holds, holds), stopped, judged(broken, holds)], ['broken', 'holds'], 1, 2],
-] as const)('when %s', (_name, results, words, exitCode, brokenSeed) => {
+  ['one stops at a mistake', [judged(holds, holds), stopped, judged(violated, holds)], ['violated', 'holds'], 1, 2],
+] as const)('when %s', (_name, results, words, exitCode, violatingSeed) => {
   const verdicts = new AggregatedVerdicts(lab)
   for (const [index, result] of results.entries()) verdicts.add(index + 1, result)
   expect(verdicts.properties.map(({ verdict }) => verdict)).toEqual(words)
-  expect(verdicts).toMatchObject({ exitCode, brokenSeed, runs: results.length })
+  expect(verdicts).toMatchObject({ exitCode, violatingSeed, runs: results.length })
 })
 
 test('the first explanation is kept with its seed', () => {
   const verdicts = new AggregatedVerdicts(lab)
-  verdicts.add(4, judged(broken, holds))
-  verdicts.add(5, judged({ ...broken, explanation: toText('three leaders') }, holds))
+  verdicts.add(4, judged(violated, holds))
+  verdicts.add(5, judged({ ...violated, explanation: toText('three leaders') }, holds))
   expect(verdicts.properties[0]).toMatchObject({ reason: 'two leaders', seed: 4 })
   verdicts.add(6, stopped)
   expect(verdicts.stopped).toEqual({ seed: 6, reason: 'AssertionError: terms only rise' })

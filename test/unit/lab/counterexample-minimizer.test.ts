@@ -5,7 +5,7 @@ import { peerId } from '../../../src/engine/core/ids.ts'
 import { defaultFaultSchedule } from '../../../src/engine/faults/fault-schedule.ts'
 import { minimizeList } from '../../../src/engine/simulator/delta-debugging.ts'
 import type { TimedManualAction } from '../../../src/engine/trace/manual-actions.ts'
-import { minimizeCounterexample, NotBroken } from '../../../src/lab/counterexample-minimizer.ts'
+import { minimizeCounterexample, NotViolated } from '../../../src/lab/counterexample-minimizer.ts'
 import { type Experiment, prepareExperiment, runExperiment } from '../../../src/lab/experiment.ts'
 import masterWorker from '../../../src/protocols/master-worker/lab.ts'
 import lab from '../../../src/protocols/ping/lab.ts'
@@ -38,7 +38,7 @@ describe('a fault schedule under which a mutant of ping breaks a property', () =
     expect(experiment).toMatchObject({ faultSchedule: null, nodeCount: 2, mutant })
     expect(experiment.faults!.map(({ fault }) => fault.type)).toEqual(kinds)
     expect(report!.counts.events).toBeLessThan(before.counts.events / 5)
-    expect(report!.properties.find(({ id }) => id === property)!.verdict.type).toBe('broken')
+    expect(report!.properties.find(({ id }) => id === property)!.verdict.type).toBe('violated')
   })
 
   test('the result can be repeated, and so can the search', () => {
@@ -72,7 +72,7 @@ describe('a fault schedule under which a mutant of ping breaks a property', () =
       expect(nowMs).toBe(limitMs)
       expect(runs).toBeGreaterThan(0)
       expect(runExperiment(experiment).properties.find(({ id }) => id === 'fresh-responses')!.verdict.type).toBe(
-        'broken',
+        'violated',
       )
     },
   )
@@ -93,7 +93,7 @@ test('a liveness property keeps the final repair of the faults that remain, so i
   const { experiment } = minimizeCounterexample({ ...correct, mutant: 'deliversOnce' }, 'workers-progress')
   expect(experiment.faults!.map(({ fault }) => fault.type)).toEqual(['delay', 'heal'])
   const { mutant: _, ...withoutMutant } = experiment
-  expect(runExperiment(withoutMutant).properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(runExperiment(withoutMutant).properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })
 
 test('members go that are not needed, also where a node that joins is', () => {
@@ -141,7 +141,7 @@ function byHand(experiment: Experiment): readonly TimedManualAction[] {
 }
 
 test('a property that holds cannot be minimized', () => {
-  expect(() => minimizeCounterexample(stormy, 'fresh-responses')).toThrow(NotBroken)
+  expect(() => minimizeCounterexample(stormy, 'fresh-responses')).toThrow(NotViolated)
 })
 
 describe('a list', () => {

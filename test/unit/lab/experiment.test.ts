@@ -93,7 +93,7 @@ describe('a report', () => {
     expect(counts.messages).toBeGreaterThan(0)
   })
 
-  test('finds a liveness property broken in a cluster without any events after its start', () => {
+  test('finds a liveness property violated in a cluster without any events after its start', () => {
     const stepWithoutTimers: StepFunction = (protocol, node, input, context) => {
       const next = step(protocol, node, input, context)
       context.effects = context.effects.filter(({ type }) => type !== 'set')
@@ -103,7 +103,7 @@ describe('a report', () => {
     const { properties, counts } = runExperiment(stopped)
     expect(counts.simulatedMs).toBe(20_000)
     expect(properties.find(({ id }) => id === 'progress')!.verdict).toMatchObject({
-      type: 'broken',
+      type: 'violated',
       explanation: readsAs(/there is no leader/),
     })
   })
@@ -117,8 +117,8 @@ describe('a report', () => {
   })
 
   test('ends with the event that broke the first property, if the run stops there', () => {
-    const broken = { ...base, mutant: 'takesOldAnswers', scenario: 'slow-answers' }
-    const [whole, stopped] = [runExperiment(broken), runExperiment({ ...broken, stopsAtFirstViolation: true })]
+    const violated = { ...base, mutant: 'takesOldAnswers', scenario: 'slow-answers' }
+    const [whole, stopped] = [runExperiment(violated), runExperiment({ ...violated, stopsAtFirstViolation: true })]
     const verdict = (report: typeof whole) => report.properties.find(({ id }) => id === 'fresh-responses')!.verdict
     expect(verdict(stopped)).toEqual(verdict(whole))
     expect(stopped.counts.events).toBe((verdict(stopped) as { at: number }).at + 1)

@@ -1,4 +1,4 @@
-// Goal: what a reader asks for is not called broken while the cluster still works on it. Method: MapReduce, which needs longer
+// Goal: what a reader asks for is not called violated while the cluster still works on it. Method: MapReduce, which needs longer
 // for a text than a run gets after an action; and with a bug that never finishes it.
 
 import { expect, test } from 'vitest'
@@ -13,20 +13,20 @@ function countAtEnd(mutant?: string) {
   const lines = ['to be or', 'not to be', 'that is', 'the question', 'to ask']
   run.perform({ type: 'request', node: coordinator, request: { type: 'count', lines, words: ['be', 'to'] } })
   while (run.nowMs < run.endMs) run.advanceTo(run.endMs)
-  const brokenProperties = run.propertyVerdicts
+  const violatedProperties = run.propertyVerdicts
     .reportsAt(run.history.length)
-    .flatMap(({ id, verdict }) => (verdict.type === 'broken' ? [id] : []))
+    .flatMap(({ id, verdict }) => (verdict.type === 'violated' ? [id] : []))
   return {
     durationMs: run.nowMs - startMs,
-    brokenProperties,
+    violatedProperties,
     isFinal: run.propertyVerdicts.isFinalAt(run.history.length),
   }
 }
 
 test('a run goes on until the cluster has done what the reader asked for', () => {
-  expect(countAtEnd()).toEqual({ durationMs: 10_000, brokenProperties: [], isFinal: true })
+  expect(countAtEnd()).toEqual({ durationMs: 10_000, violatedProperties: [], isFinal: true })
 })
 
 test('a run ends although what the reader asked for is never done', () => {
-  expect(countAtEnd('waitsForever')).toEqual({ durationMs: 30_000, brokenProperties: ['termination'], isFinal: true })
+  expect(countAtEnd('waitsForever')).toEqual({ durationMs: 30_000, violatedProperties: ['termination'], isFinal: true })
 })

@@ -26,7 +26,7 @@ function runGenerals(faults: readonly TimedFault[], more: Partial<Experiment> = 
 function verdictsOf({ propertyVerdicts, history }: LiveRun | RecordedRun) {
   const reports = propertyVerdicts.reportsAt(history.length)
   return {
-    violated: reports.filter(({ verdict }) => verdict.type === 'broken').map(({ id }) => id),
+    violated: reports.filter(({ verdict }) => verdict.type === 'violated').map(({ id }) => id),
     excused: violationsOutsideFaultModel(reports).map(({ id, reason }) => `${id}: ${reason}`),
   }
 }
@@ -78,7 +78,7 @@ describe('Byzantine generals without a traitor', () => {
     })
   })
 
-  it.each(['oral', 'signed'])('are never reported as broken with %s messages, whatever the delays', algorithm => {
+  it.each(['oral', 'signed'])('are never reported as violated with %s messages, whatever the delays', algorithm => {
     let excusedCount = 0
     for (let seed = 1; seed <= 100; seed++) {
       const random = new SeededRandom(seed)
@@ -91,7 +91,7 @@ describe('Byzantine generals without a traitor', () => {
   })
 })
 
-it('reports a violation within the fault model, even if an assumption is broken later', () => {
+it('reports a violation within the fault model, even if an assumption is violated later', () => {
   const run = runGenerals([{ atMs: 1000, fault: { type: 'crash', node: n2, disk: 'synced' } }], {
     scenario: 'three-generals',
   })

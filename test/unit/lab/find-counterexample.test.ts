@@ -30,7 +30,7 @@ test('throws if a scenario has an effect that does not fit its schema', () => {
   expect(() => findCounterexample({ ...ping, protocol }, { seeds: 0 })).toThrow(/sequenceNumber: expected/)
 })
 
-describe('a property that is broken in a scenario', () => {
+describe('a property that is violated in a scenario', () => {
   const { safety } = propertiesFor<any, any>()
   const impossible = safety({ id: 'impossible', description: 'Nothing happens.', check: () => 'something happened' })
   const [scenario] = ping.scenarios

@@ -142,7 +142,7 @@ test('what is lost after a late repair by the reader is told as lost', () => {
 test.each<[string, string, Fault, boolean]>([
   ['cuts off the leader', 'saved-by-one', { type: 'cut', from: n1, to: null }, true],
   ['restarts the leader in time', 'only-copy-gone', { type: 'restart', node: n1 }, false],
-])('after the reader %s, a loss is told only if its property is broken', (_, moment, fault, isTold) => {
+])('after the reader %s, a loss is told only if its property is violated', (_, moment, fault, isTold) => {
   const session = new LabSession(new SimulatedRun({ lab: leaderFollower, seed: 1, scenario: 'saved-at-once' }))
   keyMomentsOf(session.run).findAll()
   session.goToKeyMoment(moment)

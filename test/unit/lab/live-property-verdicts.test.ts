@@ -79,7 +79,7 @@ describe('a violation is reported', () => {
     cluster.injectFault({ type: 'crash', node: n1, disk: 'lost' })
     cluster.injectFault({ type: 'restart', node: n1 })
     await keep(cluster, n1, 99)
-    expect(verdictOf(run)).toBe('broken')
+    expect(verdictOf(run)).toBe('violated')
   })
 
   it('after a crash has prevented a save', async () => {
@@ -92,7 +92,7 @@ describe('a violation is reported', () => {
     await vi.advanceTimersByTimeAsync(500)
     expect(cluster.node(n1).total).toBe(1)
     await keep(cluster, n1, 99)
-    expect(verdictOf(run)).toBe('broken')
+    expect(verdictOf(run)).toBe('violated')
   })
 
   it('on a node whose clock has drifted behind', async () => {
@@ -101,7 +101,7 @@ describe('a violation is reported', () => {
     cluster.injectFault({ type: 'drift', node: n1, perMillion: -500_000 })
     await vi.advanceTimersByTimeAsync(5000)
     await keep(cluster, n1, 99)
-    expect(verdictOf(run)).toBe('broken')
+    expect(verdictOf(run)).toBe('violated')
   })
 })
 
@@ -137,14 +137,14 @@ describe('a violation is unknown', () => {
       verdictOf(
         follow(cluster, { recording: { events, firstGapIndex: null, watch: () => () => {}, on: () => () => {} } }),
       )
-    expect(verdictWith(recording.events)).toBe('broken')
+    expect(verdictWith(recording.events)).toBe('violated')
     const heal = { type: 'fault', fault: { type: 'heal' } } as const
     const withoutSyncs = recording.events.map(event => (event.type === 'synced' ? { ...event, ...heal } : event))
     expect(verdictWith(withoutSyncs)).toBe('unknown')
   })
 
   it.each([
-    ['before', 'broken'],
+    ['before', 'violated'],
     ['after', 'unknown'],
   ])('only after steps are merged late: %s them it is %s', async (when, verdict) => {
     const [{ cluster }, bob] = await openBoth()
@@ -181,7 +181,7 @@ it('catches a Raft mutant after a gap, because Election Safety tolerates gaps', 
   const intolerant: Lab = { ...raft, properties: raft.properties.map(one => ({ ...one, toleratesGaps: false })) }
   const runs = [raft, intolerant].map(lab => follow(cluster, { lab, parameters }))
   await vi.advanceTimersByTimeAsync(2000)
-  expect(runs.map(verdictOf)).toEqual(['broken', 'unknown'])
+  expect(runs.map(verdictOf)).toEqual(['violated', 'unknown'])
 })
 
 describe('when the window slides', () => {
@@ -195,7 +195,7 @@ describe('when the window slides', () => {
     await keep(cluster)
     expect(runs.map(verdictOf)).toEqual(['holds', 'holds', 'holds'])
     for (let count = 0; count < 40; count++) await keep(cluster)
-    expect(runs.map(verdictOf)).toEqual(['holds', 'unknown', 'broken'])
+    expect(runs.map(verdictOf)).toEqual(['holds', 'unknown', 'violated'])
     expect(runs.map(run => new LabSession(run).arePropertiesDecided)).toEqual([true, false, true])
   })
 
@@ -220,10 +220,10 @@ describe('when the window slides', () => {
     expect([slideCount > 3, verdictOf(run)]).toEqual([true, 'holds'])
     await keepAndFollow()
     const { verdict } = reportsOf(run)[0]!
-    expect(verdict.type === 'broken' && run.history.events[verdict.at!]).toMatchObject({ input: { type: 'request' } })
+    expect(verdict.type === 'violated' && run.history.events[verdict.at!]).toMatchObject({ input: { type: 'request' } })
     expect(session.replayedNode(n1).node.total).toBe(99)
     for (let count = 0; count < 30; count++) await keepAndFollow()
-    expect(reportsOf(run)[0]!.verdict).toMatchObject({ type: 'broken', at: 0 })
+    expect(reportsOf(run)[0]!.verdict).toMatchObject({ type: 'violated', at: 0 })
     expect(run.history.length).toBeLessThanOrEqual(40)
   })
 
@@ -242,7 +242,7 @@ describe('when the window slides', () => {
 
     const exported = new RecordedRun(raft, { header: run.header, events: run.history.events })
     expect(exported.divergence).toBe(null)
-    expect(reportsOf(exported).filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+    expect(reportsOf(exported).filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
     const check = new LinearizabilityCheck(run.history, run.history.length)
     while (check.advance());
     expect(check.verdict?.type).toMatch(/holds|unknown/)

@@ -29,7 +29,7 @@ describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s',
         expect(evidence.message, 'use msg() instead of a plain string').not.toBe(toText('').message)
       const { mutant: __, ...withoutMutant } = experiment
       const { properties } = runExperiment({ ...withoutMutant, durationMs: session.atMs })
-      expect(properties.find(({ id }) => id === first!.property)!.verdict.type).not.toBe('broken')
+      expect(properties.find(({ id }) => id === first!.property)!.verdict.type).not.toBe('violated')
       session.playToEnd(() => violationsOf(session.run).some(({ property }) => property === breaks))
       if (!violationsOf(session.run).some(({ property }) => property === breaks))
         expect.fail(`${experiment.scenario} breaks ${breaks} with ${seedThatBreaks(breaks, experiment)}`)
@@ -40,6 +40,6 @@ describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s',
 function seedThatBreaks(id: string, experiment: Experiment): string {
   const lab = { ...experiment.lab, properties: experiment.lab.properties.filter(property => property.id === id) }
   for (let seed = 1; seed <= seedsMax; seed++)
-    if (runExperiment({ ...experiment, lab, seed }).properties[0]!.verdict.type === 'broken') return `seed ${seed}`
+    if (runExperiment({ ...experiment, lab, seed }).properties[0]!.verdict.type === 'violated') return `seed ${seed}`
   return `no seed up to ${seedsMax}`
 }

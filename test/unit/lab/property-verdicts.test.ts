@@ -60,25 +60,25 @@ test('a verdict is known from the event that decided it', () => {
   expect(wordsAt(propertyVerdicts, 1)).toEqual(['holds', 'unknown', 'unknown'])
   expect(wordsAt(propertyVerdicts, 2)).toEqual(['holds', 'holds', 'unknown'])
   expect(wordsAt(propertyVerdicts, 3)).toEqual(['holds', 'holds', 'unknown'])
-  expect(wordsAt(propertyVerdicts, 4)).toEqual(['broken', 'holds', 'unknown'])
+  expect(wordsAt(propertyVerdicts, 4)).toEqual(['violated', 'holds', 'unknown'])
 })
 
 test('liveness properties are decided at the end only, and again at a later end', () => {
   const propertyVerdicts = propertyVerdictsAfter(4, { isOver: true })
   expect(propertyVerdicts.reportsAt(4)[2]!.verdict).toEqual({
-    type: 'broken',
+    type: 'violated',
     explanation: toText('heard 4'),
     at: null,
   })
   propertyVerdicts.observe({ type: 'fault', index: 4, atMs: 4, cause: null, fault: { type: 'heal' } })
-  expect(wordsAt(propertyVerdicts, 5)).toEqual(['broken', 'holds', 'holds'])
-  expect(wordsAt(propertyVerdicts, 4)).toEqual(['broken', 'holds', 'unknown'])
+  expect(wordsAt(propertyVerdicts, 5)).toEqual(['violated', 'holds', 'holds'])
+  expect(wordsAt(propertyVerdicts, 4)).toEqual(['violated', 'holds', 'unknown'])
 })
 
 test('a live run cannot break a liveness property: its computers may be slow', () => {
   const propertyVerdicts = propertyVerdictsAfter(4, { isOver: true, isSimulated: false })
   expect(propertyVerdicts.reportsAt(4)[2]!.verdict).toEqual({ type: 'unknown', reason: 'heard 4' })
-  expect(wordsAt(propertyVerdicts, 4)).toEqual(['broken', 'holds', 'unknown'])
+  expect(wordsAt(propertyVerdicts, 4)).toEqual(['violated', 'holds', 'unknown'])
 })
 
 test('a whole run can be checked in slices, and until the last one the run has no final verdicts', () => {
@@ -88,7 +88,7 @@ test('a whole run can be checked in slices, and until the last one the run has n
     check: () => true,
     *atEnd() {
       yield
-      return { type: 'broken', evidence: null, explanation: toText('no order') }
+      return { type: 'violated', evidence: null, explanation: toText('no order') }
     },
   })
   const propertyVerdicts = new PropertyVerdicts({
@@ -103,5 +103,5 @@ test('a whole run can be checked in slices, and until the last one the run has n
   expect(check.next().done).toBe(false)
   expect(verdict()).toEqual([false, ['holds']])
   expect(check.next().done).toBe(true)
-  expect(verdict()).toEqual([true, ['broken']])
+  expect(verdict()).toEqual([true, ['violated']])
 })

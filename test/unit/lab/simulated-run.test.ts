@@ -32,12 +32,12 @@ test('after a repair at its end, a run goes on until the replicas have had the t
   run.advanceTo(run.endMs)
   const repairedMs = run.nowMs
   run.perform({ type: 'fault', fault: { type: 'heal' } })
-  const brokenProperties = () =>
-    run.propertyVerdicts.reportsAt(run.history.length).filter(({ verdict }) => verdict.type === 'broken')
-  expect(brokenProperties()).toEqual([])
+  const violatedProperties = () =>
+    run.propertyVerdicts.reportsAt(run.history.length).filter(({ verdict }) => verdict.type === 'violated')
+  expect(violatedProperties()).toEqual([])
   run.advanceTo(run.endMs)
   expect(run.nowMs).toBe(repairedMs + 5_000)
-  expect(brokenProperties()).toEqual([])
+  expect(violatedProperties()).toEqual([])
   expect(run.propertyVerdicts.isFinalAt(run.history.length)).toBe(true)
 })
 

@@ -11,7 +11,7 @@ test.each([
   ['forgetsItsRound', 'unique-rounds', 7, { crashes: 1 }],
 ])('%s breaks %s within %i events', (mutant, property, events, bounds) => {
   const { verdict } = exploreLab(lab, { nodeCount: 3, depth: 8, mutant, ...bounds })
-  expect(verdict).toMatchObject({ type: 'broken', property, trace: { length: events } })
+  expect(verdict).toMatchObject({ type: 'violated', property, trace: { length: events } })
 })
 
 test('ping without a mutant breaks no property within the bounds', () => {

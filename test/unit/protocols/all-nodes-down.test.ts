@@ -13,5 +13,5 @@ test.each(labFolders)('the properties of $folder give a verdict on a cluster tha
     node => ({ atMs: crashMs, fault: { type: 'crash', node, disk: 'synced' } }) as const,
   )
   const { properties } = runExperiment({ lab, seed: 1, faults, durationMs: crashMs + 100 })
-  expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })

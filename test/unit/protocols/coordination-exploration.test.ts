@@ -40,6 +40,6 @@ describe.each<[string, Lab, ExplorationOptions, object, string]>([
   })
 
   test(`the same bounds reveal ${mutant}`, () => {
-    expect(exploreLab(lab, { ...setting, mutant }).verdict.type).toBe('broken')
+    expect(exploreLab(lab, { ...setting, mutant }).verdict.type).toBe('violated')
   })
 })

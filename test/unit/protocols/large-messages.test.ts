@@ -66,7 +66,7 @@ function startCluster(
     restart: (node: PeerId) => simulator.injectFault({ type: 'restart', node }),
     expectLargeMessagesAndNoViolation() {
       expect(sent.some(({ isLarge }) => isLarge)).toBe(true)
-      expect(monitor.firstBrokenProperty).toBeNull()
+      expect(monitor.firstViolatedProperty).toBeNull()
     },
   }
 }
@@ -143,7 +143,7 @@ test('a property catches a violation that only a large message reveals', () => {
   cluster.crash(n(1))
   cluster.submit(n(3), { type: 'execute', command: put(8, 10) }, 1_000)
   expect(cluster.sentOfType('viewChange').every(({ isLarge }) => isLarge)).toBe(true)
-  expect(cluster.monitor.firstBrokenProperty?.id).toBe('complete-view-change')
+  expect(cluster.monitor.firstViolatedProperty?.id).toBe('complete-view-change')
 })
 
 test('PBFT changes views with many large certificates', () => {

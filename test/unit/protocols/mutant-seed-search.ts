@@ -39,16 +39,16 @@ const findMutant = ({ mutants }: Lab, mutantName: string): Mutant => mutants.fin
 function breaksItsProperty(mutant: Mutant, experiment: Experiment): boolean {
   const options = { ...experiment.options, ...mutant.options }
   const { lab } = experiment
-  // If it may break any other property, only its own has to be checked, and only until it is broken.
+  // If it may break any other property, only its own has to be checked, and only until it is violated.
   const shortcut = mutant.mayBreak === undefined && {
     lab: { ...lab, properties: lab.properties.filter(({ id }) => id === mutant.breaks) },
     stopsAtFirstViolation: true,
   }
   const { properties } = runExperiment({ ...experiment, ...shortcut, options, mutant: mutant.name })
-  const broken = properties.flatMap(({ id, verdict }) => (verdict.type === 'broken' ? [id] : []))
-  const { name, breaks, mayBreak = broken } = mutant
-  if (!broken.includes(breaks)) return false
-  const unexpected = broken.filter(id => id !== breaks && !mayBreak.includes(id))
+  const violated = properties.flatMap(({ id, verdict }) => (verdict.type === 'violated' ? [id] : []))
+  const { name, breaks, mayBreak = violated } = mutant
+  if (!violated.includes(breaks)) return false
+  const unexpected = violated.filter(id => id !== breaks && !mayBreak.includes(id))
   assert(
     unexpected.length === 0,
     `${name} must not break ${unexpected.join(', ')}, but does with seed ${experiment.seed}`,

@@ -114,7 +114,7 @@ export function describeContract(folder: string): void {
 
     if (faultSchedule.weights.duplicate !== undefined) {
       test('[6] breaks no safety property when messages are duplicated and delayed', () => {
-        expect(brokenAlways(robustnessSeeds.map(seed => ({ lab, seed, faults: echoes })))).toEqual([])
+        expect(violatedAlways(robustnessSeeds.map(seed => ({ lab, seed, faults: echoes })))).toEqual([])
       })
     }
 
@@ -125,15 +125,15 @@ export function describeContract(folder: string): void {
           const fuzzingPeers = namesOf(lab, seed).slice(-byzantineNodesMax)
           return { lab: withFuzzingPeers(lab, fuzzingPeers, seed), seed, faults: fuzzingPeers.map(byzantine) }
         })
-        expect(brokenAlways(experiments)).toEqual([])
+        expect(violatedAlways(experiments)).toEqual([])
       })
     }
 
     if (faultSchedule.weights.crash !== undefined) {
       test('[7] continues after a crash at any step and a restart', () => {
-        const broken: string[] = []
-        for (const seed of robustnessSeeds) runAndCollectFailures(crashedAfterSomeStep(lab, seed), broken)
-        expect(broken).toEqual([])
+        const failures: string[] = []
+        for (const seed of robustnessSeeds) runAndCollectFailures(crashedAfterSomeStep(lab, seed), failures)
+        expect(failures).toEqual([])
       })
     }
 
@@ -147,7 +147,7 @@ export function describeContract(folder: string): void {
     })
 
     test(`[5] [9] keeps the contract and every property in all scenarios, and with ${seedCountOf(lab)} seeds of random faults`, () => {
-      expect(sweep().broken).toEqual([])
+      expect(sweep().failures).toEqual([])
     })
 
     test('[9] reaches every situation that its `sometimes` properties describe', () => {
@@ -196,10 +196,10 @@ const byzantine = (node: PeerId): TimedFault => ({
   fault: { type: 'byzantine', node, actions: [{ type: 'repeat', message: null, to: null, times: 1 }] },
 })
 
-function brokenAlways(experiments: readonly Experiment[]): string[] {
+function violatedAlways(experiments: readonly Experiment[]): string[] {
   return experiments.flatMap(experiment =>
     runExperiment(experiment).properties.flatMap(({ id, type, verdict }) =>
-      type === 'safety' && verdict.type === 'broken'
+      type === 'safety' && verdict.type === 'violated'
         ? [`seed ${experiment.seed}: [${id}] ${english(verdict.explanation)}`]
         : [],
     ),

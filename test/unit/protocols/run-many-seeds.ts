@@ -1,4 +1,4 @@
-// Runs one lab with many seeds, in every scenario and with random faults, and collects broken properties and names that occurred.
+// Runs one lab with many seeds, in every scenario and with random faults, and collects violated properties and names that occurred.
 
 import { assert } from '../../../src/engine/core/assert.ts'
 import type { Digest } from '../../../src/engine/core/ids.ts'
@@ -29,7 +29,7 @@ const smallNodesMax = 100
 
 export interface SeedSweepResult {
   /** A sentence for each property that broke or run that stopped, with the seed that shows it. */
-  readonly broken: readonly string[]
+  readonly failures: readonly string[]
   /** Ids of the reachability properties that were reached. */
   readonly reached: ReadonlySet<string>
   /** `message ping`, `timer round`, `event trusted`: all names that occurred. */
@@ -39,36 +39,36 @@ export interface SeedSweepResult {
 }
 
 export function sweepSeeds(lab: Lab): SeedSweepResult {
-  const broken: string[] = []
+  const failures: string[] = []
   const reached = new Set<string>()
   const words = new Set<string>()
   const digests = new Map<string, Digest>()
   for (const experiment of experimentsOf(lab)) {
-    const report = runAndCollectFailures({ ...experiment, onTraceEvent: event => collectNames(event, words) }, broken)
+    const report = runAndCollectFailures({ ...experiment, onTraceEvent: event => collectNames(event, words) }, failures)
     if (report === null) continue
     digests.set(experimentName(experiment), report.digest)
     for (const { id, type, verdict } of report.properties)
       if (type === 'reachability' && verdict.type === 'holds') reached.add(id)
   }
-  return { broken, reached, words, digests }
+  return { failures, reached, words, digests }
 }
 
 /** Runs, and notes what it broke. */
-export function runAndCollectFailures(experiment: Experiment, broken: string[]): ExperimentReport | null {
+export function runAndCollectFailures(experiment: Experiment, failures: string[]): ExperimentReport | null {
   try {
     const report = runExperiment(experiment)
     const meant = experiment.lab.scenarios.find(({ name }) => name === experiment.scenario)?.breaks ?? []
     for (const { id, description, verdict } of report.properties) {
-      const isBroken = verdict.type === 'broken'
+      const isViolated = verdict.type === 'violated'
       const isMeant = meant.includes(id)
-      if (isMeant && !isBroken)
-        broken.push(`${experimentName(experiment)}: [${id}] ${description} It was meant to fall, and did not`)
-      if (isBroken && !isMeant)
-        broken.push(`${experimentName(experiment)}: [${id}] ${description} But ${english(verdict.explanation)}`)
+      if (isMeant && !isViolated)
+        failures.push(`${experimentName(experiment)}: [${id}] ${description} It was meant to fall, and did not`)
+      if (isViolated && !isMeant)
+        failures.push(`${experimentName(experiment)}: [${id}] ${description} But ${english(verdict.explanation)}`)
     }
     return report
   } catch (error) {
-    broken.push(`${experimentName(experiment)}: ${(error as Error).stack}`)
+    failures.push(`${experimentName(experiment)}: ${(error as Error).stack}`)
     return null
   }
 }

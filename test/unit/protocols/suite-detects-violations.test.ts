@@ -16,16 +16,16 @@ import { schemaNamesOf, sweepSeeds } from './run-many-seeds.ts'
 
 describe('the suite over all protocols', () => {
   test('names the seed and the property of what breaks, and still hears every word', () => {
-    const { broken, words } = sweepSeeds(mutated('takesOldAnswers'))
-    expect(broken.join('\n')).toMatch(
+    const { failures, words } = sweepSeeds(mutated('takesOldAnswers'))
+    expect(failures.join('\n')).toMatch(
       /slow-answers, seed 1: \[fresh-responses\] A node starts trusting a peer only .* But n\d accepted a pong/,
     )
     expect(schemaNamesOf(ping.protocol({}).schema).filter(word => !words.has(word))).toEqual([])
   })
 
   test('names the seed of a run that stops', () => {
-    const { broken } = sweepSeeds(pingWith({ onTimer: { round: fails, timeout: fails } }))
-    expect(broken[0]).toMatch(/^calm, seed 1: Error: a bug/)
+    const { failures } = sweepSeeds(pingWith({ onTimer: { round: fails, timeout: fails } }))
+    expect(failures[0]).toMatch(/^calm, seed 1: Error: a bug/)
   })
 
   test('misses the words that nobody says', () => {

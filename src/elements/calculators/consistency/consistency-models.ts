@@ -43,7 +43,7 @@ export interface ReadOrWrite extends TimedOperation {
 /** The models under which this history is legal. */
 export function allowedBy(operations: readonly ReadOrWrite[]): ReadonlySet<ConsistencyModel> {
   const history = historyOf(operations)
-  const isAllowed = (check: Check) => resultOf(check(history, casRegister)).type !== 'broken'
+  const isAllowed = (check: Check) => resultOf(check(history, casRegister)).type !== 'violated'
   return new Set(consistencyModels.filter(name => isAllowed(checks[name])))
 }
 

@@ -17,8 +17,8 @@ export const manualDeliveryStyles = css`
   .what { overflow-wrap: anywhere; font-size: var(--small); flex: 1 1 12rem; }
   .safety { padding: var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-surface); overflow-wrap: anywhere; }
   .safety .sign { display: inline-grid; place-items: center; inline-size: 1.4rem; block-size: 1.4rem; margin-inline-end: var(--space-1); border-radius: 50%; background: var(--blue); color: #fff; }
-  .safety.broken { border-color: var(--vermillion); border-inline-start-width: 5px; }
-  .safety.broken .sign { border-radius: var(--radius-cell); border: 2px solid var(--vermillion); background: none; color: var(--ink); }
+  .safety.violated { border-color: var(--vermillion); border-inline-start-width: 5px; }
+  .safety.violated .sign { border-radius: var(--radius-cell); border: 2px solid var(--vermillion); background: none; color: var(--ink); }
   dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(8rem, 45%), 1fr)); gap: var(--space-2); }
   dl div { padding: var(--space-1) var(--space-2); background: var(--raised); border-radius: var(--radius-cell); }
   dt { font-size: var(--small); color: var(--quiet); }

@@ -5,7 +5,6 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { msg } from '../../../engine/core/text.ts'
 import {
   advanceToNextMessage,
-  brokenSafetyProperties,
   countInterventions,
   deliverMessage,
   isSentOrReceivedBy,
@@ -13,6 +12,7 @@ import {
   messagesInFlight,
   startManualDelivery,
   stopManualDelivery,
+  violatedSafetyProperties,
 } from '../../../lab/interactive/manual-delivery.ts'
 import { isManualDelivery } from '../../../lab/interactive/manual-delivery-mode.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
@@ -118,13 +118,13 @@ export class SwarmManualDelivery extends LabViewElement {
 
   #renderSafety(session: LabSession): TemplateResult {
     const { t } = this.#language
-    const broken = brokenSafetyProperties(session)
-    if (broken.length === 0)
+    const violated = violatedSafetyProperties(session)
+    if (violated.length === 0)
       return html`<p class="safety" role="status"><b class="sign" aria-hidden="true">✓</b> ${t('No safety property is violated.')}</p>`
     return html`<div role="status">
-      ${broken.map(({ id, description }) => {
+      ${violated.map(({ id, description }) => {
         const property = this.#labTexts.texts?.properties[id] ?? description
-        return html`<p class="safety broken"><b class="sign" aria-hidden="true">✗</b> ${t('{id} is violated: {description}', { id, description: property })}</p>`
+        return html`<p class="safety violated"><b class="sign" aria-hidden="true">✗</b> ${t('{id} is violated: {description}', { id, description: property })}</p>`
       })}
     </div>`
   }

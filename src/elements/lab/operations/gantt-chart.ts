@@ -104,7 +104,7 @@ function renderBar(
   const row = clients.indexOf(one.client)
   if (row < 0) return nothing
   const status = operationStatusOf(one)
-  const isUnexplained = verdict?.type === 'broken' && verdict.unexplainedOperation === index
+  const isUnexplained = verdict?.type === 'violated' && verdict.unexplainedOperation === index
   const from = placeOf(one.invocation.atMs)
   const width = Math.max(barWidthMin, placeOf(one.completion?.atMs ?? atMs) - from - 1)
   const y = rowCentreOf(row) - barHeight / 2

@@ -10,8 +10,8 @@ export const operationsStyles = css`
   .verdict > :not(.sign) { grid-column: 2; justify-self: start; }
   .sign { display: grid; place-items: center; inline-size: 1.5rem; block-size: 1.5rem; border-radius: 50%; border: 2px dashed var(--field); font-weight: 700; line-height: 1; }
   .holds .sign { border: 2px solid var(--blue); background: var(--blue); color: #fff; }
-  .broken { border-color: var(--vermillion); border-inline-start-width: 5px; }
-  .broken .sign { border: 2px solid var(--vermillion); border-radius: var(--radius-cell); }
+  .violated { border-color: var(--vermillion); border-inline-start-width: 5px; }
+  .violated .sign { border: 2px solid var(--vermillion); border-radius: var(--radius-cell); }
   .verdict ol { display: flex; flex-wrap: wrap; gap: var(--space-1) var(--space-2); font: var(--small) var(--mono); }
   .verdict li { padding: 0 var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-cell); }
   .diagram { display: grid; grid-template-columns: auto minmax(0, 1fr); max-block-size: 26rem; overflow-y: auto; border: 1px solid var(--line); border-radius: var(--radius-surface); }

@@ -13,7 +13,7 @@ import { LinearizabilityCheckController } from './linearizability-check-controll
 import { type OperationStatus, operationStatusOf, operationStatusSigns, operationText } from './operation-text.ts'
 import { operationsStyles } from './styles.ts'
 
-const verdictSigns = { holds: '✓', broken: '✗', unknown: '?' } as const
+const verdictSigns = { holds: '✓', violated: '✗', unknown: '?' } as const
 /** Only the end of the linearization order is shown. */
 const orderShownMax = 12
 const pageSize = 25
@@ -111,12 +111,12 @@ export class SwarmOperations extends DiagramElement {
       <span class="sign" aria-hidden="true">${verdictSigns[verdict.type]}</span>
       ${verdict.type === 'holds' ? html`<p role="status">${t('{count, plural, one {Linearizable: the answer is correct.} other {Linearizable: one order explains all {count} answers.}}', { count })}</p>` : nothing}
       ${verdict.type === 'unknown' ? html`<p role="status">${t('Linearizability is undecided: {why}.', { why: verdict.cause === 'malformed' ? verdict.reason : t(undecidedMessages[verdict.cause]) })}</p>` : nothing}
-      ${verdict.type === 'broken' ? this.#renderEvidence(verdict, operations) : nothing}
+      ${verdict.type === 'violated' ? this.#renderEvidence(verdict, operations) : nothing}
     </div>`
   }
 
   #renderEvidence(
-    { unexplainedOperation, linearizedPrefix }: Extract<LinearizabilityVerdict, { type: 'broken' }>,
+    { unexplainedOperation, linearizedPrefix }: Extract<LinearizabilityVerdict, { type: 'violated' }>,
     operations: readonly RecordedOperation[],
   ): TemplateResult {
     const { t } = this.#language
@@ -137,7 +137,7 @@ export class SwarmOperations extends DiagramElement {
 
   #renderGanttChart({ atMs }: LabSession, { operations, verdict }: LinearizabilityCheck): TemplateResult {
     const { t } = this.#language
-    const unexplainedIndex = verdict?.type === 'broken' ? verdict.unexplainedOperation : null
+    const unexplainedIndex = verdict?.type === 'violated' ? verdict.unexplainedOperation : null
     const layout = ganttChartLayoutOf(operations, { atMs, widthLeast: this.width, unexplainedIndex })
     const statuses = [...new Set(operations.map(operationStatusOf))]
     const diagram = {
@@ -165,7 +165,7 @@ export class SwarmOperations extends DiagramElement {
   /** Accessible alternative to the chart, latest first. */
   #renderList({ operations, verdict }: LinearizabilityCheck): TemplateResult {
     const { t } = this.#language
-    const unexplained = verdict?.type === 'broken' ? operations[verdict.unexplainedOperation] : undefined
+    const unexplained = verdict?.type === 'violated' ? operations[verdict.unexplainedOperation] : undefined
     const rows = operations.slice(-this.rowCount).reverse()
     const word = (status: OperationStatus) => `${operationStatusSigns[status]} ${t(statusMessages[status])}`
     return html`<details>

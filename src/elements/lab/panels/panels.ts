@@ -39,7 +39,6 @@ import { FormatterController } from '../view/formatter-controller.ts'
 import { selectionOf } from '../view/selection.ts'
 import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
-import { BrokenPropertyEvents } from './broken-property-events.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
 import { type ComparingHost, followDefaultComparison } from './default-comparison.ts'
 import { renderFaultSwitch } from './fault-switch.ts'
@@ -58,6 +57,7 @@ import type { SectionName } from './sections.ts'
 import type { ShareDialog } from './share-dialog.ts'
 import { SidePanel } from './side-panel.ts'
 import { panelsStyles } from './styles.ts'
+import { ViolatedPropertyEvents } from './violated-property-events.ts'
 import type { WalkthroughEditor } from './walkthrough-editor.ts'
 
 interface PanelsHost extends LitElement, ComparingHost {
@@ -84,7 +84,7 @@ export class LabPanels {
   readonly #contextMenu: Lazy<ContextMenu>
   readonly runCaptions: RunCaptions
   readonly #diagramHeight = new DiagramHeight()
-  readonly #brokenPropertyEvents: BrokenPropertyEvents
+  readonly #violatedPropertyEvents: ViolatedPropertyEvents
   readonly #pendingSetUp: PendingSetUp
   readonly #mainActions: MainActionButtons
   readonly #restartNotice: RestartNotice
@@ -110,7 +110,7 @@ export class LabPanels {
     this.#language = new LocalizeController(host)
     this.#formatter = new FormatterController(host)
     this.runCaptions = createRunCaptions({ language: this.#language, lab: host })
-    this.#brokenPropertyEvents = new BrokenPropertyEvents(host)
+    this.#violatedPropertyEvents = new ViolatedPropertyEvents(host)
     this.#pendingSetUp = new PendingSetUp(host)
     this.#mainActions = new MainActionButtons(playback, () => this.#liveCluster)
     this.#restartNotice = new RestartNotice(host)
@@ -169,7 +169,7 @@ export class LabPanels {
   /** Must be called after each update of the lab. */
   afterUpdate(session: LabSession): void {
     this.#diagramHeight.keep(this.#query('swarm-diagram'), session)
-    this.#brokenPropertyEvents.update(session)
+    this.#violatedPropertyEvents.update(session)
   }
 
   /** A change keeps the reader's place in the run, so that they can see what it does to the step they are on. */

@@ -38,11 +38,11 @@ export const createRunCaptions = ({ language, lab }: CaptionSources): RunCaption
           inFlight: history.messagesInFlightAt(position).length,
         },
       ),
-      session.brokenPropertyCount === null
+      session.violatedPropertyCount === null
         ? ''
         : language.t(
             '{count, plural, =0 {No property is violated.} one {1 property is violated.} other {{count} properties are violated.}}',
-            { count: session.brokenPropertyCount },
+            { count: session.violatedPropertyCount },
           ),
     ].join(' ')
   },
@@ -92,7 +92,7 @@ export const createRunCaptions = ({ language, lab }: CaptionSources): RunCaption
 })
 
 function outcomeCaption(session: LabSession, labTexts: LabTexts, t: Translator): Caption | null {
-  const { run, atMs, brokenPropertyCount } = session
+  const { run, atMs, violatedPropertyCount } = session
   const { properties } = labTexts
   const { outcome } = run
   if (outcome && outcome.position <= session.position) {
@@ -101,13 +101,13 @@ function outcomeCaption(session: LabSession, labTexts: LabTexts, t: Translator):
     if (isLatest) return { text: labTexts.t(outcome.text), isCurrent: true }
   }
   const isAtEnd = isOver(run) && atMs >= run.endMs! && keyMomentsOf(run).describedLength < Infinity
-  if (!isAtEnd || brokenPropertyCount === null) return null
+  if (!isAtEnd || violatedPropertyCount === null) return null
   const ofSettings = outcomeOfSettings(session, labTexts, t)
   const text =
     ofSettings ??
     t(
-      '{broken, plural, =0 {The scenario is over, and all properties have held.} other {The scenario is over, and {broken, plural, one {a property is violated:} other {{broken} properties are violated.}}}}',
-      { broken: brokenPropertyCount },
+      '{violated, plural, =0 {The scenario is over, and all properties have held.} other {The scenario is over, and {violated, plural, one {a property is violated:} other {{violated} properties are violated.}}}}',
+      { violated: violatedPropertyCount },
     )
   const delay = appliedDelayOf(run)
   if (delay !== undefined) {

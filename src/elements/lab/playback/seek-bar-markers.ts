@@ -27,7 +27,7 @@ export function seekBarMarkersOf({ history, run }: Pick<LabSession, 'history' | 
   for (const index of rareEventIndices(history)) put(index, 'decision')
   for (const index of history.keyEventIndices) if (history.events[index]!.type === 'fault') put(index, 'fault')
   for (const { verdict } of run.propertyVerdicts.reportsAt(history.length))
-    if (verdict.type === 'broken' && verdict.at !== null) put(verdict.at, 'violation')
+    if (verdict.type === 'violated' && verdict.at !== null) put(verdict.at, 'violation')
   return [...bins].map(([bin, type]) => ({ fraction: bin / markersMax, type }))
 }
 

@@ -15,7 +15,7 @@ import { LabViewElement } from '../view/base-element.ts'
 import { LabTextsController } from '../view/texts-controller.ts'
 import { type UndecidedProperty, undecidedPropertiesOf } from './undecided-reasons.ts'
 
-const verdictSigns = { holds: '✓', broken: '✕', unknown: '○' } as const
+const verdictSigns = { holds: '✓', violated: '✕', unknown: '○' } as const
 
 const kindMessages = {
   safety: msg('safety'),
@@ -46,11 +46,11 @@ export class SwarmProperties extends LabViewElement {
       ol { display: grid; }
       li { display: grid; grid-template-columns: 1.25rem minmax(0, 1fr); padding-block: var(--space-1); }
       li > :not(.sign) { grid-column: 2; }
-      li.broken { order: -2; }
+      li.violated { order: -2; }
       li.unknown:has(> p) { order: -1; }
       .sign { font-weight: 700; }
       .holds .sign { color: var(--accent); }
-      .broken .sign { color: var(--vermillion); }
+      .violated .sign { color: var(--vermillion); }
       summary { display: block; cursor: pointer; }
       summary b { text-decoration: underline dotted var(--field); text-underline-offset: 0.25em; }
       .more > summary { display: list-item; min-block-size: 1.5rem; padding-block: var(--space-1); color: var(--quiet); }
@@ -85,7 +85,7 @@ export class SwarmProperties extends LabViewElement {
     const reasonOf = (report: PropertyReport) => undecided.find(({ id }) => id === report.id)?.reason
     const applies = ({ id }: PropertyReport) =>
       session.lab.properties.find(property => property.id === id)?.appliesTo?.(session.history.protocol.options) ?? true
-    const reports = session.propertyReports.filter(report => applies(report) || report.verdict.type === 'broken')
+    const reports = session.propertyReports.filter(report => applies(report) || report.verdict.type === 'violated')
     const guarantees = reports.filter(({ type }) => type !== 'reachability')
     const { scenario, mutant } = keyMomentsOf(session.run)
     // The property that a scenario is about stays in view after the reader has fixed it.
@@ -93,7 +93,7 @@ export class SwarmProperties extends LabViewElement {
     const shown = guarantees.filter(
       (report, index) =>
         index < mainPropertiesMax ||
-        report.verdict.type === 'broken' ||
+        report.verdict.type === 'violated' ||
         atStake.includes(report.id) ||
         reasonOf(report),
     )
@@ -109,10 +109,10 @@ export class SwarmProperties extends LabViewElement {
 
   #renderSummary(session: LabSession, undecided: readonly UndecidedProperty[]): TemplateResult | typeof nothing {
     const { t } = this.#language
-    const count = session.brokenPropertyCount
+    const count = session.violatedPropertyCount
     if (count === null) return nothing
     if (count > 0)
-      return html`<button type="button" class="verdict broken" @click=${() => session.goToViolation()}>${t('{count, plural, one {1 property is violated} other {{count} properties are violated}}', { count })}</button>`
+      return html`<button type="button" class="verdict violated" @click=${() => session.goToViolation()}>${t('{count, plural, one {1 property is violated} other {{count} properties are violated}}', { count })}</button>`
     const summary = undecided[0]?.summary
     if (summary !== undefined) return html`<p class="verdict unknown">${t(summary)}</p>`
     return html`<p class="verdict holds">${session.arePropertiesDecided ? t('All properties hold') : t('No property is violated so far')}</p>`
@@ -133,13 +133,13 @@ export class SwarmProperties extends LabViewElement {
         <p>${texts.properties[id]}</p>
       </details>
       ${undecidedReason ? html`<p>${undecidedReason}</p>` : nothing}
-      ${verdict.type === 'broken' ? html`<p part="evidence">${translatedEvidence(texts, verdict.explanation)}</p> ${this.#renderLinks(id, session, texts)}` : nothing}
+      ${verdict.type === 'violated' ? html`<p part="evidence">${translatedEvidence(texts, verdict.explanation)}</p> ${this.#renderLinks(id, session, texts)}` : nothing}
     </li>`
   }
 
   #statusOf({ id, type, verdict }: PropertyReport, session: LabSession): string {
     const { t, code } = this.#language
-    if (verdict.type === 'broken')
+    if (verdict.type === 'violated')
       return t('violated at {time}', { time: secondsText(violationOf(id, session)?.atMs ?? session.atMs, code) })
     if (type === 'reachability') return verdict.type === 'holds' ? t('seen in this run') : t('not seen so far')
     if (verdict.type === 'unknown') return t('pending', {}, 'property')

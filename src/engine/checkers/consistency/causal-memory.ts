@@ -26,7 +26,7 @@ export function* causal(history: OperationHistory, model: Model): Sliced<Verdict
   if (known.type === 'unknown') return known
   if (known.type === 'inexplicable') {
     const { read, explanation } = known
-    return { type: 'broken', evidence: { read, source: null, overwrite: null }, explanation: toText(explanation) }
+    return { type: 'violated', evidence: { read, source: null, overwrite: null }, explanation: toText(explanation) }
   }
   const writesOn = groupBy(
     [...known.operations.keys()].filter(index => known.operations[index]!.isWrite),
@@ -34,7 +34,7 @@ export function* causal(history: OperationHistory, model: Model): Sliced<Verdict
   )
   for (const session of known.sessions.values()) {
     const evidence = yield* staleReadOf(session, known, writesOn)
-    if (evidence !== null) return { type: 'broken', evidence, explanation: explain(evidence) }
+    if (evidence !== null) return { type: 'violated', evidence, explanation: explain(evidence) }
   }
   return verdictWithoutViolation(known)
 }

@@ -4,7 +4,7 @@ import { msg, type Text } from '../../core/text.ts'
 import type { HistoryKey, HistoryOperation } from '../../trace/operation-history/history.ts'
 import type { Model } from '../models/model.ts'
 import type { LongestPrefix } from '../search/legal-order.ts'
-import type { Broken } from '../verdict.ts'
+import type { Violated } from '../verdict.ts'
 
 export interface Counterexample {
   readonly key: HistoryKey | null
@@ -16,7 +16,7 @@ export interface Counterexample {
   readonly state: string | Text
 }
 
-export function counterexample({ prefix, next, state }: LongestPrefix, { describe }: Model): Broken<Counterexample> {
+export function counterexample({ prefix, next, state }: LongestPrefix, { describe }: Model): Violated<Counterexample> {
   const { key, operation, call } = next
   const { process, invokedAt, completion } = operation
   const held = describe.state(state)
@@ -29,7 +29,7 @@ export function counterexample({ prefix, next, state }: LongestPrefix, { describ
     held,
   }
   return {
-    type: 'broken',
+    type: 'violated',
     evidence: { key, prefix: prefix.map(one => one.operation), inexplicable: operation, state: held },
     explanation:
       key === null

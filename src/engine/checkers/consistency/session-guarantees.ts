@@ -60,7 +60,7 @@ function guarantee(required: RequiredWrites, keepsReadOrder = false): Guarantee 
     if (known.type === 'inexplicable') return unknown(known.explanation)
     for (const session of known.sessions.values()) {
       const missed = yield* missedWrite(session, known, required, keepsReadOrder)
-      if (missed !== null) return { type: 'broken', evidence: missed, explanation: explain(missed) }
+      if (missed !== null) return { type: 'violated', evidence: missed, explanation: explain(missed) }
     }
     return verdictWithoutViolation(known)
   }

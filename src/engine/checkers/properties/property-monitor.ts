@@ -8,7 +8,7 @@ import { toText } from '../../core/text.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import type { StepTraceEvent, TraceEvent } from '../../trace/event.ts'
 import { resultOf, type Sliced } from '../time-slicing.ts'
-import { type Broken, type Holds, holds, type Unknown, unknown } from '../verdict.ts'
+import { type Holds, holds, type Unknown, unknown, type Violated } from '../verdict.ts'
 import type { Finding, ObservedEvent, Property } from './property.ts'
 import { PropertyError } from './property-error.ts'
 
@@ -17,7 +17,7 @@ export type PropertyVerdict =
   /** For a reachability property, `at` is the index of the event that satisfied it. */
   | (Holds & { readonly at?: number })
   /** `at` is the index of the violating event, or null if the violation was found at the end of the run. */
-  | (Omit<Broken<never>, 'evidence'> & { readonly at: number | null })
+  | (Omit<Violated<never>, 'evidence'> & { readonly at: number | null })
   | Unknown
 
 export interface PropertyReport {
@@ -108,8 +108,8 @@ export class PropertyMonitor<V extends ProtocolSchema, Node> {
   }
 
   /** The first property in the list that has been violated so far. */
-  get firstBrokenProperty(): PropertyReport | null {
-    const found = this.#properties.find(({ verdict }) => verdict?.type === 'broken')
+  get firstViolatedProperty(): PropertyReport | null {
+    const found = this.#properties.find(({ verdict }) => verdict?.type === 'violated')
     return found === undefined ? null : reportOf(found.property, found.verdict!)
   }
 
@@ -117,7 +117,7 @@ export class PropertyMonitor<V extends ProtocolSchema, Node> {
   get isUnfinished(): boolean {
     return this.#properties.some(
       ({ property, memory, verdict }) =>
-        property.type === 'liveness' && verdict === null && resultOf(this.#atEnd(property, memory)).type === 'broken',
+        property.type === 'liveness' && verdict === null && resultOf(this.#atEnd(property, memory)).type === 'violated',
     )
   }
 
@@ -157,7 +157,7 @@ export class PropertyMonitor<V extends ProtocolSchema, Node> {
         return violation(property.check(deepClone(memory), this.#cluster), null) ?? holds
       case 'safety': {
         const verdict = property.atEnd === undefined ? holds : yield* property.atEnd(memory, this.#cluster)
-        return verdict.type === 'broken' ? { type: 'broken', explanation: verdict.explanation, at: null } : verdict
+        return verdict.type === 'violated' ? { type: 'violated', explanation: verdict.explanation, at: null } : verdict
       }
     }
   }
@@ -186,7 +186,7 @@ const interimVerdicts: Readonly<Record<Property['type'], PropertyVerdict>> = {
 }
 
 function violation(finding: Finding, at: number | null): PropertyVerdict | null {
-  return finding === true ? null : { type: 'broken', explanation: toText(finding), at }
+  return finding === true ? null : { type: 'violated', explanation: toText(finding), at }
 }
 
 function reportOf(property: Property, verdict: PropertyVerdict): PropertyReport {

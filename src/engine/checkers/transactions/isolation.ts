@@ -35,7 +35,7 @@ export function* isolated(history: OperationHistory, level: IsolationLevel): Sli
     const others = [...new Set(anomalies.map(({ name }) => name))].slice(1)
     const more = others.length === 0 ? '' : `; also found: ${others.join(', ')}`
     return {
-      type: 'broken',
+      type: 'violated',
       evidence: { anomalies },
       explanation: toText(`${first.name}: ${first.explanation}${more}`),
     }

@@ -28,7 +28,7 @@ import { type Transition, TransitionGenerator } from './transitions.ts'
 
 type ExplorationVerdict =
   | {
-      readonly type: 'broken'
+      readonly type: 'violated'
       readonly property: string
       readonly explanation: string
       readonly trace: readonly TraceEvent[]
@@ -123,8 +123,8 @@ class Explorer<V extends ProtocolSchema, Node> {
       for (let index = 0; index < level.length; index++) {
         if (index % statesPerProgress === 0 && this.#isCancelled())
           return this.#conclude({ type: 'unknown', reason: 'time' })
-        const broken = this.#expandOrReport(level[index]!, next)
-        if (broken !== null) return this.#conclude(broken)
+        const violated = this.#expandOrReport(level[index]!, next)
+        if (violated !== null) return this.#conclude(violated)
         if (this.#visited.size > this.#bounds.statesMax) return this.#conclude({ type: 'unknown', reason: 'states' })
       }
       level = next
@@ -163,14 +163,14 @@ class Explorer<V extends ProtocolSchema, Node> {
       this.#transitionCount++
       const checked = checkProperties(this.#options.properties, from.state, transition, this.#view)
       if ('property' in checked)
-        return { type: 'broken', ...checked, trace: [...this.#traceTo(from.index), ...transition.events] }
+        return { type: 'violated', ...checked, trace: [...this.#traceTo(from.index), ...transition.events] }
       if (this.#visit(checked) && this.#satisfiesConstraint(checked))
         next.push(this.#addToFrontier(checked, from.index, transitionIndex))
       transitionIndex++
       isTerminal &&= isCrash(from.state, transition)
     }
-    const broken = isTerminal ? this.#checkTerminalState(from.state) : null
-    return broken === null ? null : { type: 'broken', ...broken, trace: this.#traceTo(from.index) }
+    const violated = isTerminal ? this.#checkTerminalState(from.state) : null
+    return violated === null ? null : { type: 'violated', ...violated, trace: this.#traceTo(from.index) }
   }
 
   /** Marks a state as visited. Returns false if it already was. */

@@ -86,7 +86,7 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
         caption:
           '{n2} has crashed, and {n3} becomes the leader for a new epoch. The new leader never received {Mia}’s record, so an acknowledged write is lost. With acks=all, an acknowledged record survives as long as an in-sync replica takes over.',
         when: { emits: 'becameLeader' },
-        brokenProperty: 'durability',
+        violatedProperty: 'durability',
         isOpening: true,
       },
       {
@@ -234,7 +234,7 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
         caption:
           '{n4} becomes the leader without {Mia}’s acknowledged record. An unclean election trades durability for availability. A clean election would wait for {n2} or {n3}.',
         when: { emits: 'becameLeader' },
-        brokenProperty: 'durability',
+        violatedProperty: 'durability',
         isOpening: true,
       },
     ],

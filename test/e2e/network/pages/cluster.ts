@@ -8,12 +8,12 @@ import { keyValueWorkload } from '../../../../src/protocols/raft/workload.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import type { Recording } from '../../../../src/services/cluster/recording/recording.ts'
 import { joinRoom, type RoomWithServices } from '../../../../src/services/join-room.ts'
-import { brokenPropertiesOf, recordedRunOf } from '../../../unit/services/cluster/recorded-run.ts'
+import { recordedRunOf, violatedPropertiesOf } from '../../../unit/services/cluster/recorded-run.ts'
 
 export interface ClusterVerdict {
   readonly divergence: string | null
   /** Includes the properties in `undecided`. */
-  readonly broken: readonly string[]
+  readonly violated: readonly string[]
   /** Properties that failed only after a gap in the recording. */
   readonly undecided: readonly string[]
   readonly lost: number
@@ -81,7 +81,7 @@ window.judge = () => {
   const { operations } = history
   return {
     divergence: divergence && JSON.stringify(divergence),
-    broken: brokenPropertiesOf(run),
+    violated: violatedPropertiesOf(run),
     undecided: propertiesUndecidedAfterGap(run.propertyVerdicts.reportsAt(history.length)),
     lost: history.events.filter(({ type }) => type === 'lost').length,
     clients: new Set(operations.map(({ client }) => client)).size,

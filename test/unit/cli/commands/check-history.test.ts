@@ -30,7 +30,7 @@ test('a consistent history exits with 0', async () => {
 test('a violation is printed with its evidence', async () => {
   const { code, out } = await runCommand('check', good, stale)
   expect(code).toBe(1)
-  expect(out).toContain(`${stale}: broken, `)
+  expect(out).toContain(`${stale}: violated, `)
   expect(out).toContain('the longest legal order ends with:\n  line 2: process 0 write 1 -> 1')
 })
 
@@ -57,7 +57,7 @@ test('the JSON output has a verdict with evidence for each file', async () => {
   const { out } = await runCommand('check', good, stale, '--json')
   expect(JSON.parse(out)).toMatchObject([
     { file: good, consistency: 'linearizable', type: 'holds' },
-    { file: stale, type: 'broken', evidence: { inexplicable: { f: 'read' } } },
+    { file: stale, type: 'violated', evidence: { inexplicable: { f: 'read' } } },
   ])
 })
 
@@ -85,7 +85,7 @@ test('the EDN of Elle has keywords as operations', async () => {
     '{:process 0 :type :invoke :f :txn :value [[:append 3 1] [:r 3 nil]]}\n' +
     '{:process 0 :type :ok :f :txn :value [[:append 3 1] [:r 3 [2]]]}\n'
   const { code, out } = await runCommand('check', files.write('elle.edn', text), '--model', 'list-append')
-  expect({ code, out }).toEqual({ code: 1, out: expect.stringContaining('broken, internal: line 2 read [2] from 3') })
+  expect({ code, out }).toEqual({ code: 1, out: expect.stringContaining('violated, internal: line 2 read [2] from 3') })
 })
 
 test('invalid UTF-8 is refused with its line, since decoding would make different values equal', async () => {

@@ -18,7 +18,7 @@ test('the shortest counterexample of a mutant is found and printed', async () =>
   const lines = out.trimEnd().split('\n')
   expect(lines).toHaveLength(7)
   expect(lines[5]).toBe('[fresh-responses] n1 accepted a pong for round 1 during round 2')
-  expect(lines[6]).toMatch(/^broken: \d+ states up to permutations of the nodes, \d+ steps between them$/)
+  expect(lines[6]).toMatch(/^violated: \d+ states up to permutations of the nodes, \d+ steps between them$/)
 })
 
 test('a mutant that needs a crash is found with one', async () => {
@@ -26,7 +26,7 @@ test('a mutant that needs a crash is found with one', async () => {
   expect((await runCommand(...typed)).code).toBe(0)
   const { code, out } = await runCommand(...typed, '--crashes', '1', '--json')
   expect(code).toBe(1)
-  expect(JSON.parse(out)).toMatchObject({ verdict: { type: 'broken', property: 'unique-rounds' }, depthAsked: 6 })
+  expect(JSON.parse(out)).toMatchObject({ verdict: { type: 'violated', property: 'unique-rounds' }, depthAsked: 6 })
 })
 
 test('reaching the depth limit without a violation exits with 0', async () => {

@@ -29,7 +29,7 @@ test('every option changes the run', async () => {
     scenario: 'one-way',
     seeds: { first: 2, count: 1 },
     verdict: 'holds',
-    broken: null,
+    violated: null,
   })
   const { digest, counts } = runExperiment({
     lab: ping,
@@ -56,7 +56,7 @@ test('the runs of many seeds are aggregated: sometimes properties are reached an
   expect(said.seeds).toEqual({ first: 1, count: 5 })
 })
 
-test('a broken property is printed with its seed, its counterexample and the command that repeats it', async () => {
+test('a violated property is printed with its seed, its counterexample and the command that repeats it', async () => {
   const { code, out } = await runCommand(
     'simulate',
     'ping',
@@ -70,7 +70,7 @@ test('a broken property is printed with its seed, its counterexample and the com
     'forgetsItsRound',
   )
   expect(code).toBe(1)
-  const [, seed] = out.match(/unique-rounds +broken .*\(seed (\d+)\)/)!
+  const [, seed] = out.match(/unique-rounds +violated .*\(seed (\d+)\)/)!
   expect(out).toContain(
     `ping, 2 nodes, seed ${seed}, scenario closed-lid, mutant forgetsItsRound, 2 faults in addition to the scenario's\n`,
   )
@@ -78,7 +78,7 @@ test('a broken property is printed with its seed, its counterexample and the com
   const repeat = out.trimEnd().split('\n').at(-1)!.trim().split(' ')
   const again = await runCommand(...repeat.slice(1))
   expect(again.code).toBe(1)
-  expect(again.out).toMatch(/unique-rounds +broken/)
+  expect(again.out).toMatch(/unique-rounds +violated/)
 })
 
 test('the command that repeats a run has its faults and options', async () => {
@@ -95,10 +95,10 @@ test('the command that repeats a run has its faults and options', async () => {
     '2s',
   ]
   const first = JSON.parse((await runCommand('simulate', 'ping', ...typed, '--json')).out)
-  expect(first.verdict).toBe('broken')
+  expect(first.verdict).toBe('violated')
   expect(first.plannedEndMs).toBe(2_000)
-  expect(first.broken.full).toContain(`--faults '${faults}' --planned-end 2000ms`)
-  const [before, after] = first.broken.full.split(` --faults '${faults}' `)
+  expect(first.violated.full).toContain(`--faults '${faults}' --planned-end 2000ms`)
+  const [before, after] = first.violated.full.split(` --faults '${faults}' `)
   const again = await runCommand(...`${before} ${after} --json`.split(' ').slice(1), '--faults', faults)
   expect(JSON.parse(again.out).digest).toBe(first.digest)
 })

@@ -72,7 +72,7 @@ test.each(builtIn)(
       const session = replayViolation(violation)
       expect(session.history.divergence).toBeNull()
       expect(session.propertyReports).toMatchObject([
-        { id: violation.property, verdict: { type: 'broken', explanation: violation.explanation } },
+        { id: violation.property, verdict: { type: 'violated', explanation: violation.explanation } },
       ])
     }
   },

@@ -97,7 +97,7 @@ it('runs Raft in ten groups of five, each of which elects a leader, commits, and
   await eventually(() => expect(leaders().map(isReplaced)).toEqual(Array(10).fill(true)))
   const verdicts = summariesOn(instructor).flatMap(summary => summary!.properties.map(({ verdict }) => verdict))
   expect(verdicts).toContain('holds')
-  expect(verdicts).not.toContain('broken')
+  expect(verdicts).not.toContain('violated')
 })
 
 it.each([

@@ -144,7 +144,7 @@ it('lets a wrong answer play out until the instructor sees a violation', async (
     t: english,
     isPaused: false,
   })
-  expect(properties).toContainEqual({ id: 'validity', verdict: 'broken', node: n2 })
+  expect(properties).toContainEqual({ id: 'validity', verdict: 'violated', node: n2 })
 })
 
 it('ignores an answer to a question that a crash has withdrawn', async () => {

@@ -261,11 +261,11 @@ test('a scenario that is as written ends with its last moment, and one that brok
   const session = atTwoLeaders()
   session.playToEnd(() => false)
   expect(captionOf(session, textsOf(raft)).text).toContain('All five logs match')
-  const broken = new LabSession(
+  const violated = new LabSession(
     new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders', mutant: 'commitsOnAppend' }),
   )
-  broken.playToEnd(() => false)
-  expect(captionOf(broken, textsOf(raft))).toMatchObject({
+  violated.playToEnd(() => false)
+  expect(captionOf(violated, textsOf(raft))).toMatchObject({
     text: 'The scenario is over, and 2 properties are violated.',
     evidence: raft.properties.find(({ id }) => id === 'leader-completeness')!.description,
   })
@@ -311,7 +311,7 @@ test('after a fix, a step keeps its title only if it is still true', async () =>
   expect(captionOf(session, texts).text).toBe('With W = 2 and R = 2, Read freshness holds in this run.')
 })
 
-test('a broken property is told in words, with its evidence', () => {
+test('a violated property is told in words, with its evidence', () => {
   const session = new LabSession(
     new SimulatedRun({ lab: ping, seed: 1, scenario: 'slow-answers', mutant: 'takesOldAnswers' }),
   )

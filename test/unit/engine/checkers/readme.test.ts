@@ -16,8 +16,8 @@ const readme = readFileSync(join(import.meta.dirname, '../../../../src/engine/ch
 test('the first example prints what the README says', () => {
   const text = /parseHistory\(`([^`]*)`\)/.exec(readme)![1]!
   const verdict = verdictOf(linearizable(parseHistory(text), casRegister))
-  expect(verdict).toMatchObject({ type: 'broken' })
-  expect(readme).toContain(`// ${verdict.type === 'broken' ? english(verdict.explanation) : ''}\n`)
+  expect(verdict).toMatchObject({ type: 'violated' })
+  expect(readme).toContain(`// ${verdict.type === 'violated' ? english(verdict.explanation) : ''}\n`)
 })
 
 describe('the counter model', () => {
@@ -31,6 +31,6 @@ describe('the counter model', () => {
     const verdict = (...totals: readonly number[]) =>
       verdictOf(linearizable(historyOf(lost, ...totals.map(total => call('c', 'read', total))), counterModel)).type
     expect(verdict(2, 5)).toBe('holds')
-    expect(verdict(5, 2)).toBe('broken')
+    expect(verdict(5, 2)).toBe('violated')
   })
 })

@@ -106,7 +106,7 @@ describe('raft: cost goal', () => {
     expect(costProgress!.cost.messagesPerOperation).toBeLessThan(defaultCost.messagesPerOperation!)
     expect(costProgress!.cost.p99LatencyMs).toBeGreaterThan(450)
   })
-  test('is not reached if a safety property is broken', () => {
+  test('is not reached if a safety property is violated', () => {
     const goal = { answered: 1, messagesPerOperationMax: 99, p99LatencyMsMax: 9_999 }
     const easy = { ...findChallenge(raft, 'thrift')!, goal }
     const played = (mutant: object) => {
@@ -126,7 +126,7 @@ describe('raft: cost goal', () => {
   })
 })
 
-test('a broken property can be a goal', () => {
+test('a violated property can be a goal', () => {
   const session = new LabSession(
     new SimulatedRun({ lab: ping, seed: 1, scenario: 'slow-answers', mutant: 'takesOldAnswers' }),
   )
@@ -134,7 +134,7 @@ test('a broken property can be a goal', () => {
     name: 'x',
     description: '',
     scenario: 'slow-answers',
-    goal: { broken: 'fresh-responses' },
+    goal: { violated: 'fresh-responses' },
     actionsMax: 0,
     timeLimitMs: 8_000,
   }

@@ -50,7 +50,7 @@ describe('the history of the clients', () => {
   test('is not linearizable if a read misses a write: the verdict has the read and the order before it', () => {
     const check = new LinearizabilityCheck(staleRead, 4)
     expect(check.verdict).toBeNull()
-    expect(judged(check)).toMatchObject({ type: 'broken', unexplainedOperation: 1, linearizedPrefix: [0] })
+    expect(judged(check)).toMatchObject({ type: 'violated', unexplainedOperation: 1, linearizedPrefix: [0] })
   })
 
   test('is checked up to the current position: an open read constrains nothing', () => {
@@ -100,9 +100,9 @@ test('[linearizability] for reads without a quorum the check agrees with the pro
   run.advanceTo(run.endMs)
   const property = run.propertyVerdicts.reportsAt(run.history.length).find(({ id }) => id === 'linearizability')!
   const verdict = judged(new LinearizabilityCheck(run.history, run.history.length))
-  expect(property.verdict).toMatchObject({ type: 'broken' })
+  expect(property.verdict).toMatchObject({ type: 'violated' })
   expect(verdict).toMatchObject({
-    type: 'broken',
+    type: 'violated',
     explanation: (property.verdict as { explanation: unknown }).explanation,
   })
 })

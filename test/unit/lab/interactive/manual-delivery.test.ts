@@ -6,13 +6,13 @@ import { resultOf } from '../../../../src/engine/checkers/time-slicing.ts'
 import type { Experiment } from '../../../../src/lab/experiment.ts'
 import {
   advanceToNextMessage,
-  brokenSafetyProperties,
   countInterventions,
   deliverMessage,
   type MessageInFlight,
   messagesInFlight,
   startManualDelivery,
   stopManualDelivery,
+  violatedSafetyProperties,
 } from '../../../../src/lab/interactive/manual-delivery.ts'
 import { isManualDelivery, manualDeliveryDelayMs } from '../../../../src/lab/interactive/manual-delivery-mode.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
@@ -100,7 +100,7 @@ describe('with manual delivery', () => {
       () => leaders(session).length === 1,
     )
     expect(leaders(session)).toHaveLength(1)
-    expect(brokenSafetyProperties(session)).toEqual([])
+    expect(violatedSafetyProperties(session)).toEqual([])
   })
 
   test('a message to a node that is down is lost, and the result says so', () => {
@@ -170,10 +170,10 @@ test('the cost of operations is counted in messages', () => {
   expect(messagesPerOperation).toBe(messagesSent / operationsAnswered)
 })
 
-test('a mutant can be broken by hand, and the broken property is reported', () => {
+test('a mutant can be violated by hand, and the violated property is reported', () => {
   const session = sessionOf({ mutant: 'votesTwice' })
   startManualDelivery(session)
-  for (let round = 0; round < 20 && brokenSafetyProperties(session).length === 0; round++) {
+  for (let round = 0; round < 20 && violatedSafetyProperties(session).length === 0; round++) {
     session.play(400) // until several nodes are candidates
     carry(
       session,
@@ -181,7 +181,7 @@ test('a mutant can be broken by hand, and the broken property is reported', () =
       () => messagesInFlight(session).length === 0,
     )
   }
-  expect(brokenSafetyProperties(session).map(({ id }) => id)).toContain('one-vote-per-term')
+  expect(violatedSafetyProperties(session).map(({ id }) => id)).toContain('one-vote-per-term')
 })
 
 test('a share link restores a run that was delivered by hand', () => {

@@ -106,12 +106,12 @@ describe('the first violation', () => {
     session.playToEnd(() => false)
     session.goTo(3)
     expect(session.goToViolation()).toBe(true)
-    expect(session.propertyReports[0]!.verdict).toMatchObject({ type: 'broken', at: session.position - 1 })
+    expect(session.propertyReports[0]!.verdict).toMatchObject({ type: 'violated', at: session.position - 1 })
     session.stepBack()
     expect(session.propertyReports[0]!.verdict).toEqual({ type: 'holds' })
   })
 
-  test('is absent if no property is broken', () => expect(sessionOf().goToViolation()).toBe(false))
+  test('is absent if no property is violated', () => expect(sessionOf().goToViolation()).toBe(false))
 })
 
 describe('a manual action', () => {

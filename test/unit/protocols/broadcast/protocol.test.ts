@@ -34,7 +34,7 @@ test.each([
 ])('the anomaly in %s disappears at the right guarantee', (scenario, expected) => {
   const firstViolations = guarantees.map(guarantee => {
     const { properties } = runExperiment({ lab, seed: 1, scenario, options: { guarantee } })
-    return properties.find(({ verdict }) => verdict.type === 'broken')?.id ?? 'none'
+    return properties.find(({ verdict }) => verdict.type === 'violated')?.id ?? 'none'
   })
   expect(firstViolations).toEqual(expected)
 })

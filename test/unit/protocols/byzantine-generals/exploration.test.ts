@@ -11,7 +11,7 @@ const signed = { options: { algorithm: 'signed' }, byzantineActions: signedByzan
 
 test('[validity] three generals cannot tolerate one traitor with oral messages (§2)', () => {
   const { verdict } = exploreLab(lab, { nodeCount: 3, depth })
-  expect(verdict).toMatchObject({ type: 'broken', property: 'validity' })
+  expect(verdict).toMatchObject({ type: 'violated', property: 'validity' })
 })
 
 test('[agreement] of three generals, two lieutenants agree even if the commander is a traitor (§2)', () => {
@@ -31,7 +31,7 @@ test('[agreement] [validity] [termination] [message-complexity] four generals to
 test('[agreement] [validity] four generals cannot tolerate two traitors with oral messages', {
   tags: ['extended'],
 }, () => {
-  expect(exploreLab(lab, { nodeCount: 4, byzantineNodes: 2, depth }).verdict.type).toBe('broken')
+  expect(exploreLab(lab, { nodeCount: 4, byzantineNodes: 2, depth }).verdict.type).toBe('violated')
 })
 
 test('[agreement] [validity] with signed messages three generals tolerate one traitor in the whole state space (theorem 2)', () => {
@@ -43,7 +43,7 @@ test('[agreement] [validity] with signed messages four generals tolerate two tra
 }, () => {
   const two = { nodeCount: 4, byzantineNodes: 2, ...signed }
   expect(exploreLab(lab, { ...two, options: { algorithm: 'signed', m: 2 } }).verdict).toEqual({ type: 'holds' })
-  expect(exploreLab(lab, { ...two, options: { algorithm: 'signed', m: 0 } }).verdict.type).toBe('broken')
+  expect(exploreLab(lab, { ...two, options: { algorithm: 'signed', m: 0 } }).verdict.type).toBe('violated')
 })
 
 for (const { name, breaks, scenario } of lab.mutants) {
@@ -51,6 +51,6 @@ for (const { name, breaks, scenario } of lab.mutants) {
     const setting = scenario?.startsWith('signed') ? { nodeCount: 3, ...signed } : { nodeCount: 4, depth }
     const { options = {} } = lab.scenarios.find(other => other.name === scenario)!
     const { verdict } = exploreLab(lab, { ...setting, mutant: name, options })
-    expect(verdict).toMatchObject({ type: 'broken', property: breaks })
+    expect(verdict).toMatchObject({ type: 'violated', property: breaks })
   })
 }

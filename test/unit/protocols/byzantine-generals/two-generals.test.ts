@@ -26,19 +26,23 @@ function run(m: number, firstLost: number, nodeCount = 2) {
   return {
     received: counts.messages,
     attackers: memberIds(nodeCount).filter(id => decisions.get(id) === 'attack'),
-    broken: properties.filter(({ verdict }) => verdict.type === 'broken').map(({ id }) => id),
+    violated: properties.filter(({ verdict }) => verdict.type === 'violated').map(({ id }) => id),
   }
 }
 
 test.each([0, 1, 2, 3, 4])('with %i acknowledgments, the sender of a lost last message attacks alone', m => {
-  expect(run(m, m + 2)).toEqual({ received: m + 1, attackers: ['n1', 'n2'], broken: [] })
-  expect(run(m, m + 1)).toEqual({ received: m, attackers: [m % 2 === 0 ? 'n1' : 'n2'], broken: ['coordinated-attack'] })
+  expect(run(m, m + 2)).toEqual({ received: m + 1, attackers: ['n1', 'n2'], violated: [] })
+  expect(run(m, m + 1)).toEqual({
+    received: m,
+    attackers: [m % 2 === 0 ? 'n1' : 'n2'],
+    violated: ['coordinated-attack'],
+  })
   for (let firstLost = 1; firstLost <= m; firstLost++)
-    expect(run(m, firstLost)).toEqual({ received: firstLost - 1, attackers: [], broken: [] })
+    expect(run(m, firstLost)).toEqual({ received: firstLost - 1, attackers: [], violated: [] })
 })
 
 test('a larger army attacks together if no message is lost', () => {
-  expect(run(2, 10, 4)).toEqual({ received: 9, attackers: memberIds(4), broken: [] })
+  expect(run(2, 10, 4)).toEqual({ received: 9, attackers: memberIds(4), violated: [] })
 })
 
 test('the diagram keeps showing the lost acknowledgment', () => {

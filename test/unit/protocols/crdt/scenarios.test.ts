@@ -53,7 +53,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
         scenario: 'manual-sync',
         options: { ...options, antiEntropyIntervalMs: 60_000 },
       })
-      expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+      expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
     }
   })
 
@@ -107,14 +107,14 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
         { atMs: atMs + 40 * seed, fault: { type: 'restart', node } },
       ] as const
       const { properties } = runExperiment({ lab, seed, options, faults })
-      expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+      expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
     }
   })
 
   test('random faults break no property', { tags: ['extended'] }, () => {
     for (const seed of seeds) {
       const { properties } = runExperiment({ ...withFaultSchedule(lab, worstFaultScheduleOf(lab), seed), options })
-      expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+      expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
     }
   })
 })
@@ -195,7 +195,7 @@ describe('the properties', () => {
     expect(verdictOf('durability', { seed: 1, faults: lostDisk })).toBe('holds')
     const synced = lostDisk.map(({ atMs, fault }) => ({ atMs, fault: { ...fault, disk: 'synced' } as Fault }))
     expect(verdictOf('durability', { seed: 1, faults: synced })).toBe('holds')
-    expect(verdictOf('durability', { seed: 1, faults: synced, mutant: 'losesStateInCrash' })).toBe('broken')
+    expect(verdictOf('durability', { seed: 1, faults: synced, mutant: 'losesStateInCrash' })).toBe('violated')
   })
 })
 

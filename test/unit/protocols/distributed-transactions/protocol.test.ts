@@ -24,8 +24,8 @@ function run(scenario: string, changes: Partial<Experiment> = {}) {
       }
     },
   })
-  const broken = properties.filter(({ verdict }) => verdict.type === 'broken').map(({ id }) => id)
-  return { responses, answeredAtMs, broken }
+  const violated = properties.filter(({ verdict }) => verdict.type === 'violated').map(({ id }) => id)
+  return { responses, answeredAtMs, violated }
 }
 
 const committed = (x: number, y: number) => [{ x, y, isDeclined: false }]
@@ -41,9 +41,9 @@ test.each([
   ['wound-wait', { n1: committed(-30, 50), n2: declined(-30, 50) }, []],
   ['no-commit-wait', { n1: committed(40, 60), n2: committed(50, 50) }, ['external-consistency']],
   ['commit-wait', { n1: committed(40, 60), n2: committed(40, 60) }, []],
-])('%s ends as its captions say', (scenario, responses, broken) => {
+])('%s ends as its captions say', (scenario, responses, violated) => {
   const result = run(scenario)
-  expect([result.responses, result.broken]).toEqual([responses, broken])
+  expect([result.responses, result.violated]).toEqual([responses, violated])
 })
 
 test.each([
@@ -52,7 +52,7 @@ test.each([
   ['no-commit-wait', 'external-consistency'],
 ])('the offered fix repairs %s', (scenario, property) => {
   const { options = {} } = lab.fixes!.find(fix => fix.property === property)!
-  expect(run(scenario, { options }).broken).toEqual([])
+  expect(run(scenario, { options }).violated).toEqual([])
 })
 
 describe('commit wait', () => {
@@ -65,7 +65,7 @@ describe('commit wait', () => {
   })
 
   test('does not help if the clocks are off by more than ε', () => {
-    expect(run('commit-wait', { options: { uncertaintyMs: 10 } }).broken).toEqual(['external-consistency'])
+    expect(run('commit-wait', { options: { uncertaintyMs: 10 } }).violated).toEqual(['external-consistency'])
   })
 
   test('lasts 2ε', () => {
@@ -81,26 +81,26 @@ describe('a crash during the transfer', () => {
 
   test.each(['n3', 'n6'])('of the leader %s delays it, and it takes effect exactly once', leader => {
     for (const atMs of crashTimesMs) {
-      const { responses, broken } = run('commit-wait', { durationMs, faults: [crash(atMs, leader)] })
-      expect([responses, broken], `at ${atMs} ms`).toEqual([{ n1: committed(40, 60), n2: committed(40, 60) }, []])
+      const { responses, violated } = run('commit-wait', { durationMs, faults: [crash(atMs, leader)] })
+      expect([responses, violated], `at ${atMs} ms`).toEqual([{ n1: committed(40, 60), n2: committed(40, 60) }, []])
     }
   })
 
   test('of the client leaves no lock behind', () => {
     for (const atMs of crashTimesMs)
-      expect(run('transfer', { durationMs, faults: [crash(atMs, 'n1')] }).broken, `at ${atMs} ms`).toEqual([])
+      expect(run('transfer', { durationMs, faults: [crash(atMs, 'n1')] }).violated, `at ${atMs} ms`).toEqual([])
   })
 
   test('of all replicas loses nothing once they restart', () => {
     const faults = memberIds(8)
       .slice(2)
       .flatMap(node => [crash(450, node), { atMs: 600, fault: { type: 'restart', node } } as const])
-    const { responses, broken } = run('commit-wait', { durationMs, faults })
-    expect([responses, broken]).toEqual([{ n1: committed(40, 60), n2: committed(40, 60) }, []])
+    const { responses, violated } = run('commit-wait', { durationMs, faults })
+    expect([responses, violated]).toEqual([{ n1: committed(40, 60), n2: committed(40, 60) }, []])
   })
 
   test('of a majority of one shard blocks it', () => {
-    const { responses, broken } = run('commit-wait', { durationMs, faults: [crash(300, 'n6'), crash(300, 'n7')] })
-    expect([responses, broken]).toEqual([{}, []])
+    const { responses, violated } = run('commit-wait', { durationMs, faults: [crash(300, 'n6'), crash(300, 'n7')] })
+    expect([responses, violated]).toEqual([{}, []])
   })
 })

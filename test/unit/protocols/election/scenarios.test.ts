@@ -25,12 +25,12 @@ test.each([
   ['pass-a-note', 'note-comes-back', crash],
   ['pass-a-note', 'all-have-heard', crash],
   ['pass-a-note', 'all-have-heard', isolate],
-])('%s, %s: without n4, n3 leads, and no property is broken', (scenario, moment, faults) => {
+])('%s, %s: without n4, n3 leads, and no property is violated', (scenario, moment, faults) => {
   const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario }))
   session.goToKeyMoment(moment)
   for (const fault of faults) expect(session.perform({ type: 'fault', fault })).toBe(true)
   session.playToEnd(() => false)
-  expect([session.replayedNode(n3).node.role, session.brokenPropertyCount]).toEqual(['leader', 0])
+  expect([session.replayedNode(n3).node.role, session.violatedPropertyCount]).toEqual(['leader', 0])
 })
 
 test('[yields-only-to-higher] after the highest node has crashed repeatedly, a ring has a new leader within one leader timeout and one election', () => {

@@ -91,7 +91,7 @@ describe('the properties', () => {
   test('[monotonic-versions] expects a node to keep what is on its disk, and nothing if the disk is lost', () => {
     expect(verdictOf('monotonic-versions', crashOfN1('synced'))).toBe('holds')
     expect(verdictOf('monotonic-versions', crashOfN1('lost'))).toBe('holds')
-    expect(verdictOf('monotonic-versions', { ...crashOfN1('synced'), mutant: 'losesUpdatesInCrash' })).toBe('broken')
+    expect(verdictOf('monotonic-versions', { ...crashOfN1('synced'), mutant: 'losesUpdatesInCrash' })).toBe('violated')
   })
 
   test('[eventual-delivery] expects nothing without anti-entropy, where a residue remains', () => {

@@ -42,5 +42,5 @@ test('replicas that never replace their leader get no extra time', () => {
     const protocol = lab.protocol(options)
     return { ...protocol, onTimer: { ...protocol.onTimer, viewChange() {} } }
   }
-  expect(terminationAt(4_500, stalled)).toBe('broken')
+  expect(terminationAt(4_500, stalled)).toBe('violated')
 })

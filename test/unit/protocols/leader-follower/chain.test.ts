@@ -58,7 +58,7 @@ const seeds = Array.from({ length: repetitions(16) }, (_, index) => index + 1)
 
 const violationsIn = (experiment: Omit<Experiment, 'lab'>) =>
   runExperiment({ lab, scenario: 'chain-workload', ...experiment }).properties.filter(
-    ({ verdict }) => verdict.type === 'broken',
+    ({ verdict }) => verdict.type === 'violated',
   )
 
 test.each(seeds)('every safety property holds if servers fail only by crashing (seed %i)', seed => {

@@ -19,9 +19,9 @@ function shownIn(scenario: string, seed: number, atMs?: number): readonly (reado
   return first!
 }
 
-const broken = (scenario: string, seed: number): readonly string[] =>
+const violated = (scenario: string, seed: number): readonly string[] =>
   runExperiment({ lab, scenario, seed }).properties.flatMap(({ id, verdict }) =>
-    verdict.type === 'broken' ? [id] : [],
+    verdict.type === 'violated' ? [id] : [],
   )
 
 describe('concurrent edits during a partition', () => {
@@ -32,7 +32,7 @@ describe('concurrent edits during a partition', () => {
   ])('%s ends with %j, and breaks %j', (scenario, cart, properties) => {
     for (const seed of seeds) {
       expect(shownIn(scenario, seed)).toEqual(cart)
-      expect(broken(scenario, seed)).toEqual(properties)
+      expect(violated(scenario, seed)).toEqual(properties)
     }
   })
 
@@ -49,7 +49,7 @@ describe('a later write while the clock of the earlier writer is ahead', () => {
   ])('%s ends with %j, and breaks %j', (scenario, cart, properties) => {
     for (const seed of seeds) {
       expect(shownIn(scenario, seed)).toEqual(cart)
-      expect(broken(scenario, seed)).toEqual(properties)
+      expect(violated(scenario, seed)).toEqual(properties)
     }
   })
 })
@@ -77,7 +77,7 @@ describe('random concurrent clients', () => {
       new Set(
         seeds.flatMap(seed =>
           runExperiment({ lab, seed, options: { conflictResolution } }).properties.flatMap(({ id, verdict }) =>
-            verdict.type === 'broken' ? [id] : [],
+            verdict.type === 'violated' ? [id] : [],
           ),
         ),
       )

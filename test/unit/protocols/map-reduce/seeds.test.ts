@@ -7,7 +7,7 @@ import lab from '../../../../src/protocols/map-reduce/lab.ts'
 import { runAndCollectFailures } from '../run-many-seeds.ts'
 
 test('the last word of a text is compared with this text, and not with the next one, which begins in the same step', () => {
-  const broken: string[] = []
-  runAndCollectFailures(withFaultSchedule(lab, worstFaultScheduleOf(lab), 4), broken)
-  expect(broken).toEqual([])
+  const failures: string[] = []
+  runAndCollectFailures(withFaultSchedule(lab, worstFaultScheduleOf(lab), 4), failures)
+  expect(failures).toEqual([])
 })

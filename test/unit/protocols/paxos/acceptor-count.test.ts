@@ -42,7 +42,7 @@ test.each(lab.variedScenarios!.flatMap(scenario => [4, 5].map(acceptorCount => (
   ({ scenario, acceptorCount }) => {
     const size = { options: { acceptorCount }, nodeCount: nodesNeeded(acceptorCount) }
     const { properties } = runExperiment({ lab, seed: 1, scenario, ...size, faultSchedule: lab.faultSchedule! })
-    expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+    expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
   },
 )
 
@@ -59,8 +59,8 @@ test('the properties count a majority of the actual acceptors', () => {
     faults,
     ...size,
   })
-  const broken = properties.filter(({ verdict }) => verdict.type === 'broken').map(({ id }) => id)
-  expect(broken).toEqual(expect.arrayContaining(['promise-quorum', 'only-chosen-learned']))
+  const violated = properties.filter(({ verdict }) => verdict.type === 'violated').map(({ id }) => id)
+  expect(violated).toEqual(expect.arrayContaining(['promise-quorum', 'only-chosen-learned']))
 })
 
 test('the diagram counts votes out of all acceptors', () => {

@@ -24,7 +24,7 @@ test('[agreement] the exploration finds the proposer that ignores what was accep
 }, () => {
   const { verdict } = exploreLab(onlyConsistency, { nodeCount: 5, mutant: 'ignoresWhatWasAccepted' })
   expect(verdict).toMatchObject({
-    type: 'broken',
+    type: 'violated',
     property: 'agreement',
     explanation: 'beach was chosen, and then museum',
   })

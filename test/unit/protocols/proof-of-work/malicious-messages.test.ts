@@ -96,7 +96,7 @@ test('a traitor that writes itself money works for its blocks in vain', () => {
   }
   const { properties } = runExperiment({ lab, seed: 2, scenario: 'five-miners', faults, onTraceEvent })
   expect([...reasons]).toEqual(['too-much-money'])
-  expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })
 
 test.each([

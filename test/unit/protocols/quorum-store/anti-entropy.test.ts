@@ -58,9 +58,9 @@ test('what does not depend on overlapping groups holds with a sloppy quorum and 
   for (const seed of [1, 2, 3]) {
     const options = { replicas: 4, doHintsCount: true, conflictResolution: 'siblings', tombstoneLifetimeMs: 500 }
     const { properties } = runExperiment({ ...withFaultSchedule(promised, worstFaultScheduleOf(lab), seed), options })
-    const broken = properties.flatMap(({ id, verdict }) =>
-      verdict.type === 'broken' ? [`${id}: ${english(verdict.explanation)}`] : [],
+    const violated = properties.flatMap(({ id, verdict }) =>
+      verdict.type === 'violated' ? [`${id}: ${english(verdict.explanation)}`] : [],
     )
-    expect(broken, `seed ${seed}`).toEqual([])
+    expect(violated, `seed ${seed}`).toEqual([])
   }
 })

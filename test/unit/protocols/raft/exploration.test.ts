@@ -22,7 +22,7 @@ describe('all event orders of three servers', { timeout: 30_000 }, () => {
     '[$property] contain a violation by $mutant within $depth events after the starts',
     ({ mutant, property, ...bounds }) => {
       const { verdict } = exploreLab(lab, { ...unlimited, mutant, options, ...bounds })
-      expect(verdict).toMatchObject({ type: 'broken', property })
+      expect(verdict).toMatchObject({ type: 'violated', property })
       const { verdict: before } = exploreLab(lab, { ...unlimited, mutant, options, ...bounds, depth: bounds.depth - 1 })
       expect(before.type).toBe('unknown')
     },
@@ -55,11 +55,11 @@ describe('the default bounds', { timeout: 60_000 }, () => {
       },
     })
     const { verdict } = exploreLab({ ...lab, properties: [noSecondLeader] }, { nodeCount: 3, options })
-    expect(verdict).toMatchObject({ type: 'broken', property: 'X1' })
+    expect(verdict).toMatchObject({ type: 'violated', property: 'X1' })
   })
 
   test('[leader-completeness] reveal that a server without the committed entry wins an election if voters do not compare logs', () => {
     const { verdict } = exploreLab(lab, { nodeCount: 3, mutant: 'skipsUpToDateCheck', options, crashes: 0 })
-    expect(verdict).toMatchObject({ type: 'broken', property: 'leader-completeness' })
+    expect(verdict).toMatchObject({ type: 'violated', property: 'leader-completeness' })
   })
 })

@@ -16,7 +16,7 @@ const joins = newcomers.map(node => ({ atMs: 900, fault: { type: 'join', node } 
 test('[leader-completeness] [state-machine-safety] four newcomers elect no leader of their own beside a cluster of three', () => {
   const experiment: Experiment = { lab, seed: 1, scenario: 'laggard', faults: joins }
   const { report, trace } = recordExperiment(experiment)
-  expect(report.properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(report.properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
   expect(new RecordedRun(lab, trace).divergence).toBeNull()
 })
 

@@ -45,7 +45,7 @@ function play(scenario: string, seed: number, more: Partial<Experiment> = {}): P
 
 const fallen = (scenario: string, mutant: string): readonly string[] =>
   runExperiment({ lab, seed: 1, scenario, mutant })
-    .properties.filter(({ verdict }) => verdict.type === 'broken')
+    .properties.filter(({ verdict }) => verdict.type === 'violated')
     .map(({ id }) => id)
 
 const electedIn = (steps: readonly Step[], fromMs: number, toMs = Infinity): readonly PeerId[] =>
@@ -207,7 +207,7 @@ describe('membership changes', () => {
 
 describe('a leader that replaces all voters and is partitioned', () => {
   /** Runs the scenario with random latencies and another start time of the partition. */
-  function brokenProperties(seed: number, partitionMs: number): readonly string[] {
+  function violatedProperties(seed: number, partitionMs: number): readonly string[] {
     const scenario = lab.scenarios.find(({ name }) => name === 'replaced-voters')!
     const script = scenario.script!.map(line =>
       'fault' in line && line.fault.type === 'partition' ? { ...line, atMs: partitionMs } : line,
@@ -215,13 +215,13 @@ describe('a leader that replaces all voters and is partitioned', () => {
     const varied = { ...lab, scenarios: [{ ...scenario, script, network: healthyNetwork }] }
     const { properties } = runExperiment({ lab: varied, scenario: scenario.name, seed, isWithoutClients: true })
     return properties.flatMap(({ id, verdict }) =>
-      verdict.type === 'broken' ? [`seed ${seed}, ${partitionMs} ms: [${id}] ${english(verdict.explanation)}`] : [],
+      verdict.type === 'violated' ? [`seed ${seed}, ${partitionMs} ms: [${id}] ${english(verdict.explanation)}`] : [],
     )
   }
 
   test('[progress] the cluster elects a leader again, whenever the partition begins', () => {
     const partitionTimesMs = [1_500, 1_505, 1_510, 1_515, 1_520, 1_525, 1_530]
-    expect(partitionTimesMs.flatMap(atMs => seeds.flatMap(seed => brokenProperties(seed, atMs)))).toEqual([])
+    expect(partitionTimesMs.flatMap(atMs => seeds.flatMap(seed => violatedProperties(seed, atMs)))).toEqual([])
   })
 
   test('[progress] the removed leader is elected by the new voters, commits their configuration, and steps down', () => {
@@ -274,7 +274,7 @@ describe('leases', () => {
   test('[linearizability] [read-freshness] with clock drift above the limit, a client reads stale data', () => {
     for (const seed of seeds) {
       const { properties } = runExperiment({ lab, seed, scenario: 'slow-clock' })
-      expect(properties.filter(({ verdict }) => verdict.type === 'broken').map(({ id }) => id)).toEqual([
+      expect(properties.filter(({ verdict }) => verdict.type === 'violated').map(({ id }) => id)).toEqual([
         'linearizability',
         'read-freshness',
       ])
@@ -284,7 +284,7 @@ describe('leases', () => {
   test('[linearizability] with ReadIndex the same clock drift causes no stale reads', () => {
     for (const seed of seeds) {
       const { properties } = runExperiment({ lab, seed, scenario: 'slow-clock', options: { readMode: 'index' } })
-      expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+      expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
     }
   })
 })

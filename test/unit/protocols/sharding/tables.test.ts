@@ -83,5 +83,5 @@ const runs = ['scattered', 'compound', 'denormalized'].flatMap(layout =>
 test.each(runs)('the %s layout keeps every property under faults and migration (seed %i)', (layout, seed) => {
   const faultSchedule = worstFaultScheduleOf(lab)
   const { properties } = runExperiment({ lab, seed, scenario: 'tables', options: { layout }, faultSchedule })
-  expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })

@@ -12,6 +12,6 @@ test.each<Fault>([
 ])('no property breaks with $type', fault => {
   for (let atMs = 8_000; atMs < 9_000; atMs += 100) {
     const { properties } = runExperiment({ lab, seed: 1, scenario: 'who-counts-calls', faults: [{ atMs, fault }] })
-    expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+    expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
   }
 })

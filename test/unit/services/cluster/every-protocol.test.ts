@@ -44,6 +44,6 @@ describe.each(sampleLabFolders)('$folder in a live cluster', ({ lab }) => {
     const exported = recordedRunOf(window, lab, scenario.name)
     expect(exported.divergence).toBe(null)
     const reports = exported.propertyVerdicts.reportsAt(exported.history.length)
-    expect(reports.filter(({ id, verdict }) => safety.has(id) && verdict.type === 'broken')).toEqual([])
+    expect(reports.filter(({ id, verdict }) => safety.has(id) && verdict.type === 'violated')).toEqual([])
   })
 })

@@ -23,7 +23,7 @@ export function liveRaft(heartbeatIntervalMs: number) {
 export const violatedSafetyOf = ({ propertyVerdicts, history }: LiveRun): string[] =>
   propertyVerdicts
     .reportsAt(history.length)
-    .flatMap(({ id, type, verdict }) => (type === 'safety' && verdict.type === 'broken' ? [id] : []))
+    .flatMap(({ id, type, verdict }) => (type === 'safety' && verdict.type === 'violated' ? [id] : []))
 
 /** Resolves to whether the write was acknowledged. */
 export async function put(cluster: RoomCluster, key: string, value: string): Promise<boolean> {

@@ -20,11 +20,11 @@ export function recordedRunOf(recording: Recording, lab: Lab, scenario = scenari
   return new RecordedRun(lab, { header, events: [...recording.events] })
 }
 
-export const brokenPropertiesOf = ({ propertyVerdicts, history }: RecordedRun): readonly string[] =>
+export const violatedPropertiesOf = ({ propertyVerdicts, history }: RecordedRun): readonly string[] =>
   propertyVerdicts.reportsAt(history.length).flatMap(({ id, verdict }) => (isViolation(verdict) ? [id] : []))
 
 /** Includes violations that a gap would hide, since these recordings should have no gaps. */
 export const isViolation = (verdict: PropertyVerdict): boolean =>
-  verdict.type === 'broken' || (verdict.type === 'unknown' && verdict.reason === gapReason)
+  verdict.type === 'violated' || (verdict.type === 'unknown' && verdict.reason === gapReason)
 
 const scenarioWithoutOptions = (lab: Lab): string => lab.scenarios.find(({ options }) => options === undefined)!.name

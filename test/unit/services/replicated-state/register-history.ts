@@ -38,7 +38,7 @@ export class RegisterHistory {
   problems(final: typeof initial): string[] {
     const history = parseHistory(this.#lines.map(line => JSON.stringify(line)).join('\n'))
     const verdict = verdictOf(linearizable(history, casRegister))
-    const explanation = verdict.type === 'broken' ? english(verdict.explanation) : verdict.type
+    const explanation = verdict.type === 'violated' ? english(verdict.explanation) : verdict.type
     const problems = verdict.type === 'holds' ? [] : [`linearizability: ${explanation}`]
     for (const [id, outcome] of this.#commands) {
       const count = final.applied.filter(applied => applied === id).length

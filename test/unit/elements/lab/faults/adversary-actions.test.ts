@@ -44,7 +44,7 @@ function sellSeat(lab: Lab, adversary: string | null, isLeaderReplaced = false) 
     sent: effects.filter(({ type }) => type === 'send'),
     answeredAtMs: effects.find(({ type }) => type === 'respond')?.atMs,
     isLeaderGivenUp: effects.some(effect => effect.type === 'emit' && effect.event.type === 'leftView'),
-    broken: session.propertyReports.flatMap(({ id, verdict }) => (verdict.type === 'broken' ? id : [])),
+    violated: session.propertyReports.flatMap(({ id, verdict }) => (verdict.type === 'violated' ? id : [])),
   }
 }
 
@@ -58,10 +58,10 @@ describe.each<Lab>([pbft, hotstuff])('$name', lab => {
 
   test.each(names.filter(name => name !== 'collusion'))('%s changes the run, and breaks no property', name => {
     const isAboutViewChanges = lab === pbft && (name.endsWith('Certificates') || name === 'replays')
-    const { sent, broken, answeredAtMs } = sellSeat(lab, name, isAboutViewChanges)
+    const { sent, violated, answeredAtMs } = sellSeat(lab, name, isAboutViewChanges)
     expect(sent).not.toEqual(sellSeat(lab, null, isAboutViewChanges).sent)
     expect(answeredAtMs).toBeDefined()
-    expect(broken).toEqual([])
+    expect(violated).toEqual([])
   })
 
   test('a barely slow leader keeps the client waiting, and stays', () => {
@@ -72,5 +72,5 @@ describe.each<Lab>([pbft, hotstuff])('$name', lab => {
 })
 
 test('two of four PBFT replicas that collude make the others disagree', () => {
-  expect(sellSeat(pbft, 'collusion').broken).toContain('agreement')
+  expect(sellSeat(pbft, 'collusion').violated).toContain('agreement')
 })

@@ -111,7 +111,7 @@ test.each([
   expect(refusalsIn(drawSession(session).diagram)).toEqual(refusals)
   expect(request('findBuyer', { seat: 'Z' })).toBe('Pia has seat Z.')
   expect(refusalsIn(drawSession(session).diagram)).toEqual(refusals.filter(text => text === 'Yolanda'))
-  expect(session.brokenPropertyCount).toBe(0)
+  expect(session.violatedPropertyCount).toBe(0)
 })
 
 test.each([
@@ -236,6 +236,6 @@ describe('a sale in Raft', () => {
     const sales = Array.from({ length: 20 }, (_, seat) => sell(session, n4, `${seat}`, 'Pia'))
     session.play(500)
     for (const sent of sales) expect(sentenceOf(sent, session)).toMatch(/^Yes/)
-    expect(session.brokenPropertyCount).toBe(0)
+    expect(session.violatedPropertyCount).toBe(0)
   })
 })

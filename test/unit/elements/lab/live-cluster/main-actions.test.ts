@@ -59,7 +59,7 @@ test.for(labs)('$name answers its first action, and violates no property by acci
   session.goTo(session.history.length)
   const { breaks = [] } = openingScenarioOf(lab)
   expect(
-    session.propertyReports.filter(({ id, verdict }) => verdict.type === 'broken' && !breaks.includes(id)),
+    session.propertyReports.filter(({ id, verdict }) => verdict.type === 'violated' && !breaks.includes(id)),
   ).toEqual([])
   // A page would hide an error in the lab's diagram behind the generic one.
   expect(() => drawSession(session)).not.toThrow()
@@ -81,7 +81,7 @@ test.for([
   const { session } = tabs[0]!
   session.goTo(session.history.length)
   expect(session.run.header.scenario).toBe(scenario)
-  expect(session.propertyReports.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(session.propertyReports.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
   expect(() => drawSession(session)).not.toThrow()
 })
 

@@ -14,5 +14,5 @@ test('a failure that only the end of the run decides is announced from the last 
   session.stepBack()
   expect(failing()).toEqual([])
   session.playToEnd(() => false)
-  expect([failing(), session.brokenPropertyCount]).toEqual([[], 2])
+  expect([failing(), session.violatedPropertyCount]).toEqual([[], 2])
 })

@@ -13,7 +13,7 @@ import { isCausal, isLinearizable, isSequential } from '../brute-force.ts'
 import { type RandomHistoryKind, randomHistory } from '../random-history.ts'
 
 const seeds = Array.from({ length: 500 }, (_, seed) => seed)
-const verdictFor = (holds: boolean) => (holds ? 'holds' : 'broken')
+const verdictFor = (holds: boolean) => (holds ? 'holds' : 'violated')
 
 describe.each([...models] as [RandomHistoryKind, Model][])('%s', (kind, model) => {
   test.each([1, 2])('linearizability, %i keys', keys => {
@@ -39,7 +39,7 @@ describe.each([...models] as [RandomHistoryKind, Model][])('%s', (kind, model) =
     for (const seed of seeds) {
       const history = randomHistory(new SeededRandom(seed), kind)
       const verdict = verdictOf(linearizable(history, model))
-      if (verdict.type !== 'broken') continue
+      if (verdict.type !== 'violated') continue
       const { prefix, inexplicable, state } = verdict.evidence
       const end = inexplicable.completion.at!.position
       const callOf = new Map(resultOf(interpret(history, model)).map(({ operation, call }) => [operation, call]))

@@ -18,7 +18,7 @@ describe('causal', () => {
       [call('c', 'read', 1), call('c', 'read', 2), call('d', 'read', 2), call('d', 'read', 1)].flat(),
     )
     expect(verdictOf(causal(history, casRegister)).type).toBe('holds')
-    expect(verdictOf(sequential(history, casRegister)).type).toBe('broken')
+    expect(verdictOf(sequential(history, casRegister)).type).toBe('violated')
   })
 
   test('a write of unknown outcome is read late', () => {
@@ -32,7 +32,7 @@ describe('not causal', () => {
     const question = [call('a', 'x write', 1), call('b', 'x read', 1), call('b', 'y write', 2)]
     expect(verdict(...question, call('c', 'y read', 2), call('c', 'x read', 1)).type).toBe('holds')
     expect(verdict(...question, call('c', 'y read', 2), call('c', 'x read', null))).toMatchObject({
-      type: 'broken',
+      type: 'violated',
       evidence: { read: { process: 'c', key: 'x' }, source: null, overwrite: { process: 'a', key: 'x' } },
       explanation: readsAs(
         'line 10: process c read null, the initial value, after line 1 had overwritten it in causal order',
@@ -42,24 +42,24 @@ describe('not causal', () => {
 
   test('a process returns to a value after it saw it overwritten', () => {
     const reads = [call('c', 'read', 1), call('c', 'read', 2), call('c', 'read', 1)].flat()
-    expect(verdict(call('a', 'write', 1), call('b', 'write', 2), reads).type).toBe('broken')
+    expect(verdict(call('a', 'write', 1), call('b', 'write', 2), reads).type).toBe('violated')
   })
 
   test('a value is read that nobody wrote, or only later', () => {
-    expect(verdict(call('a', 'read', 1)).type).toBe('broken')
-    expect(verdict(call('a', 'read', 1), call('a', 'write', 1)).type).toBe('broken')
+    expect(verdict(call('a', 'read', 1)).type).toBe('violated')
+    expect(verdict(call('a', 'read', 1), call('a', 'write', 1)).type).toBe('violated')
   })
 
   test('two compare-and-sets of one process replace the same value, the first with an unknown outcome', () => {
     const first = [invoke('a', 'cas', [null, 1]), info('a', 'cas')]
     expect(verdict(first, call('b', 'read', 1)).type).toBe('holds')
-    expect(verdict(first, call('b', 'read', 1), call('a', 'cas', [null, 3], true)).type).toBe('broken')
+    expect(verdict(first, call('b', 'read', 1), call('a', 'cas', [null, 3], true)).type).toBe('violated')
   })
 
   test('two processes each read what the other writes only afterwards', () => {
     const reads = [call('a', 'x read', 1), call('b', 'y read', 2)]
     expect(verdict(...reads, call('b', 'x write', 1), call('a', 'y write', 2))).toMatchObject({
-      type: 'broken',
+      type: 'violated',
       evidence: { read: { process: 'b', f: 'read', key: 'y' } },
       explanation: readsAs(
         'line 4: 2 was read before it was written: the write on line 7 creates a cycle in the causal order',
@@ -88,6 +88,6 @@ describe('unknown', () => {
   test('what a failed cas observed, unless the other operations are inconsistent', () => {
     const failed = call('b', 'cas', [3, 4], false)
     expect(verdict(call('a', 'write', 1), failed).type).toBe('unknown')
-    expect(verdict(call('a', 'write', 1), failed, call('a', 'read', null)).type).toBe('broken')
+    expect(verdict(call('a', 'write', 1), failed, call('a', 'read', null)).type).toBe('violated')
   })
 })

@@ -21,12 +21,12 @@ describe('linearizable', () => {
       verdict(invoke('a', 'write', 1), invoke('b', 'read'), ok('b', 'read', value), ok('a', 'write', 1))
     expect(overlapped(null)).toBe('holds')
     expect(overlapped(1)).toBe('holds')
-    expect(overlapped(2)).toBe('broken')
+    expect(overlapped(2)).toBe('violated')
   })
 
   test('a cas fails only if the register does not hold the expected value', () => {
     expect(verdict(call('a', 'write', 1), call('b', 'cas', [2, 3], false), call('a', 'read', 1))).toBe('holds')
-    expect(verdict(call('a', 'write', 1), call('b', 'cas', [1, 3], false), call('a', 'read', 1))).toBe('broken')
+    expect(verdict(call('a', 'write', 1), call('b', 'cas', [1, 3], false), call('a', 'read', 1))).toBe('violated')
   })
 
   test('each key is a register of its own', () => {
@@ -36,19 +36,19 @@ describe('linearizable', () => {
   test('a write that failed did not happen', () => {
     const failed = [invoke('a', 'write', 1), fail('a', 'write')]
     expect(verdict(failed, call('b', 'read', null))).toBe('holds')
-    expect(verdict(failed, call('b', 'read', 1))).toBe('broken')
+    expect(verdict(failed, call('b', 'read', 1))).toBe('violated')
   })
 })
 
 describe('not linearizable', () => {
   test('a read returns a value that was overwritten before it began', () => {
-    expect(verdict(call('a', 'write', 1), call('a', 'write', 2), call('b', 'read', 1))).toBe('broken')
+    expect(verdict(call('a', 'write', 1), call('a', 'write', 2), call('b', 'read', 1))).toBe('violated')
   })
 
   test('reads return to a value after they saw it overwritten', () => {
     const writes = [invoke('a', 'write', 1), invoke('b', 'write', 2)]
     const reads = [call('c', 'read', 1), call('c', 'read', 2), call('c', 'read', 1)].flat()
-    expect(verdict(writes, reads, ok('a', 'write', 1), ok('b', 'write', 2))).toBe('broken')
+    expect(verdict(writes, reads, ok('a', 'write', 1), ok('b', 'write', 2))).toBe('violated')
   })
 })
 
@@ -57,7 +57,7 @@ describe('an operation of unknown outcome', () => {
 
   test('may take effect long after its process gave up, but only once', () => {
     expect(verdict(lost, call('b', 'write', 2), call('b', 'read', 2), call('b', 'read', 1))).toBe('holds')
-    expect(verdict(lost, call('b', 'read', 1), call('b', 'write', 2), call('b', 'read', 1))).toBe('broken')
+    expect(verdict(lost, call('b', 'read', 1), call('b', 'write', 2), call('b', 'read', 1))).toBe('violated')
   })
 
   test('may never take effect', () => {
@@ -66,13 +66,13 @@ describe('an operation of unknown outcome', () => {
   })
 
   test('does not take effect before its invocation', () => {
-    expect(verdict(call('b', 'read', 1), invoke('a', 'write', 1))).toBe('broken')
+    expect(verdict(call('b', 'read', 1), invoke('a', 'write', 1))).toBe('violated')
   })
 
   test('may depend on others of unknown outcome', () => {
     const lost = [invoke('a', 'write', 1), invoke('b', 'cas', [1, 2]), invoke('c', 'cas', [2, 3])]
     expect(verdict(lost, call('d', 'read', 3))).toBe('holds')
-    expect(verdict(lost, call('d', 'read', 3), call('d', 'read', 2))).toBe('broken')
+    expect(verdict(lost, call('d', 'read', 3), call('d', 'read', 2))).toBe('violated')
   })
 
   test('may take effect after later operations of its process', () => {
@@ -88,7 +88,7 @@ describe('the counterexample', () => {
     const [first, second, inexplicable] = history.operations
     const state = 'the register holds 2'
     expect(found).toMatchObject({
-      type: 'broken',
+      type: 'violated',
       evidence: { key: 'x', prefix: [first, second], inexplicable, state: readsAs(state) },
     })
   })
@@ -122,8 +122,8 @@ describe('limits', () => {
   })
 
   test('an object that is too hard does not hide the counterexample of another', () => {
-    const broken = call('r', 'y get', 'never written')
-    expect(verdictOf(linearizable(historyOf(hard, broken), keyValue, 1_000_000)).type).toBe('broken')
+    const violated = call('r', 'y get', 'never written')
+    expect(verdictOf(linearizable(historyOf(hard, violated), keyValue, 1_000_000)).type).toBe('violated')
   })
 })
 

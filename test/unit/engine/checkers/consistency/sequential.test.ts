@@ -13,20 +13,20 @@ const verdict = (...events: Events) => verdictOf(sequential(historyOf(...events)
 test('a stale read by another process is sequentially consistent, though not linearizable', () => {
   const stale = historyOf(call('a', 'write', 1), call('b', 'read', null), call('b', 'read', 1))
   expect(verdictOf(sequential(stale, casRegister)).type).toBe('holds')
-  expect(verdictOf(linearizable(stale, casRegister)).type).toBe('broken')
+  expect(verdictOf(linearizable(stale, casRegister)).type).toBe('violated')
 })
 
 test('a process that does not read its own write is not sequentially consistent', () => {
   const history = historyOf(call('a', 'write', 1), call('a', 'read', null))
   expect(verdictOf(sequential(history, casRegister))).toMatchObject({
-    type: 'broken',
+    type: 'violated',
     evidence: { inexplicable: history.operations[1], state: readsAs('the register holds 1') },
   })
 })
 
 test('all processes see two writes in the same order', () => {
   const events = [call('a', 'write', 1), call('b', 'write', 2), call('c', 'read', 1), call('c', 'read', 2)]
-  expect(verdict(...events, call('d', 'read', 2), call('d', 'read', 1))).toBe('broken')
+  expect(verdict(...events, call('d', 'read', 2), call('d', 'read', 1))).toBe('violated')
   expect(verdict(...events, call('d', 'read', 1), call('d', 'read', 2))).toBe('holds')
 })
 
@@ -36,7 +36,7 @@ test('sequential consistency is not local: store buffering is fine on each key a
   const on = (key: string) => [...first, ...second].filter(([invocation]) => invocation!.key === key)
   expect(verdict(...on('x'))).toBe('holds')
   expect(verdict(...on('y'))).toBe('holds')
-  expect(verdict(...first, ...second)).toBe('broken')
+  expect(verdict(...first, ...second)).toBe('violated')
 })
 
 test('an operation of unknown outcome comes after earlier operations of its process, and before none', () => {

@@ -79,16 +79,16 @@ describe.each(Object.keys(guarantees) as (keyof typeof guarantees)[])('%s', name
   const { check, required } = guarantees[name]
 
   test('agrees with its definition', () => {
-    const found = { holds: 0, broken: 0 }
+    const found = { holds: 0, violated: 0 }
     fc.assert(
       fc.property(randomOperations, operations => {
-        const expected = isKept(operations, required, name === 'monotonicReads') ? 'holds' : 'broken'
+        const expected = isKept(operations, required, name === 'monotonicReads') ? 'holds' : 'violated'
         found[expected]++
         expect(verdictOf(check(historyFor(operations), casRegister)).type).toBe(expected)
       }),
       { numRuns: 500 },
     )
-    expect(Math.min(found.holds, found.broken)).toBeGreaterThan(5)
+    expect(Math.min(found.holds, found.violated)).toBeGreaterThan(5)
   })
 })
 

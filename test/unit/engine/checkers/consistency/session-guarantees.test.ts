@@ -37,12 +37,12 @@ describe.each(Object.keys(violations) as (keyof typeof violations)[])('%s', name
       each,
       verdictOf(check(history, casRegister)).type,
     ])
-    const expected = Object.keys(guarantees).map(each => [each, each === name ? 'broken' : 'holds'])
+    const expected = Object.keys(guarantees).map(each => [each, each === name ? 'violated' : 'holds'])
     expect(verdicts).toEqual(expected)
   })
 
   test('is implied by causal consistency', () => {
-    expect(verdictOf(causal(history, casRegister)).type).toBe('broken')
+    expect(verdictOf(causal(history, casRegister)).type).toBe('violated')
   })
 
   test('shows the read, the write that it missed, and the operation that required it', () => {
@@ -71,14 +71,14 @@ describe('a session', () => {
 
   test('must read the latest of its own writes, or a later one', () => {
     const own = [call('a', 'write', 1), call('a', 'write', 2)].flat()
-    expect(verdict(readYourWrites, own, call('a', 'read', 1))).toBe('broken')
+    expect(verdict(readYourWrites, own, call('a', 'read', 1))).toBe('violated')
     expect(verdict(readYourWrites, own, call('b', 'write', 3), call('a', 'read', 3))).toBe('holds')
   })
 
   test('must not return to the first of two concurrent writes', () => {
     const reads = [call('c', 'read', 1), call('c', 'read', 2), call('c', 'read', 1)].flat()
     const events = [call('a', 'write', 1), call('b', 'write', 2), reads]
-    expect(verdict(monotonicReads, ...events)).toBe('broken')
+    expect(verdict(monotonicReads, ...events)).toBe('violated')
     expect(verdict(monotonicWrites, ...events)).toBe('holds')
   })
 

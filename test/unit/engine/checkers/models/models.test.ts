@@ -24,7 +24,7 @@ describe('cas-register', () => {
     const history = historyOf(call('a', 'read', null))
     expect(judge({ ...history, initial: 0 }, casRegister)).toBe('holds')
     expect(judge({ ...history, initial: null }, casRegister)).toBe('holds')
-    expect(judge(historyOf(call('a', 'write', 1), call('a', 'read', null)), casRegister)).toBe('broken')
+    expect(judge(historyOf(call('a', 'write', 1), call('a', 'read', null)), casRegister)).toBe('violated')
   })
 })
 
@@ -33,21 +33,21 @@ describe('key-value', () => {
 
   test('a key that was never put holds the empty string', () => {
     expect(verdict(call('a', 'x get', ''))).toBe('holds')
-    expect(verdict(call('a', 'x get', null))).toBe('broken')
+    expect(verdict(call('a', 'x get', null))).toBe('violated')
   })
 
   test('all reads agree on the order of appends', () => {
     const both = [invoke('a', 'append', '1'), invoke('b', 'append', '2'), ok('a', 'append'), ok('b', 'append')]
     expect(verdict(both, call('c', 'get', '21'))).toBe('holds')
-    expect(verdict(both, call('c', 'get', '21'), call('c', 'get', '12'))).toBe('broken')
-    expect(verdict(both, call('c', 'get', '1'))).toBe('broken')
+    expect(verdict(both, call('c', 'get', '21'), call('c', 'get', '12'))).toBe('violated')
+    expect(verdict(both, call('c', 'get', '1'))).toBe('violated')
   })
 
   test('an append of unknown outcome may have happened, though no read shows it', () => {
     const lost = [call('a', 'put', 'p'), invoke('b', 'append', 'q'), info('b', 'append')].flat()
     expect(verdict(lost, call('a', 'cas', ['p', 'r'], false))).toBe('holds')
     expect(verdict(lost, call('a', 'get', 'p'), call('a', 'append', 's'), call('a', 'get', 'pqs'))).toBe('holds')
-    expect(verdict(lost, call('a', 'get', 'pq'), call('a', 'get', 'p'))).toBe('broken')
+    expect(verdict(lost, call('a', 'get', 'pq'), call('a', 'get', 'p'))).toBe('violated')
   })
 })
 
@@ -56,12 +56,12 @@ describe('mutex', () => {
 
   test('one process holds it at a time', () => {
     expect(verdict(call('a', 'acquire', null), call('a', 'release', null), call('b', 'acquire', null))).toBe('holds')
-    expect(verdict(call('a', 'acquire', null), call('b', 'acquire', null))).toBe('broken')
+    expect(verdict(call('a', 'acquire', null), call('b', 'acquire', null))).toBe('violated')
   })
 
   test('it is free at first, unless the header says otherwise', () => {
     const history = historyOf(call('a', 'release', null))
-    expect(judge(history, mutex)).toBe('broken')
+    expect(judge(history, mutex)).toBe('violated')
     expect(judge({ ...history, initial: 'held' }, mutex)).toBe('holds')
   })
 
@@ -73,7 +73,7 @@ describe('mutex', () => {
   test('a release of unknown outcome may have happened', () => {
     const lost = [call('a', 'acquire', null), invoke('a', 'release'), info('a', 'release')].flat()
     expect(verdict(lost, call('b', 'acquire', null))).toBe('holds')
-    expect(verdict(lost, call('b', 'acquire', null), call('c', 'acquire', null))).toBe('broken')
+    expect(verdict(lost, call('b', 'acquire', null), call('c', 'acquire', null))).toBe('violated')
   })
 })
 
@@ -83,19 +83,19 @@ describe('queue', () => {
 
   test('first in, first out', () => {
     expect(verdict(filled, call('b', 'dequeue', 1), call('b', 'dequeue', 2), call('b', 'dequeue', null))).toBe('holds')
-    expect(verdict(filled, call('b', 'dequeue', 2))).toBe('broken')
-    expect(verdict(filled, call('b', 'dequeue', null))).toBe('broken')
+    expect(verdict(filled, call('b', 'dequeue', 2))).toBe('violated')
+    expect(verdict(filled, call('b', 'dequeue', null))).toBe('violated')
   })
 
   test('a dequeue of unknown outcome may have removed an element', () => {
     expect(verdict(filled, invoke('c', 'dequeue'), call('b', 'dequeue', 2))).toBe('holds')
-    expect(verdict(filled, call('b', 'dequeue', 2), invoke('c', 'dequeue'))).toBe('broken')
+    expect(verdict(filled, call('b', 'dequeue', 2), invoke('c', 'dequeue'))).toBe('violated')
   })
 
   test('it may begin with elements', () => {
     const history = historyOf(call('a', 'dequeue', 2), call('a', 'dequeue', 1))
     expect(judge({ ...history, initial: [2, 1] }, queue)).toBe('holds')
-    expect(judge({ ...history, initial: [1, 2] }, queue)).toBe('broken')
+    expect(judge({ ...history, initial: [1, 2] }, queue)).toBe('violated')
   })
 })
 

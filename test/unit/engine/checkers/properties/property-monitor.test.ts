@@ -34,8 +34,8 @@ function* decided(verdict: Verdict<unknown>): Sliced<Verdict<unknown>> {
   return verdict
 }
 
-const broken = (explanation: string): Verdict<unknown> => ({
-  type: 'broken',
+const violated = (explanation: string): Verdict<unknown> => ({
+  type: 'violated',
   evidence: null,
   explanation: toText(explanation),
 })
@@ -44,7 +44,7 @@ const broken = (explanation: string): Verdict<unknown> => ({
 function monitored(property: Property) {
   const monitor = new PropertyMonitor([property], cluster, {})
   for (let index = 0; index < 5; index++) monitor.observe(traceEvent(index))
-  return { firstBrokenProperty: monitor.firstBrokenProperty, verdict: monitor.finalReports()[0]!.verdict }
+  return { firstViolatedProperty: monitor.firstViolatedProperty, verdict: monitor.finalReports()[0]!.verdict }
 }
 
 describe('a safety property', () => {
@@ -52,18 +52,21 @@ describe('a safety property', () => {
     safety({ ...base, check: (_memory, event) => event.index < index || `event ${event.index}` })
 
   test('holds if no event violates it', () => {
-    expect(monitored(violatedAt(9))).toEqual({ firstBrokenProperty: null, verdict: { type: 'holds' } })
+    expect(monitored(violatedAt(9))).toEqual({ firstViolatedProperty: null, verdict: { type: 'holds' } })
   })
 
-  test('is broken by the first event that violates it', () => {
-    const { firstBrokenProperty, verdict } = monitored(violatedAt(2))
-    expect(verdict).toEqual({ type: 'broken', explanation: toText('event 2'), at: 2 })
-    expect(firstBrokenProperty).toEqual({ id: 'first', description: 'It is so.', type: 'safety', verdict })
+  test('is violated by the first event that violates it', () => {
+    const { firstViolatedProperty, verdict } = monitored(violatedAt(2))
+    expect(verdict).toEqual({ type: 'violated', explanation: toText('event 2'), at: 2 })
+    expect(firstViolatedProperty).toEqual({ id: 'first', description: 'It is so.', type: 'safety', verdict })
   })
 
   test.each<[Verdict<unknown>, object]>([
     [holds, holds],
-    [broken('the history has no order'), { type: 'broken', explanation: toText('the history has no order'), at: null }],
+    [
+      violated('the history has no order'),
+      { type: 'violated', explanation: toText('the history has no order'), at: null },
+    ],
     [unknown('the memory ran out'), unknown('the memory ran out')],
   ])('may have a check at the end that returns %j', (atEnd, verdict) => {
     expect(monitored(safety({ ...base, check: () => true, atEnd: () => decided(atEnd) })).verdict).toEqual(verdict)
@@ -72,12 +75,12 @@ describe('a safety property', () => {
   test('is not asked about a save that never began, which a trace file or a peer can claim', () => {
     const monitor = new PropertyMonitor([safetyAfterStep({ ...base, check: () => 'checked' })], cluster, {})
     monitor.observe({ type: 'synced', index: 0, atMs: 0, cause: null, node: peerId('n1') })
-    expect(monitor.firstBrokenProperty).toBeNull()
+    expect(monitor.firstViolatedProperty).toBeNull()
   })
 
-  test('stays broken whatever the check at the end returns', () => {
+  test('stays violated whatever the check at the end returns', () => {
     const property = safety({ ...base, check: () => 'at once', atEnd: () => decided(holds) })
-    expect(monitored(property).verdict).toMatchObject({ type: 'broken', at: 0 })
+    expect(monitored(property).verdict).toMatchObject({ type: 'violated', at: 0 })
   })
 })
 
@@ -90,9 +93,9 @@ describe('a liveness property', () => {
     })
 
   test('observes every event and is checked at the end', () => {
-    expect(monitored(counts(5))).toEqual({ firstBrokenProperty: null, verdict: { type: 'holds' } })
-    const verdict = { type: 'broken', explanation: toText('counted 5'), at: null }
-    expect(monitored(counts(4))).toEqual({ firstBrokenProperty: null, verdict })
+    expect(monitored(counts(5))).toEqual({ firstViolatedProperty: null, verdict: { type: 'holds' } })
+    const verdict = { type: 'violated', explanation: toText('counted 5'), at: null }
+    expect(monitored(counts(4))).toEqual({ firstViolatedProperty: null, verdict })
   })
 
   test('has a memory of its own in each monitor', () => {
@@ -115,7 +118,7 @@ describe('a reachability property', () => {
 
 test('interim reports: `always` properties hold so far, the others are undecided', () => {
   const properties = [
-    safety({ ...base, check: () => true, atEnd: () => decided(broken('no order')) }),
+    safety({ ...base, check: () => true, atEnd: () => decided(violated('no order')) }),
     liveness({ ...base, check: () => true }),
     reachability({ ...base, check: () => false }),
   ]
@@ -160,7 +163,7 @@ describe('a property that checks completed steps', () => {
   }
   const [unseen, seen] = [
     ['holds', 'unknown'],
-    ['broken', 'holds'],
+    ['violated', 'holds'],
   ]
 
   test('sees a step that saves when the save is on disk, and not before', () => {
@@ -204,7 +207,7 @@ test('a property receives the options of the protocol', () => {
   })
   const monitor = new PropertyMonitor([property], cluster, { quorum: 3 })
   monitor.observe(traceEvent(0))
-  expect(monitor.finalReports()[0]!.verdict).toMatchObject({ type: 'broken', explanation: toText('quorum 3') })
+  expect(monitor.finalReports()[0]!.verdict).toMatchObject({ type: 'violated', explanation: toText('quorum 3') })
 })
 
 describe('a property that compares a node with its state before the step', () => {
@@ -220,7 +223,7 @@ describe('a property that compares a node with its state before the step', () =>
       seen.push(before?.join())
       return true
     },
-    atEnd: ({ count }) => decided(broken(`${count} events`)),
+    atEnd: ({ count }) => decided(violated(`${count} events`)),
   })
   const monitor = new PropertyMonitor([property], { ...cluster, node: () => node }, {})
   const stepTo = (vote: number, change: object = {}) => {

@@ -22,7 +22,7 @@ const verdict = (level: IsolationLevel, ...lines: readonly string[]) => judge(le
 /** Strict serializability forbids all anomalies. */
 function anomaliesIn(...lines: readonly string[]): readonly string[] {
   const found = judge('strict-serializable', ...lines)
-  return found.type === 'broken' ? found.evidence.anomalies.map(({ name }) => name) : []
+  return found.type === 'violated' ? found.evidence.anomalies.map(({ name }) => name) : []
 }
 
 testGroundTruth('the cases of Elle', transactions)
@@ -46,7 +46,7 @@ describe('agreement with brute force', () => {
       const history = randomTransactions(new SeededRandom(seed))
       const isHeld = isExplained(history, level)
       expect(verdictOf(isolated(history, level)).type, `seed ${seed}`).toBe(
-        isHeld || undetected[level]?.includes(seed) ? 'holds' : 'broken',
+        isHeld || undetected[level]?.includes(seed) ? 'holds' : 'violated',
       )
       return isHeld
     })
@@ -56,8 +56,8 @@ describe('agreement with brute force', () => {
 })
 
 test('with read committed, a transaction depends on all that it reads, also on what it did not see at first', () => {
-  expect(verdict('read-committed', 'ok rxrx1ay1', 'ok ax1ry1')).toBe('broken')
-  expect(verdict('read-committed', 'ok ax1rx12', 'ok ax2')).toBe('broken')
+  expect(verdict('read-committed', 'ok rxrx1ay1', 'ok ax1ry1')).toBe('violated')
+  expect(verdict('read-committed', 'ok ax1rx12', 'ok ax2')).toBe('violated')
 })
 
 describe('anomalies of single reads', () => {
@@ -74,7 +74,7 @@ describe('anomalies of single reads', () => {
     ['dirty-update', ['fail ax1', 'ok ax2', 'ok rx12']],
   ] as const)('%s: %j', (name, lines) => {
     expect(anomaliesIn(...lines)).toContain(name)
-    expect(verdict('serializable', ...lines)).toBe('broken')
+    expect(verdict('serializable', ...lines)).toBe('violated')
   })
 
   test('a transaction that reads its own later append is a future read, which read committed forbids', () => {
@@ -100,7 +100,7 @@ describe('cycles', () => {
     const lost = ['ok rxax1', 'ok rxax2', 'ok rx12']
     expect(anomaliesIn(...lost)).toEqual(['lost-update', 'G-single-item'])
     expect(verdict('read-committed', ...lost)).toBe('holds')
-    expect(verdict('snapshot-isolation', ...lost)).toBe('broken')
+    expect(verdict('snapshot-isolation', ...lost)).toBe('violated')
   })
 
   test('a lost update shows even if nobody reads the result', () => {
@@ -108,7 +108,7 @@ describe('cycles', () => {
     expect(anomaliesIn(...lost)).toEqual(['lost-update', 'G2-item'])
     expect(verdict('read-committed', ...lost)).toBe('holds')
     expect(judge('snapshot-isolation', ...lost)).toMatchObject({
-      type: 'broken',
+      type: 'violated',
       explanation: readsAs('lost-update: lines 1 and 2 read [] from "x", and then each appended to it'),
     })
   })
@@ -116,7 +116,7 @@ describe('cycles', () => {
   test('a long fork: two transactions see two appends in different orders', () => {
     const fork = ['ok ax1', 'ok ay1', 'ok rx1ry', 'ok rxry1']
     expect(anomaliesIn(...fork)).toEqual(['G-nonadjacent-item'])
-    expect(verdict('snapshot-isolation', ...fork)).toBe('broken')
+    expect(verdict('snapshot-isolation', ...fork)).toBe('violated')
   })
 
   test('snapshot isolation permits write skew', () => {
@@ -124,14 +124,14 @@ describe('cycles', () => {
   })
 
   test('a transaction of unknown outcome happened if any of its appends was read', () => {
-    expect(verdict('serializable', 'info ax1ay1', 'ok rx1ry')).toBe('broken')
+    expect(verdict('serializable', 'info ax1ay1', 'ok rx1ry')).toBe('violated')
     expect(verdict('serializable', 'info ax1ay1', 'ok rxry')).toBe('holds')
   })
 
   test('the evidence is the cycle, and the explanation tells each dependency', () => {
     const found = judge('strict-serializable', 'p0 ok ax1', 'p1 ok ax2', 'p2 ok rx1', 'p3 ok rx12')
     expect(found).toMatchObject({
-      type: 'broken',
+      type: 'violated',
       evidence: {
         anomalies: [{ name: 'G-single-item-realtime', transactions: [{ process: 'p2' }, { process: 'p1' }] }],
       },

@@ -59,7 +59,7 @@ const send = (number: number, ctx: Context<typeof schema>): void => ctx.send(n2,
 const n2 = peerId('n2')
 const lie = { type: 'claim', message: null, to: null, field: 'number' } as const
 
-/** Broken as soon as n2 has received exactly these tokens. */
+/** Violated as soon as n2 has received exactly these tokens. */
 const neverHears = (...numbers: readonly number[]): ExplorationProperty => ({
   id: 'T1',
   memory: () => ({}),
@@ -68,7 +68,7 @@ const neverHears = (...numbers: readonly number[]): ExplorationProperty => ({
   checkTerminalState: () => true,
 })
 
-/** Broken when a node starts for this many times. */
+/** Violated when a node starts for this many times. */
 const neverBegins = (node: string, lives: number): ExplorationProperty => ({
   id: 'T3',
   memory: () => ({ begun: 0 }),
@@ -79,7 +79,7 @@ const neverBegins = (node: string, lives: number): ExplorationProperty => ({
   checkTerminalState: () => true,
 })
 
-/** Broken in terminal states in which n2 has received other tokens. */
+/** Violated in terminal states in which n2 has received other tokens. */
 const hears = (...numbers: readonly number[]): ExplorationProperty => ({
   id: 'T2',
   memory: () => ({}),
@@ -97,7 +97,7 @@ describe('the explored state space', () => {
     // No node started, n1 started, both started; then token 1 or 2 received; then both, in either order.
     const everything = { verdict: { type: 'holds' }, states: 2 + 2 + 2, transitions: 2 + 2 + 2 }
     expect(search('at once', [])).toMatchObject(everything)
-    expect(search('at once', [neverHears(2, 1)]).verdict.type).toBe('broken')
+    expect(search('at once', [neverHears(2, 1)]).verdict.type).toBe('violated')
   })
 
   test.each<[string, readonly number[], Partial<ExplorationBounds>]>([
@@ -109,7 +109,7 @@ describe('the explored state space', () => {
       { byzantineNodes: 1, byzantineActions: () => [[{ ...lie, value: 7 }]] },
     ],
   ])('has %s only if the bounds allow it', (_, heard, allowed) => {
-    expect(search('at once', [neverHears(...heard)], allowed).verdict.type).toBe('broken')
+    expect(search('at once', [neverHears(...heard)], allowed).verdict.type).toBe('violated')
     expect(search('at once', [neverHears(...heard)]).verdict).toEqual({ type: 'holds' })
   })
 
@@ -119,7 +119,11 @@ describe('the explored state space', () => {
         byzantineNodes: 1,
         byzantineActions: () => [[{ ...lie, value }], []],
       }).verdict.type
-    expect([verdictOf(7, 7), verdictOf('seven', 'seven'), verdictOf('seven', 2)]).toEqual(['broken', 'holds', 'broken'])
+    expect([verdictOf(7, 7), verdictOf('seven', 'seven'), verdictOf('seven', 2)]).toEqual([
+      'violated',
+      'holds',
+      'violated',
+    ])
   })
 
   test('shows properties a node before it crashes, and before it restarts', () => {
@@ -148,31 +152,31 @@ describe('the explored state space', () => {
       ...neverHears(),
       checkEvent: (_, { type }) => type !== 'lost' || 'a message was lost',
     }
-    expect(search('at once', [lostFirst], { drops: 1 }).verdict.type).toBe('broken')
+    expect(search('at once', [lostFirst], { drops: 1 }).verdict.type).toBe('violated')
     expect(search('at once', [lostFirst]).verdict).toEqual({ type: 'holds' })
   })
 
   test('has every choice of lost messages where more are in flight than the network holds', () => {
     const verdictOf = (...heard: readonly number[]) =>
       search('at once', [neverHears(...heard)], { messagesInFlightMax: 1 }).verdict.type
-    expect([verdictOf(1), verdictOf(2), verdictOf(1, 2)]).toEqual(['broken', 'broken', 'holds'])
+    expect([verdictOf(1), verdictOf(2), verdictOf(1, 2)]).toEqual(['violated', 'violated', 'holds'])
   })
 
   test('ends in states that violate the state constraint, and properties are checked there', () => {
     const verdictOf = (...heard: readonly number[]) =>
       search('at once', [neverHears(...heard)], { stateConstraint: node => node.heard.length === 0 }).verdict.type
-    expect([verdictOf(1), verdictOf(1, 2)]).toEqual(['broken', 'holds'])
+    expect([verdictOf(1), verdictOf(1, 2)]).toEqual(['violated', 'holds'])
   })
 
   test('has timers in any order, or in the order of their delays if rounds are synchronous', () => {
-    expect(search('by timers', [neverHears(2)]).verdict.type).toBe('broken')
+    expect(search('by timers', [neverHears(2)]).verdict.type).toBe('violated')
     expect(search('by timers', [neverHears(2)], { isSynchronous: true }).verdict).toEqual({ type: 'holds' })
   })
 
   test('has crashes and restarts', () => {
     const { verdict } = search('at once', [neverBegins('n2', 2)], { crashes: 1 })
     expect(verdict).toMatchObject({
-      type: 'broken',
+      type: 'violated',
       trace: [{}, {}, { fault: { type: 'crash' } }, { fault: { type: 'restart' }, index: 3 }, { cause: 3, index: 4 }],
     })
   })
@@ -181,7 +185,7 @@ describe('the explored state space', () => {
     expect(search('by timers', [hears(1, 2)], { isSynchronous: true }).verdict).toEqual({ type: 'holds' })
     for (const crashes of [0, 1]) {
       const { verdict } = search('at once', [hears(1, 2)], { crashes })
-      expect(verdict).toMatchObject({ type: 'broken', explanation: 'n2 heard 2,1' })
+      expect(verdict).toMatchObject({ type: 'violated', explanation: 'n2 heard 2,1' })
     }
     expect(search('by timers', [hears(1, 2)], { isSynchronous: true, drops: 1 }).verdict).toEqual({ type: 'holds' })
   })
@@ -305,7 +309,7 @@ describe('in Raft', () => {
   test('a mutant that votes twice elects two leaders within eleven events, starts included', () => {
     const wrong = { ...raftDecisions, ...mutants.find(({ name }) => name === 'votesTwice')!.decisions }
     const { verdict } = elect(raft({ machine: keyValue, preVote: false }, wrong), { depth: 10 })
-    expect(verdict).toMatchObject({ type: 'broken', trace: { length: 11 } })
+    expect(verdict).toMatchObject({ type: 'violated', trace: { length: 11 } })
   })
 
   test('the correct protocol elects no two leaders', () => {

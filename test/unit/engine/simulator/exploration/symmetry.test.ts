@@ -46,7 +46,7 @@ const firstComeLock: Protocol<typeof schema, Node> = {
   },
 }
 
-/** Broken when such a node gets the lock first from an unmarked one. */
+/** Violated when such a node gets the lock first from an unmarked one. */
 const neverFirst = (isMarked: boolean): ExplorationProperty<typeof schema, Node> => ({
   id: 'T1',
   memory: () => ({}),
@@ -70,5 +70,5 @@ test.each([
     properties: [neverFirst(isMarked)],
     bounds: { depth: 14, isSymmetric, requests: [{ type: 'mark' }, { type: 'offer' }] },
   })
-  expect([result.isSymmetric, result.verdict.type]).toEqual([isSymmetric, 'broken'])
+  expect([result.isSymmetric, result.verdict.type]).toEqual([isSymmetric, 'violated'])
 })

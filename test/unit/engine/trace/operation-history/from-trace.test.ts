@@ -95,6 +95,6 @@ test.each(['jepsen', 'json-lines'] as const)(
       resultOf(historyFromTrace(events)).operations.map(({ f, key }) => [f, key]),
     )
     expect(history.operations.map(({ process }) => process)).toEqual([0, 1, 0, 1, 2])
-    expect(verdictOf(linearizable(history, casRegister)).type).toBe('broken')
+    expect(verdictOf(linearizable(history, casRegister)).type).toBe('violated')
   },
 )

@@ -25,5 +25,5 @@ test('[majority-commit] [snapshot-integrity] hold when one step commits the join
     },
   })
   expect(commits).toEqual([['committed', 'compacted', 'configurationChanged', 'committed']])
-  expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })

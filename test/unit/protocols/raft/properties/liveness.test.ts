@@ -42,7 +42,7 @@ describe('[check-quorum] a leader without replies from a quorum', () => {
 
 test('[progress] without pre-vote and check-quorum, a removed server may disrupt the cluster forever (§6)', () => {
   const { properties } = runExperiment({ lab, seed: 4, options: { preVote: false, checkQuorum: false } })
-  expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+  expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })
 
 test('[progress] the time to recover grows with the election timeout', { tags: ['extended'] }, () => {
@@ -51,11 +51,11 @@ test('[progress] the time to recover grows with the election timeout', { tags: [
       ...withFaultSchedule(lab, defaultFaultSchedule, seed),
       options: { electionTimeoutMs: [2_000, 4_000] },
     })
-    expect(properties.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+    expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
   }
 })
 
-test('[progress] is broken by a leader that stops committing after its first entries', () => {
+test('[progress] is violated by a leader that stops committing after its first entries', () => {
   const quorumMatchIndex: RaftDecisions['quorumMatchIndex'] = (...acknowledged) =>
     Math.min(20, raftDecisions.quorumMatchIndex(...acknowledged))
   const mutants = [{ name: 'stalls', description: '', breaks: 'progress', decisions: { quorumMatchIndex } }]

@@ -3,27 +3,27 @@
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { english } from '../../../locales/translator.ts'
-import { PropertyBrokenEvent } from '../events.ts'
+import { PropertyViolatedEvent } from '../events.ts'
 
-export class BrokenPropertyEvents {
+export class ViolatedPropertyEvents {
   readonly #host: HTMLElement
-  #last: { readonly run: Run; readonly brokenIds: readonly string[] } | null = null
+  #last: { readonly run: Run; readonly violatedIds: readonly string[] } | null = null
 
   constructor(host: HTMLElement) {
     this.#host = host
   }
 
   update({ run, propertyReports }: LabSession): void {
-    const knownIds = this.#last?.run === run ? this.#last.brokenIds : []
-    const brokenIds: string[] = []
+    const knownIds = this.#last?.run === run ? this.#last.violatedIds : []
+    const violatedIds: string[] = []
     for (const { id, verdict } of propertyReports) {
-      if (verdict.type !== 'broken') continue
-      brokenIds.push(id)
+      if (verdict.type !== 'violated') continue
+      violatedIds.push(id)
       if (!knownIds.includes(id))
         this.#host.dispatchEvent(
-          new PropertyBrokenEvent({ id, verdict: 'broken', evidence: english(verdict.explanation) }),
+          new PropertyViolatedEvent({ id, verdict: 'violated', evidence: english(verdict.explanation) }),
         )
     }
-    this.#last = { run, brokenIds }
+    this.#last = { run, violatedIds }
   }
 }
