@@ -1,12 +1,14 @@
-// Serves the built site, and injects meta tags that point each page at this relay.
+// Serves the built site with compression and caching, and injects meta tags that point each page at this relay.
 
-import { readdirSync, statSync } from 'node:fs'
-import { open } from 'node:fs/promises'
+import { createHash } from 'node:crypto'
+import { createReadStream, readdirSync, statSync } from 'node:fs'
+import { stat } from 'node:fs/promises'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { join, posix, relative, sep } from 'node:path'
-import type { Readable } from 'node:stream'
+import { join, posix, sep } from 'node:path'
+import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import sirv from 'sirv'
+import { createGzip } from 'node:zlib'
+import { lookup } from 'mrmime'
 import { primaryPoolQuery } from '../network/network-adapters/relay-protocol.ts'
 import { relayMetaName, siteMetaName } from '../network/room/site.ts'
 
@@ -20,68 +22,133 @@ export interface SiteOptions {
   readonly sharedAddress: () => string | null
 }
 
+/** `site` is the same at every address of the relay, so an instructor on `localhost` meets the class. */
+export function createSiteHandler(options: SiteOptions): PageHandler {
+  const isIndexed = indexFolder(options.folder)
+  const compress = compressionCache()
+
+  async function serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const path = requestPath(request).replace(/\/$/, '/index.html')
+    const file = isIndexed(path) ? await describeFile(path, options) : null
+    if (file === null) return sendNotFound(response)
+    const headers = {
+      etag: file.etag,
+      vary: 'accept-encoding',
+      'cache-control': hasContentHash(path) ? 'public, max-age=31536000, immutable' : 'no-cache',
+      ...(!isPage(path) && { 'access-control-allow-origin': '*' }), // Other sites embed the elements.
+    }
+    if (request.headers['if-none-match']?.includes(file.etag)) return void response.writeHead(304, headers).end()
+    const isCompressed = isCompressible(file) && acceptsGzip(request)
+    const body = isCompressed ? await compress(path, file) : file
+    response.writeHead(200, {
+      ...headers,
+      'content-type': file.type,
+      'content-length': body.length,
+      ...(isCompressed && { 'content-encoding': 'gzip' }),
+    })
+    if (request.method === 'HEAD') response.end()
+    else send(body, response)
+  }
+  return (request, response) => void serve(request, response).catch(() => response.destroy())
+}
+
 /**
- * `site` is the same at every address of the relay, so an instructor on `localhost` meets the class.
- *
- * Only indexed files are served. A miss rebuilds the index if the folder's top level has changed, which is how the API
+ * Only indexed paths are served. A miss rebuilds the index if the folder's top level has changed, which is how the API
  * reference appears after `npm start` has begun serving.
  */
-export function createSiteHandler(options: SiteOptions): PageHandler {
-  let indexedMs = statSync(options.folder).mtimeMs
-  let serve = indexSite(options)
-  function reindexIfChanged(): boolean {
+function indexFolder(folder: string): (path: string) => boolean {
+  const list = () =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .map(file => `/${file.replaceAll(sep, '/')}`)
+      .filter(path => !/\/\.(?!well-known\/)/.test(path))
+  let indexedMs = statSync(folder).mtimeMs
+  let paths = new Set(list())
+  return path => {
+    if (paths.has(path)) return true
     try {
-      const { mtimeMs } = statSync(options.folder)
+      const { mtimeMs } = statSync(folder)
       if (mtimeMs === indexedMs) return false
       indexedMs = mtimeMs
-      serve = indexSite(options)
-      return true
+      paths = new Set(list())
     } catch {
-      return false // A build is deleting files. Keep the old index until the next change.
+      // A build is deleting files. Keep the old index until the next change.
     }
-  }
-  return (request, response) => {
-    const notFound = () => sendNotFound(response)
-    serve(request, response, () => (reindexIfChanged() ? serve(request, response, notFound) : notFound()))
+    return paths.has(path)
   }
 }
 
-function indexSite({ folder, site, hasFailover, sharedAddress }: SiteOptions) {
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  const pages = new Set(files.map(file => `/${relative('', file).split(sep).join('/')}`).filter(isPage))
-  const serveFile = sirv(folder, {
-    etag: true,
-    extensions: [],
-    setHeaders: response => response.setHeader('access-control-allow-origin', '*'), // Other sites embed the elements.
+interface Body {
+  readonly length: number
+  read(): Readable
+}
+
+interface SiteFile extends Body {
+  readonly type: string
+  readonly etag: string
+}
+
+/** Returns null for a folder, and for a file that was deleted after indexing. */
+async function describeFile(path: string, options: SiteOptions): Promise<SiteFile | null> {
+  const file = join(options.folder, path)
+  const stats = await stat(file).catch(() => null)
+  if (!stats?.isFile()) return null
+  const tags = isPage(path) && stats.size > 0 ? metaTags(path, options) : ''
+  return {
+    type: isPage(path) ? 'text/html; charset=utf-8' : (lookup(path) ?? 'application/octet-stream'),
+    etag: `W/"${createHash('sha1').update(`${stats.size} ${stats.mtimeMs} ${tags}`).digest('base64url')}"`,
+    length: stats.size + Buffer.byteLength(tags),
+    read: () =>
+      tags === '' ? createReadStream(file) : Readable.from(withTagsInHead(file, tags), { objectMode: false }),
+  }
+}
+
+/** Matches Vite's `assets/NAME-HASH.js`. A suffix that could be a word or a date does not count, since that file may change. */
+const hasContentHash = (path: string): boolean =>
+  /.[A-Z]|\d[a-z]/.test(/^\/assets\/.+-([\w-]{8})\.(?:css|js|wasm)$/.exec(path)?.[1] ?? '')
+
+const compressedFileBytesMax = 32 * 1024 * 1024
+
+const isCompressible = ({ type, length }: SiteFile): boolean =>
+  /^text\/|[/+](json|wasm|xml)$/.test(type) && length <= compressedFileBytesMax
+
+/** Browsers do not accept Brotli over plain HTTP, which is how a class on a local network is served. */
+const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
+  /\bgzip\b(?!\s*;\s*q=0(?!\.\d*[1-9]))/i.test(headers['accept-encoding'] ?? '')
+
+/** A whole class requests the same files at once, so each is compressed only once. The site's size bounds the cache. */
+function compressionCache(): (path: string, file: SiteFile) => Promise<Body> {
+  const entries = new Map<string, { readonly etag: string; readonly body: Promise<Body> }>()
+  return (path, file) => {
+    const entry = entries.get(path)
+    if (entry?.etag === file.etag) return entry.body
+    const body = gzip(file)
+    entries.set(path, { etag: file.etag, body })
+    body.catch(() => entries.delete(path))
+    return body
+  }
+}
+
+async function gzip(file: Body): Promise<Body> {
+  const chunks: Buffer[] = []
+  await pipeline(file.read(), createGzip(), async compressed => {
+    for await (const chunk of compressed) chunks.push(chunk)
   })
-  return (request: IncomingMessage, response: ServerResponse, onMiss: () => void): void => {
-    const path = requestPath(request)
-    const page = path.endsWith('/') ? `${path}index.html` : path
-    if (pages.has(page))
-      return void servePage({ folder, page, site, hasFailover, sharedAddress: sharedAddress() }, response)
-    delete request.headers.range // sirv throws on invalid ranges, and RFC 9110 §14.2 lets us ignore them.
-    const onPipe = (file: Readable) => {
-      file.on('error', () => response.destroy()) // The file was deleted after indexing.
-      response.on('close', () => file.destroy()) // `pipe` leaves the file open when a download is aborted.
-      if (request.method !== 'HEAD') return endWithLastByte(file, response)
-      file.destroy() // sirv would read the whole file for a HEAD request.
-      response.end()
-    }
-    response.on('pipe', onPipe)
-    serveFile(request, response, () => {
-      response.off('pipe', onPipe)
-      onMiss()
-    })
-  }
+  return { length: chunks.reduce((sum, { length }) => sum + length, 0), read: () => Readable.from(chunks) }
 }
 
-/** `pipe` ends the response one read later. A request arriving in between would be refused as pipelined. */
-function endWithLastByte(file: Readable, response: ServerResponse): void {
-  let remainingBytes = Number(response.getHeader('content-length'))
-  file.on('data', ({ length }: Uint8Array) => {
+/** Streams the body, so that a stalled client does not hold a whole copy in memory. */
+function send(body: Body, response: ServerResponse): void {
+  if (response.req.socket.destroyed) return
+  const stream = body.read()
+  stream.on('error', () => response.destroy())
+  response.on('close', () => stream.destroy())
+  stream.pipe(response)
+  // `pipe` would end the response one read after the last byte. A request arriving in between would be refused as pipelined.
+  let remainingBytes = body.length
+  stream.on('data', ({ length }: Uint8Array) => {
     remainingBytes -= length
     if (remainingBytes > 0) return
-    file.unpipe(response)
+    stream.unpipe(response)
     response.end()
   })
 }
@@ -98,26 +165,6 @@ export function requestPath(request: IncomingMessage): string {
   }
 }
 
-interface ServedPage {
-  readonly folder: string
-  readonly page: string
-  readonly site: string
-  readonly hasFailover: boolean
-  readonly sharedAddress: string | null
-}
-
-/** Streams the page, so that a stalled client does not hold a whole copy in memory. */
-async function servePage(served: ServedPage, response: ServerResponse): Promise<void> {
-  const { folder, page, site, hasFailover, sharedAddress } = served
-  const file = await open(join(folder, page)).catch(() => null)
-  if (file === null) return sendNotFound(response) // The page was deleted after indexing.
-  response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-cache' })
-  const tags = `${relayMetaTag(page, hasFailover)}<meta name="${siteMetaName}" content="${site}">${sharedAddressMetaTag(sharedAddress, page)}`
-  if (response.req.method === 'HEAD') response.end()
-  else await pipeline(withTagsInHead(file.createReadStream(), tags), response).catch(() => response.destroy())
-  await file.close()
-}
-
 /**
  * Everything before the content of a page's head. Each of these tags is optional, and the parser opens the head by itself
  * when it meets a `<meta>`. Nothing may precede the doctype, or the page would render in quirks mode.
@@ -126,14 +173,17 @@ const pagePreamble =
   /^(?:\xef\xbb\xbf)?(?:[\t\n\f\r ]*(?:<!--.*?-->|<\?[^>]*>|<!doctype[^>]*>|<(?:html|head)(?=[\s/>])(?:"[^"]*"|'[^']*'|[^"'>])*>))*/is
 
 /** The preamble must be within the first 64 kB chunk. */
-async function* withTagsInHead(chunks: AsyncIterable<Buffer>, tags: string): AsyncGenerator<Uint8Array> {
+async function* withTagsInHead(page: string, tags: string): AsyncGenerator<Uint8Array> {
   let isFirst = true
-  for await (const chunk of chunks) {
+  for await (const chunk of createReadStream(page)) {
     const at = isFirst ? pagePreamble.exec(chunk.toString('latin1'))?.[0].length : undefined
     isFirst = false
     yield at === undefined ? chunk : Buffer.concat([chunk.subarray(0, at), Buffer.from(tags), chunk.subarray(at)])
   }
 }
+
+const metaTags = (page: string, { site, hasFailover, sharedAddress }: SiteOptions): string =>
+  `${relayMetaTag(page, hasFailover)}<meta name="${siteMetaName}" content="${site}">${sharedAddressMetaTag(sharedAddress(), page)}`
 
 /** The URL is relative, so that it also works under a proxy's path prefix. */
 const relayMetaTag = (page: string, hasFailover: boolean): string =>
@@ -143,5 +193,4 @@ const relayMetaTag = (page: string, hasFailover: boolean): string =>
 const sharedAddressMetaTag = (address: string | null, page: string): string =>
   address === null ? '' : `<meta name="tabswarm-shared-address" content="${address}${page.slice(1)}">`
 
-/** Excludes dotfiles, as sirv does. */
-const isPage = (path: string): boolean => path.endsWith('.html') && !path.includes('/.')
+const isPage = (path: string): boolean => path.endsWith('.html')

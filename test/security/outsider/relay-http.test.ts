@@ -3,9 +3,9 @@
 
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
-import { ReadStream, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import type { IncomingMessage } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -104,14 +104,16 @@ it.each([
 
 it('survives a HEAD request from a client that reads slowly', async () => {
   await start()
-  const pipe = vi.spyOn(ReadStream.prototype, 'pipe')
-  onTestFinished(() => pipe.mockRestore())
-  const holdBack = (message: unknown) =>
-    vi.spyOn((message as { socket: Socket }).socket, 'write').mockReturnValue(false)
+  let answer: ServerResponse | undefined
+  const holdBack = (message: unknown) => {
+    const { socket, response } = message as { socket: Socket; response: ServerResponse }
+    vi.spyOn(socket, 'write').mockReturnValue(false)
+    answer = response
+  }
   subscribe('http.server.request.start', holdBack)
   onTestFinished(() => void unsubscribe('http.server.request.start', holdBack))
   void request(download.replace('GET', 'HEAD'))
-  await eventually(() => (pipe.mock.contexts[0] as ReadStream | undefined)?.closed).toBe(true)
+  await eventually(() => answer?.writableEnded).toBe(true)
 })
 
 it('closes the files of downloads that were aborted', async () => {

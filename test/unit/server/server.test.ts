@@ -279,7 +279,7 @@ describe('a relay', () => {
     const script = `http://127.0.0.1:${relay.port}/a.js`
     expect((await fetch(script, { headers: { range: 'bytes=5-2' } })).status).toBe(200)
     await rm(join(folder, 'a.js'))
-    await expect(fetch(script)).rejects.toThrow()
+    expect((await fetch(script)).status).toBe(404)
   })
   it('does not overwrite a key file that it cannot read', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'tabswarm-key-'))
