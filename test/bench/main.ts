@@ -1,6 +1,8 @@
 // `npm run bench NAME`: runs one benchmark, and exits with 1 if it misses a target.
 
-/** Each loads only what it measures: a heap full of what others need makes every collection of garbage dearer. */
+import { installLibraries } from './install-libraries.ts'
+
+/** Each benchmark is loaded on demand, because a larger heap would slow down garbage collection. */
 const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   simulator: async () => (await import('./simulator.ts')).simulatorBench(),
   gossip: async () => (await import('./gossip.ts')).gossipBench(),
@@ -22,5 +24,6 @@ if (bench === undefined) {
   console.error(`bench: expected one of ${Object.keys(benches).join(', ')}, got '${name}'`)
   process.exit(2)
 }
-// At once: a server that another library needed may have timers that nobody can stop.
+if (['documents', 'swarm'].includes(name)) installLibraries()
+// Exit explicitly, because the other libraries' servers leave timers running.
 process.exit((await bench()) ? 0 : 1)
