@@ -3,7 +3,7 @@
 import type { Language } from '../../src/locales/languages.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { openingQuestionOf, titleOf } from '../course/render-chapter.ts'
-import { loadHighlighter } from '../docs/highlight.ts'
+import { highlight } from '../docs/highlight.ts'
 import { escapeHtml } from '../shared/escape-html.ts'
 import { createMarkdownParser } from '../shared/markdown.ts'
 import { renderSitePage } from '../shared/site-page.ts'
@@ -22,7 +22,7 @@ interface AssignmentsPage {
   chapterTitleOf(chapter: string): string
 }
 
-export async function renderAssignmentsPage(page: AssignmentsPage): Promise<string> {
+export function renderAssignmentsPage(page: AssignmentsPage): string {
   const { language, name, t, sourceOf } = page
   const render = name === listName ? renderList : name === apiName ? renderApi : renderAssignment
   const script = name === listName ? 'list-page' : name === apiName ? null : 'assignment-page'
@@ -37,30 +37,28 @@ export async function renderAssignmentsPage(page: AssignmentsPage): Promise<stri
     scripts: script === null ? [] : [`demo/assignments/${script}.ts`],
     // The sandbox could otherwise navigate to another site.
     contentSecurityPolicy: "frame-src 'self'",
-    body: await render(page),
+    body: render(page),
   })
 }
 
 /** The list goes before the first section of its Markdown. */
-async function renderList({ sourceOf }: AssignmentsPage): Promise<string> {
+function renderList({ sourceOf }: AssignmentsPage): string {
   const items = Object.keys(assignmentChapters).map(
     name => `<li><a href="./${name}.html">${escapeHtml(titleOf(sourceOf(name)))}</a><span data-progress-of="${name}"></span>
       <p>${openingQuestionOf(sourceOf(name))}</p></li>`,
   )
-  const text = await renderMarkdown(sourceOf(listName))
+  const text = renderMarkdown(sourceOf(listName))
   const list = `<ol class="contents" data-pagefind-ignore>${items.join('\n')}</ol>`
   return `<main class="column" data-pagefind-body>${text.replace('<h2>', heading => list + heading)}</main>`
 }
 
-const renderApi = async (page: AssignmentsPage): Promise<string> =>
-  `<main class="column" data-pagefind-body>${renderListLink(page)}${await renderMarkdown(page.sourceOf(apiName))}</main>`
+const renderApi = (page: AssignmentsPage): string =>
+  `<main class="column" data-pagefind-body>${renderListLink(page)}${renderMarkdown(page.sourceOf(apiName))}</main>`
 
-async function renderAssignment(page: AssignmentsPage): Promise<string> {
+function renderAssignment(page: AssignmentsPage): string {
   const { language, name, t, sourceOf, chapterTitleOf } = page
   const chapter = assignmentChapters[name]!
-  const [handout, api] = await Promise.all(
-    [name, apiName].map(one => renderMarkdown(sourceOf(one).replace(/^# .*/, ''))),
-  )
+  const [handout, api] = [name, apiName].map(one => renderMarkdown(sourceOf(one).replace(/^# .*/, '')))
   return `<main class="assignment" data-assignment="${name}" data-pagefind-body>
       <header>
         <h1>${escapeHtml(titleOf(sourceOf(name)))}</h1>
@@ -75,8 +73,7 @@ async function renderAssignment(page: AssignmentsPage): Promise<string> {
 const renderListLink = ({ t }: AssignmentsPage): string =>
   `<a href="./${listName}.html" data-pagefind-ignore>${escapeHtml(t('All assignments'))}</a>`
 
-async function renderMarkdown(source: string): Promise<string> {
-  const highlight = await loadHighlighter(['ts', 'python'])
+function renderMarkdown(source: string): string {
   const parser = createMarkdownParser()
   parser.renderer.rules.fence = (tokens, index) => highlight(tokens[index]!.content, tokens[index]!.info.split(' ')[0]!)
   // A wide table scrolls, and keyboard users can only scroll what they can focus.

@@ -1,6 +1,6 @@
 // Connects the course to the glossary: a page that lists every term, and definitions for the terms that a chapter emphasizes.
 
-import { type Term, termSplitter } from '../../src/lab/glossary-terms.ts'
+import { isFormOf, type Term } from '../../src/lab/glossary-terms.ts'
 import { escapeHtml } from '../shared/escape-html.ts'
 
 /** A word with several meanings, such as "partition", is defined only in a chapter that introduces one of them. */
@@ -10,13 +10,6 @@ export function defineEmphasizedTerms(html: string, chapter: string, glossary: r
     const term = candidates.length === 1 ? candidates[0] : candidates.find(term => term.chapter === chapter)
     return term ? `<swarm-term definition="${escapeHtml(term.definition)}">${emphasis}</swarm-term>` : emphasis
   })
-}
-
-function isFormOf(term: Term, text: string): boolean {
-  // Compiling a pattern for every term would slow down the build.
-  if (!term.forms.some(form => text.toLowerCase().startsWith(form.slice(0, 3).toLowerCase()))) return false
-  const [first, ...rest] = termSplitter([term])(text)
-  return typeof first === 'object' && rest.length === 0
 }
 
 export function renderGlossary(

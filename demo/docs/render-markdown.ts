@@ -1,7 +1,7 @@
 // Renders a documentation page's Markdown, with heading anchors, highlighted code and live examples.
 
 import { createMarkdownParser } from '../shared/markdown.ts'
-import { loadHighlighter } from './highlight.ts'
+import { highlight } from './highlight.ts'
 
 export interface Heading {
   readonly id: string
@@ -51,10 +51,9 @@ const codeBlocksIn = (tokens: readonly Token[]): CodeBlock[] =>
 
 export const codeBlocksOf = (source: string): CodeBlock[] => codeBlocksIn(parser.parse(source, {}))
 
-export async function renderMarkdown(source: string): Promise<Article & { readonly hasLiveExample: boolean }> {
+export function renderMarkdown(source: string): Article & { readonly hasLiveExample: boolean } {
   const tokens = parser.parse(source, {})
   const blocks = codeBlocksIn(tokens)
-  const highlight = await loadHighlighter(blocks.map(({ language }) => language))
   const headings: Heading[] = []
   for (const [index, token] of tokens.entries()) {
     if (token.type === 'heading_open') headings.push(addAnchor(token, tokens[index + 1]!, tokens[index + 2]!, headings))

@@ -12,7 +12,7 @@ import {
   customElementsManifest,
   vsCodeHtmlData,
 } from '../../src/tooling/manifest/custom-elements-manifest.ts'
-import { loadHighlighter } from '../docs/highlight.ts'
+import { highlight } from '../docs/highlight.ts'
 import { docsFolder, referenceModules, referencePathOf, renderDocsLayout } from '../docs/render-layout.ts'
 import type { ApiSymbol } from '../search/search-site.ts'
 import { escapeHtml } from '../shared/escape-html.ts'
@@ -39,7 +39,6 @@ const movedGuides = {
 }
 
 const sidebar = docsSidebar()
-const highlight = await loadHighlighter(['ts', 'html', 'sh'])
 
 class SiteTheme extends DefaultTheme {
   override render(page: PageEvent<Reflection>): string {

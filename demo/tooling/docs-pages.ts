@@ -32,9 +32,7 @@ export const docs = generatePages(docsFolder, () => {
 
   async function render(slug: string, path: string): Promise<string> {
     const element = slug.startsWith('swarm-') ? elements().find(({ tagName }) => tagName === slug) : undefined
-    const article = await renderMarkdown(
-      `${includeFiles(sources.get(slug)!)}\n${element ? describeElement(element) : ''}`,
-    )
+    const article = renderMarkdown(`${includeFiles(sources.get(slug)!)}\n${element ? describeElement(element) : ''}`)
     return renderDocsLayout({
       path,
       article,

@@ -25,8 +25,12 @@ export function searchPlugin(): Plugin {
   let files: Promise<readonly pagefind.IndexFile[]> | undefined
   return {
     name: 'search',
+    // Pagefind runs in its own process, so it can index the pages while Vite bundles them.
+    buildStart() {
+      if (this.environment.mode === 'build') files = buildIndex()
+    },
     async generateBundle() {
-      for (const { path, content } of await buildIndex())
+      for (const { path, content } of await files!)
         this.emitFile({ type: 'asset', fileName: `pagefind/${path}`, source: content })
       const license = readFileSync(join(repositoryRoot, 'node_modules/pagefind/LICENSE/LICENSE'))
       this.emitFile({ type: 'asset', fileName: 'pagefind/license.txt', source: license })
@@ -51,26 +55,29 @@ export function searchPlugin(): Plugin {
 }
 
 async function buildIndex(): Promise<readonly pagefind.IndexFile[]> {
-  const labs = await loadLabs()
   const index = checked(await pagefind.createIndex({ keepIndexUrl: true })).index!
+  const additions: Promise<{ readonly errors: readonly string[] }>[] = []
   try {
     for (const language of languages) {
-      const addPage = async (section: SearchSection, path: string, html: string) => {
+      const addPage = (section: SearchSection, path: string, html: string) => {
         const content = html.replace(
           /<html[^>]*>/,
           `<html lang="${language}" data-pagefind-filter="section:${section}">`,
         )
         // Pagefind keeps one record per URL, across all languages.
-        checked(await index.addHTMLFile({ url: `${path}?lang=${language}`, content }))
+        additions.push(index.addHTMLFile({ url: `${path}?lang=${language}`, content }))
       }
       // The docs are only in English, but readers of every language must find them.
-      for (const [path, render] of docs.pages()) await addPage('docs', path, await render())
+      for (const [path, render] of docs.pages()) addPage('docs', path, await render())
       for (const [path, render] of course.pages())
-        if (path.includes(`/${language}/`)) await addPage('course', path, await render())
+        if (path.includes(`/${language}/`)) addPage('course', path, await render())
       for (const [path, render] of assignments.pages())
-        if (path.includes(`/${language}/`)) await addPage('assignments', path, await render())
-      for (const record of await labRecords(labs, language)) checked(await index.addCustomRecord(record))
+        if (path.includes(`/${language}/`)) addPage('assignments', path, await render())
     }
+    const labs = await loadLabs()
+    for (const language of languages)
+      for (const record of await labRecords(labs, language)) additions.push(index.addCustomRecord(record))
+    for (const result of await Promise.all(additions)) checked(result)
     return checked(await index.getFiles()).files.filter(({ path }) => !unusedFiles.test(path))
   } finally {
     await index.deleteIndex()

@@ -31,7 +31,7 @@ export function termSplitter(terms: readonly Term[]): (text: string) => Segment[
   const forms = terms
     .flatMap(term => term.forms.map(form => ({ form, term })))
     .sort((a, b) => b.form.length - a.form.length)
-  const alternatives = forms.map(({ form }) => `(${form.split(' ').map(wordPattern).join('\\s')})`)
+  const alternatives = forms.map(({ form }) => `(${formPattern(form)})`)
   const pattern = new RegExp(`(?<![\\p{L}\\d_-])(?:${alternatives.join('|')})(?![\\p{L}\\d_-])`, 'giu')
   return text => {
     const segments: Segment[] = []
@@ -44,6 +44,14 @@ export function termSplitter(terms: readonly Term[]): (text: string) => Segment[
     return [...segments, text.slice(end)].filter(segment => segment !== '')
   }
 }
+
+/** Whether the whole text is one of the term's forms. */
+export function isFormOf({ forms }: Term, text: string): boolean {
+  const initial = text.charAt(0).toLowerCase() // Compiling a pattern for every form would slow down the site's build.
+  return forms.some(form => form[0]!.toLowerCase() === initial && new RegExp(`^${formPattern(form)}$`, 'i').test(text))
+}
+
+const formPattern = (form: string): string => form.split(' ').map(wordPattern).join('\\s')
 
 /** Any word may be plural, because Spanish and Portuguese adjectives agree with their nouns. */
 const wordPattern = (word: string): string => `${word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?:e?s)?`

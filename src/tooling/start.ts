@@ -48,6 +48,8 @@ async function buildSiteIfStale(): Promise<boolean> {
   console.error('Building the site...')
   // Source maps would delay the start, and `npm run dev` is the better tool for debugging.
   const succeeded = await runNode(
+    '--min-semi-space-size=64', // The build creates many short-lived objects.
+    '--max-semi-space-size=64',
     'node_modules/vite/bin/vite.js',
     'build',
     '--logLevel',

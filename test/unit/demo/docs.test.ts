@@ -79,9 +79,9 @@ test('live examples use only public elements and their documented attributes', (
   }
 })
 
-test('code is highlighted and escaped, and repeated headings get distinct anchors', async () => {
-  const { html, headings } = await renderMarkdown("# A\n\n## Use `x.y`\n\n## Use `x.y`\n\n```ts\nconst a = '<b>'\n```")
+test('code is highlighted and escaped, and repeated headings get distinct anchors', () => {
+  const { html, headings } = renderMarkdown("# A\n\n## Use `x.y`\n\n## Use `x.y`\n\n```ts\nconst a = '<b>'\n```")
   expect(headings.map(({ id }) => id)).toEqual(['use-xy', 'use-xy-1'])
-  expect(html).toContain('<span class="keyword">const</span>')
+  expect(html).toContain('<span class="hljs-keyword">const</span>')
   expect(html).not.toContain('<b>')
 })
