@@ -1,9 +1,9 @@
-// Playwright projects. test/support/run.ts assigns them to tiers.
+// Playwright projects. test/support/steps.ts assigns them to tiers.
 
 import { defineConfig } from '@playwright/test'
 import { loopbackLaunch, loopbackPermissions } from './test/e2e/network/test-page-server.ts'
-import { isEndurance } from './test/support/endurance.ts'
 import { findHeadlessShell } from './test/support/find-chromium.ts'
+import { currentTier, filesOutsideTier, tiersAfter } from './test/support/tiers.ts'
 
 /** Tests that need a hidden tab, the back-forward cache or a profile on disk launch a full Chromium themselves. */
 const shell = findHeadlessShell()
@@ -12,6 +12,7 @@ const journeys = 'e2e/journeys/*.spec.ts'
 const network = 'e2e/{documents,network}/**/*.spec.ts'
 /** These measure CPU time or saturate the machine, so nothing else should run at the same time. */
 const exclusive = '{loading-time,many-tabs,lesson}.spec.ts'
+const laterFiles = filesOutsideTier(currentTier)
 
 export default defineConfig({
   testDir: 'test/e2e',
@@ -19,12 +20,15 @@ export default defineConfig({
   globalSetup: './test/e2e/build-pages.ts',
   snapshotPathTemplate: '{testDir}/{testFileDir}/goldens/{arg}{ext}',
   outputDir: 'test-results/playwright',
-  grepInvert: isEndurance ? [] : /@endurance/,
+  testIgnore: laterFiles,
+  grepInvert: tiersAfter(currentTier).map(tier => new RegExp(`@${tier}\\b`)),
+  // A test that needs the retry is reported as flaky, which is a bug to fix.
+  retries: currentTier === 'ci' ? 1 : 0,
   // Network tests mostly wait and page tests mostly compute, so this mix keeps two cores busy.
   workers: 3,
   projects: [
-    { name: 'network', testMatch: network, testIgnore: exclusive, workers: 1 },
-    { name: 'pages', testIgnore: [journeys, network, exclusive], workers: 2 },
+    { name: 'network', testMatch: network, testIgnore: [...laterFiles, exclusive], workers: 1 },
+    { name: 'pages', testIgnore: [...laterFiles, journeys, network, exclusive], workers: 2 },
     { name: 'journeys', testMatch: journeys, fullyParallel: true, workers: 2 },
     { name: 'exclusive', testMatch: exclusive, workers: 1 },
   ],
@@ -34,6 +38,9 @@ export default defineConfig({
   reporter: 'list',
   use: {
     browserName: 'chromium',
+    // Recording the DOM and the screen throughout would slow down every test.
+    trace: { mode: 'retain-on-first-failure', snapshots: false, screenshots: false },
+    screenshot: 'only-on-failure',
     actionTimeout: 90_000,
     launchOptions: shell === null ? loopbackLaunch : { ...loopbackLaunch, executablePath: shell },
     permissions: [...loopbackPermissions],

@@ -1,4 +1,4 @@
-// Vitest projects. test/support/run.ts assigns them to tiers.
+// Vitest projects. test/support/steps.ts assigns them to tiers.
 
 import { availableParallelism } from 'node:os'
 import { playwright } from '@vitest/browser-playwright'
@@ -7,6 +7,7 @@ import { labCodePlugin } from './src/tooling/lab-code/plugin.ts'
 import { labSourcesPlugin } from './src/tooling/lab-sources-plugin.ts'
 import { localesPlugin } from './src/tooling/locales/plugin.ts'
 import { chromiumFlags, findChromium, findHeadlessShell } from './test/support/find-chromium.ts'
+import { currentTier, filesOutsideTier } from './test/support/tiers.ts'
 
 const chromium = findHeadlessShell() ?? findChromium()
 
@@ -14,11 +15,17 @@ const browserTests = 'test/**/*.browser.test.ts'
 const networkTests = 'test/unit/{network,server,services}/**/*.test.ts'
 const securityTests = 'test/security/**/*.test.ts'
 
-const tags = [{ name: 'extended', description: 'A unit test that is too slow for `npm test`.' }]
+const inTier = {
+  tags: [
+    { name: 'ci', description: 'Too slow for `npm test`.' },
+    { name: 'full', description: 'Runs only in `npm run test:full`.' },
+  ],
+  exclude: ['**/node_modules', ...filesOutsideTier(currentTier)],
+}
 
 const inNode = {
-  tags,
-  exclude: [browserTests],
+  ...inTier,
+  exclude: [...inTier.exclude, browserTests],
   testTimeout: 60_000,
   execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'], // Fewer garbage collections save about 10%.
 }
@@ -51,7 +58,7 @@ export default defineConfig({
           ...inNode,
           name: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: [browserTests, networkTests, securityTests],
+          exclude: [...inTier.exclude, browserTests, networkTests, securityTests],
           isolate: false, // Each worker loads and optimizes the labs only once.
           execArgv: [...inNode.execArgv, '--import', 'tsx'],
           server: { deps: { external: nativeModules } },
@@ -61,6 +68,7 @@ export default defineConfig({
       { test: { ...isolated, name: 'security', include: [securityTests] } },
       {
         test: {
+          ...inTier,
           name: 'package',
           include: ['test/e2e/package/*.check.ts'],
           globalSetup: 'test/e2e/package/pack.setup.ts',
@@ -72,6 +80,7 @@ export default defineConfig({
         plugins: [localesPlugin()],
         optimizeDeps: { noDiscovery: true, include: ['@lingui/core', '@lingui/message-utils/compileMessage'] }, // Discovering a dependency late would reload the page mid-test.
         test: {
+          ...inTier,
           name: 'chromium',
           include: [browserTests],
           testTimeout: 120_000,

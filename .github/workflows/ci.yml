@@ -29,9 +29,11 @@ jobs:
       - name: Install dependencies and run the tests
         run: .ci/run
       - uses: actions/upload-artifact@v5
-        if: failure()
+        if: always() # A flaky test leaves a trace without failing the job.
         with:
           name: test-results
-          path: test-results
+          path: |
+            test-results
+            !test-results/*/pages
           if-no-files-found: ignore
           retention-days: 7

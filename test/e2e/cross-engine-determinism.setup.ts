@@ -1,7 +1,7 @@
 // Before the tests in Chromium: Node gives its answers, for the browser to compare with its own.
 
 import type { TestProject } from 'vitest/node'
-import { isInSample } from '../support/endurance.ts'
+import { isInSample } from '../support/tiers.ts'
 import { type ComputationDigests, computeDigests, labs } from './cross-engine-determinism.ts'
 
 declare module 'vitest' {

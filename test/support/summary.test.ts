@@ -4,10 +4,11 @@ import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { temporaryFolder } from '../unit/cli/run-command.ts'
 import { outcomesOfStep, summarize } from './summary.ts'
+import type { Tier } from './tiers.ts'
 
 const files = temporaryFolder()
 
-function lastLine(status: number | null, content: object | string, tier = 'ci') {
+function lastLine(status: number | null, content: object | string, tier: Tier = 'ci') {
   const report = files.path('report.json')
   writeFileSync(report, typeof content === 'string' ? content : JSON.stringify(content))
   return summarize(outcomesOfStep({ name: 'unit', tier, status, report }))
@@ -24,10 +25,19 @@ test('counts failed tests and files that do not load once each', () => {
   expect(lastLine(1, { testResults })).toBe('1 passed, 2 failed, 1 skipped')
 })
 
-test('counts Playwright tests in nested suites, and flaky ones as failed', () => {
+test('counts Playwright tests in nested suites', () => {
   const spec = (status: string) => ({ tests: [{ status, results: [], annotations: [] }] })
-  const suites = [{ specs: [spec('expected')], suites: [{ specs: ['unexpected', 'flaky', 'skipped'].map(spec) }] }]
-  expect(lastLine(1, { suites })).toBe('1 passed, 2 failed, 1 skipped')
+  const suites = [{ specs: [spec('expected')], suites: [{ specs: ['unexpected', 'skipped'].map(spec) }] }]
+  expect(lastLine(1, { suites })).toBe('1 passed, 1 failed, 1 skipped')
+})
+
+test('lists a flaky test with the error and trace of its failed attempt', () => {
+  const results = [{ error: { message: 'Timed out' }, attachments: [{ name: 'trace', path: 'trace.zip' }] }, {}]
+  const specs = [{ file: 'a.spec.ts', title: 'joins', tests: [{ status: 'flaky', results }] }]
+  const report = files.write('flaky.json', JSON.stringify({ suites: [{ specs }] }))
+  expect(summarize(outcomesOfStep({ name: 'e2e', tier: 'ci', status: 0, report }))).toBe(
+    'flaky: a.spec.ts: joins\n    npx playwright show-trace trace.zip\n    Timed out\n1 passed, 0 failed',
+  )
 })
 
 test('counts a step as failed if it crashes, is killed, truncates its report or runs nothing', () => {
@@ -45,9 +55,8 @@ test('counts a check by its exit code', () => {
 
 test('does not count the tests of another tier as skipped', () => {
   const report = (fast: string, slow: string) => ({
-    testResults: [file('passed', result(fast), result(slow, 'extended'))],
+    testResults: [file('passed', result(fast), result(slow, 'ci'))],
   })
-  expect(lastLine(0, report('passed', 'skipped'), 'fast')).toBe('1 passed, 0 failed')
-  expect(lastLine(0, report('skipped', 'passed'), 'extended')).toBe('1 passed, 0 failed')
+  expect(lastLine(0, report('passed', 'skipped'), 'quick')).toBe('1 passed, 0 failed')
   expect(lastLine(0, report('passed', 'skipped'), 'ci')).toBe('1 passed, 0 failed, 1 skipped')
 })

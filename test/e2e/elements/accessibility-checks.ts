@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import type { AxeResults, RunOptions, Selector } from 'axe-core'
-import { isEndurance } from '../../support/endurance.ts'
+import { isEndurance } from '../../support/tiers.ts'
 
 const appearances = [
   ['en', 'light'],

@@ -2,7 +2,7 @@
 
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
-import { repetitions } from '../../support/endurance.ts'
+import { repetitions } from '../../support/tiers.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 

@@ -1,7 +1,7 @@
 // Repeated reloads of one tab in a room of real tabs.
 
 import { expect, test } from '@playwright/test'
-import { repetitions } from '../../support/endurance.ts'
+import { repetitions } from '../../support/tiers.ts'
 import { connectionsOf, eventsSeenBy, joinRoomIn } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { expect, test } from '@playwright/test'
-import { repetitions } from '../../support/endurance.ts'
+import { repetitions } from '../../support/tiers.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, joinRoomIn, openRoomTab } from './room-tabs.ts'
 import { insecureHost, serveTestPages, type TestPageServer } from './test-page-server.ts'
 

@@ -1,5 +1,5 @@
 // The npm package as its readers find it: packed, installed into new projects, and used as the documents say. Needs the npm
-// registry: `npm run test:extended package`.
+// registry: `npm run test:full package`.
 
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'

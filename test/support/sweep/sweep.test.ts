@@ -9,7 +9,7 @@ import { runSweepTask } from './task.ts'
 const run = promisify(execFile)
 const root = join(import.meta.dirname, '../../..')
 
-describe('a sweep', { tags: ['extended'], timeout: 60_000 }, () => {
+describe('a sweep', { tags: ['ci'], timeout: 60_000 }, () => {
   test('prints the kill table and ends well where nothing breaks', async () => {
     const { stdout } = await sweep('ping', '20')
     expect(stdout).toContain('20 seeds of ping with random faults: nothing broke')

@@ -1,6 +1,6 @@
 // Tests the Python runtime, mostly one step at a time.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import type { NodeInput, NodeOutput, ProgramError } from '../../../src/assignments/program.ts'

@@ -21,7 +21,7 @@ export const editedReference = (assignment: Assignment, edits: Edits): string =>
 
 /** Python is slow to start, and every wrong solution passes some stages first, so only the basics run in `npm test`. */
 const basic = { timeout: 120_000 }
-const extended = { ...basic, tags: ['extended'] }
+const extended = { ...basic, tags: ['ci'] }
 
 export function testSolutions(assignment: Assignment, { alternatives, mistakes }: Solutions): void {
   const earnsEverything = (source: string, extension: Extension) => async () => {

@@ -1,4 +1,4 @@
-// The project that `tabswarm new` creates outside of this repository. `npm run test:extended package` installs, builds and tests it.
+// The project that `tabswarm new` creates outside of this repository. `npm run test:full package` installs, builds and tests it.
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

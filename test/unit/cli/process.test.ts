@@ -1,6 +1,6 @@
 // Goal: the command line works as a process, also for a new protocol. Method: child processes.
 
-// @module-tag extended
+// @module-tag ci
 
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -64,7 +64,7 @@ describe('a protocol made by `new`', limit, () => {
     ]) {
       cpSync(join(root, 'src', module), join(copy, 'src', module), { recursive: true })
     }
-    for (const file of ['package.json', 'biome.json', '.gitignore', 'test/support/endurance.ts'])
+    for (const file of ['package.json', 'biome.json', '.gitignore', 'test/support/tiers.ts'])
       cpSync(join(root, file), join(copy, file))
     cpSync(join(root, 'test/unit/architecture'), join(copy, 'test/unit/architecture'), { recursive: true })
     // The acceptance suite, without the protocols of this checkout.

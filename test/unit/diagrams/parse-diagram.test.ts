@@ -9,7 +9,7 @@ import { labNames } from '../../../src/elements/lab/protocol-loaders.ts'
 import { openFromAttributes } from '../../../src/elements/lab/session/open-from-attributes.ts'
 import { englishLabTexts } from '../../../src/lab/texts.ts'
 
-it.each(labNames)('accepts the diagrams of the %s lab', { tags: ['extended'] }, async name => {
+it.each(labNames)('accepts the diagrams of the %s lab', { tags: ['ci'] }, async name => {
   const session = await openFromAttributes(name, {})
   const options = { session, labTexts: englishLabTexts(session.lab), language: 'en', selected: null }
   for (const position of [session.position, 0, session.history.length]) {

@@ -1,6 +1,6 @@
 // Goal: a random fault schedule and the list of its faults give the same run. Method: every scenario of several labs.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import { baseScenarioOf, plannedDurationMs, worstFaultScheduleOf } from '../../../src/lab/define-lab.ts'

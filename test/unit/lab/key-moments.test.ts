@@ -13,7 +13,7 @@ import leaderFollower from '../../../src/protocols/leader-follower/lab.ts'
 import lostWrites from '../../../src/protocols/lost-writes/lab.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
-import { isEndurance } from '../../support/endurance.ts'
+import { isEndurance } from '../../support/tiers.ts'
 import { labFolders, withoutRules } from '../protocols/all-labs.ts'
 
 const seeds = isEndurance ? [1, 2] : [1]

@@ -1,7 +1,7 @@
 // Goal: a reader who chooses a mutant sees the first property that it breaks. Method: the run with which <swarm-lab> opens. After a change
 // of the simulator or of the fault schedules, a failure names another seed.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import { experimentFromAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'

@@ -8,7 +8,7 @@ import ping from '../../../src/protocols/ping/lab.ts'
 const crash = { type: 'fault', fault: { type: 'heal' } } as const
 
 test('a run of 1,000 nodes is recorded up to the limit, and playing stops there', {
-  tags: ['extended'],
+  tags: ['ci'],
   timeout: 60_000,
 }, () => {
   const run = new SimulatedRun({ lab: ping, seed: 1, nodeCount: 1_000 })

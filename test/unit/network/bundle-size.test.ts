@@ -1,6 +1,6 @@
 // Size of the network stack that a browser downloads first.
 
-// @module-tag extended
+// @module-tag ci
 
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'

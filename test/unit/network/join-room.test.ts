@@ -107,7 +107,7 @@ describe('joinRoom', () => {
   })
   it('lets all members of a large room see each other, in either Unicode spelling of its name', {
     timeout: 120_000,
-    tags: ['extended'],
+    tags: ['ci'],
   }, async () => {
     const name = `lección ${crypto.randomUUID()}`
     const spellings = Array.from({ length: 15 }, (_, index) => name.normalize(index === 0 ? 'NFD' : 'NFC'))

@@ -68,7 +68,7 @@ async function expectAllHeard(all: readonly Guest[]): Promise<void> {
   }
 }
 
-describe('sixteen nodes', { tags: ['extended'], timeout: testTimeoutMs }, () => {
+describe('sixteen nodes', { tags: ['ci'], timeout: testTimeoutMs }, () => {
   it('see each other in a room with a password, with twelve connections at most, and receive broadcasts once', async () => {
     await expectAllHeard(await enterLarge(new InMemoryNetwork(), new Uint8Array(32).fill(7)))
   })

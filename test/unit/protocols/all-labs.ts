@@ -1,7 +1,7 @@
 // All labs, found by their folders, so that a new protocol is tested from the start.
 
 import type { Lab } from '../../../src/lab/define-lab.ts'
-import { isInSample } from '../../support/endurance.ts'
+import { isInSample } from '../../support/tiers.ts'
 
 const found = import.meta.glob<Lab>('../../../src/protocols/*/lab.ts', { eager: true, import: 'default' })
 

@@ -1,7 +1,7 @@
 // Goal: no order of events breaks a property in the smallest clusters of the coordination protocols. Method: the exploration
 // with the bounds of each lab, which must be wide enough to find a mutant.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../src/lab/define-lab.ts'

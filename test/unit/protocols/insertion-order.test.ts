@@ -13,7 +13,7 @@ const walkLengthMax = 30
 
 const unorderedLabs = labFolders.filter(({ lab }) => lab.explorationBounds?.ignoresInsertionOrder)
 
-test.each(unorderedLabs)('$folder', { tags: ['extended'] }, ({ lab }) => {
+test.each(unorderedLabs)('$folder', { tags: ['ci'] }, ({ lab }) => {
   const { startedState, successors, successorFingerprints } = stateSpaceOf(lab, memberIds(4), { skipsViolations: true })
   const random = new SeededRandom(1)
   let stateCount = 0

@@ -17,7 +17,7 @@ import { baseScenarioOf, type Lab, worstFaultScheduleOf } from '../../../src/lab
 import { type Experiment, prepareExperiment, runExperiment } from '../../../src/lab/experiment.ts'
 import { withFaultSchedule } from '../../../src/lab/find-counterexample.ts'
 import { english } from '../../../src/locales/translator.ts'
-import { repetitions } from '../../support/endurance.ts'
+import { repetitions } from '../../support/tiers.ts'
 import { requiredProtocolFiles } from '../architecture/protocol-folders.ts'
 import { fuzzNodes, withFuzzingPeers } from './message-fuzzer.ts'
 import { isMutantDetected } from './mutant-seed-search.ts'

@@ -23,7 +23,7 @@ const permutations = [
 
 const symmetricLabs = labFolders.filter(({ lab }) => lab.explorationBounds?.isSymmetric)
 
-describe.each(symmetricLabs)('$folder', { tags: ['extended'] }, ({ lab }) => {
+describe.each(symmetricLabs)('$folder', { tags: ['ci'] }, ({ lab }) => {
   const { bounds, firstStates, successorFingerprints } = stateSpaceOf(lab, members)
   const renamings = permutations.map(
     (positions, index): Renaming => ({

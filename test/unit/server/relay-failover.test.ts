@@ -1,6 +1,6 @@
 // Two URLs that lead to the same relay, each through a TCP proxy that the test controls.
 
-// @module-tag extended
+// @module-tag ci
 
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'

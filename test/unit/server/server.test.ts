@@ -1,6 +1,6 @@
 // A relay and its clients, over real WebSockets on the loopback interface.
 
-// @module-tag extended
+// @module-tag ci
 
 import { once } from 'node:events'
 import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'

@@ -1,11 +1,11 @@
 // Guarantee: a node operator cannot corrupt other runs. Events that it invents must not make a step, a property or a
 // diagram loop forever, which would freeze everything else on the page. For a longer search, run
-// `TABSWARM_ENDURANCE=1 SECURITY_SEEDS=500 npx vitest run invented-runs -t raft`.
+// `TABSWARM_TIER=full SECURITY_SEEDS=500 npx vitest run invented-runs -t raft`.
 
 import { describe, expect, it } from 'vitest'
 import type { Property } from '../../../../src/engine/checkers/properties/property.ts'
 import ping from '../../../../src/protocols/ping/lab.ts'
-import { isEndurance } from '../../../support/endurance.ts'
+import { isEndurance } from '../../../support/tiers.ts'
 import { sampleLabFolders } from '../../../unit/protocols/all-labs.ts'
 import { showInventedRun } from './show-invented-run.ts'
 

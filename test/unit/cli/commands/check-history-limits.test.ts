@@ -28,7 +28,7 @@ function tangled(): string {
 }
 
 test('with little memory the check gives up before the heap is full', {
-  tags: ['extended'],
+  tags: ['ci'],
   timeout: 60_000,
 }, async () => {
   const main = join(root, 'src/cli/main.ts')

@@ -1,6 +1,6 @@
 // Tests `tabswarm grade` with real child processes, on the example assignment from the instructor's guide.
 
-// @module-tag extended
+// @module-tag ci
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,7 +1,7 @@
 // Tests the relay command as a process: output, HTTP responses and exit codes. It listens on the loopback interface
 // only.
 
-// @module-tag extended
+// @module-tag ci
 
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'

@@ -1,6 +1,6 @@
 // Every built-in lab must compile, link and run in the playground, and behave there exactly as it does on the site.
 
-// @module-tag extended
+// @module-tag ci
 
 import * as lit from 'lit'
 import { expect, test } from 'vitest'

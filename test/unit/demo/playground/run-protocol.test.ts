@@ -1,6 +1,6 @@
 // Edits the playground's starters, and checks that the resulting bugs are found and located.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import { evaluateLab } from '../../../../demo/playground/sandbox/evaluate-lab.ts'

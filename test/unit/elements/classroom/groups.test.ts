@@ -1,6 +1,6 @@
 // A class that is split into groups, over the in-memory network.
 
-// @module-tag extended
+// @module-tag ci
 
 import { beforeEach, expect, it, vi } from 'vitest'
 import { injectIntoGroups } from '../../../../src/elements/classroom/groups-view.ts'

@@ -26,7 +26,7 @@ const standingsOf = (pages: readonly ClassPage[]) => pages.map(({ session }) => 
 const leadersIn = ({ session }: ClassPage) => session.summary!.nodes.filter(({ role }) => role === 'leader')
 
 it('has one link per student and idle traffic that grows linearly', {
-  tags: ['extended'],
+  tags: ['ci'],
   timeout: 300_000,
 }, async () => {
   const perStudent: number[] = []

@@ -63,7 +63,7 @@ function answer(run: ClassCluster, label: string): string {
   return formatterOf(run).t(question.prompt)
 }
 
-it.each(labNames)('follows a node of %s, and sends its actions to no other', { tags: ['extended'] }, async name => {
+it.each(labNames)('follows a node of %s, and sends its actions to no other', { tags: ['ci'] }, async name => {
   const { ofInstructor, ofAnn, ofBob } = await startClass(name, { nodes: null })
   for (const run of [ofAnn, ofBob]) {
     const own = run.cluster.ownNode!

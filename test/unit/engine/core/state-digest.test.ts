@@ -78,7 +78,7 @@ describe('a digest', () => {
     expect(new Set(values.map(digest)).size).toBe(values.length)
   })
 
-  test('is never shared among a million near neighbors', { tags: ['extended'] }, () => {
+  test('is never shared among a million near neighbors', { tags: ['ci'] }, () => {
     const seen = new Set<string>()
     for (let left = 0; left < 500; left++) {
       for (let right = 0; right < 500; right++) {

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EventQueue, type QueuedEvent } from '../../../../src/engine/simulator/event-queue.ts'
-import { repetitions } from '../../../support/endurance.ts'
+import { repetitions } from '../../../support/tiers.ts'
 
 const eventAt = (atUs: number): QueuedEvent => ({ atUs, sequence: 0, isPending: false })
 

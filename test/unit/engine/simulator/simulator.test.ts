@@ -233,32 +233,28 @@ describe('a fault schedule', () => {
     ['at any time', {}],
     ['during saves', { saveMs: [5, 5], crashWhileSavingPerMille: 500 }],
     ['by failing disks', failingDisks],
-  ] as const)(
-    'that crashes nodes %s never has more down at once than its limit',
-    { tags: ['extended'] },
-    (_, change) => {
-      const most = (downMax: number) => {
-        let down = 0
-        const { simulator } = countingCluster({
-          protocol: countingProtocol,
-          members: 7,
-          ...randomFaults({ ...defaultFaultSchedule, ...change, downMax }),
-        })
-        simulator.watch(() => {
-          if (simulator.nowMs >= defaultFaultSchedule.untilMs) return
-          const gone = simulator.members.filter(
-            peer => simulator.nowMs > 0 && (simulator.node(peer) === undefined || simulator.isPaused(peer)),
-          )
-          down = Math.max(down, gone.length)
-        })
-        simulator.runTo(defaultFaultSchedule.untilMs - 1)
-        return down
-      }
-      expect([most(2), most(4)]).toEqual([2, 4])
-    },
-  )
+  ] as const)('that crashes nodes %s never has more down at once than its limit', { tags: ['ci'] }, (_, change) => {
+    const most = (downMax: number) => {
+      let down = 0
+      const { simulator } = countingCluster({
+        protocol: countingProtocol,
+        members: 7,
+        ...randomFaults({ ...defaultFaultSchedule, ...change, downMax }),
+      })
+      simulator.watch(() => {
+        if (simulator.nowMs >= defaultFaultSchedule.untilMs) return
+        const gone = simulator.members.filter(
+          peer => simulator.nowMs > 0 && (simulator.node(peer) === undefined || simulator.isPaused(peer)),
+        )
+        down = Math.max(down, gone.length)
+      })
+      simulator.runTo(defaultFaultSchedule.untilMs - 1)
+      return down
+    }
+    expect([most(2), most(4)]).toEqual([2, 4])
+  })
 
-  test('finally repairs a majority for good, also if saves fail at that time', { tags: ['extended'] }, () => {
+  test('finally repairs a majority for good, also if saves fail at that time', { tags: ['ci'] }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { simulator, heard } = stormy(seed, { ...defaultFaultSchedule, ...failingDisks })
       const faults = heard.flatMap(event => (event.type === 'fault' ? [event.fault] : []))

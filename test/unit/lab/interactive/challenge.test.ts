@@ -1,6 +1,6 @@
 // Goal: every challenge can be reached within its budget, and not without the intended actions. Method: plays each one.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'

@@ -1,6 +1,6 @@
 // These tests play every exercise of "Play the node", with correct answers and with specific mistakes.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import { resultOf } from '../../../../src/engine/checkers/time-slicing.ts'

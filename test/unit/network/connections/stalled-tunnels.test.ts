@@ -1,6 +1,6 @@
 // A tunnel recovers after its carrier drops data. Two members of a simulated class have no direct path.
 
-// @module-tag extended
+// @module-tag ci
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { sleep } from '../../../../src/network/async/sleep.ts'

@@ -29,7 +29,7 @@ it('a message over the limit is rejected at its length prefix, before it is buff
 })
 
 it('an unfinished message that arrives byte by byte occupies little more than its length', {
-  tags: ['extended'],
+  tags: ['ci'],
 }, () => {
   const decoder = new LengthPrefixDecoder(200_000)
   const beforeBytes = usedHeapBytes()

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import { nativeStringsMax, parseUntrustedJson } from '../../../../src/network/encoding/untrusted-json.ts'
 import { retainedBytesOf } from '../../../support/collect-garbage.ts'
-import { repetitions } from '../../../support/endurance.ts'
+import { repetitions } from '../../../support/tiers.ts'
 import { slowDownKeys } from './slow-keys.ts'
 
 /** Makes it a text that is parsed token by token. */

@@ -125,7 +125,7 @@ describe('between members', () => {
   })
 })
 
-it('dials a member of a large room that is not a neighbor', { tags: ['extended'], timeout: 90_000 }, async () => {
+it('dials a member of a large room that is not a neighbor', { tags: ['ci'], timeout: 90_000 }, async () => {
   onTestFinished(leaveLargeRooms)
   const network = new PartialMeshNetwork()
   const members = []

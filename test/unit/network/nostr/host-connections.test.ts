@@ -125,7 +125,7 @@ function expectToSettle(): void {
 
 it('a class of 36 settles after all have joined, and after all hosts have left', {
   ...longSimulation,
-  tags: ['extended'],
+  tags: ['ci'],
 }, () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())

@@ -197,7 +197,7 @@ describe('the Nostr adapter', () => {
     }).toContain('bob 5')
   })
 
-  it('lets newcomers connect with three hosts only, and hosts with everybody', { tags: ['extended'] }, async () => {
+  it('lets newcomers connect with three hosts only, and hosts with everybody', { tags: ['ci'] }, async () => {
     vi.useFakeTimers({ toFake: ['performance'] }) // on a busy machine, newcomers would go on to further hosts
     undo.push(() => vi.useRealTimers())
     const relays = await start({})

@@ -1,6 +1,6 @@
 // Introductions: two peers that only a third one is connected with exchange signaling through it.
 
-// @module-tag extended
+// @module-tag ci
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'

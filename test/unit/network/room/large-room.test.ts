@@ -1,6 +1,6 @@
 // Rooms too large for a full mesh: who is connected, who receives what, and who is missed.
 
-// @module-tag extended
+// @module-tag ci
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'

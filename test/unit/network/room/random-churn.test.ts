@@ -1,13 +1,13 @@
 // Goal: whatever honest members have been through, their room works after a quiet minute. Method: joins, reloads, departures, crashes
 // and outages are drawn from a seed, for pages with the whole network stack. For more seeds, set `TABSWARM_SEEDS=20`.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
-import { historySeeds, isEndurance } from '../../../support/endurance.ts'
+import { historySeeds, isEndurance } from '../../../support/tiers.ts'
 import { type MeetingPoint, SimulatedClass, type SimulatedPage } from './simulated-class.ts'
 
 // At its real cost, stretching the password for each join takes half of the time.

@@ -1,6 +1,6 @@
 // The roster over the whole network stack: which connections a large room with an owner opens.
 
-// @module-tag extended
+// @module-tag ci
 
 import { expect, it } from 'vitest'
 import { newSeed } from '../../../../src/network/identity/ed25519-key-pair.ts'

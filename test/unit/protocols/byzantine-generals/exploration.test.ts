@@ -29,7 +29,7 @@ test('[agreement] [validity] [termination] [message-complexity] four generals to
 })
 
 test('[agreement] [validity] four generals cannot tolerate two traitors with oral messages', {
-  tags: ['extended'],
+  tags: ['ci'],
 }, () => {
   expect(exploreLab(lab, { nodeCount: 4, byzantineNodes: 2, depth }).verdict.type).toBe('violated')
 })
@@ -39,7 +39,7 @@ test('[agreement] [validity] with signed messages three generals tolerate one tr
 })
 
 test('[agreement] [validity] with signed messages four generals tolerate two traitors if m = 2, but not if m = 0 (theorem 2)', {
-  tags: ['extended'],
+  tags: ['ci'],
 }, () => {
   const two = { nodeCount: 4, byzantineNodes: 2, ...signed }
   expect(exploreLab(lab, { ...two, options: { algorithm: 'signed', m: 2 } }).verdict).toEqual({ type: 'holds' })

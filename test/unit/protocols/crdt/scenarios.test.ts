@@ -98,7 +98,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('the loss of a disk during the edits breaks no property', { tags: ['extended'] }, () => {
+  test('the loss of a disk during the edits breaks no property', { tags: ['ci'] }, () => {
     for (const seed of seeds) {
       const node = peerId(`n${1 + (seed % 5)}`)
       const atMs = 300 * seed
@@ -111,7 +111,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('random faults break no property', { tags: ['extended'] }, () => {
+  test('random faults break no property', { tags: ['ci'] }, () => {
     for (const seed of seeds) {
       const { properties } = runExperiment({ ...withFaultSchedule(lab, worstFaultScheduleOf(lab), seed), options })
       expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])

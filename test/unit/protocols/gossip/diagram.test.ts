@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Diagram } from '../../../../src/diagrams/model/parts.ts'
 import lab from '../../../../src/protocols/gossip/lab.ts'
-import { isEndurance } from '../../../support/endurance.ts'
+import { isEndurance } from '../../../support/tiers.ts'
 import { drawKeyMoment } from '../../elements/lab/diagram/draw-session.ts'
 
 function drawnAt(scenario: string, moment: string, seed: number) {

@@ -8,7 +8,7 @@ import { worstFaultScheduleOf } from '../../../../src/lab/define-lab.ts'
 import { type Experiment, prepareExperiment, runExperiment } from '../../../../src/lab/experiment.ts'
 import lab from '../../../../src/protocols/leader-follower/lab.ts'
 import type { LeaderFollowerNode } from '../../../../src/protocols/leader-follower/node-state.ts'
-import { repetitions } from '../../../support/endurance.ts'
+import { repetitions } from '../../../support/tiers.ts'
 import { drawKeyMoment } from '../../elements/lab/diagram/draw-session.ts'
 
 const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]

@@ -1,7 +1,7 @@
 // Goal: state space exploration finds violations in mutants of Raft, and none in the correct protocol. Method: explore all
 // event orders of three servers up to a depth, and check the properties of the lab.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'

@@ -27,7 +27,7 @@ const thesis: ElectionSettings = {
 }
 const formula: SplitVoteSettings = { servers: 5, down: 0, electionTimeoutMs: [150, 300], latencyMs: 15 }
 
-describe('election time (thesis §9.3)', { tags: ['extended'], timeout: 60_000 }, () => {
+describe('election time (thesis §9.3)', { tags: ['ci'], timeout: 60_000 }, () => {
   test.each([0, 1])('differs by at most three percent from the thesis with %i of five servers down', down => {
     const settings = { ...thesis, down }
     const meanMs = elections.published(settings).meanMs!
@@ -59,7 +59,7 @@ describe('election time (thesis §9.3)', { tags: ['extended'], timeout: 60_000 }
 })
 
 describe('split-vote rate (thesis §9.3)', { timeout: 60_000 }, () => {
-  test('is within three standard errors of the formula', { tags: ['extended'] }, () => {
+  test('is within three standard errors of the formula', { tags: ['ci'] }, () => {
     expect(checkSplitVotes(splitVoteCases).filter(({ type }) => type !== 'right')).toEqual([])
   })
 

@@ -9,7 +9,7 @@ import { peerId } from '../../../../src/engine/core/ids.ts'
 import { worstFaultScheduleOf } from '../../../../src/lab/define-lab.ts'
 import { prepareExperiment, runExperiment } from '../../../../src/lab/experiment.ts'
 import lab from '../../../../src/protocols/sharding/lab.ts'
-import { repetitions } from '../../../support/endurance.ts'
+import { repetitions } from '../../../support/tiers.ts'
 import { drawKeyMoment, drawSession } from '../../elements/lab/diagram/draw-session.ts'
 
 function costsIn({ diagram }: DrawnMoment): string {

@@ -1,6 +1,6 @@
 // Runs the always-on peer, mostly as a child process, with a real relay on loopback and members in this process.
 
-// @module-tag extended
+// @module-tag ci
 
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync } from 'node:fs'

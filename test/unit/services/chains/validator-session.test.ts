@@ -160,19 +160,15 @@ test('the quorum is two thirds of the stake, and a restart restores it', async (
 })
 
 // The longer absence outlasts the blocks that the other nodes store.
-test.for([10_000, 60_000])(
-  'a validator that was offline for %i ms catches up',
-  { tags: ['extended'] },
-  async offlineMs => {
-    const sessions = await peers.open('ann', 'bob', 'cat', 'dan', 'eve', 'fay', 'gus')
-    peers.cut('ann')
-    await vi.advanceTimersByTimeAsync(offlineMs)
-    peers.cut()
-    await expectFinalityToAdvance(...sessions)
-    expect(sessions[1].summary!.validators.every(({ status }) => status === 'active')).toBe(true)
-    expect(sessions[0].cluster.manifest.generation).toBe(0)
-  },
-)
+test.for([10_000, 60_000])('a validator that was offline for %i ms catches up', { tags: ['ci'] }, async offlineMs => {
+  const sessions = await peers.open('ann', 'bob', 'cat', 'dan', 'eve', 'fay', 'gus')
+  peers.cut('ann')
+  await vi.advanceTimersByTimeAsync(offlineMs)
+  peers.cut()
+  await expectFinalityToAdvance(...sessions)
+  expect(sessions[1].summary!.validators.every(({ status }) => status === 'active')).toBe(true)
+  expect(sessions[0].cluster.manifest.generation).toBe(0)
+})
 
 test('a reload keeps the balances, and nobody is slashed for it', async () => {
   const before = await peers.open('ann', 'bob', 'cat')

@@ -1,6 +1,6 @@
 // A class of 300 in memory. `npm run bench classroom` measures the same lesson over a real relay.
 
-// @module-tag extended
+// @module-tag ci
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'

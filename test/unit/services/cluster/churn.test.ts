@@ -2,11 +2,11 @@
 // no node runs twice, records converge, removed members stay out, replicated state is linearizable, and no
 // safety property of Raft is reported as violated.
 
-// @module-tag extended
+// @module-tag ci
 
 import { expect, it } from 'vitest'
 import { joinCluster, joinOrCreateCluster } from '../../../../src/services/cluster/open-cluster.ts'
-import { historySeeds, isEndurance } from '../../../support/endurance.ts'
+import { historySeeds, isEndurance } from '../../../support/tiers.ts'
 import { runChurn } from './churn.ts'
 
 /** Generous, because a seed that times out keeps running, and takes the clock away from the next one. */

@@ -1,7 +1,7 @@
 // Every protocol on three pages keeps the safety properties that it keeps in the simulator, with clients, and with
 // message loss where its fault model allows that.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, it, vi } from 'vitest'
 import { worstFaultScheduleOf } from '../../../../src/lab/define-lab.ts'

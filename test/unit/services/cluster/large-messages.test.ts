@@ -17,7 +17,7 @@ const pages = pagesWithFakeTimers()
 // With 70 commands, the log entry for a Promise also outgrows one room message.
 test.for([17, 70])(
   'Multi-Paxos recovers %i large commands, and both a host and a latecomer replay the recovery',
-  { ...longSimulation, tags: ['extended'] },
+  { ...longSimulation, tags: ['ci'] },
   async count => {
     const options = { nodes: 6, protocol: paxos.protocol({ variant: 'log', checksDisks: true }) }
     const all = await advanceTimeUntilSettled(pages.start<any, any>(['ann', 'bob', 'cyd'], options))

@@ -5,7 +5,7 @@ import { propertiesOverMemoryLimit } from '../../../../src/lab/live-property-ver
 import { createCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { defaultWindowEvents } from '../../../../src/services/cluster/recording/recording.ts'
 import { usedHeapBytes } from '../../../support/collect-garbage.ts'
-import { isEndurance } from '../../../support/endurance.ts'
+import { isEndurance } from '../../../support/tiers.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
 import { pagesWithFakeTimers } from './in-memory-pages.ts'
 import { get, liveRaft, put, violatedSafetyOf } from './live-raft.ts'
@@ -47,7 +47,7 @@ it('a node whose disk was evicted does not help elect a leader that lacks an ack
 it.runIf(isEndurance)(
   'outlasts three recording windows with flat memory, and a newcomer is then up to date within 2 s',
   {
-    tags: ['extended'],
+    tags: ['ci'],
     timeout: 1_800_000,
   },
   async () => {

@@ -1,6 +1,6 @@
 // Distributed hash table among real libp2p nodes of one process, and with hostile members.
 
-// @module-tag extended
+// @module-tag ci
 
 import { afterEach, describe, expect, it } from 'vitest'
 import { decode, encode, schemasOf } from '../../../../src/engine/core/codec.ts'

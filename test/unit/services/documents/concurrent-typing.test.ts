@@ -1,7 +1,7 @@
 // Thirty peers that type concurrently over a slow network converge within two seconds of the last key.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { repetitions } from '../../../support/endurance.ts'
+import { repetitions } from '../../../support/tiers.ts'
 import { measureConvergence, typistCount } from './concurrent-typing.ts'
 
 const convergenceMsMax = 2000
@@ -11,7 +11,7 @@ const keysEach = repetitions(40)
 afterEach(() => void vi.useRealTimers())
 
 it('thirty peers have the same document two seconds after the last key', {
-  tags: ['extended'],
+  tags: ['ci'],
   timeout: 180_000,
 }, async () => {
   vi.useFakeTimers() // simulated network delays, independent of the speed of this machine

@@ -26,7 +26,7 @@ async function shareInLargeRoom() {
 
 it('an earlier file is listed, and listed again when its seeder returns from a silence', {
   ...longSimulation,
-  tags: ['extended'],
+  tags: ['ci'],
 }, async () => {
   const { network, ann, bob } = await shareInLargeRoom()
   const files = watchFiles(bob)

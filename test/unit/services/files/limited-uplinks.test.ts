@@ -52,7 +52,7 @@ async function beginDownload(receivers: readonly PeerId[]): Promise<Download> {
 }
 
 it('a file reaches four members about as soon as one, without a pause, although one of them leaves halfway', {
-  tags: ['extended'],
+  tags: ['ci'],
 }, async () => {
   const single = await beginDownload([leaving])
   const singleMs = (await virtualTimeOf(() => single.bytesAt(leaving) === file.size)) - single.begunMs

@@ -73,7 +73,7 @@ describe('commands', () => {
     expect([ann.state, await settled(bob.read())]).toEqual(Array(2).fill(['first', 'second']))
   })
 
-  it('opens a new session if its old one has expired', { tags: ['extended'], timeout: 120_000 }, async () => {
+  it('opens a new session if its old one has expired', { tags: ['ci'], timeout: 120_000 }, async () => {
     const [ann] = await peers.start('ann')
     await settled(ann.dispatch('first'))
     for (const index of range(128)) {

@@ -1,6 +1,6 @@
 // Votes among the pages of in-memory rooms: all agree, also when some leave, come late, vote twice or start at the same time.
 
-// @module-tag extended
+// @module-tag ci
 
 import { setTimeout } from 'node:timers/promises'
 import { beforeEach, describe, expect, it, vi } from 'vitest'

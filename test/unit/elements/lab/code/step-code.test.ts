@@ -1,6 +1,6 @@
 // Checks the code that the Code panel shows, by replaying real steps of the built-in labs through their instrumented copies.
 
-// @module-tag extended
+// @module-tag ci
 
 import { describe, expect, test } from 'vitest'
 import { loadInstrumentedLab, loadLabSources } from '../../../../../src/elements/lab/code/built-in-labs.ts'

@@ -45,7 +45,7 @@ test('[progress] without pre-vote and check-quorum, a removed server may disrupt
   expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })
 
-test('[progress] the time to recover grows with the election timeout', { tags: ['extended'] }, () => {
+test('[progress] the time to recover grows with the election timeout', { tags: ['ci'] }, () => {
   for (let seed = 1; seed <= 10; seed++) {
     const { properties } = runExperiment({
       ...withFaultSchedule(lab, defaultFaultSchedule, seed),

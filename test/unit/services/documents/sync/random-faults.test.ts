@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
 import { documentHeartbeatIntervalMs } from '../../../../../src/services/documents/limits.ts'
 import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
-import { repetitions } from '../../../../support/endurance.ts'
+import { repetitions } from '../../../../support/tiers.ts'
 import { advanceTimeUntilSettled } from '../../../network/simulated-time.ts'
 import { encodedStateOf, InMemoryRooms, insertText } from '../in-memory-rooms.ts'
 

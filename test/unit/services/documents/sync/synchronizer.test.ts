@@ -305,7 +305,7 @@ describe('a lost message', () => {
     expect(textOf(bob)).toBe(textOf(ann))
   })
   it('is also requested if so many have written that their clocks do not fit into one message', {
-    tags: ['extended'],
+    tags: ['ci'],
   }, async () => {
     const rooms = new InMemoryRooms()
     const members = ['ann', 'bob'].map(name => rooms.join(name))

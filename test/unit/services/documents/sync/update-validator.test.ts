@@ -16,7 +16,7 @@ import {
 import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
 import { MalformedUpdate } from '../../../../../src/services/documents/sync/update-scanner.ts'
 import { validateUpdate } from '../../../../../src/services/documents/sync/update-validator.ts'
-import { repetitions } from '../../../../support/endurance.ts'
+import { repetitions } from '../../../../support/tiers.ts'
 import { updatesOfTyping } from '../storage/document-store.acceptance.ts'
 
 describe('the validator', () => {
