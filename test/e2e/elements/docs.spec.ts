@@ -62,7 +62,7 @@ test('the search works by keyboard once the policy allows WebAssembly', async ({
   await relaxed.close()
 })
 
-test('every live example starts without an error @endurance', async ({ page }) => {
+test('every live example starts without an error @full', async ({ page }) => {
   test.setTimeout(900_000)
   const errors = collectErrors(page)
   await page.addInitScript(() => addEventListener('swarm-error', event => console.error((event as CustomEvent).detail)))

@@ -1,6 +1,6 @@
 // Fixture that opens the documents page, and collects its errors and violations of the content security policy.
 
-import { type BrowserContext, test as base, expect, type Locator, type Page } from '@playwright/test'
+import { type BrowserContext, test as base, expect, type Page } from '@playwright/test'
 import type { SharedDocument } from '../../../src/services/documents/public-types.ts'
 import { openWindow } from '../open-window.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -45,12 +45,12 @@ export class DocumentsPageFixture {
   }
 }
 
-/** Opens a document that loads when it becomes visible. Elements above it may still load, and push it out of sight again. */
-export async function scrollUntilOpen(element: Locator, content: string): Promise<void> {
-  await expect(async () => {
-    await element.scrollIntoViewIfNeeded()
-    await expect(element.locator(content)).toBeVisible({ timeout: 1000 })
-  }).toPass({ timeout: 20_000 })
+/** The board loads when it becomes visible. The editor above it must load first, or it would push the board out of view. */
+export async function scrollToBoard(page: Page, content = '.columns'): Promise<void> {
+  await page.locator('swarm-editor').scrollIntoViewIfNeeded()
+  await expect(page.locator('swarm-editor .cm-content')).toBeVisible()
+  await page.locator('swarm-board').scrollIntoViewIfNeeded()
+  await expect(page.locator('swarm-board').locator(content)).toBeVisible()
 }
 
 /** Fails a test during which a page has reported an error. */

@@ -60,7 +60,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await page.keyboard.press('End')
       await expect(property(lab, 'residue')).toHaveClass('holds')
-      await chooseScenario(page, lab, 'Push-pull', 'push-and-pull')
+      await chooseScenario(page, lab, 'push-and-pull')
       await page.keyboard.press('End')
       await expect(property(lab, 'redundant-push')).toHaveClass('holds')
       await expect(property(lab, 'residue')).toHaveClass('unknown')
@@ -72,7 +72,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await page.keyboard.press('End')
       await expect(property(lab, 'validity')).toHaveClass('violated')
-      await chooseScenario(page, lab, 'Four generals', 'four-generals')
+      await chooseScenario(page, lab, 'four-generals')
       await page.keyboard.press('End')
       await expect(property(lab, 'conflicting-orders')).toHaveClass('holds')
       await expect(property(lab, 'validity')).toHaveClass('holds')
@@ -84,7 +84,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await page.keyboard.press('End')
       await expect(property(lab, 'agreement')).toHaveClass('violated')
-      await chooseScenario(page, lab, 'Equivocating primary', 'leader-lies')
+      await chooseScenario(page, lab, 'leader-lies')
       await page.keyboard.press('End')
       await expect(property(lab, 'agreement')).toHaveClass('holds')
     },
@@ -160,7 +160,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=rather-a-wrong-answer',
     async follow(page, lab) {
       await expect(lab.getByText('bike 1 was rented to both Ana and Emil').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Consistency first', 'rather-no-answer')
+      await chooseScenario(page, lab, 'rather-no-answer')
       await onUntilTold(page, lab, 'n1 cannot get a majority for bike 1')
     },
   },
@@ -169,7 +169,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=by-the-remainder',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText(/31\s*of 48 move/)
-      await chooseScenario(page, lab, 'Consistent', 'by-the-ring')
+      await chooseScenario(page, lab, 'by-the-ring')
       await expect(lab.locator('swarm-diagram')).toContainText(
         /10\s*keys move on the ring\s*31\s*would move with hash mod N/,
       )
@@ -180,7 +180,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=liar',
     async follow(page, lab) {
       await expect(lab.getByText('n4 delivered “drill”, but another node delivered “fire”').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Byzantine: Bracha', 'agreed')
+      await chooseScenario(page, lab, 'agreed')
       await onUntilTold(page, lab, 'n4 delivers n1’s alarm “fire”.')
     },
   },
@@ -189,7 +189,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=reply-overtakes',
     async follow(page, lab) {
       await expect(lab.getByText('n3 delivered “Yes!” before “Lunch?”').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Causal: the', 'causal')
+      await chooseScenario(page, lab, 'causal')
       await expect(lab.locator('swarm-diagram')).toContainText('needs n1 #1')
       await onUntilTold(page, lab, 'n3 delivers “Lunch?” from n1.')
     },
@@ -199,7 +199,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=read-then-write',
     async follow(page, lab) {
       await expect(lab.getByText('the server accepted 3 increments, but the counter was 2').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Compare-and-set', 'version-number')
+      await chooseScenario(page, lab, 'version-number')
       await onUntilTold(page, lab, 'The counter is now 3.')
     },
   },
@@ -208,7 +208,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=saved-at-once',
     async follow(page, lab) {
       await expect(lab.getByText('n2 became the leader without Mia’s acknowledged write 3').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Semi-synchronous', 'saved-by-two')
+      await chooseScenario(page, lab, 'saved-by-two')
       await onUntilTold(page, lab, 'n2 becomes the leader of epoch 2, with 3 writes in its log.')
     },
   },
@@ -217,7 +217,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=tell-one-ask-one',
     async follow(page, lab) {
       await expect(lab.getByText('n3 returned 4 for key 8:44 instead of 9').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Overlapping quorums (R + W > N)', 'tell-two-ask-two')
+      await chooseScenario(page, lab, 'tell-two-ask-two')
       await page.keyboard.press('End')
       await expect(property(lab, 'no-stale-reads')).toHaveClass('holds')
     },
@@ -228,7 +228,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       const longestWait = lab.locator('swarm-diagram .metric b')
       await expect(longestWait).toHaveText('37 s')
-      await chooseScenario(page, lab, 'Power', 'to-the-shorter-of-two')
+      await chooseScenario(page, lab, 'to-the-shorter-of-two')
       await expect(longestWait).toHaveText(/^\d s$/)
     },
   },
@@ -238,7 +238,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       const diagram = lab.locator('swarm-diagram')
       await expect(diagram).toContainText('Mia’s address: Rome')
-      await chooseScenario(page, lab, 'Partitioning', 'queue-by-name')
+      await chooseScenario(page, lab, 'queue-by-name')
       await expect(diagram).toContainText('Mia’s address: Oslo')
     },
   },
@@ -255,7 +255,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=one-bad-order',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText('soup')
-      await chooseScenario(page, lab, 'Resume with corrupt state', 'goes-on-as-before')
+      await chooseScenario(page, lab, 'goes-on-as-before')
       await onUntilTold(page, lab, 'A client that ordered soup gets [soufflé, soup].')
     },
   },
@@ -264,7 +264,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=a-lid-closes',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText(/2\s*blocks read for repairs/)
-      await chooseScenario(page, lab, 'Erasure coding', 'compute-instead-of-copy')
+      await chooseScenario(page, lab, 'compute-instead-of-copy')
       await onUntilTold(page, lab, 'n8 reads the file film: “We all sing')
     },
   },
@@ -273,7 +273,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=same-place',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText(/27\s*of 27 bytes sent/)
-      await chooseScenario(page, lab, 'Rolling hash', 'every-place')
+      await chooseScenario(page, lab, 'every-place')
       await expect(lab.locator('swarm-diagram')).toContainText(/3\s*of 27 bytes sent/)
     },
   },
@@ -282,7 +282,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=around-the-ring',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText('1.6× the model per round. A star’s hub would send 4×.')
-      await chooseScenario(page, lab, 'Star', 'all-to-one')
+      await chooseScenario(page, lab, 'all-to-one')
       await expect(lab.locator('swarm-diagram')).toContainText(/sends 4/)
     },
   },
@@ -297,7 +297,7 @@ const scripts: Readonly<Record<string, Script>> = {
       await tabTo(page, lab.getByRole('button', { name: 'Play', exact: true }), 'Shift+Tab')
       await stepToHighlight(page, lab)
       await expect(lab.locator('swarm-diagram')).toContainText(/5\s*photos on the wall/)
-      await chooseScenario(page, lab, 'Latency is zero', 'latency-is-zero')
+      await chooseScenario(page, lab, 'latency-is-zero')
       await expect(lab.locator('swarm-diagram')).toContainText(/2\s*photos on the wall/)
     },
   },
@@ -307,7 +307,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText('announced termination')
       await onUntilTold(page, lab, 'n2 finishes its tasks and becomes passive.')
-      await chooseScenario(page, lab, 'Safra: counting', 'who-counts-calls')
+      await chooseScenario(page, lab, 'who-counts-calls')
       await onUntilTold(page, lab, 'n1 announces termination.')
     },
   },
@@ -316,7 +316,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=equal-shares',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText(/9\s*of 12 tasks done/)
-      await chooseScenario(page, lab, 'Work queue', 'who-is-free')
+      await chooseScenario(page, lab, 'who-is-free')
       await expect(lab.locator('swarm-diagram')).toContainText(/12\s*of 12 tasks done\s*Elapsed time: 3\.8 s/)
     },
   },
@@ -326,7 +326,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText('v2: pizza')
       await onUntilTold(page, lab, 'n2 serves version 2 of the page: pizza.')
-      await chooseScenario(page, lab, 'Invalidation', 'told-to-delete')
+      await chooseScenario(page, lab, 'told-to-delete')
       await onUntilTold(page, lab, 'n4 serves version 2 of the page: pizza.')
     },
   },
@@ -335,7 +335,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=insists-on-the-museum',
     async follow(page, lab) {
       await expect(lab.getByText('beach was chosen, and then museum').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Adopting', 'keep-the-beach')
+      await chooseScenario(page, lab, 'keep-the-beach')
       await onUntilTold(page, lab, 'n5 learns the value chosen for slot 1.')
       await expect(lab.getByRole('button', { name: /^n5\b.*learned beach/ })).toBeVisible()
     },
@@ -345,7 +345,7 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=two-captains',
     async follow(page, lab) {
       await expect(lab.getByText('were both elected in epoch 1').first()).toBeVisible()
-      await chooseScenario(page, lab, 'Majority', 'three-of-five')
+      await chooseScenario(page, lab, 'three-of-five')
       await onUntilTold(page, lab, 'n4 wins the election')
     },
   },
@@ -373,7 +373,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       const sum = lab.locator('swarm-diagram .metric b')
       await expect(sum).toHaveText('31')
-      await chooseScenario(page, lab, 'Chandy-Lamport', 'call-goes-the-way-of-coins')
+      await chooseScenario(page, lab, 'call-goes-the-way-of-coins')
       await expect(sum).toHaveText('30')
       await tabTo(page, lab.getByRole('button', { name: 'Let the payment overtake the marker' }), 'Shift+Tab')
       await page.keyboard.press('Enter')
@@ -389,7 +389,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       const diagram = lab.locator('swarm-diagram')
       await expect(diagram).toContainText('slides: 1')
-      await chooseScenario(page, lab, 'Fencing t', 'lock-with-a-number')
+      await chooseScenario(page, lab, 'lock-with-a-number')
       await expect(diagram).toContainText('slides: 10')
     },
   },
@@ -399,7 +399,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       const paid = lab.locator('swarm-diagram .cells .committed')
       await expect(paid).toHaveText(['40', '40', '40 again'])
-      await chooseScenario(page, lab, 'Idempotency', 'order-with-a-number')
+      await chooseScenario(page, lab, 'order-with-a-number')
       await expect(paid).toHaveText(['40', '40'])
       await openByKey(page, lab, 'More faults')
       await tabTo(page, lab.getByText('Client request', { exact: true }))
@@ -424,7 +424,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await page.keyboard.press('End')
       await expect(property(lab, 'serializability')).toHaveClass('violated')
-      await chooseScenario(page, lab, 'Write skew prevented', 'wound-wait')
+      await chooseScenario(page, lab, 'wound-wait')
       await page.keyboard.press('End')
       await expect(property(lab, 'serializability')).toHaveClass('holds')
     },
@@ -483,14 +483,17 @@ async function openByKey(page: Page, lab: Locator, name: Parameters<typeof secti
   await expect(button).toHaveAttribute('aria-expanded', 'true')
 }
 
-/** Back to the title, and from there to where the lab's keys are heard. */
-async function chooseScenario(page: Page, lab: Locator, title: string, name: string): Promise<void> {
-  await tabTo(page, lab.locator('select.scenario'), 'Shift+Tab')
-  // After a second without a letter the browser begins anew, as it does for a slow typist, who then tries again.
-  await expect(async () => {
-    await page.keyboard.type(title)
-    await expect(lab).toHaveAttribute('scenario', name, { timeout: 2_000 })
-  }).toPass()
+/** Uses the arrow keys, because type-ahead times out on a busy machine. Then returns the focus to the player. */
+async function chooseScenario(page: Page, lab: Locator, name: string): Promise<void> {
+  const select = lab.locator('select.scenario')
+  await tabTo(page, select, 'Shift+Tab')
+  const names = await select.evaluate(({ options }: HTMLSelectElement) => Array.from(options, ({ value }) => value))
+  expect(names).toContain(name)
+  const [from, to] = [names.indexOf(await select.inputValue()), names.indexOf(name)]
+  for (const next of from < to ? names.slice(from + 1, to + 1) : names.slice(to, from).reverse()) {
+    await page.keyboard.press(from < to ? 'ArrowDown' : 'ArrowUp')
+    await expect.poll(() => lab.evaluate(({ session }: SwarmLab) => session?.run.header.scenario)).toBe(next)
+  }
   await tabTo(page, lab.getByRole('button', { name: 'Play', exact: true }))
   await stepToHighlight(page, lab)
 }

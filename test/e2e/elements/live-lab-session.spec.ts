@@ -277,7 +277,7 @@ const raftRecordingOf = (page: Page) =>
     }
   })
 
-test('five overloaded tabs show no violation of correct Raft, and none of its nodes freezes @endurance', async ({
+test('five overloaded tabs show no violation of correct Raft, and none of its nodes freezes @full', async ({
   context,
 }) => {
   test.setTimeout(480_000)

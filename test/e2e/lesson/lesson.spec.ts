@@ -98,7 +98,7 @@ async function disconnectStudent(): Promise<void> {
   unplug()
   await expect(seatOf('Eva')).toContainText('has left')
   if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Not connected to the instructor')
-  await sellSeat(students[0]!, 'Zoe')
+  await sellSeat(students[0]!, 'Zoe', node)
   expect(await nodesThatStore('Zoe', instructor)).not.toContain(node)
   await request('Will the server catch up?', '')
   plugIn()
@@ -231,21 +231,21 @@ async function markOutcome(option: string): Promise<void> {
   await press(instructor, 'Continue')
 }
 
-/** Like any client of Raft, asks again until a majority has the sale: the leader may change. */
-async function sellSeat(client: Page, buyer: string): Promise<void> {
+/** Waits for a leader that every connected node follows, and sends it the sale. */
+async function sellSeat(client: Page, buyer: string, disconnectedNode: string): Promise<void> {
   await openSection(client, 'More faults')
   const form = client.locator('form.request')
   await form.getByLabel('seat').last().fill('Z')
   await form.getByLabel('buyer').fill(buyer)
+  let leader: string | undefined
   await expect(async () => {
-    const leaders = (await serversOn(client)).filter(({ isLeader }) => isLeader)
-    const [leader] = leaders.toSorted((left, right) => right.term - left.term)
-    await form.locator('select').first().selectOption(leader!.node)
-    await form.getByRole('button').press('Enter')
-    await expect
-      .poll(async () => (await nodesThatStore(buyer, instructor)).length, { timeout: 5_000 })
-      .toBeGreaterThan(2)
-  }).toPass({ timeout: 180_000 })
+    const servers = (await serversOn(client)).filter(({ node }) => node !== disconnectedNode)
+    leader = servers.find(({ isLeader, term }) => isLeader && servers.every(other => other.term === term))?.node
+    expect(leader).toBeDefined()
+  }).toPass({ timeout: 90_000 })
+  await form.locator('select').first().selectOption(leader!)
+  await form.getByRole('button').press('Enter')
+  await expect.poll(async () => (await nodesThatStore(buyer, instructor)).length).toBeGreaterThan(2)
 }
 
 const nodesThatStore = async (buyer: string, page: Page): Promise<readonly string[]> =>

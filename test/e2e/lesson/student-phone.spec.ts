@@ -4,6 +4,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { expect as baseExpect, type Page, test } from '@playwright/test'
+import type { SwarmOwnNode } from '../../../src/elements/classroom/swarm-own-node.ts'
 import { expectAccessible } from '../elements/accessibility-checks.ts'
 import { type ClassNetwork, networkOnLoopback } from './class-network.ts'
 
@@ -31,6 +32,12 @@ test.afterAll(async () => {
 })
 
 const press = (page: Page, name: string) => page.getByRole('button', { name }).press('Enter')
+
+/** Each node's reachability as this student's own cluster sees it. The table on the page shows the instructor's view. */
+const reachabilityOn = (page: Page) =>
+  page
+    .locator('swarm-own-node')
+    .evaluate(({ run }: SwarmOwnNode) => run.cluster.nodes.map(({ isReachable }) => isReachable))
 
 test('a student plays their node on a phone, and keeps it while the screen is locked', async () => {
   const { page: instructor } = await network.computer(1)
@@ -104,11 +111,10 @@ test('a student plays their node on a phone, and keeps it while the screen is lo
   await test.step('his browser reloads the tab, and his node restarts from its disk', async () => {
     await ben.reload()
     await expectSameSeat()
-    // Ben may reconnect to the instructor before he reconnects to Ann.
-    await expect(async () => {
-      await press(ann, 'Start a transaction')
-      await expect(inbox).toContainText(/prepare from Ann/i, { timeout: 3000 })
-    }).toPass({ timeout: 90_000 })
+    // Ben may reconnect to the instructor before he reconnects to Ann, and the protocol does not resend PREPARE.
+    for (const page of [ben, ann]) await expect.poll(() => reachabilityOn(page)).toEqual([true, true])
+    await press(ann, 'Start a transaction')
+    await expect(inbox).toContainText(/prepare from Ann/i)
     await expect(nodeOf(ann)).toContainText('Aborted: a participant was already booked')
   })
 

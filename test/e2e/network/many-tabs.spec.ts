@@ -14,7 +14,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('tabs that join at once discover each other, and receive a broadcast once @endurance', async ({ context }) => {
+test('tabs that join at once discover each other, and receive a broadcast once @full', async ({ context }) => {
   test.setTimeout(3 * timeoutMs)
   const tabs = await Promise.all(
     Array.from({ length: crowd }, async () => {

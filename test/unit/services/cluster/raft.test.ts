@@ -5,7 +5,7 @@ import { propertiesOverMemoryLimit } from '../../../../src/lab/live-property-ver
 import { createCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { defaultWindowEvents } from '../../../../src/services/cluster/recording/recording.ts'
 import { usedHeapBytes } from '../../../support/collect-garbage.ts'
-import { isEndurance } from '../../../support/tiers.ts'
+
 import { advanceTimeUntil, advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
 import { pagesWithFakeTimers } from './in-memory-pages.ts'
 import { get, liveRaft, put, violatedSafetyOf } from './live-raft.ts'
@@ -44,38 +44,34 @@ it('a node whose disk was evicted does not help elect a leader that lacks an ack
   expect(await settle(get(cyd!.cluster, 'seat'))).toBe('ann')
 })
 
-it.runIf(isEndurance)(
-  'outlasts three recording windows with flat memory, and a newcomer is then up to date within 2 s',
-  {
-    tags: ['ci'],
-    timeout: 1_800_000,
-  },
-  async () => {
-    const [ann, bob] = await settle(pages.start(['ann', 'bob', 'cyd'], { protocol }))
-    const recording = ann!.cluster.record()
-    const run = check(ann!.cluster, recording)
-    bob!.cluster.startLoad(workload)
-    const heapBytes: number[] = []
-    recording.on('slide', () => heapBytes.push(usedHeapBytes()))
-    await advanceTimeUntil(() => recording.offset > 5 * defaultWindowEvents)
-    // The window slides by half. The first two windows are a warm-up, in which the peers' own logs and the monitors fill up.
-    const growthBytes = heapBytes.at(-1)! - heapBytes.at(-7)!
-    console.log(`Heap after each slide, in MiB: ${heapBytes.map(bytes => (bytes / 2 ** 20).toFixed(1)).join(' ')}`)
-    expect(growthBytes).toBeLessThan(2 * 2 ** 20)
-    expect(propertiesOverMemoryLimit(run.propertyVerdicts.reportsAt(run.history.length))).toEqual(['linearizability'])
-    expect([violatedSafetyOf(run), recording.firstGapIndex, ann!.warnings]).toEqual([[], null, []])
+it('outlasts three recording windows with flat memory, and a newcomer is then up to date within 2 s', {
+  tags: ['full'],
+  timeout: 1_800_000,
+}, async () => {
+  const [ann, bob] = await settle(pages.start(['ann', 'bob', 'cyd'], { protocol }))
+  const recording = ann!.cluster.record()
+  const run = check(ann!.cluster, recording)
+  bob!.cluster.startLoad(workload)
+  const heapBytes: number[] = []
+  recording.on('slide', () => heapBytes.push(usedHeapBytes()))
+  await advanceTimeUntil(() => recording.offset > 5 * defaultWindowEvents)
+  // The window slides by half. The first two windows are a warm-up, in which the peers' own logs and the monitors fill up.
+  const growthBytes = heapBytes.at(-1)! - heapBytes.at(-7)!
+  console.log(`Heap after each slide, in MiB: ${heapBytes.map(bytes => (bytes / 2 ** 20).toFixed(1)).join(' ')}`)
+  expect(growthBytes).toBeLessThan(2 * 2 ** 20)
+  expect(propertiesOverMemoryLimit(run.propertyVerdicts.reportsAt(run.history.length))).toEqual(['linearizability'])
+  expect([violatedSafetyOf(run), recording.firstGapIndex, ann!.warnings]).toEqual([[], null, []])
 
-    expect(await settle(put(bob!.cluster, 'seat', 'bob'))).toBe(true)
-    const arrivalMs = performance.now()
-    const commitIndex = Math.min(...recording.members.map(node => recording.node(node)!.commitIndex))
-    const dan = await settle(pages.open('dan', { protocol }))
-    const lateRecording = dan.cluster.record()
-    const lateRun = check(dan.cluster, lateRecording)
-    await advanceTimeUntil(() => lateRecording.isCaughtUp)
-    expect(await settle(get(dan.cluster, 'seat'))).toBe('bob')
-    expect(performance.now() - arrivalMs).toBeLessThan(2000)
-    for (const node of recording.members)
-      expect(lateRecording.node(node)!.commitIndex).toBeGreaterThanOrEqual(commitIndex)
-    expect([violatedSafetyOf(lateRun), lateRecording.firstGapIndex, dan.warnings]).toEqual([[], 0, []])
-  },
-)
+  expect(await settle(put(bob!.cluster, 'seat', 'bob'))).toBe(true)
+  const arrivalMs = performance.now()
+  const commitIndex = Math.min(...recording.members.map(node => recording.node(node)!.commitIndex))
+  const dan = await settle(pages.open('dan', { protocol }))
+  const lateRecording = dan.cluster.record()
+  const lateRun = check(dan.cluster, lateRecording)
+  await advanceTimeUntil(() => lateRecording.isCaughtUp)
+  expect(await settle(get(dan.cluster, 'seat'))).toBe('bob')
+  expect(performance.now() - arrivalMs).toBeLessThan(2000)
+  for (const node of recording.members)
+    expect(lateRecording.node(node)!.commitIndex).toBeGreaterThanOrEqual(commitIndex)
+  expect([violatedSafetyOf(lateRun), lateRecording.firstGapIndex, dan.warnings]).toEqual([[], 0, []])
+})
