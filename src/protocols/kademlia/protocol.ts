@@ -100,7 +100,7 @@ export const kademlia = defineProtocol({
   start(ctx: KademliaContext): KademliaNode {
     const node = { ownId: idOf(ctx.self), buckets: new Map(), values: new Map(), lookups: new Map(), nextLookupId: 0 }
     ctx.setTimer({ type: 'refresh' }, ctx.random.between(1, ctx.options.refreshMs))
-    findNeighbours(node, ctx)
+    findNeighbors(node, ctx)
     return node
   },
 
@@ -138,7 +138,7 @@ export const kademlia = defineProtocol({
   onTimer: {
     refresh(node, _timer, ctx) {
       ctx.setTimer({ type: 'refresh' }, ctx.options.refreshMs)
-      if (ctx.random.chance(0.5)) findNeighbours(node, ctx)
+      if (ctx.random.chance(0.5)) findNeighbors(node, ctx)
       else refreshBucket(node, ctx.random.between(0, closestBucket(node)), ctx)
       // Ping each bucket's least recently seen contact, which is the most likely to have left (§2.2).
       for (const { contacts } of node.buckets.values()) {
@@ -169,7 +169,7 @@ export const kademlia = defineProtocol({
 
 const signatures = (ctx: KademliaContext) => (ctx.options.areValuesSigned ? signedValues : unsignedValues)
 
-function findNeighbours(node: KademliaNode, ctx: KademliaContext): void {
+function findNeighbors(node: KademliaNode, ctx: KademliaContext): void {
   lookUp(node, node.ownId, { type: node.buckets.size === 0 ? 'join' : 'refresh' }, ctx)
 }
 

@@ -63,7 +63,7 @@ export const diagram: ProtocolDiagram<Search, SearchNode, LatestSearch> = {
     })
     // Until a search starts, dotted lines show the overlay links.
     const links = nodes.flatMap(({ id, state }) =>
-      [...(state?.neighbours ?? [])].filter(to => id < to).map((to): DiagramMessage => ({ from: id, to, progress: 0 })),
+      [...(state?.neighbors ?? [])].filter(to => id < to).map((to): DiagramMessage => ({ from: id, to, progress: 0 })),
     )
     const asked = new Set(sent.map(({ to }) => to))
     return {

@@ -92,7 +92,7 @@ export default defineLab({
     {
       label: msg('Crash the best-connected peer'),
       appliesTo: ({ method }) => method !== 'central-index',
-      target: ({ neighbours }) => neighbours.size,
+      target: ({ neighbors }) => neighbors.size,
       fault: 'crash',
       isToggle: true,
     },
@@ -119,7 +119,7 @@ export default defineLab({
     giveUp: 'search timeout',
     gaveUp: 'search failed',
     // State of a node
-    neighbours: 'neighbors',
+    neighbors: 'neighbors',
     index: 'central index',
     searches: 'pending searches',
     nextSearchId: 'next query ID',

@@ -55,7 +55,7 @@ export const properties = [
       const names = passedOn.get(peer)!
       const isFirst = !names.has(`${searcher} ${searchId}`)
       names.add(`${searcher} ${searchId}`)
-      const others = [...node.neighbours].filter(neighbour => neighbour !== query.from && neighbour !== searcher)
+      const others = [...node.neighbors].filter(neighbor => neighbor !== query.from && neighbor !== searcher)
       const expectedCount = isFirst && peer !== searcher ? others.length : 0
       const count = sent(effects, 'query').length
       return (
@@ -107,9 +107,9 @@ export const properties = [
     check(_memory, cluster) {
       const { members, livenessCore } = cluster
       for (const peer of livenessCore)
-        for (const neighbour of cluster.node(peer)!.neighbours)
-          if (!members.includes(neighbour))
-            return msg('{peer} kept {neighbour} as a neighbor after {neighbour} had left', { peer, neighbour })
+        for (const neighbor of cluster.node(peer)!.neighbors)
+          if (!members.includes(neighbor))
+            return msg('{peer} kept {neighbor} as a neighbor after {neighbor} had left', { peer, neighbor })
       return true
     },
   }),

@@ -46,7 +46,7 @@ const schema = {
 export type Search = typeof schema
 
 export interface SearchNode {
-  readonly neighbours: Set<PeerId>
+  readonly neighbors: Set<PeerId>
   readonly values: Map<string, string>
   /** Maps each key to a peer that has it. Only the index server fills this. */
   readonly index: Map<string, PeerId>
@@ -82,7 +82,7 @@ const searchDecisions = {
   mayPassOn: (passCount: number, passesMax: number): boolean => passCount < passesMax,
 
   /** Queries sent to a departed neighbor would be lost. */
-  hasLeft: (neighbour: PeerId, peers: Peers): boolean => !peers.includes(neighbour),
+  hasLeft: (neighbor: PeerId, peers: Peers): boolean => !peers.includes(neighbor),
 
   /** Peers that lack the key stay silent, so only a timeout can end a failed search. */
   setDeadline(ctx: Pick<Context<Search>, 'setTimer'>, searchId: number, afterMs: number): void {
@@ -115,7 +115,7 @@ export const search = defineProtocol({
 
   start(ctx): SearchNode {
     const node: SearchNode = {
-      neighbours: new Set(),
+      neighbors: new Set(),
       values: new Map(),
       index: new Map(),
       searches: new Map(),
@@ -127,13 +127,12 @@ export const search = defineProtocol({
   },
 
   onPeers(node, peers, ctx) {
-    for (const neighbour of node.neighbours)
-      if (ctx.decisions.hasLeft(neighbour, peers)) node.neighbours.delete(neighbour)
+    for (const neighbor of node.neighbors) if (ctx.decisions.hasLeft(neighbor, peers)) node.neighbors.delete(neighbor)
   },
 
   onMessage: {
     connect(node, _message, from, ctx) {
-      if (ctx.peers.includes(from)) node.neighbours.add(from) // That peer may have left since.
+      if (ctx.peers.includes(from)) node.neighbors.add(from) // That peer may have left since.
     },
 
     query(node, query, from, ctx) {
@@ -161,7 +160,7 @@ export const search = defineProtocol({
 
     askNeighbours(node, { searchId }, ctx) {
       const search = node.searches.get(searchId)
-      if (search !== undefined) askNeighbours(node, queryFor(search.key, searchId, ctx), ctx.self, ctx)
+      if (search !== undefined) askNeighbors(node, queryFor(search.key, searchId, ctx), ctx.self, ctx)
     },
 
     giveUp(node, { searchId }, ctx) {
@@ -204,9 +203,9 @@ export const search = defineProtocol({
 
 function refresh(node: SearchNode, _timer: object, ctx: SearchContext): void {
   ctx.setTimer({ type: 'refresh' }, ctx.options.refreshMs)
-  if (node.neighbours.size < Math.min(ctx.options.neighbourCount, ctx.peers.length)) {
+  if (node.neighbors.size < Math.min(ctx.options.neighbourCount, ctx.peers.length)) {
     const peer = ctx.random.pick(ctx.peers)
-    node.neighbours.add(peer)
+    node.neighbors.add(peer)
     ctx.send(peer, { type: 'connect' })
   }
   announce(node, ctx)
@@ -225,21 +224,21 @@ function queryFor(key: string, searchId: number, ctx: SearchContext): Query {
 /** The index server forwards straight to the key's holder. Other peers forward to their neighbors. */
 function passOn(node: SearchNode, query: Query, from: PeerId, ctx: SearchContext): void {
   const holder = node.index.get(query.key)
-  if (holder === undefined) askNeighbours(node, query, from, ctx)
+  if (holder === undefined) askNeighbors(node, query, from, ctx)
   else if (query.hopsLeft > 0) ctx.send(holder, { ...query, type: 'query', hopsLeft: 0 })
 }
 
-function askNeighbours(node: SearchNode, query: Query, from: PeerId, ctx: SearchContext): void {
+function askNeighbors(node: SearchNode, query: Query, from: PeerId, ctx: SearchContext): void {
   if (query.hopsLeft === 0) return
   const hopsLeft = ctx.decisions.nextHopsLeft(Math.min(query.hopsLeft, ctx.options.hopLimit))
   const message = { ...query, type: 'query', hopsLeft } as const
-  const others = [...node.neighbours].filter(neighbour => neighbour !== from && neighbour !== query.searcher)
+  const others = [...node.neighbors].filter(neighbor => neighbor !== from && neighbor !== query.searcher)
   const isWalk = ctx.options.method === 'random-walks'
   // Walks may revisit us, but only as often as they have hops in total. Any further visits are network duplicates,
   // which would double at every hop.
   if (!countPass(node, query, isWalk ? ctx.options.walkerCount * ctx.options.hopLimit : 1, ctx) || others.length === 0)
     return
-  for (const neighbour of isWalk ? [ctx.random.pick(others)] : others) ctx.send(neighbour, message)
+  for (const neighbor of isWalk ? [ctx.random.pick(others)] : others) ctx.send(neighbor, message)
 }
 
 /** Returns false if we have already forwarded this query too often. */

@@ -70,7 +70,7 @@ test('Ring: a node passes on a higher name, replaces a lower one by its own, and
   expect(node.calls).toMatchObject([{ to: n3, message: { candidate: n4 } }])
 })
 
-test('Ring: whoever gets its own name back leads, and skips a neighbour that does not confirm the note', () => {
+test('Ring: whoever gets its own name back leads, and skips a neighbor that does not confirm the note', () => {
   const node = nodeOf(n3, { algorithm: 'ring' })
   node.request(elect)
   node.timeOut(node.calls[0]!)

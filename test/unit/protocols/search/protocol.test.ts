@@ -8,15 +8,15 @@ import { SteppedNode } from '../stepped-node.ts'
 const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
 const question = { type: 'query', searcher: n4, searchId: 7, key: 'Rosa', hopsLeft: 2 } as const
 
-/** The node n1, with all others as its neighbours. */
+/** The node n1, with all others as its neighbors. */
 function nodeWith(options: Partial<SearchOptions>): SteppedNode<Search, SearchNode> {
   const node = new SteppedNode(search(options), n1, [n2, n3, n4])
-  for (const neighbour of [n2, n3, n4]) node.receiveMessage(neighbour, { type: 'connect' })
+  for (const neighbor of [n2, n3, n4]) node.receiveMessage(neighbor, { type: 'connect' })
   return node
 }
 const receivers = (node: SteppedNode<Search, SearchNode>) => node.calls.map(({ to }) => to).toSorted()
 
-test('with flooding, a question goes to all neighbours but those that know it, once and not beyond its limit', () => {
+test('with flooding, a question goes to all neighbors but those that know it, once and not beyond its limit', () => {
   const node = nodeWith({ method: 'flooding' })
   node.receiveMessage(n2, question)
   expect(node.calls).toEqual([{ type: 'send', to: n3, message: { ...question, hopsLeft: 1 } }])
@@ -32,7 +32,7 @@ test('a question that claims more hops than the limit goes no farther than other
   expect(node.calls).toEqual([{ type: 'send', to: n3, message: { ...question, hopsLeft: 4 } }])
 })
 
-test('several random walks begin at once, and each goes to one neighbour at a time', () => {
+test('several random walks begin at once, and each goes to one neighbor at a time', () => {
   const node = nodeWith({ method: 'random-walks', walkerCount: 3 })
   node.request({ type: 'get', key: 'Rosa' })
   expect(node.calls.length).toBe(3)
@@ -59,7 +59,7 @@ test('the index passes a question on to the node that has announced the value', 
   expect(receivers(node)).toEqual([n3])
 })
 
-test('a node whose central index does not help asks its neighbours, and so do these', () => {
+test('a node whose central index does not help asks its neighbors, and so do these', () => {
   const node = nodeWith({ method: 'central-index' })
   node.receiveMessage(n2, question)
   expect(receivers(node)).toEqual([n3])
