@@ -9,7 +9,7 @@ import type {
   ProtocolDiagram,
   RequestId,
 } from '../../protocol.ts'
-import type { Letter } from './mailbox.ts'
+import type { Envelope } from './mailbox.ts'
 import { type ActorNode, type Cook, roles, supervisor, type Waiter } from './node-state.ts'
 import type { ActorOptions } from './protocol.ts'
 import type { Actors, Dish } from './schemas.ts'
@@ -57,29 +57,29 @@ export const names: DisplayNames = {
   ...namesOfDishes('plate'),
 }
 
-const guestsShown = 5
+const requestsShown = 5
 const mailboxSlots = [1, 2, 3]
 
-interface Guest {
+interface ClientRequest {
   readonly requestId: RequestId
   readonly dish: Dish
   /** Null while the request is pending, and empty if it failed. */
   plate: readonly Dish[] | null
 }
 
-export const diagram: ProtocolDiagram<Actors, ActorNode, { readonly guests: Guest[] }> = {
-  memory: () => ({ guests: [] }),
+export const diagram: ProtocolDiagram<Actors, ActorNode, { readonly requests: ClientRequest[] }> = {
+  memory: () => ({ requests: [] }),
 
-  observe({ guests }, event) {
+  observe({ requests }, event) {
     if (event.type !== 'step') return
     const { input, effects } = event
-    if (input.type === 'request') guests.push({ requestId: input.requestId, dish: input.request.dish, plate: null })
+    if (input.type === 'request') requests.push({ requestId: input.requestId, dish: input.request.dish, plate: null })
     for (const effect of effects) {
       if (effect.type !== 'respond' && effect.type !== 'refuse' && effect.type !== 'abandon') continue
-      const guest = guests.find(({ requestId }) => requestId === effect.requestId)
-      if (guest !== undefined) guest.plate = effect.type === 'respond' ? (effect.response as readonly Dish[]) : []
+      const request = requests.find(({ requestId }) => requestId === effect.requestId)
+      if (request !== undefined) request.plate = effect.type === 'respond' ? (effect.response as readonly Dish[]) : []
     }
-    guests.splice(0, guests.length - guestsShown)
+    requests.splice(0, requests.length - requestsShown)
   },
 
   draw({ nodes, messages, memory, text, options }) {
@@ -92,8 +92,8 @@ export const diagram: ProtocolDiagram<Actors, ActorNode, { readonly guests: Gues
         if (state === undefined || state.role === 'supervisor') return { caption }
         if (state.role === 'cook' && state.status !== 'working')
           return { hue: 'vermillion', caption, detail: text(`status.${state.status}`) }
-        const { asked, inHand } = state.mailbox
-        if (inHand.length > 0) return { hue: 'blue', caption }
+        const { asked, processing } = state.mailbox
+        if (processing.length > 0) return { hue: 'blue', caption }
         if (asked[0] === undefined) return { caption }
         const detail = text(whileAsking === 'waits' ? 'blockedOn' : 'hasAsked', { peer: asked[0].peer })
         return { hue: 'purple', caption, detail }
@@ -142,11 +142,11 @@ export const diagram: ProtocolDiagram<Actors, ActorNode, { readonly guests: Gues
     }
 
     function cellsOf(node: Waiter | Cook): readonly DiagramCell[] {
-      const { inHand, asked, waiting } = node.mailbox
-      const isCorrupt = node.role === 'cook' && node.pan.length > 1 && inHand.length > 0
+      const { processing, asked, waiting } = node.mailbox
+      const isCorrupt = node.role === 'cook' && node.privateState.length > 1 && processing.length > 0
       const hue = node.role === 'cook' && node.status === 'failed' ? 'vermillion' : 'blue'
       return [
-        isCorrupt ? corruptCell(node.pan) : slotOf(inHand, { hue }),
+        isCorrupt ? corruptCell(node.privateState) : slotOf(processing, { hue }),
         slotOf(asked, { hue: 'purple', status: 'pending' }),
         ...mailboxSlots.map(place =>
           slotOf(waiting.slice(place - 1, place < mailboxSlots.length ? place : undefined), {}),
@@ -155,7 +155,7 @@ export const diagram: ProtocolDiagram<Actors, ActorNode, { readonly guests: Gues
     }
 
     /** Shows the first message, and counts the rest. */
-    function slotOf([first, ...rest]: readonly Letter[], style: DiagramCell): DiagramCell {
+    function slotOf([first, ...rest]: readonly Envelope[], style: DiagramCell): DiagramCell {
       if (first === undefined) return { status: 'missing' }
       const { work } = first
       const dish = work.type === 'question' ? null : work.type === 'ready' ? work.plate.at(-1) : work.dish
@@ -167,16 +167,16 @@ export const diagram: ProtocolDiagram<Actors, ActorNode, { readonly guests: Gues
     }
 
     function clients(): CellsPart {
-      const cells = Array.from({ length: guestsShown }, (_, index) => cellOfGuest(memory.guests[index]))
+      const cells = Array.from({ length: requestsShown }, (_, index) => cellOfRequest(memory.requests[index]))
       return {
         type: 'cells',
         rows: [{ header: { id: 'clients', label: 'C', role: 'client', detail: text('clientsRow') }, cells }],
       }
     }
 
-    function cellOfGuest(guest: Guest | undefined): DiagramCell | null {
-      if (guest === undefined) return null
-      const { dish, plate } = guest
+    function cellOfRequest(request: ClientRequest | undefined): DiagramCell | null {
+      if (request === undefined) return null
+      const { dish, plate } = request
       if (plate === null) return { text: text(`dish.${dish}`), status: 'pending' }
       if (plate.length === 0) return { text: text(`dish.${dish}`), status: 'lost' }
       return plate.length === 1 && plate[0] === dish ? { text: text(`dish.${dish}`), hue: 'green' } : corruptCell(plate)

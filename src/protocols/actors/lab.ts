@@ -22,7 +22,7 @@ const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     description: 'A restarted actor keeps its corrupt state.',
     breaks: 'correct-reply',
     scenario: 'one-bad-order',
-    decisions: { stateAfter: (_directive, pan) => pan },
+    decisions: { stateAfter: (_directive, privateState) => privateState },
   },
   {
     name: 'countsFromOne',
@@ -38,7 +38,7 @@ const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     description: 'A restarted actor retries the message that made it fail.',
     breaks: 'poison-message-dropped',
     scenario: 'one-bad-order',
-    decisions: { mailAfterFailure: mail => mail },
+    decisions: { queueAfterFailure: queue => queue },
   },
   {
     name: 'reportsOnce',
@@ -62,7 +62,7 @@ const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     description: 'A restarted actor loses the messages in its mailbox.',
     breaks: 'no-lost-messages',
     scenario: 'one-bad-order',
-    decisions: { mailAfterFailure: () => [] },
+    decisions: { queueAfterFailure: () => [] },
   },
   {
     name: 'alwaysWaits',
@@ -70,7 +70,7 @@ const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     description: 'An actor blocks on every ask, even when asks are configured not to block.',
     breaks: 'deadlock-freedom',
     scenario: 'nobody-waits',
-    decisions: { mayReadNext: (inHand, asked) => inHand === 0 && asked === 0 },
+    decisions: { mayReadNext: (processing, asked) => processing === 0 && asked === 0 },
   },
   {
     name: 'readsTheLatestFirst',
@@ -78,7 +78,7 @@ const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     description: 'An actor processes its newest message first.',
     breaks: 'fifo-mailbox',
     scenario: 'one-bad-order',
-    decisions: { nextLetter: waiting => waiting.at(-1)! },
+    decisions: { nextEnvelope: waiting => waiting.at(-1)! },
   },
   {
     name: 'restartsEverybody',
@@ -161,7 +161,7 @@ export default defineLab({
     // State of a node
     mailbox: 'mailbox',
     waiting: 'queued',
-    inHand: 'being processed',
+    processing: 'being processed',
     from: 'sender',
     work: 'message',
     isAnswered: 'reply received',
@@ -169,9 +169,9 @@ export default defineLab({
     nextNumber: 'next message number',
     nextId: 'next order ID',
     id: 'order ID',
-    guests: 'pending requests',
+    pendingRequests: 'pending requests',
     'status.working': 'running',
-    pan: 'private state (pan)',
+    privateState: 'private state (pan)',
     'reason.the restaurant is full': 'the waiter’s mailbox is full',
     'reason.there is no such dish today': 'an actor failed, or an ask timed out (as it does in a deadlock)',
     'reason.the waiter knows nothing any more': 'the waiter restarted and lost the request',

@@ -16,15 +16,15 @@ export interface Waiter {
   readonly mailbox: Mailbox
   nextId: number
   /** The pending client requests, by order ID. */
-  readonly guests: Map<number, { readonly dish: Dish; readonly requestId: RequestId<'order'> }>
+  readonly pendingRequests: Map<number, { readonly dish: Dish; readonly requestId: RequestId<'order'> }>
 }
 
 export interface Cook {
   readonly role: 'cook'
   readonly mailbox: Mailbox
   status: 'working' | 'failed' | 'stopped'
-  /** The cook's private state. Everything in the pan ends up in the next reply, including leftovers from a failure. */
-  pan: readonly Dish[]
+  /** Everything here ends up in the next reply, including leftovers from a failure. */
+  privateState: readonly Dish[]
 }
 
 export type ActorNode = Supervisor | Waiter | Cook

@@ -21,8 +21,8 @@ import type { Actors } from './schemas.ts'
 
 const { safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<Actors, ActorNode, ActorOptions>()
 
-const ordersAt = ({ mailbox: { waiting, inHand, asked } }: Cook): readonly string[] =>
-  [...waiting, ...inHand, ...asked].flatMap(({ from, work }) => (work.type === 'cook' ? `${from} ${work.id}` : []))
+const ordersAt = ({ mailbox: { waiting, processing, asked } }: Cook): readonly string[] =>
+  [...waiting, ...processing, ...asked].flatMap(({ from, work }) => (work.type === 'cook' ? `${from} ${work.id}` : []))
 
 export const properties = [
   safetyAfterStep({
@@ -31,9 +31,9 @@ export const properties = [
     description: 'An actor never processes two messages at once.',
     check({ whileAsking }, { peer, node }) {
       if (node.role === 'supervisor') return true
-      const { inHand, asked } = node.mailbox
+      const { processing, asked } = node.mailbox
       return (
-        inHand.length + (whileAsking === 'waits' ? asked.length : 0) < 2 ||
+        processing.length + (whileAsking === 'waits' ? asked.length : 0) < 2 ||
         msg('{peer} processed two messages at once', { peer })
       )
     },
@@ -45,10 +45,10 @@ export const properties = [
     description: 'A client that is served gets exactly what it ordered.',
     /** The request behind each order ID, kept even after the waiter has forgotten it. */
     memory: () => new Map<number, RequestId>(),
-    check(guests, { node, effects }) {
-      for (const [id, { requestId }] of node.role === 'waiter' ? node.guests : []) {
-        if ((guests.get(id) ?? requestId) !== requestId) return msg('two orders got the ID {id}', { id })
-        guests.set(id, requestId)
+    check(pendingRequests, { node, effects }) {
+      for (const [id, { requestId }] of node.role === 'waiter' ? node.pendingRequests : []) {
+        if ((pendingRequests.get(id) ?? requestId) !== requestId) return msg('two orders got the ID {id}', { id })
+        pendingRequests.set(id, requestId)
       }
       const isRight = emitted(effects, 'served').every(({ dish, plate }) => plate.length === 1 && plate[0] === dish)
       return isRight || msg('a client got something it had not ordered')
@@ -60,15 +60,15 @@ export const properties = [
     title: 'Poison message dropped',
     description: 'A supervisor’s directive drops the message that caused the failure, and only that message.',
     source: 'poison message',
-    before: node => (node.role === 'cook' && node.status === 'failed' ? node.mailbox.inHand[0]?.number : undefined),
+    before: node => (node.role === 'cook' && node.status === 'failed' ? node.mailbox.processing[0]?.number : undefined),
     check(_options, { peer, node, input, effects }, _cluster, culprit) {
       if (node.role !== 'cook' || received(input, 'decide') === undefined) return true
       if (culprit === undefined)
         return (
           sent(effects, 'cannotCook').length === 0 || msg('{peer} dropped an order without having failed', { peer })
         )
-      const letters = [...node.mailbox.inHand, ...node.mailbox.waiting]
-      const isAgain = node.status === 'working' && letters.some(({ number }) => number === culprit)
+      const envelopes = [...node.mailbox.processing, ...node.mailbox.waiting]
+      const isAgain = node.status === 'working' && envelopes.some(({ number }) => number === culprit)
       return !isAgain || msg('{peer} retried the poison message', { peer })
     },
   }),
@@ -101,8 +101,8 @@ export const properties = [
           if (livenessCore.includes(supervisor)) return msg('{peer} failed and never got a directive', { peer })
           continue
         }
-        const { inHand, asked, waiting } = node.mailbox
-        if (inHand.length + asked.length === 0 && waiting.length > 0)
+        const { processing, asked, waiting } = node.mailbox
+        if (processing.length + asked.length === 0 && waiting.length > 0)
           return msg('{peer} stopped processing its mailbox', { peer })
         const quietMs = cluster.nowMs - Math.max(askedMs.get(peer) ?? 0, orders.latestFaultMs)
         if (asked.length > 0 && quietMs > 2 * replyMs) return msg('{peer} never stopped waiting for a reply', { peer })
@@ -162,8 +162,8 @@ export const properties = [
     source: 'first in, first out',
     check(_options, { peer, node }) {
       if (node.role === 'supervisor') return true
-      const { waiting, inHand, asked } = node.mailbox
-      const latest = Math.max(0, ...[...inHand, ...asked].map(({ number }) => number))
+      const { waiting, processing, asked } = node.mailbox
+      const latest = Math.max(0, ...[...processing, ...asked].map(({ number }) => number))
       const isOvertaken = waiting.some(({ number, isAnswered }) => !isAnswered && number < latest)
       return !isOvertaken || msg('{peer} processed a message out of order', { peer })
     },
@@ -183,8 +183,8 @@ export const properties = [
       if (node.role !== 'cook' || before === 'working') return true
       const isDecided = before === 'failed' && received(input, 'decide') !== undefined
       const status = isDecided ? (supervision === 'stop' ? 'stopped' : 'working') : before
-      const isPanKept = supervision !== 'resume' || node.pan.includes('souffle')
-      return (node.status === status && isPanKept) || msg('{peer} did not follow the supervision strategy', { peer })
+      const isStateKept = supervision !== 'resume' || node.privateState.includes('souffle')
+      return (node.status === status && isStateKept) || msg('{peer} did not follow the supervision strategy', { peer })
     },
   }),
 
@@ -192,12 +192,12 @@ export const properties = [
     id: 'accurate-outcome',
     title: 'Accurate outcomes',
     description: 'A returned order is reported as failed, and a timed-out order as unknown.',
-    before: node => (node.role === 'waiter' ? [...node.guests.keys()] : []),
-    check(_options, { node, input, effects }, _cluster, guests = []) {
+    before: node => (node.role === 'waiter' ? [...node.pendingRequests.keys()] : []),
+    check(_options, { node, input, effects }, _cluster, pendingRequests = []) {
       if (node.role !== 'waiter') return true
       const isRefused = effects.some(({ type }) => type === 'refuse')
       const returned = received(input, 'cannotCook')?.message.id
-      if (returned !== undefined && guests.includes(returned) && !isRefused)
+      if (returned !== undefined && pendingRequests.includes(returned) && !isRefused)
         return msg('a client was not told that its order had been returned')
       const isUnknown = (expiredTimer(input, 'requestTimeout') ?? received(input, 'startAnew')) !== undefined
       return !(isRefused && isUnknown) || msg('an order that might still succeed was reported as failed')
@@ -209,7 +209,7 @@ export const properties = [
     title: 'Mailbox survives restart',
     description: 'A restarted actor continues with the messages in its mailbox.',
     check: (_options, { node, effects }) =>
-      node.role === 'cook' && emitted(effects, 'restarted').length > 0 && node.mailbox.inHand.length > 0,
+      node.role === 'cook' && emitted(effects, 'restarted').length > 0 && node.mailbox.processing.length > 0,
   }),
 
   reachabilityAfterStep({

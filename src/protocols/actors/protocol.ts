@@ -13,12 +13,12 @@ import {
   type RequestId,
 } from '../../protocol.ts'
 import {
+  type Envelope,
   emptyMailbox,
-  type Letter,
   type Mailbox,
   putIntoMailbox,
   takeAsked,
-  takeFromHand,
+  takeProcessing,
   type Work,
 } from './mailbox.ts'
 import { type ActorNode, type ActorsContext, type Cook, roles, supervisor, type Waiter } from './node-state.ts'
@@ -41,26 +41,27 @@ export type ActorOptions = typeof options.defaultOptions
 
 const actorDecisions = {
   /** An actor processes one message at a time, which is why its state needs no locks. */
-  mayReadNext: (inHand: number, asked: number, whileAsking: ActorOptions['whileAsking']): boolean =>
-    inHand === 0 && (asked === 0 || whileAsking === 'goesOn'),
+  mayReadNext: (processing: number, asked: number, whileAsking: ActorOptions['whileAsking']): boolean =>
+    processing === 0 && (asked === 0 || whileAsking === 'goesOn'),
 
   /** The mailbox is FIFO, because a sender's later message may depend on an earlier one. */
-  nextLetter: (waiting: readonly Letter[]): Letter => waiting[0]!,
+  nextEnvelope: (waiting: readonly Envelope[]): Envelope => waiting[0]!,
 
   /** IDs start at random, because a cook may still hold orders from before the waiter crashed. */
   firstOrderId: (random: Random): number => random.between(0, 2 ** 40),
 
   /** Drops the poison message, which would only make the actor fail again. */
-  mailAfterFailure: (mail: readonly Letter[], poison: Letter): readonly Letter[] =>
-    mail.filter(letter => letter !== poison),
+  queueAfterFailure: (queue: readonly Envelope[], poison: Envelope): readonly Envelope[] =>
+    queue.filter(envelope => envelope !== poison),
 
   /** A restart resets the actor's state, which the failure may have corrupted. */
-  stateAfter: (directive: Directive, pan: readonly Dish[]): readonly Dish[] => (directive === 'restart' ? [] : pan),
+  stateAfter: (directive: Directive, privateState: readonly Dish[]): readonly Dish[] =>
+    directive === 'restart' ? [] : privateState,
 
   mustReportAgain: (status: Cook['status']): boolean => status === 'failed',
 
   /** A stopped actor returns every unprocessed message to its sender. */
-  deadLetters: ({ asked, waiting }: Mailbox): readonly Letter[] => [...asked, ...waiting],
+  deadLetters: ({ asked, waiting }: Mailbox): readonly Envelope[] => [...asked, ...waiting],
 
   /** Under one-for-one, a failure does not affect the actor's siblings. */
   mustRestartOthers: (supervision: ActorOptions['supervision']): boolean => supervision === 'restartAll',
@@ -71,7 +72,7 @@ const actorDecisions = {
 }
 export type ActorDecisions = typeof actorDecisions
 
-const guestsMax = 100
+const pendingRequestsMax = 100
 
 export const actors = defineProtocol({
   name: 'actors',
@@ -98,18 +99,21 @@ export const actors = defineProtocol({
         role: 'waiter',
         mailbox: emptyMailbox(),
         nextId: ctx.decisions.firstOrderId(ctx.random),
-        guests: new Map(),
+        pendingRequests: new Map(),
       }),
 
       onRequest: {
         order(node, { dish }, requestId, ctx) {
           const id = node.nextId
-          if (node.guests.size === guestsMax || !putIntoMailbox(node.mailbox, ctx.self, { type: 'order', id, dish }))
+          if (
+            node.pendingRequests.size === pendingRequestsMax ||
+            !putIntoMailbox(node.mailbox, ctx.self, { type: 'order', id, dish })
+          )
             return ctx.refuse(requestId, 'the restaurant is full')
           node.nextId++
-          node.guests.set(id, { dish, requestId })
+          node.pendingRequests.set(id, { dish, requestId })
           ctx.setTimer({ type: 'requestTimeout', id }, ctx.options.guestTimeoutMs)
-          readMail(node, ctx)
+          processMailbox(node, ctx)
         },
       },
 
@@ -118,40 +122,41 @@ export const actors = defineProtocol({
         question: receiveAsWaiter,
         reply: takeReply,
         cannotCook(node, { id }, _from, ctx) {
-          endQuestion(node, id, ctx)
-          sendAway(node, id, ctx)
-          readMail(node, ctx)
+          endAsk(node, id, ctx)
+          refuseOrder(node, id, ctx)
+          processMailbox(node, ctx)
         },
         startAnew(node, _message, from, ctx) {
           if (from !== supervisor) return
-          for (const { requestId } of node.guests.values()) ctx.abandon(requestId, 'the waiter knows nothing any more')
-          node.guests.clear()
-          startAnew(node, ctx)
+          for (const { requestId } of node.pendingRequests.values())
+            ctx.abandon(requestId, 'the waiter knows nothing any more')
+          node.pendingRequests.clear()
+          restart(node, ctx)
         },
       },
 
       onTimer: {
         handled(node, { number }, ctx) {
-          const letter = takeFromHand(node.mailbox, number)
-          if (letter !== undefined) finishAsWaiter(node, letter, ctx)
-          readMail(node, ctx)
+          const envelope = takeProcessing(node.mailbox, number)
+          if (envelope !== undefined) finishAsWaiter(node, envelope, ctx)
+          processMailbox(node, ctx)
         },
         noReply(node, { id }, ctx) {
-          if (takeAsked(node.mailbox, id) !== undefined) sendAway(node, id, ctx)
-          readMail(node, ctx)
+          if (takeAsked(node.mailbox, id) !== undefined) refuseOrder(node, id, ctx)
+          processMailbox(node, ctx)
         },
         requestTimeout(node, { id }, ctx) {
-          const guest = node.guests.get(id)
-          if (guest === undefined) return
-          node.guests.delete(id)
-          ctx.decisions.giveUp(ctx, guest.requestId)
-          ctx.emit({ type: 'notServed', dish: guest.dish })
+          const pending = node.pendingRequests.get(id)
+          if (pending === undefined) return
+          node.pendingRequests.delete(id)
+          ctx.decisions.giveUp(ctx, pending.requestId)
+          ctx.emit({ type: 'notServed', dish: pending.dish })
         },
       },
     },
 
     cook: {
-      start: () => ({ role: 'cook', mailbox: emptyMailbox(), status: 'working', pan: [] }),
+      start: () => ({ role: 'cook', mailbox: emptyMailbox(), status: 'working', privateState: [] }),
 
       onMessage: {
         cook: receiveAsCook,
@@ -159,49 +164,49 @@ export const actors = defineProtocol({
         reply: takeReply,
 
         decide(node, { directive }, from, ctx) {
-          const [culprit] = node.mailbox.inHand
+          const [culprit] = node.mailbox.processing
           if (from !== supervisor || node.status !== 'failed' || culprit === undefined) return
           const { mailbox } = node
-          returnOrder(culprit, ctx)
-          mailbox.inHand = []
-          mailbox.waiting = ctx.decisions.mailAfterFailure([culprit, ...mailbox.waiting], culprit)
+          returnToSender(culprit, ctx)
+          mailbox.processing = []
+          mailbox.waiting = ctx.decisions.queueAfterFailure([culprit, ...mailbox.waiting], culprit)
           node.status = directive === 'stop' ? 'stopped' : 'working'
-          node.pan = ctx.decisions.stateAfter(directive, node.pan)
+          node.privateState = ctx.decisions.stateAfter(directive, node.privateState)
           if (directive === 'stop') {
-            for (const letter of ctx.decisions.deadLetters(mailbox)) returnOrder(letter, ctx)
+            for (const envelope of ctx.decisions.deadLetters(mailbox)) returnToSender(envelope, ctx)
             Object.assign(mailbox, { waiting: [], asked: [] })
           }
           ctx.emit({ type: directive === 'stop' ? 'stopped' : directive === 'resume' ? 'resumed' : 'restarted' })
-          readMail(node, ctx)
+          processMailbox(node, ctx)
         },
 
         startAnew(node, _message, from, ctx) {
           if (from !== supervisor || node.status !== 'working') return
-          for (const letter of [...node.mailbox.inHand, ...node.mailbox.asked]) returnOrder(letter, ctx)
-          node.pan = []
-          startAnew(node, ctx)
+          for (const envelope of [...node.mailbox.processing, ...node.mailbox.asked]) returnToSender(envelope, ctx)
+          node.privateState = []
+          restart(node, ctx)
         },
       },
 
       onTimer: {
         handled(node, { number }, ctx) {
-          const letter = node.mailbox.inHand.find(letter => letter.number === number)
-          if (letter?.work.type === 'cook' && letter.work.dish === 'souffle') {
+          const envelope = node.mailbox.processing.find(envelope => envelope.number === number)
+          if (envelope?.work.type === 'cook' && envelope.work.dish === 'souffle') {
             node.status = 'failed'
-            node.mailbox.inHand = [letter]
-            ctx.emit({ type: 'crashed', dish: letter.work.dish })
+            node.mailbox.processing = [envelope]
+            ctx.emit({ type: 'crashed', dish: envelope.work.dish })
             return report(ctx)
           }
-          if (letter !== undefined) finishAsCook(node, takeFromHand(node.mailbox, number)!, ctx)
-          readMail(node, ctx)
+          if (envelope !== undefined) finishAsCook(node, takeProcessing(node.mailbox, number)!, ctx)
+          processMailbox(node, ctx)
         },
         reportAgain(node, _timer, ctx) {
           if (ctx.decisions.mustReportAgain(node.status)) report(ctx)
         },
         noReply(node, { id }, ctx) {
-          const letter = takeAsked(node.mailbox, id)
-          if (letter !== undefined) returnOrder(letter, ctx)
-          readMail(node, ctx)
+          const envelope = takeAsked(node.mailbox, id)
+          if (envelope !== undefined) returnToSender(envelope, ctx)
+          processMailbox(node, ctx)
         },
       },
     },
@@ -215,40 +220,41 @@ function report(ctx: ActorsContext): void {
 
 function receiveAsWaiter(node: Waiter, work: Work, from: PeerId, ctx: ActorsContext): void {
   putIntoMailbox(node.mailbox, from, work)
-  readMail(node, ctx)
+  processMailbox(node, ctx)
 }
 
 function receiveAsCook(node: Cook, work: Work, from: PeerId, ctx: ActorsContext): void {
   if (node.status === 'stopped' || !putIntoMailbox(node.mailbox, from, work))
     return ctx.send(from, { type: 'cannotCook', id: work.id })
-  readMail(node, ctx)
+  processMailbox(node, ctx)
 }
 
-function readMail(node: Waiter | Cook, ctx: ActorsContext): void {
+function processMailbox(node: Waiter | Cook, ctx: ActorsContext): void {
   const { mailbox } = node
   while (
     mailbox.waiting.length > 0 &&
     (node.role === 'waiter' || node.status === 'working') &&
-    ctx.decisions.mayReadNext(mailbox.inHand.length, mailbox.asked.length, ctx.options.whileAsking)
+    ctx.decisions.mayReadNext(mailbox.processing.length, mailbox.asked.length, ctx.options.whileAsking)
   ) {
-    const letter = ctx.decisions.nextLetter(mailbox.waiting)
-    mailbox.waiting = mailbox.waiting.filter(other => other !== letter)
-    const peer = whoKnows(letter, ctx)
-    if (peer !== undefined) request(node, letter, peer, ctx)
-    else beginWork(node, letter, ctx)
+    const envelope = ctx.decisions.nextEnvelope(mailbox.waiting)
+    mailbox.waiting = mailbox.waiting.filter(other => other !== envelope)
+    const peer = actorToAsk(envelope, ctx)
+    if (peer !== undefined) request(node, envelope, peer, ctx)
+    else beginWork(node, envelope, ctx)
   }
 }
 
-function beginWork(node: Waiter | Cook, letter: Letter, ctx: ActorsContext): void {
-  const { work, number } = letter
-  node.mailbox.inHand = [...node.mailbox.inHand, letter]
-  if (node.role === 'cook' && work.type === 'cook') node.pan = [...node.pan, work.dish].slice(-plateMax)
+function beginWork(node: Waiter | Cook, envelope: Envelope, ctx: ActorsContext): void {
+  const { work, number } = envelope
+  node.mailbox.processing = [...node.mailbox.processing, envelope]
+  if (node.role === 'cook' && work.type === 'cook')
+    node.privateState = [...node.privateState, work.dish].slice(-plateMax)
   ctx.setTimer({ type: 'handled', number }, work.type === 'cook' ? ctx.options.cookMs : ctx.options.talkMs)
 }
 
-function request(node: Waiter | Cook, letter: Letter, peer: PeerId, ctx: ActorsContext): void {
-  const { id } = letter.work
-  node.mailbox.asked = [...node.mailbox.asked, { ...letter, peer }]
+function request(node: Waiter | Cook, envelope: Envelope, peer: PeerId, ctx: ActorsContext): void {
+  const { id } = envelope.work
+  node.mailbox.asked = [...node.mailbox.asked, { ...envelope, peer }]
   ctx.emit({ type: 'asked', peer })
   ctx.send(peer, { type: 'question', id })
   ctx.setTimer({ type: 'noReply', id }, ctx.options.replyMs)
@@ -256,23 +262,23 @@ function request(node: Waiter | Cook, letter: Letter, peer: PeerId, ctx: ActorsC
 
 /** The message that was waiting for this reply goes to the front of the mailbox. */
 function takeReply(node: Waiter | Cook, { id }: { readonly id: number }, _from: PeerId, ctx: ActorsContext): void {
-  const letter = endQuestion(node, id, ctx)
-  if (letter === undefined) return
-  node.mailbox.waiting = [{ ...letter, isAnswered: true }, ...node.mailbox.waiting]
-  readMail(node, ctx)
+  const envelope = endAsk(node, id, ctx)
+  if (envelope === undefined) return
+  node.mailbox.waiting = [{ ...envelope, isAnswered: true }, ...node.mailbox.waiting]
+  processMailbox(node, ctx)
 }
 
-function endQuestion(node: Waiter | Cook, id: number, ctx: ActorsContext): Letter | undefined {
-  const letter = takeAsked(node.mailbox, id)
-  if (letter !== undefined) ctx.cancelTimer({ type: 'noReply', id })
-  return letter
+function endAsk(node: Waiter | Cook, id: number, ctx: ActorsContext): Envelope | undefined {
+  const envelope = takeAsked(node.mailbox, id)
+  if (envelope !== undefined) ctx.cancelTimer({ type: 'noReply', id })
+  return envelope
 }
 
 /** Restarts an actor whose sibling failed. Its queued messages survive, but work in progress is lost. */
-function startAnew(node: Waiter | Cook, ctx: ActorsContext): void {
-  Object.assign(node.mailbox, { inHand: [], asked: [] })
+function restart(node: Waiter | Cook, ctx: ActorsContext): void {
+  Object.assign(node.mailbox, { processing: [], asked: [] })
   ctx.emit({ type: 'restarted' })
-  readMail(node, ctx)
+  processMailbox(node, ctx)
 }
 
 // The rest of this file is the application: what the waiter and the cooks do with an order.
@@ -287,21 +293,21 @@ function cookFor(dish: Dish, ctx: ActorsContext): PeerId | undefined {
  * Returns the actor to ask first, if any. The cook knows whether there is fish, and the waiter knows how the steak
  * should be cooked.
  */
-function whoKnows({ work, from, isAnswered }: Letter, ctx: ActorsContext): PeerId | undefined {
+function actorToAsk({ work, from, isAnswered }: Envelope, ctx: ActorsContext): PeerId | undefined {
   if (isAnswered) return undefined
   if (work.type === 'order' && work.dish === 'fish') return cookFor('fish', ctx)
   return work.type === 'cook' && work.dish === 'steak' ? from : undefined
 }
 
-function finishAsWaiter(node: Waiter, { work, from }: Letter, ctx: ActorsContext): void {
+function finishAsWaiter(node: Waiter, { work, from }: Envelope, ctx: ActorsContext): void {
   const { id } = work
   if (work.type === 'question') return ctx.send(from, { type: 'reply', id })
-  const guest = node.guests.get(id)
-  if (guest === undefined) return // The request timed out, or we forgot it in a restart.
-  const { dish, requestId } = guest
+  const pending = node.pendingRequests.get(id)
+  if (pending === undefined) return // The request timed out, or we forgot it in a restart.
+  const { dish, requestId } = pending
   if (work.type === 'order') {
     const cook = cookFor(dish, ctx)
-    if (cook === undefined) sendAway(node, id, ctx)
+    if (cook === undefined) refuseOrder(node, id, ctx)
     else ctx.send(cook, { type: 'cook', id, dish })
   }
   if (work.type === 'ready') {
@@ -311,27 +317,27 @@ function finishAsWaiter(node: Waiter, { work, from }: Letter, ctx: ActorsContext
   }
 }
 
-function finishAsCook(node: Cook, { work, from }: Letter, ctx: ActorsContext): void {
+function finishAsCook(node: Cook, { work, from }: Envelope, ctx: ActorsContext): void {
   const { id } = work
   if (work.type === 'question') return ctx.send(from, { type: 'reply', id })
-  ctx.send(from, { type: 'ready', id, plate: node.pan })
-  node.pan = []
+  ctx.send(from, { type: 'ready', id, plate: node.privateState })
+  node.privateState = []
 }
 
 function endOrder(node: Waiter, id: number, ctx: ActorsContext): void {
-  node.guests.delete(id)
+  node.pendingRequests.delete(id)
   ctx.cancelTimer({ type: 'requestTimeout', id })
 }
 
-function sendAway(node: Waiter, id: number, ctx: ActorsContext): void {
-  const guest = node.guests.get(id)
-  if (guest === undefined) return
+function refuseOrder(node: Waiter, id: number, ctx: ActorsContext): void {
+  const pending = node.pendingRequests.get(id)
+  if (pending === undefined) return
   endOrder(node, id, ctx)
-  ctx.refuse(guest.requestId, 'there is no such dish today')
-  ctx.emit({ type: 'notServed', dish: guest.dish })
+  ctx.refuse(pending.requestId, 'there is no such dish today')
+  ctx.emit({ type: 'notServed', dish: pending.dish })
 }
 
 /** Returns a message that we will never process, whether an order or an ask, to its sender. */
-function returnOrder({ work, from }: Letter, ctx: ActorsContext): void {
+function returnToSender({ work, from }: Envelope, ctx: ActorsContext): void {
   ctx.send(from, { type: 'cannotCook', id: work.id })
 }

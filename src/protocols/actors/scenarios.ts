@@ -27,7 +27,7 @@ const dinner = {
 } as const satisfies Partial<Scenario<Actors>>
 
 /** The waiter asks the cook about the fish just as the cook asks the waiter about the steak. */
-const twoQuestions = {
+const twoAsks = {
   nodeCount: 4,
   durationMs: 20_000,
   network: networkLatency(60, 60),
@@ -36,7 +36,7 @@ const twoQuestions = {
 
 const failure = { node: n3, emits: 'crashed' } as const
 
-const guests: Workload<Actors, null> = {
+const pendingRequests: Workload<Actors, null> = {
   clientCount: 4,
   thinkTimeMs: [5, 150],
   attemptTimeoutMs: 2_000,
@@ -193,7 +193,7 @@ export const scenarios: readonly Scenario<Actors, ActorOptions>[] = [
     title: 'Deadlock (blocking ask)',
     description:
       'For a fish order the waiter must ask the cook, and for a steak order the cook must ask the waiter. Both orders are about to arrive, and an actor blocks until it gets its reply.',
-    ...twoQuestions,
+    ...twoAsks,
     options: { whileAsking: 'waits' },
     breaks: ['deadlock-freedom'],
     keyMoments: [
@@ -227,7 +227,7 @@ export const scenarios: readonly Scenario<Actors, ActorOptions>[] = [
     title: 'Non-blocking ask',
     description:
       'The waiter and the cook are about to ask each other at the same time. Each sets its order aside and keeps processing its mailbox until the reply arrives.',
-    ...twoQuestions,
+    ...twoAsks,
     keyMoments: [
       {
         name: 'puts-it-aside',
@@ -254,6 +254,6 @@ export const scenarios: readonly Scenario<Actors, ActorOptions>[] = [
     nodeCount: 4,
     durationMs: 5_000,
     options: { cookMs: 20, talkMs: 3, replyMs: 300, guestTimeoutMs: 1_500, reportMs: 100 },
-    workload: guests,
+    workload: pendingRequests,
   },
 ]

@@ -14,7 +14,7 @@ import {
   pointOnUnitCircle,
   type SwarmPart,
 } from '../../protocol.ts'
-import { modelSize, recognise } from './perceptron.ts'
+import { classify, modelSize } from './perceptron.ts'
 import { type AllReduce, type AllReduceNode, type AllReduceOptions, partAt, type Round } from './protocol.ts'
 
 /** The diagram's labels, and display names that it shares with the other views. */
@@ -28,7 +28,7 @@ export const names: DisplayNames = {
   sends: 'sends {models}×',
   ownDigits: 'data: {digits}',
   knows: '{count} correct',
-  latestGuess: 'predicts {digit}',
+  latestPrediction: 'predicts {digit}',
   chunk: 'chunk {number}',
 }
 
@@ -66,9 +66,9 @@ export const diagram: ProtocolDiagram<AllReduce, AllReduceNode, Map<string, Work
   draw({ nodes, messages, memory, text, ...moment }) {
     const { topology } = moment.options as AllReduceOptions
     const count = nodes.length
-    const drawings = nodes.flatMap(({ state }) => state?.saved.drawings ?? [])
+    const examples = nodes.flatMap(({ state }) => state?.saved.drawings ?? [])
     const knownTo = ({ state }: NodeMoment<AllReduceNode>) =>
-      drawings.filter(({ pixels, digit }) => state && recognise(state.saved.weights, pixels) === digit).length
+      examples.filter(({ pixels, digit }) => state && classify(state.saved.weights, pixels) === digit).length
 
     return {
       node(node) {
@@ -97,7 +97,7 @@ export const diagram: ProtocolDiagram<AllReduce, AllReduceNode, Map<string, Work
     }
 
     function progress(): string {
-      const accuracy = text('accuracy', { correct: Math.max(0, ...nodes.map(knownTo)), count: drawings.length })
+      const accuracy = text('accuracy', { correct: Math.max(0, ...nodes.map(knownTo)), count: examples.length })
       const state = nodes.find(({ status }) => status !== 'down')?.state
       if (topology === 'star' || state === undefined) return accuracy
       const { round, step, members } = shownRoundOf(state)
@@ -138,7 +138,7 @@ export const diagram: ProtocolDiagram<AllReduce, AllReduceNode, Map<string, Work
      */
     function detailOf(node: NodeMoment<AllReduceNode>): string {
       const digit = memory.get(node.id)?.guess ?? null
-      if (digit !== null) return text('latestGuess', { digit })
+      if (digit !== null) return text('latestPrediction', { digit })
       const own = node.state?.saved.drawings ?? []
       const known = knownTo(node)
       if (own.length === 0 || known > own.length) return text('knows', { count: known })

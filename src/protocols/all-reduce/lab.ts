@@ -39,7 +39,7 @@ const mutants: readonly Mutant<AllReduceOptions, AllReduceDecisions>[] = [
     description: 'A worker counts a new example toward a round that has already started.',
     breaks: 'latest-model',
     scenario: 'around-the-ring',
-    decisions: { firstRoundOfDrawing: round => round },
+    decisions: { firstRoundOfExample: round => round },
   },
 ]
 

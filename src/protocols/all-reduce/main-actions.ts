@@ -1,13 +1,13 @@
 // The main actions of the all-reduce lab.
 
 import { type MainAction, msg } from '../../protocol.ts'
-import { type AllReduceNode, drawingsMax } from './protocol.ts'
+import { type AllReduceNode, examplesMax } from './protocol.ts'
 import { digits } from './scenarios.ts'
 
 export const mainActions: readonly MainAction<AllReduceNode>[] = [
   {
     label: msg('Add a training example'),
-    target: ({ saved }) => saved.drawings.length < drawingsMax,
+    target: ({ saved }) => saved.drawings.length < examplesMax,
     request: 'draw',
     values({ nodes }) {
       const digit = [...nodes.values()].flatMap(({ saved }) => saved.drawings).length % digits.length

@@ -10,7 +10,7 @@ export const weightMax = 1_000_000
 export const untrained: readonly number[] = Array(modelSize).fill(0)
 
 /** Returns the digit with the highest score. */
-export function recognise(weights: readonly number[], pixels: string): number {
+export function classify(weights: readonly number[], pixels: string): number {
   const scores = Array.from({ length: digitCount }, (_, digit) =>
     [...pixels].reduce((score, pixel, index) => score + (pixel === '1' ? weights[digit * pixelCount + index]! : 0), 0),
   )
@@ -20,16 +20,16 @@ export function recognise(weights: readonly number[], pixels: string): number {
 /** The perceptron update: each misclassified example moves weight from the predicted digit to the correct one. */
 export function correctionsFor(
   weights: readonly number[],
-  drawings: readonly { readonly pixels: string; readonly digit: number }[],
+  examples: readonly { readonly pixels: string; readonly digit: number }[],
 ): readonly number[] {
   const corrections = [...untrained]
-  for (const { pixels, digit } of drawings) {
-    const guess = recognise(weights, pixels)
-    if (guess === digit) continue
+  for (const { pixels, digit } of examples) {
+    const prediction = classify(weights, pixels)
+    if (prediction === digit) continue
     for (const [index, pixel] of [...pixels].entries()) {
       if (pixel === '0') continue
       corrections[digit * pixelCount + index]! += 1
-      corrections[guess * pixelCount + index]! -= 1
+      corrections[prediction * pixelCount + index]! -= 1
     }
   }
   return corrections

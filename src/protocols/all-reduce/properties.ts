@@ -10,7 +10,7 @@ import {
   received,
   sent,
 } from '../../protocol.ts'
-import { add, correctionsFor, idOf, recognise } from './perceptron.ts'
+import { add, classify, correctionsFor, idOf } from './perceptron.ts'
 import type { AllReduce, AllReduceNode, AllReduceOptions, Round } from './protocol.ts'
 
 const { safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<AllReduce, AllReduceNode, AllReduceOptions>()
@@ -45,10 +45,10 @@ export const properties = [
       models.set(model, true)
       evictOldest(models)
       if (emitted(effects, 'learned').length === 0) return true
-      const drawings = node
+      const examples = node
         .previous!.members.flatMap(member => saved.get(member)?.drawings ?? [])
         .filter(({ sinceRound }) => sinceRound <= round)
-      const expected = add(weights, correctionsFor(weights, drawings))
+      const expected = add(weights, correctionsFor(weights, examples))
       return `${node.saved.weights}` === `${expected}` || msg('{peer} ended up with the wrong model', { peer })
     },
   }),
@@ -100,12 +100,12 @@ export const properties = [
     check(_options, { peer, node, input, effects }) {
       if (input.type !== 'request' || !effects.some(({ type }) => type === 'respond')) return true
       const { request } = input
-      const { drawings, round, weights } = node.saved
+      const { drawings: examples, round, weights } = node.saved
       if (request.type === 'recognise') {
-        const isRight = emitted(effects, 'guessed')[0]?.digit === recognise(weights, request.pixels)
+        const isRight = emitted(effects, 'guessed')[0]?.digit === classify(weights, request.pixels)
         return isRight || msg('{peer} did not use its latest model', { peer })
       }
-      const { pixels, digit, sinceRound } = drawings.at(-1) ?? {}
+      const { pixels, digit, sinceRound } = examples.at(-1) ?? {}
       if (pixels !== request.pixels || digit !== request.digit) return msg('{peer} lost a training example', { peer })
       return sinceRound === round + 1 || msg('{peer} assigned a new example to the wrong round', { peer })
     },
@@ -116,11 +116,11 @@ export const properties = [
     title: 'Model learns',
     description: 'A worker classifies every worker’s examples correctly.',
     check(_options, { node, effects }, cluster) {
-      const drawings = (nodesOf(cluster, cluster.members) ?? []).flatMap(({ saved }) => saved.drawings)
+      const examples = (nodesOf(cluster, cluster.members) ?? []).flatMap(({ saved }) => saved.drawings)
       return (
         emitted(effects, 'learned').length > 0 &&
-        drawings.length > 1 &&
-        drawings.every(({ pixels, digit }) => recognise(node.saved.weights, pixels) === digit)
+        examples.length > 1 &&
+        examples.every(({ pixels, digit }) => classify(node.saved.weights, pixels) === digit)
       )
     },
   }),

@@ -24,12 +24,12 @@ import {
 import { bitmapOf } from './bitmap-schema.ts'
 import {
   add,
+  classify,
   correctionsFor,
   digitCount,
   idOf,
   modelSize,
   pixelsPerSide,
-  recognise,
   split,
   untrained,
   weightMax,
@@ -39,7 +39,7 @@ const digit = intBetween(0, digitCount - 1)
 const pixels = bitmapOf(pixelsPerSide, pixelsPerSide)
 const weights = list(intBetween(-weightMax, weightMax), modelSize)
 
-const drawing = record({
+const example = record({
   pixels,
   digit,
   /**
@@ -74,7 +74,7 @@ const schema = {
     caughtUp: { round: uint },
     guessed: { digit },
   },
-  durable: record({ round: uint, weights, drawings: list(drawing, 50) }),
+  durable: record({ round: uint, weights, drawings: list(example, 50) }),
 } as const satisfies ProtocolSchema
 
 export type AllReduce = typeof schema
@@ -128,11 +128,11 @@ const allReduceDecisions = {
   areSameMembers: (left: readonly PeerId[], right: readonly PeerId[]): boolean => `${left}` === `${right}`,
 
   /** We may already have sent part of this round's update, so it must not change. */
-  firstRoundOfDrawing: (round: number): number => round + 1,
+  firstRoundOfExample: (round: number): number => round + 1,
 }
 export type AllReduceDecisions = typeof allReduceDecisions
 
-export const drawingsMax = 50
+export const examplesMax = 50
 
 export const allReduce = defineProtocol({
   name: 'all-reduce',
@@ -156,17 +156,17 @@ export const allReduce = defineProtocol({
 
   onRequest: {
     draw(node, { pixels, digit }, requestId: RequestId<'draw'>, ctx) {
-      const { drawings, round } = node.saved
-      if (drawings.length === drawingsMax) return ctx.refuse(requestId, 'there is no more paper')
+      const { drawings: examples, round } = node.saved
+      if (examples.length === examplesMax) return ctx.refuse(requestId, 'there is no more paper')
       node.saved = {
         ...node.saved,
-        drawings: [...drawings, { pixels, digit, sinceRound: ctx.decisions.firstRoundOfDrawing(round) }],
+        drawings: [...examples, { pixels, digit, sinceRound: ctx.decisions.firstRoundOfExample(round) }],
       }
       ctx.save(node.saved)
       ctx.respond(requestId, undefined)
     },
     recognise(node, { pixels }, requestId, ctx) {
-      const digit = recognise(node.saved.weights, pixels)
+      const digit = classify(node.saved.weights, pixels)
       ctx.emit({ type: 'guessed', digit })
       ctx.respond(requestId, digit)
     },
@@ -304,11 +304,11 @@ function begin(node: AllReduceNode, ctx: AllReduceContext): void {
   ctx.setTimer({ type: 'nextRound' }, ctx.options.pauseMs)
 }
 
-function roundFor({ round, weights, drawings }: Durable<AllReduce>, ctx: AllReduceContext): Round {
+function roundFor({ round, weights, drawings: examples }: Durable<AllReduce>, ctx: AllReduceContext): Round {
   const members = [ctx.self, ...ctx.peers].sort(compareMembers)
   const corrections = correctionsFor(
     weights,
-    drawings.filter(({ sinceRound }) => sinceRound <= round),
+    examples.filter(({ sinceRound }) => sinceRound <= round),
   )
   const parts = split(corrections, members.length)
   return { round, modelId: idOf(weights), members, step: 0, parts, outgoing: [parts[members.indexOf(ctx.self)]!] }

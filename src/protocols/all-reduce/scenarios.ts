@@ -28,7 +28,7 @@ const everybodyDraws: readonly ScriptLine<AllReduce>[] = digits.map((pixels, dig
 const together = { nodeCount: 5, durationMs: 20_000, network: networkLatency(50, 50), script: everybodyDraws } as const
 
 /** Some examples are mislabeled, so the model never converges and every round has updates to sum. */
-const pupils: Workload<AllReduce, { drawn: number }> = {
+const clients: Workload<AllReduce, { drawn: number }> = {
   clientCount: 4,
   thinkTimeMs: [20, 400],
   attemptTimeoutMs: 1_000,
@@ -168,6 +168,6 @@ export const scenarios: readonly Scenario<AllReduce, AllReduceOptions>[] = [
     nodeCount: 4,
     durationMs: 4_000,
     options: { pauseMs: 100, timeoutMs: 60 },
-    workload: pupils,
+    workload: clients,
   },
 ]

@@ -14,7 +14,7 @@ import {
   type PeerId,
   type ProtocolDiagram,
 } from '../../protocol.ts'
-import { type Broadcast, type BroadcastOptions, type ChatMessage, type ChatNode, isSame } from './protocol.ts'
+import { type Broadcast, type BroadcastMessage, type BroadcastNode, type BroadcastOptions, isSame } from './protocol.ts'
 
 /** What the scenarios and main actions post. The event log looks these up under the name of their field. */
 const phrases = ['Lunch?', 'Where?', 'When?', 'Yes!', 'Room 4', 'At noon', 'Pizza', 'Sushi', 'Hello', 'OK']
@@ -36,9 +36,9 @@ export const names: DisplayNames = {
 const networkNodesMax = 6
 const [chatColumnsMin, chatColumnsMax, queueRowsMax] = [2, 3, 2]
 
-export const diagram: ProtocolDiagram<Broadcast, ChatNode> = { draw }
+export const diagram: ProtocolDiagram<Broadcast, BroadcastNode> = { draw }
 
-function draw(moment: ClusterMoment<Broadcast, ChatNode>): MomentDiagram<ChatNode> {
+function draw(moment: ClusterMoment<Broadcast, BroadcastNode>): MomentDiagram<BroadcastNode> {
   const { nodes, messages, partitions, text, translated } = moment
   const { guarantee } = moment.options as BroadcastOptions
   const ids = nodes.map(({ id }) => id)
@@ -46,7 +46,7 @@ function draw(moment: ClusterMoment<Broadcast, ChatNode>): MomentDiagram<ChatNod
   const isSequencer = (id: PeerId) => guarantee === 'total' && id === 'n1'
   const hasNetwork = nodes.length <= networkNodesMax
   const showsVectors = guarantee === 'causal' && hasNetwork
-  const vectorText = (vector: ChatMessage['deps']) => `[${ids.map(id => vector.get(id) ?? 0).join(', ')}]`
+  const vectorText = (vector: BroadcastMessage['deps']) => `[${ids.map(id => vector.get(id) ?? 0).join(', ')}]`
 
   return {
     node: ({ id, state }) => ({
@@ -95,14 +95,14 @@ function draw(moment: ClusterMoment<Broadcast, ChatNode>): MomentDiagram<ChatNod
     }
   }
 
-  function chatCell({ state, previousState }: NodeMoment<ChatNode>, index: number): DiagramCell | null {
+  function chatCell({ state, previousState }: NodeMoment<BroadcastNode>, index: number): DiagramCell | null {
     const message = state?.saved.chat[index]
     if (message === undefined) return null
     const isChanged = previousState !== undefined && index >= previousState.saved.chat.length
     return { ...cellOf(message), isChanged }
   }
 
-  function queueCells({ id, state }: NodeMoment<ChatNode>): readonly DiagramCell[] {
+  function queueCells({ id, state }: NodeMoment<BroadcastNode>): readonly DiagramCell[] {
     if (state === undefined) return []
     const { queue } = state.saved
     const shown = queue.slice(0, queue.length > queueRowsMax ? queueRowsMax - 1 : queueRowsMax)
@@ -115,13 +115,13 @@ function draw(moment: ClusterMoment<Broadcast, ChatNode>): MomentDiagram<ChatNod
     ]
   }
 
-  function cellOf({ text: words, sender, number, deps }: ChatMessage): DiagramCell {
+  function cellOf({ text: words, sender, number, deps }: BroadcastMessage): DiagramCell {
     const detail = `${sender} #${number}${showsVectors ? ` ${vectorText(deps).replaceAll(' ', '')}` : ''}`
     return { text: translated(words), hue: hueOf(sender), detail }
   }
 
   /** Says what a held-back message is waiting for. */
-  function obstacle(message: ChatMessage, id: PeerId, { saved: { chat, delivered } }: ChatNode): DiagramCell {
+  function obstacle(message: BroadcastMessage, id: PeerId, { saved: { chat, delivered } }: BroadcastNode): DiagramCell {
     if (guarantee === 'total' && !isSequencer(id))
       return {
         detail: text(message.position === null ? 'waitsForSequencer' : 'waitsForPosition', {

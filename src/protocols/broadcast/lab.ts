@@ -3,7 +3,13 @@
 import { churnFaultSchedule, defineLab, type MainAction, type Mutant, msg } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
 import { properties } from './properties.ts'
-import { type BroadcastDecisions, type BroadcastOptions, broadcast, type ChatNode, guarantees } from './protocol.ts'
+import {
+  type BroadcastDecisions,
+  type BroadcastNode,
+  type BroadcastOptions,
+  broadcast,
+  guarantees,
+} from './protocol.ts'
 import { answers, scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<BroadcastOptions, BroadcastDecisions>[] = [
@@ -68,7 +74,7 @@ const mutants: readonly Mutant<BroadcastOptions, BroadcastDecisions>[] = [
 const questions = [...answers.keys()]
 const describeResponse = () => ({ sentence: msg('The message was broadcast. Watch where each node delivers it.') })
 
-const mainActions: readonly MainAction<ChatNode>[] = [
+const mainActions: readonly MainAction<BroadcastNode>[] = [
   {
     label: msg('Ask a question'),
     request: 'post',

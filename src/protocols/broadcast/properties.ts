@@ -10,14 +10,14 @@ import {
   type PeerId,
   propertiesFor,
 } from '../../protocol.ts'
-import { type Broadcast, type BroadcastOptions, type ChatMessage, type ChatNode, isSame } from './protocol.ts'
+import { type Broadcast, type BroadcastMessage, type BroadcastNode, type BroadcastOptions, isSame } from './protocol.ts'
 
-const { safety, safetyAfterStep, liveness } = propertiesFor<Broadcast, ChatNode, BroadcastOptions>()
+const { safety, safetyAfterStep, liveness } = propertiesFor<Broadcast, BroadcastNode, BroadcastOptions>()
 
-type Content = Pick<ChatMessage, 'sender' | 'number' | 'text'>
+type Content = Pick<BroadcastMessage, 'sender' | 'number' | 'text'>
 
 /** Every message that was broadcast, with the latest message from each node that happened before it. */
-type Posts = Map<string, { readonly text: string; readonly causes: readonly Content[] }>
+type Broadcasts = Map<string, { readonly text: string; readonly causes: readonly Content[] }>
 
 const keyOf = ({ sender, number }: Pick<Content, 'sender' | 'number'>): string => `${sender} ${number}`
 
@@ -25,7 +25,11 @@ const keyOf = ({ sender, number }: Pick<Content, 'sender' | 'number'>): string =
  * We record a post before its save completes, because the save may survive a crash. If it does not, the sender's next
  * post takes the same number and replaces it.
  */
-function recordPost(posts: Posts, event: ObservedEvent<Broadcast>, cluster: ClusterView<ChatNode>): void {
+function recordBroadcast(
+  broadcasts: Broadcasts,
+  event: ObservedEvent<Broadcast>,
+  cluster: ClusterView<BroadcastNode>,
+): void {
   if (event.type !== 'step') return
   const sender = event.node
   for (const { number, text } of emitted(event.effects, 'posted')) {
@@ -34,26 +38,26 @@ function recordPost(posts: Posts, event: ObservedEvent<Broadcast>, cluster: Clus
     for (const known of [...chat, ...queue.filter(queued => queued.sender === sender)])
       if (!isSame(known, { sender, number }) && known.number > (causes.get(known.sender)?.number ?? 0))
         causes.set(known.sender, known)
-    posts.set(keyOf({ sender, number }), { text, causes: [...causes.values()] })
+    broadcasts.set(keyOf({ sender, number }), { text, causes: [...causes.values()] })
   }
 }
 
-const chatLengthOf = ({ saved }: ChatNode): number => saved.chat.length
+const deliveredCountOf = ({ saved }: BroadcastNode): number => saved.chat.length
 
 /**
  * The messages that a step delivered, each with those before it. We read the chat rather than events, because a crash
  * can swallow the events of a step that reached the disk. After a restart, the whole chat is checked again.
  */
-const deliveriesOf = ({ saved: { chat } }: ChatNode, lengthBefore = 0) =>
+const deliveriesOf = ({ saved: { chat } }: BroadcastNode, lengthBefore = 0) =>
   chat.slice(lengthBefore).map((message, index) => ({ message, earlier: chat.slice(0, lengthBefore + index) }))
 
-const missingCause = (posts: Posts, message: Content, earlier: readonly Content[]): Content | undefined =>
-  posts.get(keyOf(message))?.causes.find(cause => !earlier.some(other => isSame(other, cause)))
+const missingCause = (broadcasts: Broadcasts, message: Content, earlier: readonly Content[]): Content | undefined =>
+  broadcasts.get(keyOf(message))?.causes.find(cause => !earlier.some(other => isSame(other, cause)))
 
 /** Finds a message that one correct node has and that another has not delivered. */
 function findUndelivered(
-  cluster: ClusterView<ChatNode>,
-  messagesOf: (node: ChatNode, id: PeerId) => readonly Content[],
+  cluster: ClusterView<BroadcastNode>,
+  messagesOf: (node: BroadcastNode, id: PeerId) => readonly Content[],
 ) {
   for (const lacking of cluster.livenessCore) {
     const delivered = new Set(cluster.node(lacking)!.saved.chat.map(keyOf))
@@ -92,7 +96,7 @@ export const properties = [
     id: 'fifo-order',
     title: 'FIFO order',
     description: 'Every node delivers each sender’s messages in the order in which they were broadcast.',
-    before: chatLengthOf,
+    before: deliveredCountOf,
     check(_memory, { peer, node }, _cluster, lengthBefore) {
       for (const { message, earlier } of deliveriesOf(node, lengthBefore)) {
         const { sender, number, text } = message
@@ -107,15 +111,15 @@ export const properties = [
     id: 'causal-order',
     title: 'Causal order',
     description: 'A node delivers a message only after every message whose broadcast happened before it.',
-    memory: (): Posts => new Map(),
-    before: chatLengthOf,
-    check(posts, event, cluster, lengthBefore) {
-      recordPost(posts, event, cluster)
+    memory: (): Broadcasts => new Map(),
+    before: deliveredCountOf,
+    check(broadcasts, event, cluster, lengthBefore) {
+      recordBroadcast(broadcasts, event, cluster)
       const step = completedStep(event, cluster)
       if (step === null) return true
       const { peer, node } = step
       for (const { message, earlier } of deliveriesOf(node, lengthBefore)) {
-        const cause = missingCause(posts, message, earlier)
+        const cause = missingCause(broadcasts, message, earlier)
         if (cause !== undefined)
           return msg('{peer} delivered “{text}” before “{cause}”', { peer, text: message.text, cause: cause.text })
       }
@@ -129,7 +133,7 @@ export const properties = [
     description: 'All nodes deliver messages in the same order: of any two chats, one is a prefix of the other.',
     /** The first delivery at each position. */
     memory: () => new Map<number, { readonly by: PeerId; readonly message: Content }>(),
-    before: chatLengthOf,
+    before: deliveredCountOf,
     check(firsts, { peer, node }, _cluster, lengthBefore) {
       for (const { message, earlier } of deliveriesOf(node, lengthBefore)) {
         const position = earlier.length + 1
@@ -152,9 +156,9 @@ export const properties = [
     id: 'causal-consistency',
     title: 'Causal consistency',
     description: 'A read never shows a message unless everything that the message depends on comes before it.',
-    memory: (): Posts => new Map(),
-    check(posts, event, cluster) {
-      recordPost(posts, event, cluster)
+    memory: (): Broadcasts => new Map(),
+    check(broadcasts, event, cluster) {
+      recordBroadcast(broadcasts, event, cluster)
       const step = completedStep(event, cluster)
       if (step?.input.type !== 'request' || step.input.request.type !== 'read') return true
       const { peer, node, effects } = step
@@ -162,7 +166,7 @@ export const properties = [
       // A read returns only the end of a long chat.
       const older = node.saved.chat.filter(message => !shown.some(other => isSame(other, message)))
       for (const [index, message] of shown.entries()) {
-        const cause = missingCause(posts, message, [...older, ...shown.slice(0, index)])
+        const cause = missingCause(broadcasts, message, [...older, ...shown.slice(0, index)])
         if (cause !== undefined)
           return msg('a read at {peer} showed “{text}” without “{cause}” before it', {
             peer,
@@ -178,17 +182,17 @@ export const properties = [
     id: 'integrity',
     title: 'Integrity',
     description: 'A node delivers a message at most once, and only if it was broadcast.',
-    memory: (): Posts => new Map(),
-    before: chatLengthOf,
-    check(posts, event, cluster, lengthBefore) {
-      recordPost(posts, event, cluster)
+    memory: (): Broadcasts => new Map(),
+    before: deliveredCountOf,
+    check(broadcasts, event, cluster, lengthBefore) {
+      recordBroadcast(broadcasts, event, cluster)
       const step = completedStep(event, cluster)
       if (step === null) return true
       const { peer, node } = step
       for (const { message, earlier } of deliveriesOf(node, lengthBefore)) {
         const { sender, text } = message
         if (earlier.some(other => isSame(other, message))) return msg('{peer} delivered “{text}” twice', { peer, text })
-        if (posts.get(keyOf(message))?.text !== text)
+        if (broadcasts.get(keyOf(message))?.text !== text)
           return msg('{peer} delivered “{text}”, which {sender} never broadcast', { peer, text, sender })
       }
       return true

@@ -21,16 +21,16 @@ import {
 } from '../../protocol.ts'
 
 /** Nothing is garbage collected, so we limit the messages per sender and per chat. */
-export const postsMax = 200
+export const broadcastsMax = 200
 const messagesMax = 4_000
 const messagesPerRead = 20
 const retransmissionsPerTimeout = 16
 
 const text = textOf(40)
 /** A message is identified by its sender and the sender's sequence number. */
-const id = { sender: peer, number: intBetween(1, postsMax) }
+const id = { sender: peer, number: intBetween(1, broadcastsMax) }
 
-const chatMessage = record({
+const broadcastMessage = record({
   ...id,
   text,
   /** Causal broadcast only: how many messages the sender had delivered from each node. */
@@ -38,12 +38,12 @@ const chatMessage = record({
   /** Total order broadcast only: the place that the sequencer assigned, or null until it has. */
   position: nullable(intBetween(1, messagesMax)),
 })
-export type ChatMessage = Infer<typeof chatMessage>
-type MessageId = Pick<ChatMessage, 'sender' | 'number'>
+export type BroadcastMessage = Infer<typeof broadcastMessage>
+type MessageId = Pick<BroadcastMessage, 'sender' | 'number'>
 
 const schema = {
   messages: {
-    data: { message: chatMessage },
+    data: { message: broadcastMessage },
     /** Sent once the message is on disk. */
     ack: id,
   },
@@ -60,22 +60,22 @@ const schema = {
     delivered: { ...id, text },
   },
   durable: record({
-    sent: intBetween(0, postsMax),
+    sent: intBetween(0, broadcastsMax),
     /** The highest sequence number that we have delivered from each sender. */
     delivered: versionVector,
     /** The delivered messages, in order. */
-    chat: list(chatMessage, messagesMax),
+    chat: list(broadcastMessage, messagesMax),
     /** The hold-back queue. */
-    queue: list(chatMessage, messagesMax),
+    queue: list(broadcastMessage, messagesMax),
   }),
 } as const satisfies ProtocolSchema
 
 export type Broadcast = typeof schema
 
-export interface ChatNode {
+export interface BroadcastNode {
   saved: Durable<Broadcast>
   /** For each peer, the messages that it has not acknowledged, oldest first. */
-  readonly unacknowledged: Map<PeerId, readonly ChatMessage[]>
+  readonly unacknowledged: Map<PeerId, readonly BroadcastMessage[]>
 }
 
 /** From weakest to strongest. Each one includes the guarantees of those before it. */
@@ -98,21 +98,22 @@ const broadcastDecisions = {
   shouldEnqueue: (isDuplicate: boolean): boolean => !isDuplicate,
 
   /** FIFO order: a sender's message k follows its message k − 1. */
-  isNextFromSender: ({ sender, number }: ChatMessage, delivered: VersionVector): boolean =>
+  isNextFromSender: ({ sender, number }: BroadcastMessage, delivered: VersionVector): boolean =>
     number === (delivered.get(sender) ?? 0) + 1,
 
   /** Causal order: we must have delivered everything that the sender had, including its own earlier messages. */
-  hasDependencies: ({ deps }: ChatMessage, delivered: VersionVector): boolean => dominates(delivered, deps),
+  hasDependencies: ({ deps }: BroadcastMessage, delivered: VersionVector): boolean => dominates(delivered, deps),
 
   /** Total order: we follow the sequencer's numbering, even for our own messages. */
-  isNextInSequence: ({ position }: ChatMessage, deliveredCount: number): boolean => position === deliveredCount + 1,
+  isNextInSequence: ({ position }: BroadcastMessage, deliveredCount: number): boolean =>
+    position === deliveredCount + 1,
 
   /** Reads see only delivered messages. With causal delivery, this makes the chat causally consistent. */
-  visibleMessages: ({ chat }: Durable<Broadcast>): readonly ChatMessage[] => chat,
+  visibleMessages: ({ chat }: Durable<Broadcast>): readonly BroadcastMessage[] => chat,
 }
 export type BroadcastDecisions = typeof broadcastDecisions
 
-type ChatContext = Context<Broadcast, BroadcastOptions, BroadcastDecisions>
+type BroadcastContext = Context<Broadcast, BroadcastOptions, BroadcastDecisions>
 
 export const broadcast = defineProtocol({
   name: 'broadcast',
@@ -120,8 +121,8 @@ export const broadcast = defineProtocol({
   options,
   decisions: broadcastDecisions,
 
-  start(ctx, saved = { sent: 0, delivered: emptyVersionVector, chat: [], queue: [] }): ChatNode {
-    const node: ChatNode = { saved, unacknowledged: new Map() }
+  start(ctx, saved = { sent: 0, delivered: emptyVersionVector, chat: [], queue: [] }): BroadcastNode {
+    const node: BroadcastNode = { saved, unacknowledged: new Map() }
     updatePeers(node, ctx)
     return node
   },
@@ -131,7 +132,7 @@ export const broadcast = defineProtocol({
   onRequest: {
     post(node, { text }, requestId, ctx) {
       const { sent, delivered } = node.saved
-      if (sent === postsMax || isFull(node)) return ctx.refuse(requestId, 'the chat is full')
+      if (sent === broadcastsMax || isFull(node)) return ctx.refuse(requestId, 'the chat is full')
       const number = sent + 1
       const deps = ctx.options.guarantee === 'causal' ? delivered : emptyVersionVector
       node.saved = { ...node.saved, sent: number }
@@ -169,7 +170,7 @@ export const broadcast = defineProtocol({
 // Ordering
 
 /** Handles a message from a peer or from ourselves. */
-function receive(node: ChatNode, message: ChatMessage, from: PeerId, ctx: ChatContext): void {
+function receive(node: BroadcastNode, message: BroadcastMessage, from: PeerId, ctx: BroadcastContext): void {
   const { chat } = node.saved
   // The sequencer's numbered copy of our own message replaces the one that we queued.
   const queue = node.saved.queue.filter(
@@ -189,7 +190,11 @@ function receive(node: ChatNode, message: ChatMessage, from: PeerId, ctx: ChatCo
   ctx.save(node.saved)
 }
 
-function canDeliver({ saved: { chat, delivered } }: ChatNode, message: ChatMessage, ctx: ChatContext): boolean {
+function canDeliver(
+  { saved: { chat, delivered } }: BroadcastNode,
+  message: BroadcastMessage,
+  ctx: BroadcastContext,
+): boolean {
   switch (ctx.options.guarantee) {
     case 'bestEffort':
     case 'reliable':
@@ -206,7 +211,7 @@ function canDeliver({ saved: { chat, delivered } }: ChatNode, message: ChatMessa
   }
 }
 
-function deliver(node: ChatNode, queued: ChatMessage, ctx: ChatContext): void {
+function deliver(node: BroadcastNode, queued: BroadcastMessage, ctx: BroadcastContext): void {
   const { chat, queue, delivered } = node.saved
   const message = isSequencer(ctx) ? { ...queued, position: chat.length + 1 } : queued
   node.saved = {
@@ -219,13 +224,14 @@ function deliver(node: ChatNode, queued: ChatMessage, ctx: ChatContext): void {
   if (isSequencer(ctx)) sendReliably(node, message, ctx.self, ctx)
 }
 
-const sequencerOf = ({ initialMembers }: ChatContext): PeerId => initialMembers[0]!
-const isSequencer = (ctx: ChatContext): boolean => ctx.options.guarantee === 'total' && ctx.self === sequencerOf(ctx)
+const sequencerOf = ({ initialMembers }: BroadcastContext): PeerId => initialMembers[0]!
+const isSequencer = (ctx: BroadcastContext): boolean =>
+  ctx.options.guarantee === 'total' && ctx.self === sequencerOf(ctx)
 
 // Dissemination
 
 /** Whether it is our job to get this message to the peer. */
-function mustSend({ sender, position }: ChatMessage, to: PeerId, ctx: ChatContext): boolean {
+function mustSend({ sender, position }: BroadcastMessage, to: PeerId, ctx: BroadcastContext): boolean {
   const { guarantee } = ctx.options
   if (guarantee === 'total' && position === null) return to === sequencerOf(ctx)
   const origin = guarantee === 'total' ? sequencerOf(ctx) : sender
@@ -233,7 +239,7 @@ function mustSend({ sender, position }: ChatMessage, to: PeerId, ctx: ChatContex
 }
 
 /** We skip the peer that sent us the message, because it saved the message first. */
-function sendReliably(node: ChatNode, message: ChatMessage, from: PeerId, ctx: ChatContext): void {
+function sendReliably(node: BroadcastNode, message: BroadcastMessage, from: PeerId, ctx: BroadcastContext): void {
   for (const to of ctx.peers) {
     if (to === from || !mustSend(message, to, ctx)) continue
     const waiting = node.unacknowledged.get(to) ?? []
@@ -244,7 +250,7 @@ function sendReliably(node: ChatNode, message: ChatMessage, from: PeerId, ctx: C
 }
 
 /** We send the newest messages first, because after our restart the peer probably has the older ones already. */
-function retransmit(node: ChatNode, to: PeerId, ctx: ChatContext): void {
+function retransmit(node: BroadcastNode, to: PeerId, ctx: BroadcastContext): void {
   const waiting = node.unacknowledged.get(to) ?? []
   if (!ctx.decisions.shouldRetransmit(waiting.length)) return
   for (const message of waiting.slice(-retransmissionsPerTimeout).reverse()) ctx.send(to, { type: 'data', message })
@@ -252,7 +258,7 @@ function retransmit(node: ChatNode, to: PeerId, ctx: ChatContext): void {
 }
 
 /** A new peer may lack any message. Acknowledgments are not saved, so after a restart every peer counts as new. */
-function updatePeers(node: ChatNode, ctx: ChatContext): void {
+function updatePeers(node: BroadcastNode, ctx: BroadcastContext): void {
   const { chat, queue } = node.saved
   for (const known of [...node.unacknowledged.keys()]) if (!ctx.peers.includes(known)) node.unacknowledged.delete(known)
   for (const to of ctx.peers) {
@@ -266,6 +272,6 @@ function updatePeers(node: ChatNode, ctx: ChatContext): void {
 export const isSame = (one: MessageId, other: MessageId): boolean =>
   one.sender === other.sender && one.number === other.number
 
-const contentOf = ({ sender, number, text }: ChatMessage) => ({ sender, number, text })
+const contentOf = ({ sender, number, text }: BroadcastMessage) => ({ sender, number, text })
 
-const isFull = ({ saved: { chat, queue } }: ChatNode): boolean => chat.length + queue.length >= messagesMax
+const isFull = ({ saved: { chat, queue } }: BroadcastNode): boolean => chat.length + queue.length >= messagesMax

@@ -63,7 +63,7 @@ const schema = {
 export type Cap = typeof schema
 
 /** A request that is waiting for a majority to reserve the bike. */
-interface WaitingRider {
+interface PendingRequest {
   readonly requestId: RequestId<'rent'>
   agreedCount: number
   unansweredCount: number
@@ -71,7 +71,7 @@ interface WaitingRider {
 
 export interface CapNode {
   saved: Durable<Cap>
-  readonly waiting: Map<number, WaitingRider>
+  readonly waiting: Map<number, PendingRequest>
 }
 
 const options = protocolOptions({
@@ -124,7 +124,7 @@ export const cap = defineProtocol({
     rent(node, { bike, rider }, requestId, ctx) {
       const known = node.saved.rentals.get(bike)
       if (known?.isConfirmed) return ctx.respond(requestId, { bike, rider: known.rider })
-      if (known !== undefined) return turnAway(bike, rider, requestId, ctx)
+      if (known !== undefined) return reject(bike, rider, requestId, ctx)
       const version = node.saved.latestVersion + 1
       const rental = { rider, owner: ctx.self, version, isConfirmed: ctx.options.prefers === 'availability' }
       node.waiting.set(bike, { requestId, agreedCount: 1, unansweredCount: ctx.peers.length })
@@ -138,8 +138,9 @@ export const cap = defineProtocol({
     tell(node, { bike, rental }, caller, ctx) {
       const known = node.saved.rentals.get(bike)
       // A node that sends us our own reservation is asking whether we still need that reservation.
-      const isQuestion = rental.owner === ctx.self && !rental.isConfirmed
-      if (!isQuestion && (known === undefined || ctx.decisions.isReplaced(known, rental))) keep(node, bike, rental, ctx)
+      const isStatusQuery = rental.owner === ctx.self && !rental.isConfirmed
+      if (!isStatusQuery && (known === undefined || ctx.decisions.isReplaced(known, rental)))
+        keep(node, bike, rental, ctx)
       ctx.reply(caller, { rental: node.saved.rentals.get(bike) ?? null })
     },
   },
@@ -184,7 +185,7 @@ function decide(node: CapNode, bike: number, rental: Rental, ctx: CapContext): v
   } else if (!ctx.decisions.isEnough(agreedCount + unansweredCount, memberCount)) {
     node.waiting.delete(bike)
     forget(node, bike, ctx)
-    turnAway(bike, rental.rider, requestId, ctx)
+    reject(bike, rental.rider, requestId, ctx)
   }
 }
 
@@ -222,7 +223,7 @@ function tellAll(bike: number, rental: Rental, ctx: CapContext): void {
   for (const peer of ctx.peers) ctx.call(peer, { type: 'tell', bike, rental })
 }
 
-function turnAway(bike: number, rider: string, requestId: RequestId<'rent'>, ctx: CapContext): void {
+function reject(bike: number, rider: string, requestId: RequestId<'rent'>, ctx: CapContext): void {
   ctx.emit({ type: 'turnedAway', bike, rider })
   ctx.refuse(requestId, 'try later')
 }

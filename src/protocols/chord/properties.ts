@@ -61,12 +61,12 @@ export const properties = [
     title: 'Closest preceding node',
     description: 'A queried node suggests the node it knows that most closely precedes the target (§IV-D).',
     check(_memory, { peer, node, input, effects }) {
-      const question = received(input, 'findSuccessor')?.message
-      for (const { message } of question === undefined ? [] : sent(effects, 'findSuccessorReply')) {
+      const request = received(input, 'findSuccessor')?.message
+      for (const { message } of request === undefined ? [] : sent(effects, 'findSuccessorReply')) {
         const [named] = message.response.nextHops
         const missed = [...node.successors, ...node.fingers].find(
           other =>
-            isBetween(named === undefined ? idOf(peer) : idOf(named), idOf(other), question!.target) && other !== named,
+            isBetween(named === undefined ? idOf(peer) : idOf(named), idOf(other), request!.target) && other !== named,
         )
         if (missed !== undefined)
           return msg('{peer} suggested {named} even though it knew the closer node {missed}', {

@@ -1,4 +1,4 @@
-// This is a space-time diagram with one color per node. Below it are the notes in timestamp order, or each clock's
+// This is a space-time diagram with one color per node. Below it are the messages in timestamp order, or each clock's
 // error.
 
 import { dominates, type VersionVector } from '../../algorithms.ts'
@@ -19,7 +19,7 @@ import {
   type ProtocolDiagram,
 } from '../../protocol.ts'
 import type { ClocksNode, ClocksOptions } from './node-state.ts'
-import { areConcurrent, isSameNote } from './protocol.ts'
+import { areConcurrent, isSameMessage } from './protocol.ts'
 import type { Clocks, Timestamp } from './schemas.ts'
 
 /** The diagram's text, including display names that other views share. */
@@ -48,8 +48,8 @@ interface ClockEvent {
   readonly vector: VersionVector
 }
 
-/** Older events and notes are dropped to save space. */
-const [eventsMax, notesShownMax] = [18, 6]
+/** Older events and messages are dropped to save space. */
+const [eventsMax, messagesShownMax] = [18, 6]
 
 interface Memory {
   readonly events: ClockEvent[]
@@ -89,7 +89,7 @@ function draw(moment: ClusterMoment<Clocks, ClocksNode, Memory>): MomentDiagram<
     node: ({ id }) => ({ hue: hueOf(id) }),
     cluster: signs => ({
       type: 'column',
-      parts: [spaceTime(signs), ...(setBy === 'nobody' ? notesInOrder() : [clockErrors()])],
+      parts: [spaceTime(signs), ...(setBy === 'nobody' ? messagesInOrder() : [clockErrors()])],
     }),
   }
 
@@ -165,7 +165,7 @@ function draw(moment: ClusterMoment<Clocks, ClocksNode, Memory>): MomentDiagram<
     const known = nodes.find(node => node.id === to)?.state?.saved.notes ?? []
     const news =
       body.type === 'notes'
-        ? body.notes.findLast(note => !known.some(other => isSameNote(note, other)))?.text
+        ? body.notes.findLast(sent => !known.some(other => isSameMessage(sent, other)))?.text
         : body.type
     if (source === undefined || news === undefined || progress === 0) return []
     const time = source.atMs - startMs + (atMs - source.atMs) / progress
@@ -183,17 +183,17 @@ function draw(moment: ClusterMoment<Clocks, ClocksNode, Memory>): MomentDiagram<
     return { type: 'cells', rows: [{ header: text('offBy'), cells }] }
   }
 
-  function notesInOrder(): readonly Diagram[] {
+  function messagesInOrder(): readonly Diagram[] {
     const lists = nodes.map(({ state }) => state?.saved.notes ?? [])
-    const notes = lists
+    const messages = lists
       .reduce((longest, list) => (list.length > longest.length ? list : longest), [])
-      .slice(-notesShownMax)
-    if (notes.length === 0) return []
-    const cells = notes.map((note): DiagramCell => {
-      const cell = { text: `${note.author}: ${translated(note.text)}`, hue: hueOf(note.author) }
-      if (clock !== 'vector') return { ...cell, detail: timeOf(note.timestamp) }
-      const detail = `[${nodes.map(({ id }) => note.vector.get(id) ?? 0).join(', ')}]`
-      return { ...cell, detail, ...(notes.some(other => areConcurrent(note, other)) && { status: 'pending' }) }
+      .slice(-messagesShownMax)
+    if (messages.length === 0) return []
+    const cells = messages.map((message): DiagramCell => {
+      const cell = { text: `${message.author}: ${translated(message.text)}`, hue: hueOf(message.author) }
+      if (clock !== 'vector') return { ...cell, detail: timeOf(message.timestamp) }
+      const detail = `[${nodes.map(({ id }) => message.vector.get(id) ?? 0).join(', ')}]`
+      return { ...cell, detail, ...(messages.some(other => areConcurrent(message, other)) && { status: 'pending' }) }
     })
     return [{ type: 'cells', rows: [{ header: text('order'), cells }] }]
   }

@@ -98,7 +98,7 @@ export default defineLab({
     // State of a node
     saved: 'on disk',
     unpublished: 'in commit wait',
-    note: 'message',
+    message: 'message',
     time: 'time',
     vector: 'vector clock',
     'reason.too many are waiting': 'too many messages are in commit wait',

@@ -84,7 +84,7 @@ export const mutants: readonly Mutant<ClocksOptions, ClocksDecisions>[] = [
     description: 'A node orders messages with equal timestamps by arrival instead of by node ID.',
     breaks: 'total-order',
     demonstration: { scenario: 'many-notes', seed: 3 },
-    decisions: { compareAuthors: () => 0 },
+    decisions: { compareSenders: () => 0 },
   },
   {
     name: 'trustsItsClock',

@@ -11,7 +11,7 @@ import {
   type RequestId,
 } from '../../protocol.ts'
 import { type ClockDifference, synchronizationDecisions } from './clock-synchronization.ts'
-import { type Clocks, type Note, type Timestamp, timestampCount } from './schemas.ts'
+import { type Clocks, type StampedMessage, type Timestamp, timestampCount } from './schemas.ts'
 
 export interface ClocksNode {
   saved: Durable<Clocks>
@@ -23,8 +23,8 @@ export interface ClocksNode {
   askedMs: number | null
   /** The offset of each peer that has replied, and the event at which it read its clock. */
   readonly offsets: Map<PeerId, ClockDifference & { readonly number: number }>
-  /** The notes in commit wait, by event number. */
-  readonly unpublished: Map<number, { readonly note: Note; readonly requestId: RequestId<'write'> }>
+  /** The messages in commit wait, by event number. */
+  readonly unpublished: Map<number, { readonly message: StampedMessage; readonly requestId: RequestId<'write'> }>
 }
 
 export const options = protocolOptions({
@@ -76,6 +76,6 @@ export const clocksDecisions = {
   hasPassed: (time: number, nowMs: number, uncertaintyMs: number): boolean => nowMs - uncertaintyMs > time,
 
   /** Breaking ties by node ID gives every node the same total order. */
-  compareAuthors: compareMembers as (left: PeerId, right: PeerId) => number,
+  compareSenders: compareMembers as (left: PeerId, right: PeerId) => number,
 }
 export type ClocksDecisions = typeof clocksDecisions

@@ -17,8 +17,8 @@ import {
   sent,
 } from '../../protocol.ts'
 import { type ClocksNode, type ClocksOptions, isLater, timeServer } from './node-state.ts'
-import { areConcurrent, isSameNote, numberOf } from './protocol.ts'
-import { type Clocks, type Note, notesMax, type Timestamp } from './schemas.ts'
+import { areConcurrent, isSameMessage, numberOf } from './protocol.ts'
+import { type Clocks, messagesMax, type StampedMessage, type Timestamp } from './schemas.ts'
 
 // The synchronization properties compare clocks with true time, which no node knows.
 
@@ -170,8 +170,8 @@ export const properties = [
         return msg('{peer}’s clock went backward', { peer })
       const [wrote] = emitted(effects, 'wrote')
       if (wrote === undefined || clock === 'interval') return true // `external-consistency` covers TrueTime.
-      const read = node.saved.notes.filter(note => !isSameNote(note, { ...wrote, author: peer }))
-      const isLatest = read.every(note => isLater(wrote.timestamp, note.timestamp))
+      const read = node.saved.notes.filter(stamped => !isSameMessage(stamped, { ...wrote, author: peer }))
+      const isLatest = read.every(stamped => isLater(wrote.timestamp, stamped.timestamp))
       return isLatest || msg('{peer} gave a message a timestamp no higher than one it had already seen', { peer })
     },
   }),
@@ -182,7 +182,7 @@ export const properties = [
     title: 'Strong clock condition',
     description: 'Event a happens before event b if and only if a’s vector timestamp is less than b’s.',
     source: 'Fidge 1988; Mattern 1989',
-    /** For each event, keyed by node and event number, the notes that happened before it. */
+    /** For each event, keyed by node and event number, the messages that happened before it. */
     memory: () => ({ pasts: new Map<string, ReadonlySet<string>>(), written: new Map<string, VersionVector>() }),
     check({ pasts, written }, event, cluster) {
       if (event.type !== 'step' || !cluster.isHonest(event.node)) return true
@@ -193,14 +193,15 @@ export const properties = [
       const [name, message] = [eventOf(event.node, number), event.input.type === 'message' ? event.input : undefined]
       const heardAt = message && eventOf(message.from, message.message.vector.get(message.from))
       const known = [eventOf(event.node, number - 1), heardAt ?? ''].flatMap(at => [...(pasts.get(at) ?? [])])
-      const past = new Set(known.filter(note => written.has(note)))
+      const past = new Set(known.filter(stamped => written.has(stamped)))
       written.delete(name) // A crash may have undone an earlier event with this number.
       const [wrote] = emitted(event.effects, 'wrote')
-      const wrong = wrote && [...written].find(([note, vector]) => dominates(wrote.vector, vector) !== past.has(note))
+      const wrong =
+        wrote && [...written].find(([stamped, vector]) => dominates(wrote.vector, vector) !== past.has(stamped))
       if (wrote) written.set(name, wrote.vector)
       pasts.set(name, wrote ? past.add(name) : past)
       evictOldest(pasts)
-      evictOldest(written, notesMax)
+      evictOldest(written, messagesMax)
       return (
         wrong === undefined ||
         msg('{node}’s vector misrepresented whether a message from {other} happened before its own', {
@@ -222,7 +223,7 @@ export const properties = [
       options,
       areClocksRight: true,
       isDriftAsAssumed: options.setBy !== 'average',
-      latest: null as Note | null,
+      latest: null as StampedMessage | null,
     }),
     check(memory, event, cluster) {
       const { clock, uncertaintyMs } = memory.options
@@ -232,8 +233,8 @@ export const properties = [
       const [wrote] = emitted(event.effects, 'wrote')
       const { latest } = memory
       for (const { message } of sent(event.effects, 'notes'))
-        for (const note of message.notes)
-          if (memory.latest === null || isLater(note.timestamp, memory.latest.timestamp)) memory.latest = note
+        for (const stamped of message.notes)
+          if (memory.latest === null || isLater(stamped.timestamp, memory.latest.timestamp)) memory.latest = stamped
       if (endsWaitEarly(event, cluster, uncertaintyMs))
         return msg('{node} published a message before its timestamp had passed', { node: event.node })
       if (!memory.areClocksRight && !memory.isDriftAsAssumed) return true
@@ -276,7 +277,7 @@ export const properties = [
     memory: options => ({
       options,
       areClocksRight: true,
-      lists: new Map<PeerId, readonly Note[]>(),
+      lists: new Map<PeerId, readonly StampedMessage[]>(),
       loser: null as PeerId | null,
     }),
     observe(memory, event, cluster) {
@@ -286,24 +287,24 @@ export const properties = [
       const step = completedStep(event, cluster)
       if (step === null) return
       const { peer, node, effects } = step
-      const { notes } = node.saved
+      const { notes: messages } = node.saved
       const before = memory.lists.get(peer) ?? []
       const shown = sent(effects, 'notes')
         .slice(0, 1)
         .flatMap(({ message }) => message.notes)
-      const mustStay = before === notes ? shown : [...before, ...shown]
-      if (mustStay.some(note => isLost(note, notes))) memory.loser = peer
-      memory.lists.set(peer, notes)
+      const mustStay = before === messages ? shown : [...before, ...shown]
+      if (mustStay.some(stamped => isLost(stamped, messages))) memory.loser = peer
+      memory.lists.set(peer, messages)
     },
     check({ areClocksRight, loser }, cluster) {
       if (loser !== null) return msg('{loser} lost a message', { loser })
       if (!areClocksRight) return true
       const lists = cluster.livenessCore.map(peer => ({ peer, notes: cluster.node(peer)!.saved.notes }))
-      const twice = lists.find(({ notes }) =>
-        notes.some((note, index) => index > 0 && isSameNote(note, notes[index - 1]!)),
+      const twice = lists.find(({ notes: messages }) =>
+        messages.some((stamped, index) => index > 0 && isSameMessage(stamped, messages[index - 1]!)),
       )
       if (twice !== undefined) return msg('{node} stored a message twice', { node: twice.peer })
-      const other = lists.find(({ notes }) => namesOf(notes) !== namesOf(lists[0]!.notes))
+      const other = lists.find(({ notes: messages }) => namesOf(messages) !== namesOf(lists[0]!.notes))
       return (
         other === undefined ||
         msg('{node} and {other} ended up with different message sequences', { node: lists[0]!.peer, other: other.peer })
@@ -319,7 +320,7 @@ export const properties = [
     description: 'Two nodes send messages such that neither happens before the other.',
     check(_options, { node, input }) {
       const [heard] = received(input, 'notes')?.message.notes ?? []
-      return heard !== undefined && node.saved.notes.some(note => areConcurrent(note, heard))
+      return heard !== undefined && node.saved.notes.some(stamped => areConcurrent(stamped, heard))
     },
   }),
 
@@ -337,7 +338,7 @@ function endsWaitEarly(step: Step, cluster: ClusterView<ClocksNode>, uncertainty
   if (emitted(step.effects, 'published').length === 0) return false
   const earliestMs = step.atMs + clockOffsetMs(step, cluster) - uncertaintyMs
   return sent(step.effects, 'notes').some(({ message }) =>
-    message.notes.some(note => note.timestamp.time >= earliestMs),
+    message.notes.some(stamped => stamped.timestamp.time >= earliestMs),
   )
 }
 
@@ -352,11 +353,12 @@ function isAssumed(fault: Fault, { setBy, assumedDriftPerMillion }: ClocksOption
   return perMillion <= (isBounded ? assumedDriftPerMillion : 0)
 }
 
-/** A full list drops its oldest notes. */
-const isLost = (note: Note, notes: readonly Note[]): boolean =>
-  !notes.some(other => isSameNote(other, note)) &&
-  (notes.length < notesMax || isLater(note.timestamp, notes[0]!.timestamp))
+/** A full list drops its oldest messages. */
+const isLost = (stamped: StampedMessage, messages: readonly StampedMessage[]): boolean =>
+  !messages.some(other => isSameMessage(other, stamped)) &&
+  (messages.length < messagesMax || isLater(stamped.timestamp, messages[0]!.timestamp))
 
 const clockErrorMs = (step: Step, cluster: ClusterView<ClocksNode>): number => Math.abs(clockOffsetMs(step, cluster))
 
-const namesOf = (notes: readonly Note[]): string => notes.map(note => `${note.author} ${numberOf(note)}`).join()
+const namesOf = (messages: readonly StampedMessage[]): string =>
+  messages.map(stamped => `${stamped.author} ${numberOf(stamped)}`).join()

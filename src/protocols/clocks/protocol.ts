@@ -1,4 +1,4 @@
-// Nodes broadcast notes and sort them by timestamp. The timestamps come from physical clocks, Lamport clocks (1978),
+// Nodes broadcast messages and sort them by timestamp. The timestamps come from physical clocks, Lamport clocks (1978),
 // hybrid logical clocks (Kulkarni et al., 2014) or TrueTime intervals (Corbett et al., "Spanner", 2012).
 
 import { dominates } from '../../algorithms.ts'
@@ -13,13 +13,13 @@ import {
   options,
   timeServer,
 } from './node-state.ts'
-import { type Clocks, type Note, notesMax, schema, type Timestamp } from './schemas.ts'
+import { type Clocks, messagesMax, type StampedMessage, schema, type Timestamp } from './schemas.ts'
 
 type ClocksContext = Context<Clocks, ClocksOptions, ClocksDecisions>
 
-/** A note is identified by its author and the author's event number. */
-type NoteName = Pick<Note, 'author' | 'vector'>
-export const numberOf = ({ author, vector }: NoteName): number => vector.get(author) ?? 0
+/** A message is identified by its author and the author's event number. */
+type MessageId = Pick<StampedMessage, 'author' | 'vector'>
+export const numberOf = ({ author, vector }: MessageId): number => vector.get(author) ?? 0
 
 export const clocks = defineProtocol({
   name: 'clocks',
@@ -35,11 +35,11 @@ export const clocks = defineProtocol({
   },
 
   onMessage: {
-    notes(node, { notes, timestamp, vector }, from, ctx) {
-      const unknown = notes.filter(note => !node.saved.notes.some(known => isSameNote(known, note)))
+    notes(node, { notes: messages, timestamp, vector }, from, ctx) {
+      const unknown = messages.filter(message => !node.saved.notes.some(known => isSameMessage(known, message)))
       if (unknown.length === 0 || !ctx.peers.includes(from)) return
       if (isTooFarAhead(node, timestamp, ctx)) return ctx.emit({ type: 'refusedTime', peer: from })
-      if (!keep(node, unknown, ctx)) return // All of these notes are too old to keep.
+      if (!keep(node, unknown, ctx)) return // All of these messages are too old to keep.
       tick(node, { timestamp, vector }, ctx)
       ctx.save(node.saved)
       ctx.emit({ type: 'heard', text: unknown.at(-1)!.text, ...readingOf(node) })
@@ -89,13 +89,13 @@ export const clocks = defineProtocol({
     publish(node, { number }, ctx) {
       const waiting = node.unpublished.get(number)
       if (waiting === undefined) return
-      const { note, requestId } = waiting
-      const hasPassed = ctx.decisions.hasPassed(note.timestamp.time, clockOf(node, ctx), uncertaintyOf(node, ctx))
-      if (!hasPassed && waitFor(node, note, ctx)) return
+      const { message, requestId } = waiting
+      const hasPassed = ctx.decisions.hasPassed(message.timestamp.time, clockOf(node, ctx), uncertaintyOf(node, ctx))
+      if (!hasPassed && waitFor(node, message, ctx)) return
       node.unpublished.delete(number)
       tick(node, null, ctx)
-      ctx.emit({ type: 'published', text: note.text, ...readingOf(node) })
-      publish(node, note, requestId, ctx)
+      ctx.emit({ type: 'published', text: message.text, ...readingOf(node) })
+      publish(node, message, requestId, ctx)
     },
 
     repeat(node, _timer, ctx) {
@@ -106,12 +106,12 @@ export const clocks = defineProtocol({
 
   onRequest: {
     write(node, { text }, requestId, ctx) {
-      if (node.unpublished.size === notesMax) return ctx.refuse(requestId, 'too many are waiting')
+      if (node.unpublished.size === messagesMax) return ctx.refuse(requestId, 'too many are waiting')
       tick(node, null, ctx)
-      const note = { author: ctx.self, text, ...readingOf(node) }
+      const message = { author: ctx.self, text, ...readingOf(node) }
       ctx.emit({ type: 'wrote', text, ...readingOf(node) })
-      if (!waitFor(node, note, ctx)) return publish(node, note, requestId, ctx)
-      node.unpublished.set(numberOf(note), { note, requestId })
+      if (!waitFor(node, message, ctx)) return publish(node, message, requestId, ctx)
+      node.unpublished.set(numberOf(message), { message, requestId })
       ctx.save(node.saved)
     },
 
@@ -202,43 +202,45 @@ function timestampAfter(latest: Timestamp, node: ClocksNode, ctx: ClocksContext)
     : ctx.decisions.following(latest, ctx.options.countMax)
 }
 
-function waitFor(node: ClocksNode, note: Note, ctx: ClocksContext): boolean {
+function waitFor(node: ClocksNode, message: StampedMessage, ctx: ClocksContext): boolean {
   if (ctx.options.clock !== 'interval') return false
-  const waitMs = ctx.decisions.waitMs(note.timestamp.time, clockOf(node, ctx), uncertaintyOf(node, ctx))
-  if (waitMs > 0) ctx.setTimer({ type: 'publish', number: numberOf(note) }, waitMs)
+  const waitMs = ctx.decisions.waitMs(message.timestamp.time, clockOf(node, ctx), uncertaintyOf(node, ctx))
+  if (waitMs > 0) ctx.setTimer({ type: 'publish', number: numberOf(message) }, waitMs)
   return waitMs > 0
 }
 
-function publish(node: ClocksNode, note: Note, requestId: RequestId<'write'>, ctx: ClocksContext): void {
-  keep(node, [note], ctx)
+function publish(node: ClocksNode, message: StampedMessage, requestId: RequestId<'write'>, ctx: ClocksContext): void {
+  keep(node, [message], ctx)
   ctx.save(node.saved)
-  ctx.broadcast({ type: 'notes', ...node.saved, notes: [note] })
+  ctx.broadcast({ type: 'notes', ...node.saved, notes: [message] })
   ctx.respond(requestId, undefined)
 }
 
-/** Stores the notes in timestamp order and returns whether any of them was recent enough to keep. */
-function keep(node: ClocksNode, added: readonly Note[], ctx: ClocksContext): boolean {
-  const notes = [...node.saved.notes, ...added].sort((left, right) => compareNotes(left, right, ctx)).slice(-notesMax)
-  node.saved = { ...node.saved, notes }
-  return added.some(note => notes.includes(note))
+/** Stores the messages in timestamp order and returns whether any of them was recent enough to keep. */
+function keep(node: ClocksNode, added: readonly StampedMessage[], ctx: ClocksContext): boolean {
+  const messages = [...node.saved.notes, ...added]
+    .sort((left, right) => compareMessages(left, right, ctx))
+    .slice(-messagesMax)
+  node.saved = { ...node.saved, notes: messages }
+  return added.some(message => messages.includes(message))
 }
 
-function compareNotes(left: Note, right: Note, ctx: ClocksContext): number {
+function compareMessages(left: StampedMessage, right: StampedMessage, ctx: ClocksContext): number {
   if (isLater(left.timestamp, right.timestamp)) return 1
   if (isLater(right.timestamp, left.timestamp)) return -1
   if (left.author === right.author) return numberOf(left) - numberOf(right)
-  return ctx.decisions.compareAuthors(left.author, right.author)
+  return ctx.decisions.compareSenders(left.author, right.author)
 }
 
-/** Neither note happened before the other. */
-export const areConcurrent = (one: NoteName, other: NoteName): boolean =>
+/** Neither message happened before the other. */
+export const areConcurrent = (one: MessageId, other: MessageId): boolean =>
   !dominates(one.vector, other.vector) && !dominates(other.vector, one.vector)
 
-type Reading = Pick<Note, 'timestamp' | 'vector'>
+type Reading = Pick<StampedMessage, 'timestamp' | 'vector'>
 const readingOf = ({ saved: { timestamp, vector } }: ClocksNode): Reading => ({ timestamp, vector })
 
 /** Our physical clock, including its correction. */
 const clockOf = ({ correctionMs }: ClocksNode, { nowMs }: ClocksContext): number => nowMs + correctionMs
 
-export const isSameNote = (one: NoteName, other: NoteName): boolean =>
+export const isSameMessage = (one: MessageId, other: MessageId): boolean =>
   one.author === other.author && numberOf(one) === numberOf(other)

@@ -26,16 +26,16 @@ const reading = { timestamp, vector: versionVector }
 /** A clock reading or offset in milliseconds, bounded so that thousands of them can be summed exactly. */
 const clockTime = intBetween(-(2 ** 42), 2 ** 42)
 
-export const notesMax = 20
-const noteText = textOf(40)
-const note = record({ author: peer, text: noteText, ...reading })
-export type Note = Infer<typeof note>
-const notes = list(note, notesMax)
+export const messagesMax = 20
+const messageText = textOf(40)
+const message = record({ author: peer, text: messageText, ...reading })
+export type StampedMessage = Infer<typeof message>
+const messages = list(message, messagesMax)
 
 export const schema = {
   messages: {
     /** Carries the sender's latest timestamps. */
-    notes: { notes, ...reading },
+    notes: { notes: messages, ...reading },
     /** The reply echoes `sentMs`. */
     askTime: { sentMs: clockTime, ...reading },
     tellTime: { sentMs: clockTime, clockMs: clockTime, ...reading },
@@ -43,28 +43,28 @@ export const schema = {
     moveClock: { byMs: clockTime, number: uint, ...reading },
   },
   timers: {
-    /** Ends the commit wait for the note written at this event. */
+    /** Ends the commit wait for the message written at this event. */
     publish: { number: uint },
-    /** Retransmits all notes, in case some were lost. */
+    /** Retransmits all messages, in case some were lost. */
     repeat: {},
     synchronize: {},
   },
   requests: {
-    /** Completes when the note is published. */
-    write: { request: { text: noteText }, response: empty },
+    /** Completes when the message is published. */
+    write: { request: { text: messageText }, response: empty },
     /** A local event, which sends no message. */
     work: { request: {}, response: empty },
   },
   events: {
-    wrote: { text: noteText, ...reading },
-    published: { text: noteText, ...reading },
-    heard: { text: noteText, ...reading },
+    wrote: { text: messageText, ...reading },
+    published: { text: messageText, ...reading },
+    heard: { text: messageText, ...reading },
     worked: reading,
     refusedTime: { peer },
     comparedClocks: reading,
     setClock: { errorMaxMs: uint, ...reading },
   },
-  durable: record({ notes, ...reading }),
+  durable: record({ notes: messages, ...reading }),
 } as const satisfies ProtocolSchema
 
 export type Clocks = typeof schema

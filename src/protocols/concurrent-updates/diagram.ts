@@ -55,10 +55,13 @@ export const diagram: ProtocolDiagram<ConcurrentUpdates, ConcurrentUpdatesNode, 
   },
   draw({ nodes, messages, memory, options, text }) {
     const { method } = options as ConcurrentUpdatesOptions
-    const doors = nodes.filter(({ state }) => state?.role === 'door')
+    const clients = nodes.filter(({ state }) => state?.role === 'door')
     const server = nodes.map(({ state }) => state).find(state => state?.role === 'server')
     const total = server?.role === 'server' ? server.saved.counter.count : 0
-    const visitors = doors.reduce((sum, { state }) => sum + (state?.role === 'door' ? state.saved.visits : 0), 0)
+    const incrementCount = clients.reduce(
+      (sum, { state }) => sum + (state?.role === 'door' ? state.saved.visits : 0),
+      0,
+    )
     return {
       node({ id, state, previousState }) {
         if (state?.role !== 'door') {
@@ -77,7 +80,7 @@ export const diagram: ProtocolDiagram<ConcurrentUpdates, ConcurrentUpdatesNode, 
         const caption = text('client')
         if (method === 'crdtCounter') return { caption, detail: text('ownCount', { visits: state.saved.visits }) }
         const count = memory.byDoor.get(id)
-        if (state.visitor === null)
+        if (state.currentRequest === null)
           return { caption, ...(count === undefined ? {} : { detail: text('hasWritten', { count: count + 1 }) }) }
         const detail = count === undefined ? text('waits') : text('hasRead', { count })
         return { hue: 'vermillion', fill: 'light', caption, detail }
@@ -103,7 +106,7 @@ export const diagram: ProtocolDiagram<ConcurrentUpdates, ConcurrentUpdatesNode, 
             parts: [
               {
                 type: 'metric',
-                value: visitors,
+                value: incrementCount,
                 text: text('requested'),
                 hue: 'vermillion',
               },
@@ -117,9 +120,9 @@ export const diagram: ProtocolDiagram<ConcurrentUpdates, ConcurrentUpdatesNode, 
     /** The state that the method uses to prevent lost updates. */
     function serverDetail(): string {
       if (server?.role !== 'server') return ''
-      const { counter, visitsByDoor } = server.saved
+      const { counter, visitsByDoor: incrementsByClient } = server.saved
       if (server.lockHolder !== null) return text('lockedBy', { peer: server.lockHolder })
-      if (method === 'crdtCounter') return doors.map(({ id }) => visitsByDoor.get(id) ?? 0).join(' + ')
+      if (method === 'crdtCounter') return clients.map(({ id }) => incrementsByClient.get(id) ?? 0).join(' + ')
       return method === 'versionNumber' ? text('atVersion', { version: counter.version }) : ''
     }
   },

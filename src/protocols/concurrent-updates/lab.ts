@@ -133,7 +133,7 @@ export default defineLab({
     visitsByDoor: 'increments per client',
     lockHolder: 'lock holder',
     isCounting: 'update in progress',
-    visitor: 'current request',
+    currentRequest: 'current request',
     queue: 'queue',
     // Options
     'method.readThenWrite': 'plain read-modify-write',

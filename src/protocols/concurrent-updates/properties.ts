@@ -14,12 +14,16 @@ export const properties = [
     memory: () => new Map<PeerId, number>(),
     check(counted, { node }) {
       if (node.role === 'door') return true
-      const { counter, visitsByDoor } = node.saved
-      for (const [door, visits] of visitsByDoor) counted.set(door, Math.max(visits, counted.get(door) ?? 0))
-      const visits = [...counted.values()].reduce((sum, visits) => sum + visits, 0)
+      const { counter, visitsByDoor: incrementsByClient } = node.saved
+      for (const [client, increments] of incrementsByClient)
+        counted.set(client, Math.max(increments, counted.get(client) ?? 0))
+      const increments = [...counted.values()].reduce((sum, increments) => sum + increments, 0)
       return (
-        counter.count === visits ||
-        msg('the server accepted {visits} increments, but the counter was {count}', { visits, count: counter.count })
+        counter.count === increments ||
+        msg('the server accepted {visits} increments, but the counter was {count}', {
+          visits: increments,
+          count: counter.count,
+        })
       )
     },
   }),
@@ -31,12 +35,12 @@ export const properties = [
     description: 'Except with the CRDT, a client reports success only after the server has applied its increment.',
     before: node => (node.role === 'door' ? node.saved.visits : 0),
     memory: () => ({ visitsByDoor: new Map() as ReadonlyMap<PeerId, number> }),
-    check(memory, { peer, node, input, effects }, _cluster, visit = 0) {
+    check(memory, { peer, node, input, effects }, _cluster, sequence = 0) {
       if (node.role === 'server') memory.visitsByDoor = node.saved.visitsByDoor
       const hasWaited = input.type !== 'request' && effects.some(({ type }) => type === 'respond')
       return (
         !hasWaited ||
-        memory.visitsByDoor.get(peer)! >= visit ||
+        memory.visitsByDoor.get(peer)! >= sequence ||
         msg('{peer} reported success for an increment that the server had not applied', { peer })
       )
     },
@@ -51,13 +55,13 @@ export const properties = [
       /**
        * The increments requested and acknowledged at each client. Those interrupted by a crash may or may not count.
        */
-      memory: () => ({ asked: new Map<PeerId, number>(), admitted: new Map<PeerId, number>() }),
-      observe({ asked, admitted }, event, cluster) {
+      memory: () => ({ asked: new Map<PeerId, number>(), acknowledged: new Map<PeerId, number>() }),
+      observe({ asked, acknowledged }, event, cluster) {
         if (event.type === 'step' && event.input.type === 'request') increment(asked, event.node)
         const step = completedStep(event, cluster)
-        for (const { type } of step?.effects ?? []) if (type === 'respond') increment(admitted, step!.peer)
+        for (const { type } of step?.effects ?? []) if (type === 'respond') increment(acknowledged, step!.peer)
       },
-      check({ asked, admitted }, cluster) {
+      check({ asked, acknowledged }, cluster) {
         const nodes = cluster.livenessCore.map(peer => [peer, cluster.node(peer)] as const)
         const server = nodes.map(([, node]) => node).find(node => node?.role === 'server')
         if (server?.role !== 'server') return true
@@ -66,7 +70,7 @@ export const properties = [
           const counted = server.saved.visitsByDoor.get(peer) ?? 0
           if (counted > (asked.get(peer) ?? 0))
             return msg('the server applied more increments from {peer} than were requested', { peer })
-          if (counted !== node.saved.visits || counted < (admitted.get(peer) ?? 0))
+          if (counted !== node.saved.visits || counted < (acknowledged.get(peer) ?? 0))
             return msg('an increment from {peer} never reached the server', { peer })
         }
         return true
@@ -89,6 +93,6 @@ export const properties = [
   }),
 ]
 
-function increment(counts: Map<PeerId, number>, door: PeerId): void {
-  counts.set(door, (counts.get(door) ?? 0) + 1)
+function increment(counts: Map<PeerId, number>, client: PeerId): void {
+  counts.set(client, (counts.get(client) ?? 0) + 1)
 }

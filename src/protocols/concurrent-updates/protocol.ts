@@ -25,7 +25,7 @@ import {
 } from '../../protocol.ts'
 
 /** This limit is never reached in practice and keeps the sum over all clients from overflowing. */
-const visits = countUpTo(1_000_000)
+const increments = countUpTo(1_000_000)
 
 /** The version grows with every write. */
 const counter = record({ count: uint, version: uint })
@@ -36,9 +36,9 @@ const schema = {
     /** With the `lock` method, a read also acquires the lock. */
     read: { request: {}, response: record({ counter, isLockedByOther: bool }) },
     /** Returns whether the write succeeded. `visit` is a sequence number that identifies retries. */
-    write: { request: { visit: visits, count: uint, readCounter: counter }, response: bool },
+    write: { request: { visit: increments, count: uint, readCounter: counter }, response: bool },
     /** The client's own count, which is its entry in the grow-only counter. */
-    merge: { request: { visits }, response: empty },
+    merge: { request: { visits: increments }, response: empty },
   },
   timers: {
     tryAgain: {},
@@ -55,8 +55,8 @@ const schema = {
     conflict: {},
   },
   durable: variantOf({
-    server: { counter, visitsByDoor: mapOf(peer, visits) },
-    door: { visits },
+    server: { counter, visitsByDoor: mapOf(peer, increments) },
+    door: { visits: increments },
   }),
 } as const satisfies ProtocolSchema
 
@@ -72,17 +72,17 @@ export interface Server {
   lockHolder: PeerId | null
 }
 
-interface Door {
+interface Client {
   readonly role: 'door'
   saved: Saved<'door'>
   /** Whether the server may still be missing our latest increment. */
   isCounting: boolean
   /** The request that is waiting for the current increment. */
-  visitor: RequestId<'enter'> | null
+  currentRequest: RequestId<'enter'> | null
   readonly queue: RequestId<'enter'>[]
 }
 
-export type ConcurrentUpdatesNode = Server | Door
+export type ConcurrentUpdatesNode = Server | Client
 type UpdateContext = CallContext<ConcurrentUpdates, ConcurrentUpdatesOptions, ConcurrentUpdatesDecisions>
 
 const roles = assignRoles({ server: 1, door: 'rest' })
@@ -107,7 +107,7 @@ const concurrentUpdatesDecisions = {
   },
 
   /** A client retries a write if the reply is lost, and the retry must not count again. */
-  isRepeated: (visit: number, latestVisit: number): boolean => visit <= latestVisit,
+  isRepeated: (sequence: number, latestSequence: number): boolean => sequence <= latestSequence,
 
   /** A timeout (null) leaves the outcome unknown, so the client must retry. */
   isCounted: (response: boolean | null): boolean => response === true,
@@ -118,7 +118,7 @@ const concurrentUpdatesDecisions = {
   },
 
   /** We do not know whether our last increment reached the server before the crash, so we retry it. */
-  isCountingAfterRestart: (visits: number): boolean => visits > 0,
+  isCountingAfterRestart: (increments: number): boolean => increments > 0,
 }
 export type ConcurrentUpdatesDecisions = typeof concurrentUpdatesDecisions
 
@@ -146,25 +146,26 @@ export const concurrentUpdates = defineProtocol({
           ctx.reply(caller, { counter: node.saved.counter, isLockedByOther })
         },
 
-        write(node, { visit, count, readCounter }, caller, ctx) {
-          const { counter, visitsByDoor } = node.saved
-          if (ctx.decisions.isRepeated(visit, visitsByDoor.get(caller.peer) ?? 0)) return ctx.reply(caller, true)
+        write(node, { visit: sequence, count, readCounter }, caller, ctx) {
+          const { counter, visitsByDoor: incrementsByClient } = node.saved
+          if (ctx.decisions.isRepeated(sequence, incrementsByClient.get(caller.peer) ?? 0))
+            return ctx.reply(caller, true)
           const canWrite = ctx.decisions.canWrite(
             ctx.options.method,
             counter,
             readCounter,
             node.lockHolder === caller.peer,
           )
-          if (canWrite) saveVisits(node, caller.peer, visit, count, ctx)
+          if (canWrite) saveIncrements(node, caller.peer, sequence, count, ctx)
           else ctx.emit({ type: 'conflict' })
           if (node.lockHolder === caller.peer) node.lockHolder = null
           ctx.reply(caller, canWrite)
         },
 
-        merge(node, { visits }, caller, ctx) {
+        merge(node, { visits: increments }, caller, ctx) {
           const known = node.saved.visitsByDoor.get(caller.peer) ?? 0
           const { count } = node.saved.counter
-          if (visits > known) saveVisits(node, caller.peer, visits, count + visits - known, ctx)
+          if (increments > known) saveIncrements(node, caller.peer, increments, count + increments - known, ctx)
           ctx.reply(caller, undefined)
         },
       },
@@ -177,41 +178,41 @@ export const concurrentUpdates = defineProtocol({
     door: {
       start(ctx, saved = { type: 'door', visits: 0 }) {
         const isCounting = ctx.decisions.isCountingAfterRestart(saved.visits)
-        if (isCounting) countVisit(saved.visits, ctx)
-        return { role: 'door', saved, isCounting, visitor: null, queue: [] }
+        if (isCounting) sendIncrement(saved.visits, ctx)
+        return { role: 'door', saved, isCounting, currentRequest: null, queue: [] }
       },
 
       onRequest: {
         enter(node, _request, requestId, ctx) {
           if (node.queue.length === queueMax) return ctx.refuse(requestId, 'too many are waiting')
           node.queue.push(requestId)
-          if (isCrdt(ctx) || !node.isCounting) admitNext(node, ctx)
+          if (isCrdt(ctx) || !node.isCounting) startNextIncrement(node, ctx)
         },
       },
 
       onReply: {
         read(node, response, { peer }, ctx) {
-          const { visits } = node.saved
-          if (response === null) return countVisit(visits, ctx)
+          const { visits: increments } = node.saved
+          if (response === null) return sendIncrement(increments, ctx)
           if (response.isLockedByOther) return ctx.setTimer({ type: 'tryAgain' }, ctx.random.between(10, 50))
           const { counter } = response
-          ctx.call(peer, { type: 'write', visit: visits, count: counter.count + 1, readCounter: counter })
+          ctx.call(peer, { type: 'write', visit: increments, count: counter.count + 1, readCounter: counter })
         },
 
         write(node, isWritten, { peer, request }, ctx) {
-          if (ctx.decisions.isCounted(isWritten)) endVisit(node, ctx)
+          if (ctx.decisions.isCounted(isWritten)) finishIncrement(node, ctx)
           else if (isWritten === null && ctx.peers.includes(peer)) ctx.call(peer, { ...request, type: 'write' })
-          else countVisit(node.saved.visits, ctx)
+          else sendIncrement(node.saved.visits, ctx)
         },
 
         merge(node, response, { request }, ctx) {
           node.isCounting = response === null || request.visits < node.saved.visits
-          if (node.isCounting) countVisit(node.saved.visits, ctx)
+          if (node.isCounting) sendIncrement(node.saved.visits, ctx)
         },
       },
 
       onTimer: {
-        tryAgain: (node, _timer, ctx) => countVisit(node.saved.visits, ctx),
+        tryAgain: (node, _timer, ctx) => sendIncrement(node.saved.visits, ctx),
       },
     },
   }),
@@ -219,38 +220,38 @@ export const concurrentUpdates = defineProtocol({
 
 const isCrdt = (ctx: UpdateContext) => ctx.options.method === 'crdtCounter'
 
-function saveVisits(node: Server, door: PeerId, visits: number, count: number, ctx: UpdateContext): void {
-  const { counter, visitsByDoor } = node.saved
+function saveIncrements(node: Server, client: PeerId, increments: number, count: number, ctx: UpdateContext): void {
+  const { counter, visitsByDoor: incrementsByClient } = node.saved
   node.saved = {
     ...node.saved,
     counter: { count, version: counter.version + 1 },
-    visitsByDoor: new Map(visitsByDoor).set(door, visits),
+    visitsByDoor: new Map(incrementsByClient).set(client, increments),
   }
   ctx.save(node.saved)
   ctx.emit({ type: 'counted', count })
 }
 
-function admitNext(node: Door, ctx: UpdateContext): void {
-  const visitor = node.queue.shift()
-  if (visitor === undefined) return
+function startNextIncrement(node: Client, ctx: UpdateContext): void {
+  const currentRequest = node.queue.shift()
+  if (currentRequest === undefined) return
   node.saved = { ...node.saved, visits: node.saved.visits + 1 }
   ctx.save(node.saved)
-  if (isCrdt(ctx)) ctx.respond(visitor, undefined)
-  else node.visitor = visitor
-  if (!node.isCounting) countVisit(node.saved.visits, ctx)
+  if (isCrdt(ctx)) ctx.respond(currentRequest, undefined)
+  else node.currentRequest = currentRequest
+  if (!node.isCounting) sendIncrement(node.saved.visits, ctx)
   node.isCounting = true
 }
 
 /** Starts or retries an update of the counter. */
-function countVisit(visits: number, ctx: UpdateContext): void {
+function sendIncrement(increments: number, ctx: UpdateContext): void {
   const [server] = roles.in('server', ctx.peers)
   if (server === undefined) ctx.setTimer({ type: 'tryAgain' }, ctx.options.timeoutMs)
-  else ctx.call(server, isCrdt(ctx) ? { type: 'merge', visits } : { type: 'read' })
+  else ctx.call(server, isCrdt(ctx) ? { type: 'merge', visits: increments } : { type: 'read' })
 }
 
-function endVisit(node: Door, ctx: UpdateContext): void {
-  if (node.visitor !== null) ctx.respond(node.visitor, undefined)
-  node.visitor = null
+function finishIncrement(node: Client, ctx: UpdateContext): void {
+  if (node.currentRequest !== null) ctx.respond(node.currentRequest, undefined)
+  node.currentRequest = null
   node.isCounting = false
-  admitNext(node, ctx)
+  startNextIncrement(node, ctx)
 }

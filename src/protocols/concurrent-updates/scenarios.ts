@@ -16,18 +16,18 @@ const museum = { nodeCount: 3, network: networkLatency(40, 40), saveMs: [5, 5], 
 /** At this time the server has granted n2 the lock, but the reply is still in flight. */
 const whileLocked = 160
 
-const enterAt = (atMs: number, node: typeof left): ScriptLine<ConcurrentUpdates> => ({
+const incrementAt = (atMs: number, node: typeof left): ScriptLine<ConcurrentUpdates> => ({
   atMs,
   node,
   request: { type: 'enter' },
 })
-const oneThenTwo = [enterAt(100, left), enterAt(1_000, left), enterAt(1_000, right)]
+const oneThenTwo = [incrementAt(100, left), incrementAt(1_000, left), incrementAt(1_000, right)]
 
 /** Clients stop this long before the end, so that the queues can drain. */
 const settleMs = 4_000
 
 /** Each workload client sends all its increments through the same door. */
-const visitors: Workload<ConcurrentUpdates, { left: number; readonly door: number }> = {
+const clients: Workload<ConcurrentUpdates, { left: number; readonly door: number }> = {
   clientCount: 4,
   thinkTimeMs: [10, 200],
   attemptTimeoutMs: 1_000,
@@ -35,7 +35,7 @@ const visitors: Workload<ConcurrentUpdates, { left: number; readonly door: numbe
   nextOperation: (memory, _random, { nowMs, endMs }) =>
     memory.left-- > 0 && nowMs < endMs - settleMs ? { f: 'enter', value: null } : null,
   requestFor: () => ({ type: 'enter' }),
-  chooseNode: ({ door }, members) => members[1 + (door % (members.length - 1))]!,
+  chooseNode: ({ door: client }, members) => members[1 + (client % (members.length - 1))]!,
 }
 
 export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOptions>[] = [
@@ -130,9 +130,9 @@ export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOp
     ...museum,
     options: { method: 'lock' },
     script: [
-      enterAt(100, left),
+      incrementAt(100, left),
       { atMs: whileLocked, fault: { type: 'crash', node: left, disk: 'synced' } },
-      enterAt(300, right),
+      incrementAt(300, right),
     ],
     keyMoments: [
       {
@@ -160,9 +160,9 @@ export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOp
     ...museum,
     options: { method: 'lock', lockMs: 300 },
     script: [
-      enterAt(100, left),
+      incrementAt(100, left),
       { atMs: whileLocked, fault: { type: 'pause', node: left } },
-      enterAt(300, right),
+      incrementAt(300, right),
       { atMs: 1_000, fault: { type: 'resume', node: left } },
     ],
     keyMoments: [
@@ -190,10 +190,10 @@ export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOp
     ...museum,
     options: { method: 'crdtCounter' },
     script: [
-      enterAt(100, left),
+      incrementAt(100, left),
       { atMs: 500, fault: { type: 'partition', groups: [[server], [left, right]] } },
-      enterAt(1_000, left),
-      enterAt(1_000, right),
+      incrementAt(1_000, left),
+      incrementAt(1_000, right),
       { atMs: 2_000, fault: { type: 'heal' } },
     ],
     keyMoments: [
@@ -223,6 +223,6 @@ export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOp
     network: { everywhere: { ...healthyNetwork.everywhere, lossPerMille: 50 } },
     durationMs: 6_000,
     options: { timeoutMs: 100, lockMs: 200 },
-    workload: visitors,
+    workload: clients,
   },
 ]

@@ -78,7 +78,7 @@ const mutants: readonly Mutant<ElectionOptions, ElectionDecisions>[] = [
     description: 'Nodes keep forwarding a crashed candidate’s messages around the ring.',
     breaks: 'bounded-forwarding',
     scenario: 'captain-keeps-crashing',
-    decisions: { isNoteExpired: () => false },
+    decisions: { isMessageExpired: () => false },
   },
 ]
 
@@ -146,7 +146,7 @@ export default defineLab({
     isAgreed: 'vote granted',
     noteId: 'message ID',
     hops: 'hops',
-    sentNotes: 'ring messages sent',
+    sentMessageIds: 'ring messages sent',
     // Requests and events
     elect: 'start an election',
     stepsDown: 'stepped down',

@@ -155,8 +155,11 @@ export const properties = [
     memory: () => ({ membersMax: 0 }),
     check(memory, { effects }, { members }) {
       memory.membersMax = Math.max(memory.membersMax, members.length)
-      const note = sent(effects, 'passNote').find(({ message }) => message.hops > memory.membersMax)?.message
-      return note === undefined || msg('{candidate}’s message kept circling the ring', { candidate: note.candidate })
+      const ringMessage = sent(effects, 'passNote').find(({ message }) => message.hops > memory.membersMax)?.message
+      return (
+        ringMessage === undefined ||
+        msg('{candidate}’s message kept circling the ring', { candidate: ringMessage.candidate })
+      )
     },
   }),
 ]

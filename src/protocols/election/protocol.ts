@@ -23,7 +23,7 @@ import {
   uintMax,
 } from '../../protocol.ts'
 
-const note = {
+const ringMessageFields = {
   candidate: peer,
   epoch: uint,
   /** False for an ELECTION message, and true for the winner's ELECTED message. */
@@ -33,15 +33,15 @@ const note = {
   /** The number of nodes that have forwarded the message. */
   hops: uint,
 }
-type Note = Infer<typeof noteRecord>
-const noteRecord = record(note)
+type RingMessage = Infer<typeof ringMessageRecord>
+const ringMessageRecord = record(ringMessageFields)
 
 const schema = {
   calls: {
     /** The bully algorithm's ELECTION message. The reply is OK. */
     election: { request: { epoch: uint }, response: empty },
-    /** Passes a ring message, or note, to the successor. */
-    passNote: { request: note, response: empty },
+    /** Passes a ring message to the successor. */
+    passNote: { request: ringMessageFields, response: empty },
     /** Requests a vote for this epoch. The reply carries the voter's latest epoch. */
     agree: { request: { epoch: uint }, response: record({ isAgreed: bool, epoch: uint }) },
   },
@@ -92,9 +92,9 @@ export const electionDecisions = {
   isSearching: ({ role, agreedBy }: ElectionNode): boolean => role === 'candidate' && agreedBy.size === 0,
 
   /**
-   * A note that has passed every other node has missed its candidate. Two such notes would defeat the duplicate check.
+   * A message that has passed every other node has missed its candidate. Two such messages would defeat the duplicate check.
    */
-  isNoteExpired: (hops: number, peerCount: number): boolean => hops > peerCount,
+  isMessageExpired: (hops: number, peerCount: number): boolean => hops > peerCount,
 }
 export type ElectionDecisions = typeof electionDecisions
 
@@ -106,8 +106,8 @@ export interface ElectionNode {
   /** Higher nodes that have not answered this candidate yet. */
   readonly unanswered: Set<PeerId>
   readonly agreedBy: Set<PeerId>
-  /** The ID of the last note that we sent for each candidate. */
-  readonly sentNotes: Map<PeerId, number>
+  /** The ID of the last message that we sent for each candidate. */
+  readonly sentMessageIds: Map<PeerId, number>
   /** Requests that are waiting for the election's result. */
   readonly waiting: RequestId<'elect'>[]
 }
@@ -127,7 +127,7 @@ export const options = protocolOptions({
 export type ElectionOptions = typeof options.defaultOptions
 
 const waitingMax = 20
-const noteIdMax = 2 ** 40
+const messageIdMax = 2 ** 40
 
 export const election = defineProtocol({
   name: 'election',
@@ -145,7 +145,7 @@ export const election = defineProtocol({
       leader: highest,
       unanswered: new Set(),
       agreedBy: new Set(),
-      sentNotes: new Map(),
+      sentMessageIds: new Map(),
       waiting: [],
     }
     if (saved !== undefined) startElection(node, ctx)
@@ -163,9 +163,9 @@ export const election = defineProtocol({
       joinElection(node, epoch, ctx)
     },
 
-    passNote(node, note, caller, ctx) {
+    passNote(node, message, caller, ctx) {
       ctx.reply(caller, undefined)
-      receiveNote(node, note, ctx)
+      receiveRingMessage(node, message, ctx)
     },
 
     agree(node, { epoch }, caller, ctx) {
@@ -186,7 +186,7 @@ export const election = defineProtocol({
     },
 
     passNote(node, response, { peer, request }, ctx) {
-      if (response === null) sendNote(node, request, peer, ctx) // Skip the unresponsive successor.
+      if (response === null) sendRingMessage(node, request, peer, ctx) // Skip the unresponsive successor.
     },
 
     agree(node, response, { peer, request }, ctx) {
@@ -256,35 +256,40 @@ function startElection(node: ElectionNode, ctx: ElectionContext): void {
   node.agreedBy.clear()
   node.unanswered.clear()
   const { epoch } = node.saved
-  if (ctx.options.algorithm === 'ring') return sendOwnNote(node, false, ctx)
+  if (ctx.options.algorithm === 'ring') return sendOwnRingMessage(node, false, ctx)
   for (const peer of ctx.peers) if (ctx.decisions.isHigher(peer, ctx.self)) node.unanswered.add(peer)
   for (const peer of node.unanswered) ctx.call(peer, { type: 'election', epoch })
   if (node.unanswered.size === 0) standForEpoch(node, ctx)
 }
 
-function sendOwnNote(node: ElectionNode, isElected: boolean, ctx: ElectionContext): void {
-  const noteId = ctx.random.between(0, noteIdMax)
-  sendNote(node, { candidate: ctx.self, epoch: node.saved.epoch, isElected, noteId, hops: 0 }, ctx.self, ctx)
+function sendOwnRingMessage(node: ElectionNode, isElected: boolean, ctx: ElectionContext): void {
+  const messageId = ctx.random.between(0, messageIdMax)
+  sendRingMessage(
+    node,
+    { candidate: ctx.self, epoch: node.saved.epoch, isElected, noteId: messageId, hops: 0 },
+    ctx.self,
+    ctx,
+  )
 }
 
-/** Sends the note to the successor of `after`. If no other node is left, we receive it ourselves. */
-function sendNote(node: ElectionNode, note: Note, after: PeerId, ctx: ElectionContext): void {
-  node.sentNotes.set(note.candidate, note.noteId)
+/** Sends the message to the successor of `after`. If no other node is left, we receive it ourselves. */
+function sendRingMessage(node: ElectionNode, message: RingMessage, after: PeerId, ctx: ElectionContext): void {
+  node.sentMessageIds.set(message.candidate, message.noteId)
   const next = nextInRing(after, [...ctx.peers, ctx.self])!
-  if (next === ctx.self) receiveNote(node, note, ctx)
-  else ctx.call(next, { ...note, type: 'passNote' })
+  if (next === ctx.self) receiveRingMessage(node, message, ctx)
+  else ctx.call(next, { ...message, type: 'passNote' })
 }
 
-function receiveNote(node: ElectionNode, note: Note, ctx: ElectionContext): void {
-  const { candidate, epoch, isElected, noteId, hops } = note
+function receiveRingMessage(node: ElectionNode, message: RingMessage, ctx: ElectionContext): void {
+  const { candidate, epoch, isElected, noteId: messageId, hops } = message
   const isOwn = candidate === ctx.self
-  const wasSent = node.sentNotes.get(candidate) === noteId
+  const wasSent = node.sentMessageIds.get(candidate) === messageId
   if (isOwn !== wasSent) return // This is a duplicate.
-  if (ctx.decisions.isNoteExpired(hops, ctx.peers.length)) return
+  if (ctx.decisions.isMessageExpired(hops, ctx.peers.length)) return
   const passOn = () =>
-    sendNote(node, { ...note, epoch: Math.max(epoch, node.saved.epoch), hops: hops + 1 }, ctx.self, ctx)
+    sendRingMessage(node, { ...message, epoch: Math.max(epoch, node.saved.epoch), hops: hops + 1 }, ctx.self, ctx)
   if (isOwn) {
-    node.sentNotes.delete(candidate)
+    node.sentMessageIds.delete(candidate)
     learnEpoch(node, epoch, ctx)
     if (node.role === 'candidate') standForEpoch(node, ctx)
   } else if (isElected) {
@@ -320,7 +325,7 @@ function leadIfAgreed(node: ElectionNode, ctx: ElectionContext): void {
   ctx.decisions.answerClients(node, ctx)
   if (ctx.options.algorithm === 'bully') return announce(node, ctx)
   ctx.setTimer({ type: 'announce' }, ctx.options.announceMs)
-  sendOwnNote(node, true, ctx)
+  sendOwnRingMessage(node, true, ctx)
 }
 
 function announce(node: ElectionNode, ctx: ElectionContext): void {

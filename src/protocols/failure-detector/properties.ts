@@ -115,12 +115,12 @@ export const properties = [
         `${event.peer} ${event.incarnation}`
       for (const event of emitted(effects, 'suspected'))
         suspectedAtMs.set(nameOf(event), suspectedAtMs.get(nameOf(event)) ?? nowMs)
-      const hasted = emitted(effects, 'failed').find(
+      const premature = emitted(effects, 'failed').find(
         event => nowMs - (suspectedAtMs.get(nameOf(event)) ?? nowMs) < clockTolerance * suspicionMs,
       )
       return (
-        hasted === undefined ||
-        msg('{by} declared {peer} failed before the suspicion timeout', { by, peer: hasted.peer })
+        premature === undefined ||
+        msg('{by} declared {peer} failed before the suspicion timeout', { by, peer: premature.peer })
       )
     },
   }),
@@ -179,8 +179,9 @@ export const properties = [
       for (const { to, message } of sent(effects, 'ping'))
         pings.set(by, { target: to, period: message.period, isAnswered: false })
       const silent = ping?.isAnswered === false ? ping.target : null
-      const wronged = emitted(effects, 'suspected').find(({ peer }) => peer !== silent)
-      if (wronged !== undefined) return msg('{by} suspected {peer} without a failed probe', { by, peer: wronged.peer })
+      const unfounded = emitted(effects, 'suspected').find(({ peer }) => peer !== silent)
+      if (unfounded !== undefined)
+        return msg('{by} suspected {peer} without a failed probe', { by, peer: unfounded.peer })
       const isTrusted = silent !== null && node.members.get(silent)?.status === 'alive'
       return !isTrusted || msg('{by} kept trusting {silent} after a failed probe', { by, silent })
     },
@@ -206,11 +207,12 @@ export const properties = [
         else if (effects.some(({ type }) => type === 'set'))
           return msg('{by} treated an old heartbeat from {from} as new', { by, from })
       }
-      const hasted = emitted(effects, 'suspected').find(
+      const premature = emitted(effects, 'suspected').find(
         ({ peer }) => nowMs - (latest.get(peer)?.atMs ?? -Infinity) < clockTolerance * timeoutMs,
       )
       return (
-        hasted === undefined || msg('{by} suspected {peer} before the timeout had expired', { by, peer: hasted.peer })
+        premature === undefined ||
+        msg('{by} suspected {peer} before the timeout had expired', { by, peer: premature.peer })
       )
     },
   }),

@@ -2,7 +2,7 @@
 // color.
 
 import type { DiagramMessage, DisplayNames, Hue, MessageMoment, PeerId, ProtocolDiagram } from '../../protocol.ts'
-import { type Siren, type SirenNode, type SirenOptions, sirenDecisions } from './protocol.ts'
+import { type BroadcastNode, type BroadcastOptions, broadcastDecisions, type FailureModels } from './protocol.ts'
 
 /** The diagram's text and the scenarios' data, including display names that other views share. */
 export const names: DisplayNames = {
@@ -23,7 +23,7 @@ export const names: DisplayNames = {
 
 const hues: Readonly<Record<string, Hue>> = { fire: 'vermillion', drill: 'blue', flood: 'green', storm: 'purple' }
 
-type Told = Pick<MessageMoment<Siren>, 'from' | 'to' | 'body' | 'progress' | 'isLost'>
+type Told = Pick<MessageMoment<FailureModels>, 'from' | 'to' | 'body' | 'progress' | 'isLost'>
 
 /** The latest alarm. */
 interface Latest {
@@ -45,7 +45,7 @@ function remember(latest: Latest, message: Told): void {
   latest.told = [...latest.told.filter(other => !isSameLink(other, message)), message]
 }
 
-export const diagram: ProtocolDiagram<Siren, SirenNode, Latest> = {
+export const diagram: ProtocolDiagram<FailureModels, BroadcastNode, Latest> = {
   memory: () => ({ source: null, told: [] }),
   observe(latest, event) {
     if (event.type === 'lost' && event.from === latest.source)
@@ -59,19 +59,19 @@ export const diagram: ProtocolDiagram<Siren, SirenNode, Latest> = {
       remember(latest, { from: input.from, to: node, body: input.message, progress: 1, isLost: false })
   },
   draw({ nodes, messages, options, partitions, memory: { source, told }, text, translated }) {
-    const heardBy = (state: SirenNode | undefined) =>
+    const heardBy = (state: BroadcastNode | undefined) =>
       source === null ? null : (state?.saved.alarms.get(source)?.heard ?? null)
     const count = nodes.filter(({ state }) => heardBy(state) !== null).length
     const onTheWay = messages.filter(message => message.progress > 0 && !told.some(other => isSameLink(other, message)))
 
     /** The Bracha threshold that a node is working toward: ECHOs until it sends READY, and READYs after that. */
-    function votesAt(id: PeerId, state: SirenNode | undefined) {
+    function votesAt(id: PeerId, state: BroadcastNode | undefined) {
       const alarm = source === null ? undefined : state?.saved.alarms.get(source)
-      if (alarm === undefined || (options as SirenOptions).method !== 'agreed') return {}
+      if (alarm === undefined || (options as BroadcastOptions).method !== 'agreed') return {}
       return {
         detail: alarm.ready.has(id)
-          ? `${text('phase.ready')} ${topCount(alarm.ready)}/${sirenDecisions.readyNeeded(nodes.length)}`
-          : `${text('phase.echo')} ${topCount(alarm.echoes)}/${sirenDecisions.echoesNeeded(nodes.length)}`,
+          ? `${text('phase.ready')} ${topCount(alarm.ready)}/${broadcastDecisions.readyNeeded(nodes.length)}`
+          : `${text('phase.echo')} ${topCount(alarm.echoes)}/${broadcastDecisions.echoesNeeded(nodes.length)}`,
       }
     }
 

@@ -4,10 +4,10 @@ import { defaultFaultSchedule, defineLab, type Mutant, msg } from '../../protoco
 import { diagram, names } from './diagram.ts'
 import { mainActions } from './main-actions.ts'
 import { properties } from './properties.ts'
-import { failureModels, type SirenDecisions, type SirenOptions } from './protocol.ts'
+import { type BroadcastDecisions, type BroadcastOptions, failureModels } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
-const mutants: readonly Mutant<SirenOptions, SirenDecisions>[] = [
+const mutants: readonly Mutant<BroadcastOptions, BroadcastDecisions>[] = [
   {
     name: 'believesMessengers',
     title: 'No source check',
@@ -46,7 +46,7 @@ const mutants: readonly Mutant<SirenOptions, SirenDecisions>[] = [
     description: 'A node abandons an alarm as soon as one peer reports a newer one.',
     breaks: 'termination',
     demonstration: { scenario: 'invented-alarm' },
-    decisions: { witnessesNeeded: () => 1 },
+    decisions: { reportsNeeded: () => 1 },
   },
 ]
 

@@ -1,11 +1,11 @@
 // The main actions of the failure models lab.
 
 import { type MainAction, msg } from '../../protocol.ts'
-import type { SirenNode } from './protocol.ts'
+import type { BroadcastNode } from './protocol.ts'
 
 const reasons = ['flood', 'storm', 'fire']
 
-export const mainActions: readonly MainAction<SirenNode>[] = [
+export const mainActions: readonly MainAction<BroadcastNode>[] = [
   {
     label: msg('Broadcast an alarm'),
     request: 'sound',

@@ -9,9 +9,9 @@ import {
   type PeerId,
   propertiesFor,
 } from '../../protocol.ts'
-import { liarsMax, type Siren, type SirenNode, type SirenOptions } from './protocol.ts'
+import { type BroadcastNode, type BroadcastOptions, type FailureModels, faultyMax } from './protocol.ts'
 
-const { safety, safetyAfterStep, liveness } = propertiesFor<Siren, SirenNode, SirenOptions>()
+const { safety, safetyAfterStep, liveness } = propertiesFor<FailureModels, BroadcastNode, BroadcastOptions>()
 
 export const properties = [
   liveness({
@@ -21,16 +21,20 @@ export const properties = [
       'If one correct node delivers an alarm, every correct node eventually does, provided that fewer than a third of the nodes are faulty.',
     check(_memory, cluster) {
       const nodes = workingNodes(cluster).map(peer => [peer, cluster.node(peer)!.saved.alarms] as const)
-      for (const [peer, alarms] of nodes) {
-        for (const [source, { number, heard }] of alarms) {
+      for (const [peer, instances] of nodes) {
+        for (const [source, { number, heard: delivered }] of instances) {
           // Nodes keep only each source's latest alarm, so a node that has a newer one no longer relays this one.
           const isReplaced = nodes.some(([, others]) => (others.get(source)?.number ?? 0) > number)
-          if (heard === null || isReplaced) continue
-          const deaf = nodes.find(
+          if (delivered === null || isReplaced) continue
+          const lacking = nodes.find(
             ([, others]) => others.get(source)?.number !== number || others.get(source)!.heard === null,
           )
-          if (deaf !== undefined)
-            return msg('{peer} delivered {source}’s alarm, but {deaf} did not', { peer, source, deaf: deaf[0] })
+          if (lacking !== undefined)
+            return msg('{peer} delivered {source}’s alarm, but {lacking} did not', {
+              peer,
+              source,
+              lacking: lacking[0],
+            })
         }
       }
       return true
@@ -58,15 +62,15 @@ export const properties = [
     title: 'No creation',
     description: 'A node delivers an alarm from an honest source only if that source broadcast it.',
     /** A forged alarm can be delivered after its sender has become honest again. */
-    memory: () => ({ sounded: new Set<string>(), liars: new Set<PeerId>() }),
-    check({ sounded, liars }, event, cluster) {
-      if (event.type === 'fault' && event.fault.type === 'byzantine') liars.add(event.fault.node)
+    memory: () => ({ broadcasts: new Set<string>(), byzantine: new Set<PeerId>() }),
+    check({ broadcasts, byzantine }, event, cluster) {
+      if (event.type === 'fault' && event.fault.type === 'byzantine') byzantine.add(event.fault.node)
       const step = completedStep(event, cluster)
       if (step === null) return true
       const { peer, effects } = step
-      for (const { number, reason } of emitted(effects, 'sounds')) sounded.add(`${peer} ${number} ${reason}`)
+      for (const { number, reason } of emitted(effects, 'sounds')) broadcasts.add(`${peer} ${number} ${reason}`)
       const wrong = emitted(effects, 'hears').find(
-        ({ source, number, reason }) => !liars.has(source) && !sounded.has(`${source} ${number} ${reason}`),
+        ({ source, number, reason }) => !byzantine.has(source) && !broadcasts.has(`${source} ${number} ${reason}`),
       )
       return (
         wrong === undefined ||
@@ -84,20 +88,21 @@ export const properties = [
     title: 'Validity',
     description:
       'If a correct node broadcasts an alarm, every correct node eventually delivers it, provided that fewer than a third of the nodes are faulty.',
-    memory: () => ({ latest: new Map<PeerId, number>(), liars: new Set<PeerId>() }),
-    observe({ latest, liars }, event, cluster) {
-      if (event.type === 'fault' && event.fault.type === 'byzantine') liars.add(event.fault.node)
+    memory: () => ({ latest: new Map<PeerId, number>(), byzantine: new Set<PeerId>() }),
+    observe({ latest, byzantine }, event, cluster) {
+      if (event.type === 'fault' && event.fault.type === 'byzantine') byzantine.add(event.fault.node)
       const step = completedStep(event, cluster)
       if (step !== null) for (const { number } of emitted(step.effects, 'sounds')) latest.set(step.peer, number)
     },
-    check({ latest, liars }, cluster) {
+    check({ latest, byzantine }, cluster) {
       const working = workingNodes(cluster)
-      for (const source of working.filter(peer => latest.has(peer) && !liars.has(peer))) {
-        const deaf = working.find(peer => {
-          const alarm = cluster.node(peer)!.saved.alarms.get(source)
-          return alarm?.number !== latest.get(source) || alarm?.heard === null
+      for (const source of working.filter(peer => latest.has(peer) && !byzantine.has(peer))) {
+        const lacking = working.find(peer => {
+          const instance = cluster.node(peer)!.saved.alarms.get(source)
+          return instance?.number !== latest.get(source) || instance?.heard === null
         })
-        if (deaf !== undefined) return msg('{source} broadcast an alarm that {deaf} never delivered', { source, deaf })
+        if (lacking !== undefined)
+          return msg('{source} broadcast an alarm that {lacking} never delivered', { source, lacking })
       }
       return true
     },
@@ -112,14 +117,14 @@ export const properties = [
     memory: ({ method }) => ({ method, ready: new Map<string, Set<PeerId>>() }),
     check({ method, ready }, { peer, node, effects }, cluster) {
       if (method !== 'agreed') return true
-      for (const [source, alarm] of node.saved.alarms) {
-        const name = `${source} ${alarm.number} ${alarm.ready.get(peer)}`
-        if (alarm.ready.has(peer)) ready.set(name, (ready.get(name) ?? new Set()).add(peer))
+      for (const [source, instance] of node.saved.alarms) {
+        const name = `${source} ${instance.number} ${instance.ready.get(peer)}`
+        if (instance.ready.has(peer)) ready.set(name, (ready.get(name) ?? new Set()).add(peer))
       }
       evictOldest(ready)
       const early = emitted(effects, 'hears').find(
         ({ source, number, reason }) =>
-          (ready.get(`${source} ${number} ${reason}`)?.size ?? 0) <= liarsMax(cluster.members.length),
+          (ready.get(`${source} ${number} ${reason}`)?.size ?? 0) <= faultyMax(cluster.members.length),
       )
       return (
         early === undefined ||
@@ -130,8 +135,8 @@ export const properties = [
 ]
 
 /** The correct nodes. Empty if more than f have failed, since nothing is guaranteed then. */
-function workingNodes(cluster: ClusterView<SirenNode>): readonly PeerId[] {
+function workingNodes(cluster: ClusterView<BroadcastNode>): readonly PeerId[] {
   const working = cluster.livenessCore.filter(peer => cluster.isHonest(peer))
   const { length } = cluster.members
-  return working.length < length - liarsMax(length) ? [] : working
+  return working.length < length - faultyMax(length) ? [] : working
 }

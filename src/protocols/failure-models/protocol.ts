@@ -27,8 +27,8 @@ const number = intBetween(0, 1_000_000)
 const votes = mapOf(peer, reason)
 
 /** One source's latest broadcast: the value it sent us, the ECHO and READY votes, and the value we delivered. */
-const alarm = record({ number, siren: nullable(reason), echoes: votes, ready: votes, heard: nullable(reason) })
-type Alarm = Infer<typeof alarm>
+const instance = record({ number, siren: nullable(reason), echoes: votes, ready: votes, heard: nullable(reason) })
+type Instance = Infer<typeof instance>
 
 const phase = enumOf('siren', 'echo', 'ready')
 export type Phase = Infer<typeof phase>
@@ -48,13 +48,13 @@ const schema = {
     sounds: { number, reason },
     hears: { source: peer, number, reason },
   },
-  durable: record({ alarms: mapOf(peer, alarm, sourcesMax) }),
+  durable: record({ alarms: mapOf(peer, instance, sourcesMax) }),
 } as const satisfies ProtocolSchema
 
-export type Siren = typeof schema
+export type FailureModels = typeof schema
 
-export interface SirenNode {
-  saved: Durable<Siren>
+export interface BroadcastNode {
+  saved: Durable<FailureModels>
   /** For each source, the sequence numbers that peers have reported and that we have not accepted yet. */
   readonly laterNumbers: Map<PeerId, Map<PeerId, number>>
 }
@@ -65,50 +65,51 @@ const options = protocolOptions({
   method: [enumOf(...methods), 'agreed'],
   timeoutMs: [intBetween(1, 60_000), 200],
 })
-export type SirenOptions = typeof options.defaultOptions
+export type BroadcastOptions = typeof options.defaultOptions
 
-export const sirenDecisions = {
+export const broadcastDecisions = {
   /** Any node can vote on a broadcast, but only its source can start it. */
   isGenuine: (phase: Phase, from: PeerId, source: PeerId): boolean => phase !== 'siren' || from === source,
 
   /** More than (n + f)/2. Any two such quorums share an honest node, so they cannot back different values. */
-  echoesNeeded: (memberCount: number): number => Math.ceil((memberCount + liarsMax(memberCount) + 1) / 2),
+  echoesNeeded: (memberCount: number): number => Math.ceil((memberCount + faultyMax(memberCount) + 1) / 2),
 
   /** Of 2f + 1 READYs, at least f + 1 are honest. That is enough to make every correct node send READY too. */
-  readyNeeded: (memberCount: number): number => 2 * liarsMax(memberCount) + 1,
+  readyNeeded: (memberCount: number): number => 2 * faultyMax(memberCount) + 1,
 
   /**
-   * A newer alarm replaces the current one, so we need f + 1 reports to be sure that the newer alarm was not invented.
+   * A newer instance replaces the current one, so we need f + 1 reports to be sure that it was not invented.
    */
-  witnessesNeeded: (memberCount: number): number => liarsMax(memberCount) + 1,
+  reportsNeeded: (memberCount: number): number => faultyMax(memberCount) + 1,
 
   /** Retransmitting until we get an acknowledgment masks omission failures. */
-  shouldRetransmit: (method: SirenOptions['method'], isAcknowledged: boolean): boolean =>
+  shouldRetransmit: (method: BroadcastOptions['method'], isAcknowledged: boolean): boolean =>
     method !== 'once' && !isAcknowledged,
 }
-export type SirenDecisions = typeof sirenDecisions
+export type BroadcastDecisions = typeof broadcastDecisions
 
 /** The number of Byzantine nodes tolerated, f, such that n > 3f. */
-export const liarsMax = (memberCount: number): number => Math.floor((memberCount - 1) / 3)
+export const faultyMax = (memberCount: number): number => Math.floor((memberCount - 1) / 3)
 
-type SirenContext = CallContext<Siren, SirenOptions, SirenDecisions>
+type BroadcastContext = CallContext<FailureModels, BroadcastOptions, BroadcastDecisions>
 
 export const failureModels = defineProtocol({
   name: 'failure-models',
   schema,
   options,
-  decisions: sirenDecisions,
+  decisions: broadcastDecisions,
   callTimeoutMs: options => options.timeoutMs,
 
-  start(ctx, saved = { alarms: new Map() }): SirenNode {
-    const node: SirenNode = { saved, laterNumbers: new Map() }
+  start(ctx, saved = { alarms: new Map() }): BroadcastNode {
+    const node: BroadcastNode = { saved, laterNumbers: new Map() }
     // We sort because a map's order is not preserved on disk.
     for (const source of [...saved.alarms.keys()].sort()) {
-      const alarm = saved.alarms.get(source)!
-      const { number, siren } = alarm
+      const instance = saved.alarms.get(source)!
+      const { number, siren: sendValue } = instance
       // We may have crashed after saving this but before sending it.
-      if (source === ctx.self && siren !== null) ctx.emit({ type: 'sounds', number, reason: siren })
-      for (const [phase, reason] of saidBy(source, alarm, ctx)) tellAll(phase, source, number, reason, ctx)
+      if (source === ctx.self && sendValue !== null) ctx.emit({ type: 'sounds', number, reason: sendValue })
+      for (const [phase, reason] of messagesSentFor(source, instance, ctx))
+        sendToAll(phase, source, number, reason, ctx)
     }
     return node
   },
@@ -116,8 +117,8 @@ export const failureModels = defineProtocol({
   /** In the fail-stop model, a failed node leaves the membership, and every node is notified. */
   onPeers(node, _peers, ctx) {
     if (ctx.options.method !== 'passedOnIfCrashed') return
-    for (const [source, { number, heard }] of node.saved.alarms)
-      if (heard !== null && isPassedOn(source, ctx)) tellAll('siren', source, number, heard, ctx)
+    for (const [source, { number, heard: delivered }] of node.saved.alarms)
+      if (delivered !== null && isPassedOn(source, ctx)) sendToAll('siren', source, number, delivered, ctx)
   },
 
   onRequest: {
@@ -125,7 +126,7 @@ export const failureModels = defineProtocol({
       const number = (node.saved.alarms.get(ctx.self)?.number ?? 0) + 1
       ctx.emit({ type: 'sounds', number, reason })
       receive(node, 'siren', ctx.self, number, reason, ctx.self, ctx)
-      tellAll('siren', ctx.self, number, reason, ctx)
+      sendToAll('siren', ctx.self, number, reason, ctx)
       ctx.respond(requestId, number)
     },
   },
@@ -133,8 +134,8 @@ export const failureModels = defineProtocol({
   onCall: {
     tell(node, { phase, source, number, reason }, caller, ctx) {
       const isGenuine = ctx.options.method !== 'agreed' || ctx.decisions.isGenuine(phase, caller.peer, source)
-      const isHearsay = ctx.options.method === 'agreed' && phase !== 'siren' && caller.peer !== source
-      if (isHearsay && !isNumberBelieved(node, source, number, caller.peer, ctx)) return // The sender will retransmit.
+      const isRelayed = ctx.options.method === 'agreed' && phase !== 'siren' && caller.peer !== source
+      if (isRelayed && !isNumberAccepted(node, source, number, caller.peer, ctx)) return // The sender will retransmit.
       const isInventedOwn = source === ctx.self && number > (node.saved.alarms.get(source)?.number ?? 0)
       if (isGenuine && !isInventedOwn) receive(node, phase, source, number, reason, caller.peer, ctx)
       ctx.reply(caller, undefined)
@@ -151,42 +152,49 @@ export const failureModels = defineProtocol({
 })
 
 function receive(
-  node: SirenNode,
+  node: BroadcastNode,
   phase: Phase,
   source: PeerId,
   number: number,
   reason: string,
   from: PeerId,
-  ctx: SirenContext,
+  ctx: BroadcastContext,
 ): void {
   if (!node.saved.alarms.has(source) && node.saved.alarms.size === sourcesMax) return
-  const known = node.saved.alarms.get(source) ?? emptyAlarm(0)
+  const known = node.saved.alarms.get(source) ?? emptyInstance(0)
   if (number < known.number) return
-  const before = number > known.number ? emptyAlarm(number) : known
-  let alarm = withVote(before, phase, from, reason)
-  if (ctx.options.method === 'agreed') alarm = withOwnVotes(alarm, source, ctx)
-  else if (alarm.heard === null) {
-    alarm = { ...alarm, heard: reason }
-    if (isPassedOn(source, ctx)) tellAll('siren', source, number, reason, ctx)
+  const before = number > known.number ? emptyInstance(number) : known
+  let instance = withVote(before, phase, from, reason)
+  if (ctx.options.method === 'agreed') instance = withOwnVotes(instance, source, ctx)
+  else if (instance.heard === null) {
+    instance = { ...instance, heard: reason }
+    if (isPassedOn(source, ctx)) sendToAll('siren', source, number, reason, ctx)
   }
-  if (alarm === known) return
-  node.saved = { alarms: new Map(node.saved.alarms).set(source, alarm) }
+  if (instance === known) return
+  node.saved = { alarms: new Map(node.saved.alarms).set(source, instance) }
   ctx.save(node.saved)
-  if (alarm.heard !== null && before.heard === null) ctx.emit({ type: 'hears', source, number, reason: alarm.heard })
+  if (instance.heard !== null && before.heard === null)
+    ctx.emit({ type: 'hears', source, number, reason: instance.heard })
 }
 
 /** Accepts a newer sequence number from nodes other than its source only once an honest node must be among them. */
-function isNumberBelieved(node: SirenNode, source: PeerId, number: number, from: PeerId, ctx: SirenContext): boolean {
+function isNumberAccepted(
+  node: BroadcastNode,
+  source: PeerId,
+  number: number,
+  from: PeerId,
+  ctx: BroadcastContext,
+): boolean {
   if (number <= (node.saved.alarms.get(source)?.number ?? 0)) return true
   if (!ctx.initialMembers.includes(source) && !ctx.peers.includes(source)) return false // Unknown source.
   if (source === ctx.self || !ctx.peers.includes(from)) return false
   const numbers = node.laterNumbers.get(source) ?? new Map<PeerId, number>()
   node.laterNumbers.set(source, numbers.set(from, Math.max(number, numbers.get(from) ?? 0)))
-  const witnesses = [...numbers.values()].filter(other => other >= number)
-  return witnesses.length >= ctx.decisions.witnessesNeeded(ctx.peers.length + 1)
+  const reports = [...numbers.values()].filter(other => other >= number)
+  return reports.length >= ctx.decisions.reportsNeeded(ctx.peers.length + 1)
 }
 
-function isPassedOn(source: PeerId, ctx: SirenContext): boolean {
+function isPassedOn(source: PeerId, ctx: BroadcastContext): boolean {
   if (source === ctx.self) return false
   return (
     ctx.options.method === 'passedOn' || (ctx.options.method === 'passedOnIfCrashed' && !ctx.peers.includes(source))
@@ -197,32 +205,36 @@ function isPassedOn(source: PeerId, ctx: SirenContext): boolean {
  * Bracha's rules: echo the source's value, send READY after enough ECHOs or f + 1 READYs, and deliver after 2f + 1
  * READYs.
  */
-function withOwnVotes(given: Alarm, source: PeerId, ctx: SirenContext): Alarm {
+function withOwnVotes(given: Instance, source: PeerId, ctx: BroadcastContext): Instance {
   const memberCount = ctx.peers.length + 1
-  let alarm = given
+  let instance = given
   const vote = (phase: 'echo' | 'ready', reason: string | null | undefined) => {
-    if (reason == null || votesOf(alarm, phase).has(ctx.self)) return
-    alarm = withVote(alarm, phase, ctx.self, reason)
-    tellAll(phase, source, alarm.number, reason, ctx)
+    if (reason == null || votesOf(instance, phase).has(ctx.self)) return
+    instance = withVote(instance, phase, ctx.self, reason)
+    sendToAll(phase, source, instance.number, reason, ctx)
   }
-  vote('echo', alarm.siren)
-  vote('ready', reasonOf(alarm.echoes, ctx.decisions.echoesNeeded(memberCount)))
-  vote('ready', reasonOf(alarm.ready, liarsMax(memberCount) + 1))
-  const heard = alarm.heard ?? reasonOf(alarm.ready, ctx.decisions.readyNeeded(memberCount)) ?? null
-  return heard === alarm.heard ? alarm : { ...alarm, heard }
+  vote('echo', instance.siren)
+  vote('ready', reasonOf(instance.echoes, ctx.decisions.echoesNeeded(memberCount)))
+  vote('ready', reasonOf(instance.ready, faultyMax(memberCount) + 1))
+  const delivered = instance.heard ?? reasonOf(instance.ready, ctx.decisions.readyNeeded(memberCount)) ?? null
+  return delivered === instance.heard ? instance : { ...instance, heard: delivered }
 }
 
-/** The messages that we have broadcast for this alarm. */
-function saidBy(source: PeerId, { siren, echoes, ready, heard }: Alarm, ctx: SirenContext): readonly [Phase, string][] {
-  const said: readonly [Phase, string | null | undefined][] = [
-    ['siren', source === ctx.self ? siren : isPassedOn(source, ctx) ? heard : null],
+/** The messages that we have broadcast for this instance. */
+function messagesSentFor(
+  source: PeerId,
+  { siren: sendValue, echoes, ready, heard: delivered }: Instance,
+  ctx: BroadcastContext,
+): readonly [Phase, string][] {
+  const sent: readonly [Phase, string | null | undefined][] = [
+    ['siren', source === ctx.self ? sendValue : isPassedOn(source, ctx) ? delivered : null],
     ['echo', echoes.get(ctx.self)],
     ['ready', ready.get(ctx.self)],
   ]
-  return said.flatMap(([phase, reason]) => (reason == null ? [] : [[phase, reason]]))
+  return sent.flatMap(([phase, reason]) => (reason == null ? [] : [[phase, reason]]))
 }
 
-const emptyAlarm = (number: number): Alarm => ({
+const emptyInstance = (number: number): Instance => ({
   number,
   siren: null,
   echoes: new Map(),
@@ -230,20 +242,20 @@ const emptyAlarm = (number: number): Alarm => ({
   heard: null,
 })
 
-const votesOf = ({ echoes, ready }: Alarm, phase: 'echo' | 'ready') => (phase === 'echo' ? echoes : ready)
+const votesOf = ({ echoes, ready }: Instance, phase: 'echo' | 'ready') => (phase === 'echo' ? echoes : ready)
 
 /** Only each node's first vote counts. */
-function withVote(alarm: Alarm, phase: Phase, from: PeerId, reason: string): Alarm {
-  if (phase === 'siren') return alarm.siren === null ? { ...alarm, siren: reason } : alarm
-  const votes = votesOf(alarm, phase)
-  if (votes.has(from)) return alarm
-  return { ...alarm, [phase === 'echo' ? 'echoes' : 'ready']: new Map(votes).set(from, reason) }
+function withVote(instance: Instance, phase: Phase, from: PeerId, reason: string): Instance {
+  if (phase === 'siren') return instance.siren === null ? { ...instance, siren: reason } : instance
+  const votes = votesOf(instance, phase)
+  if (votes.has(from)) return instance
+  return { ...instance, [phase === 'echo' ? 'echoes' : 'ready']: new Map(votes).set(from, reason) }
 }
 
 /** The value that has at least `needed` votes, if any. */
 const reasonOf = (votes: ReadonlyMap<PeerId, string>, needed: number): string | undefined =>
   [...votes.values()].find(reason => [...votes.values()].filter(other => other === reason).length >= needed)
 
-function tellAll(phase: Phase, source: PeerId, number: number, reason: string, ctx: SirenContext): void {
+function sendToAll(phase: Phase, source: PeerId, number: number, reason: string, ctx: BroadcastContext): void {
   for (const peer of ctx.peers) ctx.call(peer, { type: 'tell', phase, source, number, reason })
 }

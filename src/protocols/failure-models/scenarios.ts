@@ -1,29 +1,29 @@
 // These scenarios pair each failure model with an algorithm that fails under it and one that tolerates it.
 
 import { networkLatency, peerId, type Scenario, type ScriptLine, type Workload } from '../../protocol.ts'
-import type { Siren, SirenOptions } from './protocol.ts'
+import type { BroadcastOptions, FailureModels } from './protocol.ts'
 
 const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
 const town = { nodeCount: 4, network: networkLatency(50, 50), saveMs: [0, 0], durationMs: 3_000 } as const
-const soundAt = (atMs: number): ScriptLine<Siren> => ({
+const broadcastAt = (atMs: number): ScriptLine<FailureModels> => ({
   atMs,
   node: n1,
   request: { type: 'sound', reason: 'fire' },
 })
 
 /** n1 reaches only n2 at first. */
-const twoLost: readonly ScriptLine<Siren>[] = [
+const twoLost: readonly ScriptLine<FailureModels>[] = [
   { atMs: 400, fault: { type: 'cut', from: n1, to: n3 } },
   { atMs: 400, fault: { type: 'cut', from: n1, to: n4 } },
-  soundAt(500),
+  broadcastAt(500),
   { atMs: 900, fault: { type: 'heal' } },
 ]
-const thenItCrashes: readonly ScriptLine<Siren>[] = [
+const thenItCrashes: readonly ScriptLine<FailureModels>[] = [
   ...twoLost,
   { atMs: 600, fault: { type: 'crash', node: n1, disk: 'synced' } },
 ]
 /** n1 equivocates: it sends "fire" to n2 and n3, and "drill" to n4. */
-const liar: readonly ScriptLine<Siren>[] = [
+const liar: readonly ScriptLine<FailureModels>[] = [
   {
     atMs: 400,
     fault: {
@@ -32,11 +32,11 @@ const liar: readonly ScriptLine<Siren>[] = [
       actions: [{ type: 'claim', message: 'tell', to: n4, field: 'reason', value: 'drill' }],
     },
   },
-  soundAt(500),
+  broadcastAt(500),
 ]
 
 /** Clients broadcast at random, and stop early enough for every alarm to be delivered. */
-const alarms: Workload<Siren, { left: number }> = {
+const alarms: Workload<FailureModels, { left: number }> = {
   clientCount: 2,
   thinkTimeMs: [200, 900],
   attemptTimeoutMs: 1_000,
@@ -46,7 +46,7 @@ const alarms: Workload<Siren, { left: number }> = {
   requestFor: (_memory, { value }) => ({ type: 'sound', reason: value as string }),
 }
 
-export const scenarios: readonly Scenario<Siren, SirenOptions>[] = [
+export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
   {
     name: 'lost-messages',
     title: 'Omission: send once',
@@ -154,7 +154,7 @@ export const scenarios: readonly Scenario<Siren, SirenOptions>[] = [
     options: { method: 'passedOn' },
     script: [
       { atMs: 400, fault: { type: 'pause', node: n4 } },
-      soundAt(500),
+      broadcastAt(500),
       { atMs: 2_400, fault: { type: 'resume', node: n4 } },
     ],
     keyMoments: [
@@ -230,7 +230,7 @@ export const scenarios: readonly Scenario<Siren, SirenOptions>[] = [
           actions: [{ type: 'claim', message: 'tell', to: null, field: 'number', value: 99 }],
         },
       },
-      soundAt(500),
+      broadcastAt(500),
     ],
     keyMoments: [
       {

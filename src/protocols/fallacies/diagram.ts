@@ -1,7 +1,7 @@
 // The diagram has a row per laptop, showing its local photo, its messages in transit, and the server's copy.
 
 import type { Diagram, DiagramCell, DisplayNames, PeerId, ProtocolDiagram } from '../../protocol.ts'
-import { type PhotoWall, type PhotoWallNode, type PhotoWallOptions, type Subject, wall } from './protocol.ts'
+import { type Fallacies, type FallaciesNode, type FallaciesOptions, type Subject, server } from './protocol.ts'
 
 const subjects: Readonly<Record<Subject, DisplayNames[string]>> = {
   cat: 'cat',
@@ -53,13 +53,13 @@ interface Memory {
 /** The approximate size of a message without its photo. */
 const messageBytes = 20
 
-export const diagram: ProtocolDiagram<PhotoWall, PhotoWallNode, Memory> = {
+export const diagram: ProtocolDiagram<Fallacies, FallaciesNode, Memory> = {
   memory: () => ({ sentBytes: 0, sentPhotos: 0, isShown: false, lost: new Map() }),
 
   observe(memory, event) {
-    if (event.type === 'lost') memory.lost.set(event.from === wall ? event.to : event.from, event.message.type)
+    if (event.type === 'lost') memory.lost.set(event.from === server ? event.to : event.from, event.message.type)
     if (event.type === 'step' && event.input.type === 'message')
-      memory.lost.delete(event.node === wall ? event.input.from : event.node)
+      memory.lost.delete(event.node === server ? event.input.from : event.node)
     for (const effect of event.type === 'step' ? event.effects : []) {
       if (effect.type === 'emit' && effect.event.type === 'shown') memory.isShown = true
       if (effect.type !== 'send') continue
@@ -70,15 +70,15 @@ export const diagram: ProtocolDiagram<PhotoWall, PhotoWallNode, Memory> = {
   },
 
   draw({ nodes, messages, memory, text, ...moment }) {
-    const { fallacy } = moment.options as PhotoWallOptions
+    const { fallacy } = moment.options as FallaciesOptions
     const isHidden = fallacy === 'homogeneous' && !memory.isShown
-    const state = nodes.find(({ id }) => id === wall)?.state
+    const state = nodes.find(({ id }) => id === server)?.state
     const hanging = state?.role === 'wall' ? state : null
     const nameOf = (subject: Subject) => text(`subject.${subject}`)
     const labelOf = ({ subject, version }: { subject: Subject; version: number }) => `${nameOf(subject)} v${version}`
 
     return {
-      node: ({ id }) => (id === wall ? { role: 'leader', caption: text('wall') } : {}),
+      node: ({ id }) => (id === server ? { role: 'leader', caption: text('wall') } : {}),
 
       cluster: signs => ({
         type: 'column',
@@ -90,9 +90,9 @@ export const diagram: ProtocolDiagram<PhotoWall, PhotoWallNode, Memory> = {
           },
           {
             type: 'cells',
-            columns: [text('taken'), text('onTheWay'), signs.find(({ id }) => id === wall) ?? text('wall')],
+            columns: [text('taken'), text('onTheWay'), signs.find(({ id }) => id === server) ?? text('wall')],
             rows: nodes.flatMap(({ id, state }, index) =>
-              id === wall ? [] : { header: signs[index]!, cells: [takenBy(state), onTheWay(id), onWall(id, state)] },
+              id === server ? [] : { header: signs[index]!, cells: [takenBy(state), onTheWay(id), onWall(id, state)] },
             ),
           },
         ],
@@ -122,7 +122,7 @@ export const diagram: ProtocolDiagram<PhotoWall, PhotoWallNode, Memory> = {
       return [{ type: 'metric', value: Math.round(memory.sentBytes / 100) / 10, text: text('kilobytes') }]
     }
 
-    function takenBy(owner: PhotoWallNode | undefined): DiagramCell | null {
+    function takenBy(owner: FallaciesNode | undefined): DiagramCell | null {
       if (owner?.role !== 'owner') return null
       const photo = labelOf(owner.saved)
       return owner.saved.isPrivate
@@ -130,7 +130,7 @@ export const diagram: ProtocolDiagram<PhotoWall, PhotoWallNode, Memory> = {
         : { text: photo, status: 'pending' }
     }
 
-    function onWall(id: PeerId, owner: PhotoWallNode | undefined): DiagramCell {
+    function onWall(id: PeerId, owner: FallaciesNode | undefined): DiagramCell {
       const photo = hanging?.photos.get(id)
       if (photo === undefined) return { text: text('noPhoto'), status: 'missing' }
       if (isHidden) return { text: text('heldBack', { photo: labelOf(photo) }), status: 'closed' }

@@ -4,10 +4,10 @@ import { defineLab, type Mutant, msg } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
 import { mainActions } from './main-actions.ts'
 import { properties } from './properties.ts'
-import { fallacies, type PhotoWallDecisions, type PhotoWallOptions, photoWall } from './protocol.ts'
+import { type FallaciesDecisions, type FallaciesOptions, fallacies, fallaciesProtocol } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
-const mutants: readonly Mutant<PhotoWallOptions, PhotoWallDecisions>[] = [
+const mutants: readonly Mutant<FallaciesOptions, FallaciesDecisions>[] = [
   {
     name: 'believesInReliableNetworks',
     title: 'No retries',
@@ -78,7 +78,7 @@ const mutants: readonly Mutant<PhotoWallOptions, PhotoWallDecisions>[] = [
     description: 'The server keeps the last photo to arrive, even if it is older.',
     breaks: 'monotonic-versions',
     demonstration: { scenario: 'photos-arrive-late' },
-    decisions: { isNewer: (version, versionOnWall) => version !== versionOnWall },
+    decisions: { isNewer: (version, cachedVersion) => version !== cachedVersion },
   },
   {
     name: 'hangsPhotosAfterNo',
@@ -121,7 +121,7 @@ export default defineLab({
     url: 'https://en.wikipedia.org/wiki/Fallacies_of_distributed_computing',
   },
   terms: ['timeout', 'latency', 'bandwidth', 'retry', 'round-trip-time'],
-  protocol: photoWall,
+  protocol: fallaciesProtocol,
   scenarios,
   baseScenario: 'busy-wall',
   eventTexts: {
@@ -159,8 +159,8 @@ export default defineLab({
     firstPeers: 'initial peers',
     asked: 'polled',
     unasked: 'not yet polled',
-    visitors: 'waiting viewers',
-    nextVisitor: 'next viewer ID',
+    pendingReads: 'waiting viewers',
+    nextReadId: 'next viewer ID',
     'reason.there is a crowd at the wall': 'too many viewers are waiting',
     // Options
     fallacy: 'fallacy',

@@ -1,11 +1,11 @@
 // The main actions of the fallacies lab.
 
 import { type MainAction, msg } from '../../protocol.ts'
-import { type PhotoWallNode, subjects } from './protocol.ts'
+import { type FallaciesNode, subjects } from './protocol.ts'
 
-const isSharing = (node: PhotoWallNode) => node.role === 'owner' && !node.saved.isPrivate
+const isSharing = (node: FallaciesNode) => node.role === 'owner' && !node.saved.isPrivate
 
-export const mainActions: readonly MainAction<PhotoWallNode>[] = [
+export const mainActions: readonly MainAction<FallaciesNode>[] = [
   {
     label: msg('Take a new photo'),
     target: isSharing,

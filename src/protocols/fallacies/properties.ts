@@ -11,16 +11,16 @@ import {
   received,
   sent,
 } from '../../protocol.ts'
-import { type PhotoWall, type PhotoWallNode, type PhotoWallOptions, roles } from './protocol.ts'
+import { type Fallacies, type FallaciesNode, type FallaciesOptions, roles } from './protocol.ts'
 
-const { safety, safetyAfterStep, reachabilityAfterStep } = propertiesFor<PhotoWall, PhotoWallNode, PhotoWallOptions>()
+const { safety, safetyAfterStep, reachabilityAfterStep } = propertiesFor<Fallacies, FallaciesNode, FallaciesOptions>()
 
 /** Wasted bytes are harmless until the bandwidth is limited, so the check applies only from then on. */
 const withLimitedBandwidth = (
   id: string,
   title: string,
   description: string,
-  check: (step: CompletedStep<PhotoWall, PhotoWallNode>) => Finding,
+  check: (step: CompletedStep<Fallacies, FallaciesNode>) => Finding,
 ) =>
   safety({
     id,
@@ -125,7 +125,7 @@ export const properties = [
     title: 'Bounded wait',
     description: 'A viewer waits no longer than the timeout, even if a laptop is slow.',
     check(_options, { node, input, effects }) {
-      if (node.role !== 'wall' || input.type !== 'request' || node.visitors.size === 0) return true
+      if (node.role !== 'wall' || input.type !== 'request' || node.pendingReads.size === 0) return true
       return effects.some(({ type }) => type === 'set') || msg('a viewer was left waiting with no timeout')
     },
   }),
@@ -183,7 +183,7 @@ export const properties = [
 ]
 
 /** Tracks the laptops that have refused since the server last started. The server does not save them. */
-function updateRefusals(refused: Set<PeerId>, { input }: CompletedStep<PhotoWall, PhotoWallNode>): void {
+function updateRefusals(refused: Set<PeerId>, { input }: CompletedStep<Fallacies, FallaciesNode>): void {
   if (input.type === 'start') refused.clear()
   const response = received(input, 'forbidden')
   if (response !== undefined) refused.add(response.from)

@@ -31,11 +31,11 @@ const largeBytes = 4_000
 
 const schema = {
   messages: {
-    /** A conditional request: the laptop sends a photo only if it is newer than `knownVersion`. */
+    /** A conditional request: the peer sends a photo only if it is newer than `knownVersion`. */
     getPhoto: { knownVersion: uint, isSmall: bool },
     photo: { owner: peer, version: uint, subject, pixels: bytesOf(largeBytes) },
     unchanged: {},
-    /** The laptop's administrator has turned off sharing. */
+    /** The peer's administrator has turned off sharing. */
     forbidden: {},
   },
   timers: {
@@ -60,18 +60,18 @@ const schema = {
   }),
 } as const satisfies ProtocolSchema
 
-export type PhotoWall = typeof schema
+export type Fallacies = typeof schema
 
 /** Most of these decisions guard against a fallacy. `fallacies` has the shortcuts that replace them. */
-const photoWallDecisions = {
-  /** Laptops come and go, so we use the current peers instead of those we started with. */
-  sharingLaptops: ({ forbidden }: Wall, peers: readonly PeerId[]): readonly PeerId[] =>
+const fallaciesDecisions = {
+  /** Peers come and go, so we use the current peers instead of those we started with. */
+  peersToPoll: ({ forbidden }: Server, peers: readonly PeerId[]): readonly PeerId[] =>
     peers.filter(peer => !forbidden.has(peer)),
 
-  /** Messages get lost, so we poll a laptop in every round, even if we have polled it before. */
+  /** Messages get lost, so we poll a peer in every round, even if we have polled it before. */
   mustPoll: (_wasPolled: boolean): boolean => true,
 
-  /** Round trips take time, so we poll all remaining laptops in parallel. */
+  /** Round trips take time, so we poll all remaining peers in parallel. */
   nextBatch: (peers: readonly PeerId[]): readonly PeerId[] => peers,
 
   /** Bandwidth is limited and transfers cost money, so we ask for a thumbnail, and only if our version is outdated. */
@@ -80,55 +80,55 @@ const photoWallDecisions = {
   /** A peer can lie, so we accept a photo only from its owner. */
   isAuthentic: (sender: PeerId, owner: PeerId): boolean => sender === owner,
 
-  /** Other administrators set their own policies, so a laptop's first refusal is final. */
-  mustStopPolling: (laptop: PeerId, forbidden: ReadonlySet<PeerId>): boolean => !forbidden.has(laptop),
+  /** Other administrators set their own policies, so a peer's first refusal is final. */
+  mustStopPolling: (owner: PeerId, forbidden: ReadonlySet<PeerId>): boolean => !forbidden.has(owner),
 
   /** Some machines are much slower than others, so a viewer gets a partial result after a timeout. */
-  limitWait: (ctx: Pick<Context<PhotoWall>, 'setTimer'>, id: number, timeoutMs: number): void =>
+  limitWait: (ctx: Pick<Context<Fallacies>, 'setTimer'>, id: number, timeoutMs: number): void =>
     ctx.setTimer({ type: 'requestTimeout', id }, timeoutMs),
 
   /** A photo can arrive after a newer version. */
-  isNewer: (version: number, versionOnWall: number): boolean => version > versionOnWall,
+  isNewer: (version: number, cachedVersion: number): boolean => version > cachedVersion,
 
   /** A photo can arrive after its owner's refusal. */
   isAllowed: (owner: PeerId, forbidden: ReadonlySet<PeerId>): boolean => !forbidden.has(owner),
 }
-export type PhotoWallDecisions = typeof photoWallDecisions
+export type FallaciesDecisions = typeof fallaciesDecisions
 
 export const fallacies = {
   reliable: { mustPoll: wasPolled => !wasPolled },
   noLatency: { nextBatch: peers => peers.slice(0, 1) },
   endlessBandwidth: { photoRequest: cachedVersion => ({ knownVersion: cachedVersion, isSmall: false }) },
   secure: { isAuthentic: () => true },
-  fixedTopology: { sharingLaptops: ({ firstPeers, forbidden }) => firstPeers.filter(peer => !forbidden.has(peer)) },
+  fixedTopology: { peersToPoll: ({ firstPeers, forbidden }) => firstPeers.filter(peer => !forbidden.has(peer)) },
   oneAdministrator: { mustStopPolling: () => false },
   noCost: { photoRequest: () => ({ knownVersion: 0, isSmall: true }) },
   homogeneous: { limitWait: () => {} },
-} as const satisfies Readonly<Record<string, Partial<PhotoWallDecisions>>>
+} as const satisfies Readonly<Record<string, Partial<FallaciesDecisions>>>
 type Fallacy = keyof typeof fallacies
 
 /** @public */
-export interface Wall {
+export interface Server {
   readonly role: 'wall'
   readonly photos: Map<PeerId, { readonly version: number; readonly subject: Subject }>
-  /** The laptops that have refused. */
+  /** The peers that have refused. */
   readonly forbidden: Set<PeerId>
   readonly firstPeers: readonly PeerId[]
   readonly asked: Set<PeerId>
-  /** The laptops that we have yet to poll in this round. */
+  /** The peers that we have yet to poll in this round. */
   unasked: readonly PeerId[]
-  readonly visitors: Map<number, RequestId<'look'>>
-  nextVisitor: number
+  readonly pendingReads: Map<number, RequestId<'look'>>
+  nextReadId: number
 }
 
 interface Owner {
   readonly role: 'owner'
-  saved: Extract<Durable<PhotoWall>, { readonly type: 'owner' }>
+  saved: Extract<Durable<Fallacies>, { readonly type: 'owner' }>
 }
 
-export type PhotoWallNode = Wall | Owner
+export type FallaciesNode = Server | Owner
 
-export const wall = peerId('n1')
+export const server = peerId('n1')
 export const roles = assignRoles({ wall: 1, owner: 'rest' })
 
 const options = protocolOptions({
@@ -137,20 +137,20 @@ const options = protocolOptions({
   askMs: [intBetween(10, 60_000), 1_500],
   timeoutMs: [intBetween(1, 60_000), 3_000],
 })
-export type PhotoWallOptions = typeof options.defaultOptions
+export type FallaciesOptions = typeof options.defaultOptions
 
-/** The initial photos of n2, n3 and so on. Additional laptops pick one at random. */
+/** The initial photos of n2, n3 and so on. Additional peers pick one at random. */
 export const subjects: readonly Subject[] = ['cat', 'sea', 'cake', 'bus', 'dog']
-const visitorsMax = 50
+const pendingReadsMax = 50
 
-type PhotoWallContext = Context<PhotoWall, PhotoWallOptions, PhotoWallDecisions>
+type FallaciesContext = Context<Fallacies, FallaciesOptions, FallaciesDecisions>
 
-export const photoWall = defineProtocol({
+export const fallaciesProtocol = defineProtocol({
   name: 'fallacies',
   schema,
   options,
-  decisions: photoWallDecisions,
-  ...handlersByRole<PhotoWall, PhotoWallNode, PhotoWallContext>(schema, roles, {
+  decisions: fallaciesDecisions,
+  ...handlersByRole<Fallacies, FallaciesNode, FallaciesContext>(schema, roles, {
     wall: {
       start(ctx) {
         ctx.setTimer({ type: 'poll' }, Math.ceil(ctx.options.askMs / 3))
@@ -161,23 +161,23 @@ export const photoWall = defineProtocol({
           firstPeers: [...ctx.peers],
           asked: new Set(),
           unasked: [],
-          visitors: new Map(),
-          nextVisitor: 1,
+          pendingReads: new Map(),
+          nextReadId: 1,
         }
       },
 
       onPeers(node, peers, ctx) {
         for (const owner of node.photos.keys()) if (!peers.includes(owner)) node.photos.delete(owner)
-        respondToVisitors(node, ctx)
+        respondToReads(node, ctx)
       },
 
       onRequest: {
         look(node, _request, requestId, ctx) {
-          if (node.visitors.size === visitorsMax) return ctx.refuse(requestId, 'there is a crowd at the wall')
-          const id = node.nextVisitor++
-          node.visitors.set(id, requestId)
+          if (node.pendingReads.size === pendingReadsMax) return ctx.refuse(requestId, 'there is a crowd at the wall')
+          const id = node.nextReadId++
+          node.pendingReads.set(id, requestId)
           ctx.decisions.limitWait(ctx, id, ctx.options.timeoutMs)
-          respondToVisitors(node, ctx)
+          respondToReads(node, ctx)
         },
       },
 
@@ -190,7 +190,7 @@ export const photoWall = defineProtocol({
             ctx.emit({ type: 'hung', owner, subject })
           }
           askNext(node, ctx)
-          respondToVisitors(node, ctx)
+          respondToReads(node, ctx)
         },
         unchanged: (node, _message, _from, ctx) => askNext(node, ctx),
         forbidden(node, _message, from, ctx) {
@@ -200,7 +200,7 @@ export const photoWall = defineProtocol({
             ctx.emit({ type: 'refused', owner: from })
           }
           askNext(node, ctx)
-          respondToVisitors(node, ctx)
+          respondToReads(node, ctx)
         },
       },
 
@@ -251,11 +251,11 @@ export const photoWall = defineProtocol({
     fallacy === 'none' ? protocol : { ...protocol, decisions: { ...protocol.decisions, ...fallacies[fallacy] } },
 })
 
-function expected(node: Wall, ctx: PhotoWallContext): readonly PeerId[] {
-  return ctx.decisions.sharingLaptops(node, [...ctx.peers])
+function expected(node: Server, ctx: FallaciesContext): readonly PeerId[] {
+  return ctx.decisions.peersToPoll(node, [...ctx.peers])
 }
 
-function askNext(node: Wall, ctx: PhotoWallContext): void {
+function askNext(node: Server, ctx: FallaciesContext): void {
   for (const peer of ctx.decisions.nextBatch(node.unasked)) {
     const request = ctx.decisions.photoRequest(node.photos.get(peer)?.version ?? 0)
     node.unasked = node.unasked.filter(other => other !== peer)
@@ -264,17 +264,17 @@ function askNext(node: Wall, ctx: PhotoWallContext): void {
   }
 }
 
-function respondToVisitors(node: Wall, ctx: PhotoWallContext): void {
+function respondToReads(node: Server, ctx: FallaciesContext): void {
   if (expected(node, ctx).every(peer => node.photos.has(peer)))
-    for (const id of node.visitors.keys()) respond(node, id, ctx)
+    for (const id of node.pendingReads.keys()) respond(node, id, ctx)
 }
 
-function respond(node: Wall, id: number, ctx: PhotoWallContext): void {
-  const requestId = node.visitors.get(id)
+function respond(node: Server, id: number, ctx: FallaciesContext): void {
+  const requestId = node.pendingReads.get(id)
   if (requestId === undefined) return
   const count = node.photos.size
   const missing = expected(node, ctx).filter(peer => !node.photos.has(peer)).length
-  node.visitors.delete(id)
+  node.pendingReads.delete(id)
   ctx.cancelTimer({ type: 'requestTimeout', id })
   ctx.respond(requestId, { count })
   ctx.emit({ type: 'shown', count, missing })

@@ -2,7 +2,7 @@
 
 import { pickMember } from '../../algorithms.ts'
 import { networkLatency, peerId, type Scenario, type ScriptLine, type Workload } from '../../protocol.ts'
-import { type PhotoWall, type PhotoWallOptions, type Subject, subjects, wall } from './protocol.ts'
+import { type Fallacies, type FallaciesOptions, type Subject, server, subjects } from './protocol.ts'
 
 // The captions for the ideal network, keyed by the name of the matching scenario with the fault.
 
@@ -27,17 +27,17 @@ const captionsAtHome: Readonly<Record<string, string>> = {
 
 const [n2, n3, n4, n5, n7] = [peerId('n2'), peerId('n3'), peerId('n4'), peerId('n5'), peerId('n7')]
 
-const takeAt = (atMs: number, index: number, subject: Subject): ScriptLine<PhotoWall> => ({
+const takeAt = (atMs: number, index: number, subject: Subject): ScriptLine<Fallacies> => ({
   atMs,
   node: peerId(`n${index}`),
   request: { type: 'takePhoto', subject },
 })
-const lookAt = (atMs: number): ScriptLine<PhotoWall> => ({ atMs, node: wall, request: { type: 'look' } })
+const lookAt = (atMs: number): ScriptLine<Fallacies> => ({ atMs, node: server, request: { type: 'look' } })
 
 const photos = subjects.map((subject, index) => takeAt(50, index + 2, subject))
 
 /** n3 sends its own photo under n2's name. */
-const liarAt = (atMs: number): ScriptLine<PhotoWall> => ({
+const liarAt = (atMs: number): ScriptLine<Fallacies> => ({
   atMs,
   fault: {
     type: 'byzantine',
@@ -49,21 +49,21 @@ const liarAt = (atMs: number): ScriptLine<PhotoWall> => ({
   },
 })
 
-const limitBandwidthAt = (atMs: number, bytesPerMs: number): ScriptLine<PhotoWall> => ({
+const limitBandwidthAt = (atMs: number, bytesPerMs: number): ScriptLine<Fallacies> => ({
   atMs,
   fault: { type: 'bandwidth', bytesPerMs },
 })
 
-const delayResponsesAt = (atMs: number, ms: number): readonly ScriptLine<PhotoWall>[] =>
-  [n2, n3].map(from => ({ atMs, fault: { type: 'delay', from, to: wall, lowMs: ms, highMs: ms } }))
+const delayResponsesAt = (atMs: number, ms: number): readonly ScriptLine<Fallacies>[] =>
+  [n2, n3].map(from => ({ atMs, fault: { type: 'delay', from, to: server, lowMs: ms, highMs: ms } }))
 
 const classRoom = { nodeCount: 6, durationMs: 9_000, network: networkLatency(40, 40) } as const
-const seen = { node: wall, emits: 'shown' } as const
+const seen = { node: server, emits: 'shown' } as const
 
 type Operation = 'look' | 'takePhoto' | 'forbid'
 
 /** Clients view the wall on the server, and take photos on the laptops. */
-const visitors: Workload<PhotoWall, { next: Operation }> = {
+const clients: Workload<Fallacies, { next: Operation }> = {
   clientCount: 4,
   thinkTimeMs: [10, 300],
   attemptTimeoutMs: 1_000,
@@ -76,12 +76,12 @@ const visitors: Workload<PhotoWall, { next: Operation }> = {
   requestFor: ({ next }, { value }) =>
     next === 'takePhoto' ? { type: next, subject: value as Subject } : { type: next },
   chooseNode: ({ next }, members, _attempt, random) =>
-    next === 'look' ? wall : pickMember(members, member => member !== wall, random),
+    next === 'look' ? server : pickMember(members, member => member !== server, random),
 }
 
-type WallScenario = Scenario<PhotoWall, PhotoWallOptions>
+type FallacyScenario = Scenario<Fallacies, FallaciesOptions>
 
-const withFaults: readonly WallScenario[] = [
+const withFaults: readonly FallacyScenario[] = [
   {
     name: 'the-network-is-reliable',
     title: 'The network is reliable',
@@ -93,7 +93,7 @@ const withFaults: readonly WallScenario[] = [
     setupAtMs: 300,
     script: [
       ...photos,
-      { atMs: 400, fault: { type: 'cut', from: wall, to: n3 } },
+      { atMs: 400, fault: { type: 'cut', from: server, to: n3 } },
       { atMs: 1_000, fault: { type: 'heal' } },
       lookAt(4_000),
     ],
@@ -205,7 +205,7 @@ const withFaults: readonly WallScenario[] = [
         title: 'Futile retries',
         caption:
           '{n4} replies FORBIDDEN for the third time. {n1} mistakes a policy for a temporary error and keeps retrying a request that will never succeed.',
-        when: { node: wall, receives: 'forbidden' },
+        when: { node: server, receives: 'forbidden' },
         count: 3,
         isOpening: true,
       },
@@ -226,7 +226,7 @@ const withFaults: readonly WallScenario[] = [
         title: 'Redundant transfers',
         caption:
           '{n1} has now paid for 30 transfers of the same five photos. If its requests included the cached version, the laptops could reply NOT MODIFIED.',
-        when: { node: wall, receives: 'photo' },
+        when: { node: server, receives: 'photo' },
         count: 30,
         isOpening: true,
       },
@@ -256,7 +256,7 @@ const withFaults: readonly WallScenario[] = [
 ]
 
 /** The same server and photos, on a network where the assumption happens to be true. */
-const atHome = ({ name, title, options = {} }: WallScenario): WallScenario => ({
+const atHome = ({ name, title, options = {} }: FallacyScenario): FallacyScenario => ({
   name: `at-home-${name}`,
   title: `Ideal network: ${title!.toLowerCase()}`,
   description:
@@ -271,7 +271,7 @@ const atHome = ({ name, title, options = {} }: WallScenario): WallScenario => ({
   ],
 })
 
-export const scenarios: readonly WallScenario[] = [
+export const scenarios: readonly FallacyScenario[] = [
   ...withFaults.flatMap(scenario => [atHome(scenario), scenario]),
   {
     name: 'believe-nothing',
@@ -284,7 +284,7 @@ export const scenarios: readonly WallScenario[] = [
       { atMs: 100, node: n4, request: { type: 'forbid' } },
       liarAt(100),
       { atMs: 300, fault: { type: 'pause', node: n5 } },
-      { atMs: 400, fault: { type: 'cut', from: wall, to: n2 } },
+      { atMs: 400, fault: { type: 'cut', from: server, to: n2 } },
       { atMs: 1_000, fault: { type: 'heal' } },
       limitBandwidthAt(1_100, 100),
       { atMs: 3_000, fault: { type: 'join', node: n7 } },
@@ -333,6 +333,6 @@ export const scenarios: readonly WallScenario[] = [
     durationMs: 4_000,
     options: { askMs: 100, timeoutMs: 200 },
     script: [limitBandwidthAt(0, 100)],
-    workload: visitors,
+    workload: clients,
   },
 ]

@@ -3,7 +3,7 @@
 import { checksumOf } from '../../algorithms.ts'
 import { type DiagramCell, type DisplayNames, type ProtocolDiagram, utf8Decode } from '../../protocol.ts'
 import { blocksOf, sentBytesOf } from './find-blocks.ts'
-import { type FileSyncNode, type FileSyncOptions, type Laptop, server } from './protocol.ts'
+import { type Client, type FileSyncNode, type FileSyncOptions, server } from './protocol.ts'
 import type { FileSync } from './schemas.ts'
 
 /** The diagram's labels. Other views share them. */
@@ -39,9 +39,9 @@ export const diagram: ProtocolDiagram<FileSync, FileSyncNode, Memory> = {
   draw({ nodes, messages, memory, text, ...moment }) {
     const { blockBytes } = moment.options as FileSyncOptions
     const stateOf = new Map(nodes.map(({ id, state }) => [id as string, state]))
-    const laptops = nodes.filter(({ state }) => state?.role === 'laptop')
-    const laptop = (laptops.find(({ id }) => id === memory.laptop) ?? laptops[0])?.state
-    const sent = laptop?.role === 'laptop' ? latestUpload(laptop) : undefined
+    const clients = nodes.filter(({ state }) => state?.role === 'laptop')
+    const client = (clients.find(({ id }) => id === memory.laptop) ?? clients[0])?.state
+    const sent = client?.role === 'laptop' ? latestUpload(client) : undefined
 
     return {
       node: ({ id, state }) => ({
@@ -104,7 +104,7 @@ export const diagram: ProtocolDiagram<FileSync, FileSyncNode, Memory> = {
   },
 }
 
-const latestUpload = ({ uploads }: Laptop) => [...uploads.values()].at(-1)
+const latestUpload = ({ uploads }: Client) => [...uploads.values()].at(-1)
 
 /** A block boundary can fall inside a multibyte character. */
 function lettersOf(bytes: Uint8Array): string {

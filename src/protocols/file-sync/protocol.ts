@@ -31,14 +31,14 @@ interface Upload {
   readonly attempt: number
 }
 
-export interface Laptop {
+export interface Client {
   readonly role: 'laptop'
   nextId: number
   /** The unfinished uploads and the most recent finished one, whose `attempt` is 0. */
   readonly uploads: Map<number, Upload>
 }
 
-export type FileSyncNode = Server | Laptop
+export type FileSyncNode = Server | Client
 
 /** Each call carries the ID of its upload. */
 type Operations = { readonly getChecksums: number; readonly update: number }
@@ -163,7 +163,7 @@ export const fileSync = defineProtocol({
   }),
 })
 
-function tryAgain(node: Laptop, id: number, ctx: FileSyncContext): void {
+function tryAgain(node: Client, id: number, ctx: FileSyncContext): void {
   const upload = node.uploads.get(id)!
   if (upload.attempt === attemptsMax) {
     node.uploads.delete(id)
@@ -175,7 +175,7 @@ function tryAgain(node: Laptop, id: number, ctx: FileSyncContext): void {
 }
 
 /** Uploads run one at a time, because the server remembers only each client's latest upload ID. */
-function compareNext(node: Laptop, ctx: FileSyncContext): void {
+function compareNext(node: Client, ctx: FileSyncContext): void {
   const next = [...node.uploads].find(([, { attempt }]) => attempt > 0)
   if (next !== undefined) ctx.call(server, { type: 'getChecksums' }, next[0])
 }

@@ -22,7 +22,7 @@ const oneNoteMore = {
 const notes = ['do ', 're ', 'mi ', 'fa ', 'so ', '5885 2', '6776 2'] as const
 
 /** Each client makes one edit and uploads the result. Occasionally the file is shorter than a block. */
-const composers: Workload<FileSync, { readonly notes: string[]; readonly node: number }> = {
+const clients: Workload<FileSync, { readonly notes: string[]; readonly node: number }> = {
   clientCount: 4,
   thinkTimeMs: [5, 150],
   attemptTimeoutMs: 1_500,
@@ -146,6 +146,6 @@ export const scenarios: readonly Scenario<FileSync, FileSyncOptions>[] = [
     nodeCount: 4,
     durationMs: 4_000,
     options: { timeoutMs: 100 },
-    workload: composers,
+    workload: clients,
   },
 ]

@@ -16,7 +16,7 @@ export const filesDecisions = {
   mayRequest: (unchoked: ReadonlySet<PeerId>, peer: PeerId): boolean => unchoked.has(peer),
 
   /** Tit-for-tat ranks peers by how much they have uploaded to us. */
-  mostGenerous: (interested: readonly PeerId[], givenBy: ReadonlyMap<PeerId, number>): readonly PeerId[] =>
+  topUploaders: (interested: readonly PeerId[], givenBy: ReadonlyMap<PeerId, number>): readonly PeerId[] =>
     interested.toSorted((left, right) => (givenBy.get(right) ?? 0) - (givenBy.get(left) ?? 0)),
 
   /** One slot goes to a random peer. Otherwise a newcomer with nothing to trade could never start. */

@@ -60,7 +60,7 @@ const mutants: readonly Mutant<FilesOptions, FilesDecisions>[] = [
     breaks: 'tit-for-tat',
     demonstration: { scenario: 'rarest-first', seed: 2 },
     options: { uploadSlots: 2 },
-    decisions: { mostGenerous: interested => interested },
+    decisions: { topUploaders: interested => interested },
   },
   {
     name: 'ignoresRarity',

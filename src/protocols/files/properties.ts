@@ -89,14 +89,14 @@ export const properties = [
     id: 'tit-for-tat',
     title: 'Tit-for-tat',
     description: 'All upload slots but one go to the peers that have uploaded the most in return.',
-    memory: ({ uploadSlots }) => ({ uploadSlots, givers: new Map<PeerId, PeerId[]>() }),
-    check({ uploadSlots, givers }, { peer, node, input, effects }) {
-      if (input.type === 'start') givers.set(peer, []) // a restart clears the peer's memory
-      const ownGivers = givers.get(peer)!
-      for (const { from } of emitted(effects, 'received')) ownGivers.push(from)
+    memory: ({ uploadSlots }) => ({ uploadSlots, uploaders: new Map<PeerId, PeerId[]>() }),
+    check({ uploadSlots, uploaders }, { peer, node, input, effects }) {
+      if (input.type === 'start') uploaders.set(peer, []) // a restart clears the peer's memory
+      const ownUploaders = uploaders.get(peer)!
+      for (const { from } of emitted(effects, 'received')) ownUploaders.push(from)
       if (input.type !== 'timer') return true
       const unchoked = sent(effects, 'unchoke').map(({ to }) => to)
-      const given = (other: PeerId) => ownGivers.filter(giver => giver === other).length
+      const given = (other: PeerId) => ownUploaders.filter(uploader => uploader === other).length
       const rewarded = unchoked.toSorted((left, right) => given(right) - given(left)).slice(0, uploadSlots - 1)
       for (const [other, pieces] of node.peerPieces) {
         const isInterested = [...node.pieces.keys()].some(number => !pieces.has(number))
@@ -210,12 +210,12 @@ export const properties = [
     id: 'completes-without-seeder',
     title: 'Completes without the seeder',
     description: 'A leecher finishes after all the original seeders have gone.',
-    memory: () => ({ sharers: new Map<PeerId, string>() }),
-    check({ sharers }, { peer, node, input, effects }, cluster) {
-      for (const root of sharedFileIn(input, effects).keys()) sharers.set(peer, root)
-      const ofThisFile = [...sharers].filter(([, root]) => root === node.metainfo?.root).map(([sharer]) => sharer)
+    memory: () => ({ seeders: new Map<PeerId, string>() }),
+    check({ seeders }, { peer, node, input, effects }, cluster) {
+      for (const root of sharedFileIn(input, effects).keys()) seeders.set(peer, root)
+      const ofThisFile = [...seeders].filter(([, root]) => root === node.metainfo?.root).map(([seeder]) => seeder)
       const isCompleted = emitted(effects, 'completed').length > 0
-      return isCompleted && ofThisFile.length > 0 && !ofThisFile.some(sharer => cluster.livenessCore.includes(sharer))
+      return isCompleted && ofThisFile.length > 0 && !ofThisFile.some(seeder => cluster.livenessCore.includes(seeder))
     },
   }),
 

@@ -113,11 +113,11 @@ export const files = defineProtocol({
       const interested = [...node.peerPieces].flatMap(([peer, pieces]) =>
         [...node.pieces.keys()].some(number => !pieces.has(number)) ? [peer] : [],
       )
-      const generous = ctx.decisions
-        .mostGenerous(ctx.random.shuffle(interested), node.givenBy)
+      const preferred = ctx.decisions
+        .topUploaders(ctx.random.shuffle(interested), node.givenBy)
         .slice(0, ctx.options.uploadSlots - 1)
-      const others = interested.filter(peer => !generous.includes(peer))
-      for (const peer of [...generous, ...ctx.decisions.optimisticUnchoke(others, ctx.random)]) {
+      const others = interested.filter(peer => !preferred.includes(peer))
+      for (const peer of [...preferred, ...ctx.decisions.optimisticUnchoke(others, ctx.random)]) {
         node.unchoked.add(peer)
         ctx.send(peer, { type: 'unchoke', root: node.metainfo.root })
       }

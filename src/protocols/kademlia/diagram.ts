@@ -54,7 +54,7 @@ interface Search {
   /** The longest prefix that a queried node shares with the key. */
   sharedDigits: number
   /** The number of FIND_VALUE calls so far. */
-  questionCount: number
+  queryCount: number
   isOver: boolean
   arrow: {
     readonly from: PeerId
@@ -72,7 +72,7 @@ export const diagram: ProtocolDiagram<Kademlia, KademliaNode, Search> = {
     asker: null,
     requestId: null,
     sharedDigits: 0,
-    questionCount: 0,
+    queryCount: 0,
     isOver: false,
     arrow: null,
   }),
@@ -87,14 +87,14 @@ export const diagram: ProtocolDiagram<Kademlia, KademliaNode, Search> = {
         asker: input.request.type === 'get' ? node : null,
         requestId: input.requestId,
         sharedDigits: 0,
-        questionCount: 0,
+        queryCount: 0,
         isOver: false,
         arrow: null,
       })
     for (const effect of effects) {
       if (effect.type === 'send' && effect.message.type === 'findValue' && node === search.asker) {
         if (effect.message.key !== search.key) continue
-        search.questionCount++
+        search.queryCount++
         const target = idOf(effect.message.key)
         const distanceOf = (peer: PeerId) => xorDistance(idOf(peer), target)
         if (search.closest === null || distanceOf(effect.to) < distanceOf(search.closest)) search.closest = effect.to
@@ -126,7 +126,7 @@ export const diagram: ProtocolDiagram<Kademlia, KademliaNode, Search> = {
  */
 function drawSearch(moment: ClusterMoment<Kademlia, KademliaNode, Search>): MomentDiagram<KademliaNode> {
   const { nodes, messages, memory, atMs, text } = moment
-  const { key, origin, closest, asker, sharedDigits, questionCount, isOver, arrow } = memory
+  const { key, origin, closest, asker, sharedDigits, queryCount, isOver, arrow } = memory
   const target = key === null ? null : idOf(key)
   const isLeft = ({ id }: NodeMoment) =>
     target !== null && asker !== null && sharedPrefixLength(idOf(id), target) >= sharedDigits
@@ -166,7 +166,7 @@ function drawSearch(moment: ClusterMoment<Kademlia, KademliaNode, Search>): Mome
       ]
       if (closest !== null) {
         const distance = binaryDigits(xorDistance(idOf(closest), target)).slice(0, shownDigits)
-        metrics.push(metric(distance, text('distanceAfter', { count: questionCount })))
+        metrics.push(metric(distance, text('distanceAfter', { count: queryCount })))
       }
       return { type: 'column', parts: [tree, ...buckets, { type: 'row', parts: metrics }] }
     },

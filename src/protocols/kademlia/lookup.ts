@@ -33,7 +33,7 @@ export interface Lookup {
   newest: (SignedVersion & { readonly hops: number }) | null
 }
 
-/** Limits how many nodes liars can invent. The limit applies per path, so that one path cannot crowd out the others. */
+/** Limits how many nodes an attacker can invent. The limit applies per path, so that one path cannot crowd out the others. */
 const candidatesPerPathMax = 1_000
 
 /** Skips nodes that the same path already knows, or that any path has queried. */
@@ -52,7 +52,7 @@ export function addCandidates(
 }
 
 /**
- * A path claims a node by querying it, which keeps the paths disjoint. If hearing of a node were enough, a liar could take an
+ * A path claims a node by querying it, which keeps the paths disjoint. If hearing of a node were enough, a malicious node could take an
  * honest node away from the other paths just by naming it.
  */
 export function claim(lookup: Lookup, candidate: Candidate): void {

@@ -31,7 +31,7 @@ const mutants: readonly Mutant<LeaseLockOptions, LeaseLockDecisions>[] = [
     description: 'The lock service grants a lease even while another client holds one.',
     breaks: 'increasing-tokens',
     demonstration: { scenario: 'wakes-up-earlier' },
-    decisions: { canLend: () => true },
+    decisions: { canGrant: () => true },
   },
   {
     name: 'sameNumber',

@@ -18,7 +18,7 @@ const lockCommand = variantOf({
 export type LockCommand = Infer<typeof lockCommand>
 
 export const lockDecisions = {
-  canLend: (holder: PeerId | null, peer: PeerId): boolean => holder === null || holder === peer,
+  canGrant: (holder: PeerId | null, peer: PeerId): boolean => holder === null || holder === peer,
 
   /** Even a renewing holder gets a new token, because one of its old writes may still be in flight. */
   nextToken: (token: number): number => token + 1,
@@ -26,7 +26,7 @@ export const lockDecisions = {
 
 /** An `acquire` returns the new lease's token, or null if the lock is held. */
 export const lockService = ({
-  canLend,
+  canGrant,
   nextToken,
 }: typeof lockDecisions): ReplicatedStateMachine<LockState, LockCommand, number | null> => ({
   name: 'lock service',
@@ -40,7 +40,7 @@ export const lockService = ({
       const isHeld = state.holder !== null && state.token === command.token
       return { state: isHeld ? { ...state, holder: null } : state, response: null }
     }
-    if (!canLend(state.holder, command.peer)) return { state, response: null }
+    if (!canGrant(state.holder, command.peer)) return { state, response: null }
     const token = nextToken(state.token)
     return { state: { token, holder: command.peer }, response: token }
   },

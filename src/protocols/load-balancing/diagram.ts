@@ -21,7 +21,7 @@ export const names: DisplayNames = {
 /** A minimum row length keeps the scale the same across scenarios. */
 const placesMin = 14
 /** A request is highlighted if it waits longer than this many service times. */
-const timeoutInServings = 9
+const timeoutInServiceTimes = 9
 
 export const diagram: ProtocolDiagram<LoadBalancing, LoadBalancingNode, { longestWaitMs: number }> = {
   memory: () => ({ longestWaitMs: 0 }),
@@ -39,16 +39,16 @@ export const diagram: ProtocolDiagram<LoadBalancing, LoadBalancingNode, { longes
     /** How long each queued request will have waited by the time it is served. */
     const waitsMs = new Map(
       servers.map(({ id, state }) => {
-        const guests = [...(front?.guests.values() ?? [])].filter(({ server }) => server === id)
-        const servingMs = options.serviceMs * (state?.role === 'server' ? state.slowness : 1)
+        const requests = [...(front?.requests.values() ?? [])].filter(({ server }) => server === id)
+        const serviceTimeMs = options.serviceMs * (state?.role === 'server' ? state.slowness : 1)
         const startedMs = state?.role === 'server' && state.queue.length > 0 ? state.startedMs : atMs
-        const waits = guests.map(({ arrivedMs }, place) => Math.max(0, startedMs + place * servingMs - arrivedMs))
+        const waits = requests.map(({ arrivedMs }, place) => Math.max(0, startedMs + place * serviceTimeMs - arrivedMs))
         return [id, waits] as const
       }),
     )
-    const inSharedQueue = [...(front?.guests.values() ?? [])].filter(({ server }) => server === null)
+    const inSharedQueue = [...(front?.requests.values() ?? [])].filter(({ server }) => server === null)
     const longestMs = Math.max(memory.longestWaitMs, ...[...waitsMs.values()].flat())
-    const timeoutMs = timeoutInServings * options.serviceMs
+    const timeoutMs = timeoutInServiceTimes * options.serviceMs
 
     return {
       node({ id, state }) {
@@ -78,7 +78,7 @@ export const diagram: ProtocolDiagram<LoadBalancing, LoadBalancingNode, { longes
     function queueOf({ id }: DiagramNode): readonly (DiagramCell | null)[] {
       const waits =
         id === balancer ? inSharedQueue.map(({ arrivedMs }) => atMs - arrivedMs) : waitsMs.get(id as PeerId)!
-      const requests = [...(front?.guests.values() ?? [])].filter(({ server }) => (server ?? balancer) === id)
+      const requests = [...(front?.requests.values() ?? [])].filter(({ server }) => (server ?? balancer) === id)
       return Array.from({ length: Math.max(placesMin, waits.length) }, (_, place) => {
         const waitMs = waits[place]
         if (waitMs === undefined) return null

@@ -47,7 +47,7 @@ const mutants: readonly Mutant<LoadBalancingOptions, LoadBalancingDecisions>[] =
     breaks: 'session-affinity',
     demonstration: { scenario: 'busy-lunch' },
     options: { strategy: 'consistentHashing' },
-    decisions: { hashedNumber: (_guest, visit) => visit },
+    decisions: { hashedNumber: (_client, id) => id },
   },
   {
     name: 'countsFromOne',
@@ -144,7 +144,7 @@ export default defineLab({
     ids: 'request IDs',
     // Node state
     nextId: 'next request ID',
-    guests: 'pending requests',
+    requests: 'pending requests',
     arrivedMs: 'arrived at (ms)',
     sentMs: 'sent at (ms)',
     startedMs: 'service started at (ms)',

@@ -6,7 +6,7 @@ import { balancer, type LoadBalancing, type LoadBalancingNode } from './protocol
 const burstSize = 10
 const slowFactor = 5
 
-const requestOf = (guest: number) => ({ node: balancer, request: { type: 'eat', guest } }) as const
+const requestOf = (client: number) => ({ node: balancer, request: { type: 'eat', guest: client } }) as const
 
 export const mainActions: readonly MainAction<LoadBalancingNode>[] = [
   {

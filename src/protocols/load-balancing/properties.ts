@@ -30,7 +30,7 @@ const { safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<
 
 /** A server's queue, or the balancer's shared queue. */
 const queueOf = (node: LoadBalancingNode): readonly number[] =>
-  node.role === 'server' ? node.queue : [...node.guests].flatMap(([id, { server }]) => (server === null ? id : []))
+  node.role === 'server' ? node.queue : [...node.requests].flatMap(([id, { server }]) => (server === null ? id : []))
 
 export const properties = [
   liveness({
@@ -86,8 +86,8 @@ export const properties = [
       if (response !== undefined) askedCounts.delete(response.from)
       for (const { to } of sent(effects, 'requestQueue')) askedCounts.set(to, (askedCounts.get(to) ?? 0) + 1)
       const isSilent = (server: PeerId) => (askedCounts.get(server) ?? 0) > 1
-      const shunned = cluster.members.find(peer => node.silent.has(peer) && !isSilent(peer))
-      if (shunned !== undefined) return msg('{shunned} was healthy but stayed out of rotation', { shunned })
+      const excluded = cluster.members.find(peer => node.silent.has(peer) && !isSilent(peer))
+      if (excluded !== undefined) return msg('{excluded} was healthy but stayed out of rotation', { excluded })
       const wrong = sent(effects, 'enqueue').find(({ to }) => isSilent(to))
       const others = cluster.members.filter(peer => peer !== balancer && !isSilent(peer))
       return (
@@ -106,7 +106,7 @@ export const properties = [
     check({ strategy }, { node, input }, cluster) {
       const isConserving = strategy === 'leastConnections' || strategy === 'sharedQueue'
       if (node.role !== 'balancer' || !isConserving) return true
-      const servers = [...node.guests.values()].map(({ server }) => server)
+      const servers = [...node.requests.values()].map(({ server }) => server)
       const free = cluster.members.find(peer => peer !== balancer && !node.silent.has(peer) && !servers.includes(peer))
       const isBehindOthers = input.type === 'request' && servers.indexOf(servers.at(-1)!) < servers.length - 1
       return (
@@ -126,12 +126,12 @@ export const properties = [
     memory: ({ strategy }: LoadBalancingOptions) => ({ strategy, choices: new Set<string>() }),
     check({ strategy, choices }, { node, effects }, cluster) {
       if (node.role !== 'balancer' || strategy !== 'consistentHashing') return true
-      for (const { guest, server } of emitted(effects, 'joined'))
+      for (const { guest: client, server } of emitted(effects, 'joined'))
         for (const other of cluster.members) {
           if (other === balancer || other === server || node.silent.has(other)) continue
-          if (choices.has(`${guest} ${other} ${server}`))
-            return msg('client {guest} was sent to {server} instead of its usual server', { guest, server })
-          choices.add(`${guest} ${server} ${other}`)
+          if (choices.has(`${client} ${other} ${server}`))
+            return msg('client {guest} was sent to {server} instead of its usual server', { guest: client, server })
+          choices.add(`${client} ${server} ${other}`)
         }
       return true
     },
@@ -142,10 +142,10 @@ export const properties = [
     title: 'Unique request IDs',
     description: 'No two requests share an ID, even across balancer restarts.',
     memory: () => new Map<number, RequestId>(),
-    check(guests, { node }) {
-      for (const [id, { requestId }] of node.role === 'balancer' ? node.guests : []) {
-        if ((guests.get(id) ?? requestId) !== requestId) return msg('two requests had ID {id}', { id })
-        guests.set(id, requestId)
+    check(requests, { node }) {
+      for (const [id, { requestId }] of node.role === 'balancer' ? node.requests : []) {
+        if ((requests.get(id) ?? requestId) !== requestId) return msg('two requests had ID {id}', { id })
+        requests.set(id, requestId)
       }
       return true
     },
@@ -160,7 +160,7 @@ export const properties = [
     check({ strategy }, { node, input, effects }, cluster) {
       const [joined] = emitted(effects, 'joined')
       if (node.role !== 'balancer' || input.type !== 'request' || joined === undefined) return true
-      const earlier = [...node.guests.values()].filter(({ requestId }) => requestId !== input.requestId)
+      const earlier = [...node.requests.values()].filter(({ requestId }) => requestId !== input.requestId)
       const lengthAt = (peer: PeerId) => earlier.filter(({ server }) => server === peer).length
       const others = cluster.members.filter(peer => ![balancer, joined.server].includes(peer) && !node.silent.has(peer))
       const shorter = others.filter(peer => lengthAt(peer) < lengthAt(joined.server))
@@ -217,13 +217,13 @@ export const properties = [
       const response = received(input, 'queue')
       const sentNow = sent(effects, 'enqueue')
       for (const [id, { server, atMs }] of sentTo) {
-        const guest = node.guests.get(id)
-        if (guest?.server === server && !sentNow.some(({ message }) => message.id === id)) continue
+        const pending = node.requests.get(id)
+        if (pending?.server === server && !sentNow.some(({ message }) => message.id === id)) continue
         sentTo.delete(id)
-        if (guest === undefined || node.silent.has(server) || input.type === 'peers') continue
+        if (pending === undefined || node.silent.has(server) || input.type === 'peers') continue
         const isUnknown = response?.from === server && !response.message.ids.includes(id)
         if (!isUnknown || clockMs - atMs < checkMs)
-          return msg('client {guest}’s request was needlessly moved from {server}', { guest: guest.guest, server })
+          return msg('client {guest}’s request was needlessly moved from {server}', { guest: pending.guest, server })
       }
       for (const { to, message } of sentNow) sentTo.set(message.id, { server: to, atMs: clockMs })
       return true

@@ -1,6 +1,5 @@
 // A load balancer assigns each request to one of several servers, each with its own queue. Periodic health checks find
-// the requests that a server has lost or can no longer serve. In this code, a `guest` is a client with one pending
-// request.
+// the requests that a server has lost or can no longer serve. In the schema, `guest` is a client's ID.
 
 import {
   anyServer,
@@ -33,7 +32,7 @@ import {
 } from '../../protocol.ts'
 
 /** The most requests that can be pending at once. */
-const guestsMax = 500
+const requestsMax = 500
 
 const slowFactor = intBetween(1, 20)
 
@@ -43,7 +42,7 @@ const schema = {
     enqueue: { id: uint },
     finished: { id: uint },
     requestQueue: {},
-    queue: { ids: list(uint, guestsMax) },
+    queue: { ids: list(uint, requestsMax) },
   },
   timers: {
     /** Starts a round of health checks, which ask each server for its queue. */
@@ -68,7 +67,7 @@ const schema = {
 
 export type LoadBalancing = typeof schema
 
-interface Guest {
+interface PendingRequest {
   readonly guest: number
   readonly requestId: RequestId<'eat'>
   readonly arrivedMs: number
@@ -81,7 +80,7 @@ export interface Balancer {
   readonly role: 'balancer'
   nextId: number
   /** Pending requests, by request ID. */
-  readonly guests: Map<number, Guest>
+  readonly requests: Map<number, PendingRequest>
   /** The state of smooth weighted round robin. */
   readonly credits: Map<PeerId, number>
   /** The servers that have not answered the current health check yet. */
@@ -138,7 +137,7 @@ const loadBalancingDecisions = {
   firstId: (random: Random): number => random.between(0, 2 ** 40),
 
   /** Session affinity needs a hash key that stays the same across a client's requests. */
-  hashedNumber: (guest: number, _visit: number): number => guest,
+  hashedNumber: (client: number, _id: number): number => client,
 
   /** Weights are proportional to speed. */
   weightOf: (isSlow: boolean, slowFactor: number): number => (isSlow ? 1 : slowFactor),
@@ -166,7 +165,7 @@ export const loadBalancing = defineProtocol({
         return {
           role: 'balancer',
           nextId: ctx.decisions.firstId(ctx.random),
-          guests: new Map(),
+          requests: new Map(),
           credits: new Map(),
           unanswered: new Set(),
           silent: new Set(),
@@ -174,20 +173,20 @@ export const loadBalancing = defineProtocol({
       },
 
       onRequest: {
-        eat(node, { guest }, requestId, ctx) {
-          if (node.guests.size === guestsMax) return ctx.refuse(requestId, 'all queues are full')
-          send(node, node.nextId++, { guest, requestId, arrivedMs: ctx.nowMs }, ctx)
+        eat(node, { guest: client }, requestId, ctx) {
+          if (node.requests.size === requestsMax) return ctx.refuse(requestId, 'all queues are full')
+          send(node, node.nextId++, { guest: client, requestId, arrivedMs: ctx.nowMs }, ctx)
         },
       },
 
       onMessage: {
         finished(node, { id }, from, ctx) {
-          const found = node.guests.get(id)
+          const found = node.requests.get(id)
           if (found === undefined) return // A reassigned request can be served twice.
-          const { guest, requestId, arrivedMs } = found
+          const { guest: client, requestId, arrivedMs } = found
           const spentMs = ctx.nowMs - arrivedMs
-          node.guests.delete(id)
-          ctx.emit({ type: 'left', guest, server: from, spentMs })
+          node.requests.delete(id)
+          ctx.emit({ type: 'left', guest: client, server: from, spentMs })
           ctx.respond(requestId, { server: from, spentMs })
           sendNextOfSharedQueue(node, ctx)
         },
@@ -196,7 +195,7 @@ export const loadBalancing = defineProtocol({
           node.unanswered.delete(from)
           node.silent.delete(from)
           const known = new Set(ids)
-          moveGuests(
+          reassignRequests(
             node,
             from,
             (id, sentMs) => ctx.decisions.isForgotten(known.has(id), ctx.nowMs - sentMs, ctx.options.checkMs),
@@ -210,7 +209,7 @@ export const loadBalancing = defineProtocol({
         check(node, _timer, ctx) {
           ctx.setTimer({ type: 'check' }, ctx.options.checkMs)
           for (const server of node.unanswered) node.silent.add(server)
-          for (const server of node.unanswered) moveGuests(node, server, () => true, ctx)
+          for (const server of node.unanswered) reassignRequests(node, server, () => true, ctx)
           node.unanswered.clear()
           for (const server of ctx.peers) {
             node.unanswered.add(server)
@@ -220,8 +219,8 @@ export const loadBalancing = defineProtocol({
       },
 
       onPeers(node, peers, ctx) {
-        for (const server of new Set([...node.guests.values()].map(({ server }) => server)))
-          if (server !== null && !peers.includes(server)) moveGuests(node, server, () => true, ctx)
+        for (const server of new Set([...node.requests.values()].map(({ server }) => server)))
+          if (server !== null && !peers.includes(server)) reassignRequests(node, server, () => true, ctx)
       },
     },
 
@@ -242,7 +241,7 @@ export const loadBalancing = defineProtocol({
 
       onMessage: {
         enqueue(node, { id }, _from, ctx) {
-          if (node.queue.includes(id) || node.queue.length === guestsMax) return
+          if (node.queue.includes(id) || node.queue.length === requestsMax) return
           node.queue = ctx.decisions.withRequest(node.queue, id)
           if (node.queue.length === 1) serveFirst(node, ctx)
         },
@@ -265,30 +264,30 @@ function serveFirst(node: Server, ctx: BalancerContext): void {
   ctx.setTimer({ type: 'served' }, node.slowness * ctx.options.serviceMs)
 }
 
-function send(node: Balancer, id: number, who: Omit<Guest, 'server' | 'sentMs'>, ctx: BalancerContext): void {
+function send(node: Balancer, id: number, who: Omit<PendingRequest, 'server' | 'sentMs'>, ctx: BalancerContext): void {
   const server = chooseServer(node, ctx.decisions.hashedNumber(who.guest, id), ctx)
-  node.guests.set(id, { ...who, server, sentMs: ctx.nowMs })
+  node.requests.set(id, { ...who, server, sentMs: ctx.nowMs })
   if (server === null) return
   ctx.emit({ type: 'joined', guest: who.guest, server })
   ctx.send(server, { type: 'enqueue', id })
 }
 
 function sendNextOfSharedQueue(node: Balancer, ctx: BalancerContext): void {
-  const next = [...node.guests].find(([, { server }]) => server === null)
+  const next = [...node.requests].find(([, { server }]) => server === null)
   if (next !== undefined) send(node, ...next, ctx)
 }
 
-function moveGuests(
+function reassignRequests(
   node: Balancer,
   from: PeerId,
   isMoved: (id: number, sentMs: number) => boolean,
   ctx: BalancerContext,
 ): void {
-  const moved = [...node.guests].filter(([id, { server, sentMs }]) => server === from && isMoved(id, sentMs))
+  const moved = [...node.requests].filter(([id, { server, sentMs }]) => server === from && isMoved(id, sentMs))
   if (moved.length === 0) return
   ctx.emit({ type: 'moved', count: moved.length, server: from })
-  for (const [id] of moved) node.guests.delete(id)
-  for (const guest of moved) send(node, ...guest, ctx)
+  for (const [id] of moved) node.requests.delete(id)
+  for (const request of moved) send(node, ...request, ctx)
 }
 
 /** Returns null if there are no servers, or if the request must wait in the shared queue. */
@@ -296,7 +295,7 @@ function chooseServer(node: Balancer, hashed: number, ctx: BalancerContext): Pee
   const answering = [...ctx.peers].filter(peer => ctx.decisions.isHealthy(peer, node.silent))
   const servers = answering.length > 0 ? answering : [...ctx.peers]
   if (servers.length === 0) return null
-  const pending = [...node.guests.values()]
+  const pending = [...node.requests.values()]
   const loads = servers.map(server => ctx.decisions.loadOf(pending.filter(request => request.server === server)))
   switch (ctx.options.strategy) {
     case 'roundRobin':

@@ -10,19 +10,19 @@ const n4 = peerId('n4')
  * About three requests per second. They continue past the last key moment, so readers can see the effect of their own
  * faults.
  */
-const guestCount = 140
-const guests: readonly ScriptLine<LoadBalancing>[] = Array.from({ length: guestCount }, (_, index) => ({
+const clientCount = 140
+const clients: readonly ScriptLine<LoadBalancing>[] = Array.from({ length: clientCount }, (_, index) => ({
   atMs: 325 * index,
   node: balancer,
   request: { type: 'eat', guest: index + 1 },
 }))
 /** Long enough for the slow server to drain its queue under any strategy. */
-const lunch = { nodeCount: 5, durationMs: 180_000, script: guests } as const
+const lunch = { nodeCount: 5, durationMs: 180_000, script: clients } as const
 /** The request that arrives after 30 seconds. */
-const lateGuest = { receives: 'eat', fields: { guest: 93 } } as const
+const lateRequest = { receives: 'eat', fields: { guest: 93 } } as const
 
 /** Clients send requests, and occasionally change a server's speed. */
-const busyGuests: Workload<LoadBalancing, { factor: number | null }> = {
+const busyClients: Workload<LoadBalancing, { factor: number | null }> = {
   clientCount: 8,
   thinkTimeMs: [5, 150],
   attemptTimeoutMs: 2_000,
@@ -68,7 +68,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
         title: 'Tail latency',
         caption:
           'The newest request at {n5} will wait 37 seconds. The other three quarters of the requests never wait, so the median latency hides the problem.',
-        when: lateGuest,
+        when: lateRequest,
         isOpening: true,
       },
     ],
@@ -85,7 +85,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
         title: 'Short queues',
         caption:
           'Least connections adapts to the slow server without knowing its speed, so every queue stays short. It needs an up-to-date count for every server.',
-        when: lateGuest,
+        when: lateRequest,
         isOpening: true,
       },
     ],
@@ -102,7 +102,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
         title: 'Two choices',
         caption:
           'Comparing just two servers is enough to stop the longest queue from growing. The power of two choices gives most of the benefit of least connections with far less information.',
-        when: lateGuest,
+        when: lateRequest,
         isOpening: true,
       },
     ],
@@ -119,7 +119,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
         title: 'One queue',
         caption:
           'A request is assigned only when a server is idle, so it never gets stuck behind a slow one. No server is idle while a request is waiting.',
-        when: lateGuest,
+        when: lateRequest,
         isOpening: true,
       },
     ],
@@ -137,7 +137,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
         title: 'Weights',
         caption:
           '{n5} gets one request in ten, and each other server gets three. The queues stay short, but only for as long as the weights match the real speeds.',
-        when: lateGuest,
+        when: lateRequest,
         isOpening: true,
       },
     ],
@@ -154,7 +154,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
         title: 'Session affinity',
         caption:
           'Consistent hashing provides session affinity, which lets a server cache its clients’ data. It ignores load, however, so {n5}’s queue keeps growing.',
-        when: lateGuest,
+        when: lateRequest,
         isOpening: true,
       },
     ],
@@ -167,7 +167,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
     ...lunch,
     options: { strategy: 'roundRobin' },
     script: [
-      ...guests,
+      ...clients,
       { atMs: 20_000, fault: { type: 'crash', node: slowServer, disk: 'synced' } },
       { atMs: 25_500, fault: { type: 'crash', node: n4, disk: 'synced' } },
       { atMs: 25_600, fault: { type: 'restart', node: n4 } },
@@ -204,6 +204,6 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
     nodeCount: 5,
     durationMs: 6_000,
     options: { serviceMs: 30, checkMs: 100 },
-    workload: busyGuests,
+    workload: busyClients,
   },
 ]

@@ -38,7 +38,7 @@ const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions>[] = [
     description: 'The master declares the job complete as soon as the last tile is done, without checking the others.',
     breaks: 'sequential-equivalence',
     scenario: 'one-lid-closes',
-    decisions: { isComplete: areDrawn => areDrawn.at(-1) === true },
+    decisions: { isComplete: areDone => areDone.at(-1) === true },
   },
   {
     name: 'deliversOnce',

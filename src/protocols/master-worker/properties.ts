@@ -128,10 +128,10 @@ export const properties = [
       if (node.role !== 'master' || node.image === null) return true
       const { tiles, requestId } = node.image
       const isNew = input.type === 'request' && input.requestId === requestId
-      const redrawn = drawnBy.findIndex(
+      const redone = drawnBy.findIndex(
         (worker, tile) => worker && (!tiles[tile]!.pixels || tiles[tile]!.worker !== worker),
       )
-      if (!isNew && redrawn >= 0) return msg('the finished task {tile} was redone', { tile: redrawn + 1 })
+      if (!isNew && redone >= 0) return msg('the finished task {tile} was redone', { tile: redone + 1 })
       const hasTile = (peer: PeerId) => tiles.some(({ worker, pixels }) => pixels === null && (worker ?? peer) === peer)
       const idle = [...node.waiting.keys()].find(hasTile)
       if (idle !== undefined) return msg('{idle} was idle while a task was available', { idle })

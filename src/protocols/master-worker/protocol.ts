@@ -110,7 +110,7 @@ const masterWorkerDecisions = {
   isOfImage: (image: number, latest: number): boolean => image === latest,
 
   /** Tasks can finish in any order. */
-  isComplete: (areDrawn: readonly boolean[]): boolean => areDrawn.every(Boolean),
+  isComplete: (areDone: readonly boolean[]): boolean => areDone.every(Boolean),
 
   /** A null response means that the call timed out, so the result may have been lost. */
   mustDeliverAgain: (response: unknown): boolean => response === null,

@@ -9,7 +9,7 @@ const n3 = peerId('n3')
 const drawAt = (atMs: number, view: ViewName) => ({ atMs, node: master, request: { type: 'draw', view } }) as const
 const classRoom = { nodeCount: 5, network: networkLatency(20, 20), durationMs: 40_000 } as const
 
-const painters: Workload<MasterWorker, { left: number }> = {
+const clients: Workload<MasterWorker, { left: number }> = {
   clientCount: 1,
   thinkTimeMs: [10, 100],
   attemptTimeoutMs: 1_500,
@@ -132,6 +132,6 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
     nodeCount: 5,
     durationMs: 4_000,
     options: { stepMicroseconds: 60, tileTimeoutMs: 200, timeoutMs: 60 },
-    workload: painters,
+    workload: clients,
   },
 ]

@@ -27,7 +27,7 @@ const mutants: readonly Mutant<MutualExclusionOptions, MutualExclusionDecisions>
     description: 'The coordinator grants a request even while another node holds the lock.',
     breaks: 'mutual-exclusion',
     scenario: 'one-has-the-key',
-    decisions: { canLend: () => true },
+    decisions: { canGrant: () => true },
   },
   {
     name: 'copiesTheToken',

@@ -97,7 +97,7 @@ export const mutualExclusionDecisions = {
   isGranted: (grants: number, asked: number): boolean => grants === asked,
 
   /** The coordinator grants the lock to one node at a time. */
-  canLend: (lentTo: TimedRequest | null): boolean => lentTo === null,
+  canGrant: (holder: TimedRequest | null): boolean => holder === null,
 
   /** First come, first served, so that no request starves. */
   nextInLine: (waiting: readonly PeerId[]): PeerId | undefined => waiting[0],
@@ -179,11 +179,11 @@ export const mutualExclusion = defineProtocol({
     },
 
     retry(node, _timer, ctx) {
-      const { lentTo, hasToken, tokenNumber } = node.saved
+      const { lentTo: holder, hasToken, tokenNumber } = node.saved
       ctx.setTimer({ type: 'retry' }, ctx.options.retryMs)
       if (node.ownRequest?.isInside === false) sendRequests(node, ctx)
-      if (lentTo !== null && lentTo.peer !== ctx.self && node.waiting.size > 0)
-        ctx.send(lentTo.peer, { type: 'grant', timestamp: lentTo.timestamp })
+      if (holder !== null && holder.peer !== ctx.self && node.waiting.size > 0)
+        ctx.send(holder.peer, { type: 'grant', timestamp: holder.timestamp })
       if (!hasToken && tokenNumber > 0) sendToken(node, ctx)
     },
   },
@@ -202,8 +202,8 @@ export const mutualExclusion = defineProtocol({
   /** A node that leaves the cluster no longer needs to reply and loses the lock if it held it. */
   onPeers(node, peers, ctx) {
     for (const peer of node.waiting.keys()) if (peer !== ctx.self && !peers.includes(peer)) node.waiting.delete(peer)
-    const { lentTo } = node.saved
-    if (lentTo !== null && lentTo.peer !== ctx.self && !peers.includes(lentTo.peer)) releaseLock(node, lentTo, ctx)
+    const { lentTo: holder } = node.saved
+    if (holder !== null && holder.peer !== ctx.self && !peers.includes(holder.peer)) releaseLock(node, holder, ctx)
     enterIfGranted(node, ctx)
   },
 })
@@ -248,14 +248,14 @@ function defer(node: MutualExclusionNode, { peer, timestamp }: TimedRequest, ctx
 }
 
 function grantOrDefer(node: MutualExclusionNode, request: TimedRequest, ctx: MutualExclusionContext): void {
-  const { lentTo } = node.saved
+  const { lentTo: holder } = node.saved
   if (ctx.self !== coordinator) return
-  if (lentTo?.peer === request.peer) {
-    if (request.timestamp < lentTo.timestamp) return // This request is stale.
-    if (request.timestamp === lentTo.timestamp) return grantLock(node, request, ctx) // Our GRANT was lost.
-    releaseLock(node, lentTo, ctx) // A new request implies that the holder has left.
+  if (holder?.peer === request.peer) {
+    if (request.timestamp < holder.timestamp) return // This request is stale.
+    if (request.timestamp === holder.timestamp) return grantLock(node, request, ctx) // Our GRANT was lost.
+    releaseLock(node, holder, ctx) // A new request implies that the holder has left.
   }
-  if (ctx.decisions.canLend(node.saved.lentTo)) grantLock(node, request, ctx)
+  if (ctx.decisions.canGrant(node.saved.lentTo)) grantLock(node, request, ctx)
   else defer(node, request, ctx)
 }
 
@@ -268,8 +268,8 @@ function grantLock(node: MutualExclusionNode, request: TimedRequest, ctx: Mutual
 }
 
 function releaseLock(node: MutualExclusionNode, { peer, timestamp }: TimedRequest, ctx: MutualExclusionContext): void {
-  const { lentTo } = node.saved
-  if (lentTo?.peer !== peer || lentTo.timestamp !== timestamp) return // The lock was already released.
+  const { lentTo: holder } = node.saved
+  if (holder?.peer !== peer || holder.timestamp !== timestamp) return // The lock was already released.
   save(node, { lentTo: null }, ctx)
   const next = ctx.decisions.nextInLine([...node.waiting.keys()])
   if (next === undefined) return

@@ -23,7 +23,7 @@ export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecis
     breaks: 'eventually-consumed',
     demonstration: { scenario: 'one-goes-home' },
     options: { workMs: 2_000 },
-    decisions: { offsetToCommit: ({ offset, notes }) => offset + notes.length },
+    decisions: { offsetToCommit: ({ offset, notes: records }) => offset + records.length },
   },
   {
     name: 'waitsForever',

@@ -12,10 +12,10 @@ import {
 } from '../../protocol.ts'
 import { hasOneBroker, type PartitionedLogOptions } from './options.ts'
 import { replicationProperties } from './properties/replication.ts'
-import { type Broker, broker, type PartitionedLogNode, type Reader, roles } from './protocol.ts'
-import type { Note, PartitionedLog } from './schemas.ts'
+import { type Broker, broker, type Consumer, type PartitionedLogNode, roles } from './protocol.ts'
+import type { LogRecord, PartitionedLog } from './schemas.ts'
 
-type Place = NonNullable<Reader['current']>
+type Place = NonNullable<Consumer['current']>
 
 const { safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<
   PartitionedLog,
@@ -136,12 +136,12 @@ export const properties = [
     memory: ({ delivery, readBy }: PartitionedLogOptions) => ({
       delivery,
       readBy,
-      posts: new Map() as OpenRequests<Note>,
-      confirmed: [] as (Note & Place)[],
+      produceRequests: new Map() as OpenRequests<LogRecord>,
+      confirmed: [] as (LogRecord & Place)[],
       /** The number of processed records in each partition, per consumer or for the whole group. */
       doneCounts: new Map<string, number>(),
     }),
-    check({ delivery, readBy, posts, confirmed, doneCounts }, { peer, node, input, effects }) {
+    check({ delivery, readBy, produceRequests, confirmed, doneCounts }, { peer, node, input, effects }) {
       for (const { partition, offset } of emitted(effects, 'did')) {
         const key = `${readBy === 'everybody' ? peer : 'group'} ${partition}`
         const doneCount = doneCounts.get(key) ?? 0
@@ -150,9 +150,9 @@ export const properties = [
         doneCounts.set(key, Math.max(doneCount, offset + 1))
       }
       if (node.role !== 'broker') return true
-      noteRequest(posts, input, 'post', note => note)
-      for (const [note, outcome] of takeSettled(posts, effects))
-        if (outcome.type === 'respond') confirmed.push({ ...note, ...(outcome.response as Place) })
+      noteRequest(produceRequests, input, 'post', record => record)
+      for (const [record, outcome] of takeSettled(produceRequests, effects))
+        if (outcome.type === 'respond') confirmed.push({ ...record, ...(outcome.response as Place) })
       const { partitions } = node.saved
       const lost = confirmed.find(({ name, address, partition, offset }) => {
         const entry = partitions[partition]?.entries[offset]

@@ -1,5 +1,5 @@
 // A broker stores records in several partitions, which the consumers in a group divide among themselves (Kreps,
-// Narkhede & Rao, "Kafka", 2011). In this code, a record is a `note` and a consumer is a `reader`.
+// Narkhede & Rao, "Kafka", 2011). In the schema, records are `notes` and a consumer is a `reader`.
 
 import { compareMembers } from '../../algorithms.ts'
 import { assignRoles, deepEqual, defineProtocol, handlersByRole, type PeerId, peerId } from '../../protocol.ts'
@@ -10,11 +10,11 @@ import { options, type PartitionedLogContext, type PartitionedLogOptions } from 
 import { partitionOf } from './partitioner.ts'
 import { type Replica, replicaHandlers } from './replica.ts'
 import {
-  type Note,
-  notesMax,
-  notesPerPollMax,
+  type LogRecord,
   type PartitionedLog,
   type PartitionLog,
+  recordsMax,
+  recordsPerPollMax,
   type SavedByRole,
   schema,
 } from './schemas.ts'
@@ -30,11 +30,11 @@ export interface Broker {
 interface ReadPartition {
   /** The offset of `notes[0]`, which is the next record to process. */
   offset: number
-  notes: readonly Note[]
+  notes: readonly LogRecord[]
   committedOffset: number
 }
 
-export interface Reader {
+export interface Consumer {
   readonly role: 'reader'
   generation: number
   readonly partitions: Map<number, ReadPartition>
@@ -42,7 +42,7 @@ export interface Reader {
   current: { readonly partition: number; readonly offset: number } | null
 }
 
-export type PartitionedLogNode = Broker | Reader | Controller | Replica
+export type PartitionedLogNode = Broker | Consumer | Controller | Replica
 
 export const broker = peerId('n1')
 export const roles = assignRoles({ broker: 1, reader: 'rest' })
@@ -75,16 +75,16 @@ export const partitionedLog = defineProtocol({
       },
 
       onRequest: {
-        post(node, { type: _, ...note }, requestId, ctx) {
+        post(node, { type: _, ...record }, requestId, ctx) {
           const { partitions } = node.saved
-          const noteCount = partitions.reduce((sum, { entries }) => sum + entries.length, 0)
+          const recordCount = partitions.reduce((sum, { entries }) => sum + entries.length, 0)
           const partition =
             ctx.options.partitionedBy === 'turn'
-              ? noteCount % ctx.options.partitionCount
-              : partitionOf(note.name, ctx.options.partitionCount)
+              ? recordCount % ctx.options.partitionCount
+              : partitionOf(record.name, ctx.options.partitionCount)
           const { entries } = partitions[partition]!
-          if (entries.length === notesMax) return ctx.refuse(requestId, 'the partition is full')
-          savePartition(node, partition, { entries: [...entries, { ...note, number: noteCount, done: null }] }, ctx)
+          if (entries.length === recordsMax) return ctx.refuse(requestId, 'the partition is full')
+          savePartition(node, partition, { entries: [...entries, { ...record, number: recordCount, done: null }] }, ctx)
           ctx.respond(requestId, { partition, offset: entries.length })
         },
       },
@@ -97,8 +97,8 @@ export const partitionedLog = defineProtocol({
             const log = node.saved.partitions[partition]!
             const known = hasPlaces ? places.find(place => place.partition === partition) : undefined
             const offset = known?.offset ?? ctx.decisions.firstOffset(log)
-            const notes = log.entries.slice(offset, offset + notesPerPollMax)
-            return { partition, offset, notes: notes.map(({ number: _, done: __, ...note }) => note) }
+            const records = log.entries.slice(offset, offset + recordsPerPollMax)
+            return { partition, offset, notes: records.map(({ number: _, done: __, ...record }) => record) }
           })
           ctx.reply(caller, { generation: node.saved.generation, partitions })
         },
@@ -177,7 +177,7 @@ export const partitionedLog = defineProtocol({
 
         done(node, _timer, ctx) {
           ctx.emit({ type: 'did', ...node.current! })
-          if (ctx.options.readBy === 'everybody') return finishNote(node, node.current!, ctx)
+          if (ctx.options.readBy === 'everybody') return finishRecord(node, node.current!, ctx)
           ctx.call(broker, { type: 'write', generation: node.generation, ...node.current! })
         },
       },
@@ -187,17 +187,17 @@ export const partitionedLog = defineProtocol({
           if (response === null) return
           if (response.generation !== node.generation) node.partitions.clear()
           node.generation = response.generation
-          for (const { partition, offset, notes } of response.partitions) {
+          for (const { partition, offset, notes: records } of response.partitions) {
             const read = node.partitions.get(partition)
-            if (read === undefined) node.partitions.set(partition, { offset, notes, committedOffset: offset })
-            else if (read.offset === offset) read.notes = notes // Otherwise the reply is stale.
+            if (read === undefined) node.partitions.set(partition, { offset, notes: records, committedOffset: offset })
+            else if (read.offset === offset) read.notes = records // Otherwise the reply is stale.
           }
           beginNext(node, ctx)
         },
 
         write(node, isWritten, { request: { generation, partition, offset } }, ctx) {
           if (isWritten === null) return ctx.call(broker, { type: 'write', generation, partition, offset })
-          finishNote(node, generation === node.generation ? { partition, offset } : null, ctx)
+          finishRecord(node, generation === node.generation ? { partition, offset } : null, ctx)
         },
 
         commit(node, isReader, { request: { partition, offset } }, ctx) {
@@ -248,7 +248,7 @@ function rebalance(node: Broker, ctx: PartitionedLogContext): void {
 }
 
 /** `place` is null if the group has rebalanced in the meantime. */
-function finishNote(node: Reader, place: Reader['current'], ctx: PartitionedLogContext): void {
+function finishRecord(node: Consumer, place: Consumer['current'], ctx: PartitionedLogContext): void {
   const read = place === null ? undefined : node.partitions.get(place.partition)
   if (read !== undefined && read.offset === place?.offset) {
     read.offset++
@@ -259,25 +259,25 @@ function finishNote(node: Reader, place: Reader['current'], ctx: PartitionedLogC
 }
 
 /** Processes one record at a time, from the partition with the lowest offset. */
-function beginNext(node: Reader, ctx: PartitionedLogContext): void {
+function beginNext(node: Consumer, ctx: PartitionedLogContext): void {
   if (node.current !== null) return
   const [next] = [...node.partitions]
-    .filter(([, { notes }]) => notes.length > 0)
+    .filter(([, { notes: records }]) => records.length > 0)
     .sort(([, left], [, right]) => left.offset - right.offset)
   if (next === undefined) return
-  const [partition, { offset, notes }] = next
+  const [partition, { offset, notes: records }] = next
   node.current = { partition, offset }
   if (ctx.options.readBy === 'group' && ctx.options.delivery === 'atMostOnce')
     commit(node, { partition, offset: offset + 1 }, ctx)
-  else work(notes[0]!, ctx)
+  else work(records[0]!, ctx)
 }
 
-function work({ effort }: Note, ctx: PartitionedLogContext): void {
+function work({ effort }: LogRecord, ctx: PartitionedLogContext): void {
   ctx.setTimer({ type: 'done' }, effort * ctx.options.workMs)
 }
 
 function commit(
-  { generation }: Reader,
+  { generation }: Consumer,
   place: { readonly partition: number; readonly offset: number },
   ctx: PartitionedLogContext,
 ): void {

@@ -4,7 +4,7 @@
 import type { HandlersOfRole, PeerId, RequestId } from '../../protocol.ts'
 import { controller, firstPartitionState } from './controller.ts'
 import type { PartitionedLogContext } from './options.ts'
-import { notesMax, notesPerPollMax, type PartitionedLog, type ReplicaEntry, type SavedByRole } from './schemas.ts'
+import { type PartitionedLog, type ReplicaEntry, recordsMax, recordsPerPollMax, type SavedByRole } from './schemas.ts'
 
 export interface Replica {
   readonly role: 'replica'
@@ -73,7 +73,7 @@ export const replicaHandlers: HandlersOfRole<PartitionedLog, Replica, Partitione
       }
       noteProgress(node, caller.peer, offset, ctx)
       const { highWatermark } = node.saved
-      ctx.reply(caller, { divergence: null, entries: entries.slice(offset, offset + notesPerPollMax), highWatermark })
+      ctx.reply(caller, { divergence: null, entries: entries.slice(offset, offset + recordsPerPollMax), highWatermark })
     },
   },
 
@@ -100,7 +100,7 @@ export const replicaHandlers: HandlersOfRole<PartitionedLog, Replica, Partitione
       const { divergence } = response
       const entries =
         divergence === null
-          ? [...own, ...response.entries].slice(0, notesMax)
+          ? [...own, ...response.entries].slice(0, recordsMax)
           : entriesUpToEpoch(own, divergence.epoch).slice(0, divergence.offset)
       const highWatermark = Math.min(Math.max(before, response.highWatermark), entries.length)
       if (entries.length === own.length && highWatermark === before) return
@@ -113,7 +113,7 @@ export const replicaHandlers: HandlersOfRole<PartitionedLog, Replica, Partitione
 
 function reasonToRefuse(node: Replica, ctx: PartitionedLogContext): string | null {
   if (!isLeader(node, ctx)) return notLeader
-  if (node.saved.entries.length === notesMax) return 'the partition is full'
+  if (node.saved.entries.length === recordsMax) return 'the partition is full'
   return ctx.options.acks === 'all' && !hasEnoughInSync(node, ctx) ? tooFewInSync : null
 }
 

@@ -4,7 +4,7 @@ import { peerId, type Scenario, type ScriptLine, type Workload } from '../../pro
 import type { PartitionedLogOptions } from './options.ts'
 import { broker } from './protocol.ts'
 import { replicationScenarios } from './scenarios/replication.ts'
-import type { Note, PartitionedLog } from './schemas.ts'
+import type { LogRecord, PartitionedLog } from './schemas.ts'
 
 const n4 = peerId('n4')
 
@@ -13,7 +13,7 @@ const post = (atMs: number, name: string, address: string, effort = 1): ScriptLi
   node: broker,
   request: { type: 'post', name, address, effort },
 })
-const firstNotes = [
+const firstRecords = [
   post(1_000, 'Ana', 'Bern'),
   post(1_010, 'Ben', 'Oslo', 5),
   post(1_020, 'Ida', 'Lima'),
@@ -21,7 +21,7 @@ const firstNotes = [
   post(1_040, 'Mia', 'Rome'),
   post(1_050, 'Mia', 'Oslo'),
 ]
-const laterNotes = [
+const laterRecords = [
   post(5_000, 'Cleo', 'Bonn'),
   post(5_010, 'Lena', 'Graz'),
   post(6_500, 'Omar', 'Quito'),
@@ -38,7 +38,7 @@ const names = 'Ana Ben Cleo Ida Kim Lena Leo Max Mia Omar'.split(' ')
 export const addresses = 'Bern Bonn Cairo Graz Lima Lyon Oslo Quito Rome Turin'.split(' ')
 
 /** Producers that send random changes of address. */
-const movers: Workload<PartitionedLog, { left: number }> = {
+const producers: Workload<PartitionedLog, { left: number }> = {
   clientCount: 4,
   thinkTimeMs: [20, 700],
   attemptTimeoutMs: 1_000,
@@ -47,7 +47,7 @@ const movers: Workload<PartitionedLog, { left: number }> = {
     memory.left-- === 0 || nowMs > endMs - 2_500
       ? null
       : { f: 'post', value: { name: random.pick(names), address: random.pick(addresses), effort: 1 } },
-  requestFor: (_memory, { value }) => ({ type: 'post', ...(value as Note) }),
+  requestFor: (_memory, { value }) => ({ type: 'post', ...(value as LogRecord) }),
   chooseNode: () => broker,
 }
 
@@ -59,7 +59,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
       'Broker n1 spreads address changes over partitions P0 to P2, round robin. A consumer group applies them to one table, with one consumer per partition.',
     ...office,
     options: { partitionedBy: 'turn' },
-    script: firstNotes,
+    script: firstRecords,
     breaks: ['partition-order'],
     keyMoments: [
       {
@@ -92,7 +92,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
     description:
       'Mia will change her address to Rome and then to Oslo. The broker chooses each record’s partition by hashing its key, which is the person’s name.',
     ...office,
-    script: firstNotes,
+    script: firstRecords,
     keyMoments: [
       {
         name: 'in-her-order',
@@ -111,7 +111,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
     description:
       'Each consumer commits its offset every three seconds, after processing the records. Consumer n4 will stall between two commits.',
     ...office,
-    script: [...firstNotes, ...laterNotes, goesHome],
+    script: [...firstRecords, ...laterRecords, goesHome],
     keyMoments: [
       {
         name: 'lid-is-closed',
@@ -137,7 +137,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
       'Each consumer commits a record’s offset before processing the record. Consumer n4 will stall in the middle of a record.',
     ...office,
     options: { delivery: 'atMostOnce' },
-    script: [...firstNotes, ...laterNotes, { ...goesHome, atMs: 7_200 }],
+    script: [...firstRecords, ...laterRecords, { ...goesHome, atMs: 7_200 }],
     keyMoments: [
       {
         name: 'never-done',
@@ -156,7 +156,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
       'Each result is written atomically with its offset. Consumer n4 will stall, and another consumer will take over its partition.',
     ...office,
     options: { delivery: 'exactlyOnce' },
-    script: [...firstNotes, ...laterNotes, goesHome, { atMs: 12_000, fault: { type: 'resume', node: n4 } }],
+    script: [...firstRecords, ...laterRecords, goesHome, { atMs: 12_000, fault: { type: 'resume', node: n4 } }],
     keyMoments: [
       {
         name: 'nothing-twice',
@@ -174,7 +174,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
     description: 'Three independent consumers subscribe to a single partition, and each of them reads every record.',
     ...office,
     options: { readBy: 'everybody', partitionCount: 1 },
-    script: firstNotes,
+    script: firstRecords,
     keyMoments: [
       {
         name: 'read-by-each',
@@ -195,7 +195,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
     durationMs: 6_000,
     saveMs: [0, 5],
     options: { workMs: 40, pollMs: 25, commitMs: 150, sessionMs: 200, timeoutMs: 60 },
-    workload: movers,
+    workload: producers,
   },
   ...replicationScenarios,
 ]

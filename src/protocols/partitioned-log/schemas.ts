@@ -18,25 +18,25 @@ import {
 
 export const partitionsMax = 12
 /** The most records that one partition can hold. */
-export const notesMax = 100
-export const notesPerPollMax = 5
+export const recordsMax = 100
+export const recordsPerPollMax = 5
 
 const text = textOf(40)
 /** A record's key is `name` and its value is `address`. `effort` multiplies its processing time. */
-const noteFields = { name: text, address: text, effort: intBetween(1, 10) } as const
+const recordFields = { name: text, address: text, effort: intBetween(1, 10) } as const
 const partition = intBetween(0, partitionsMax - 1)
-const offset = intBetween(0, notesMax)
+const offset = intBetween(0, recordsMax)
 /** A position in a partition. */
 const place = { partition, offset } as const
 
-const fetchedNote = record(noteFields)
-export type Note = Infer<typeof fetchedNote>
+const fetchedRecord = record(recordFields)
+export type LogRecord = Infer<typeof fetchedRecord>
 
 /** `number` orders records across all partitions. `done` names the last consumer to process it, and its generation. */
-const logEntry = record({ ...noteFields, number: uint, done: nullable(record({ reader: peer, generation: uint })) })
+const logEntry = record({ ...recordFields, number: uint, done: nullable(record({ reader: peer, generation: uint })) })
 export type LogEntry = Infer<typeof logEntry>
 
-const partitionLog = record({ entries: list(logEntry, notesMax), committedOffset: offset })
+const partitionLog = record({ entries: list(logEntry, recordsMax), committedOffset: offset })
 export type PartitionLog = Infer<typeof partitionLog>
 
 /** A record in a replicated partition, with the epoch of the leader that appended it. */
@@ -60,7 +60,7 @@ export const schema = {
       request: { generation: uint, places: list(record(place), partitionsMax) },
       response: record({
         generation: uint,
-        partitions: list(record({ ...place, notes: list(fetchedNote, notesPerPollMax) }), partitionsMax),
+        partitions: list(record({ ...place, notes: list(fetchedRecord, recordsPerPollMax) }), partitionsMax),
       }),
     },
     /** Writes a record's result to the address table. */
@@ -77,7 +77,7 @@ export const schema = {
       request: { epoch: uint, offset, lastEpoch: uint },
       response: record({
         divergence: nullable(record({ epoch: uint, offset })),
-        entries: list(replicaEntry, notesPerPollMax),
+        entries: list(replicaEntry, recordsPerPollMax),
         highWatermark: offset,
       }),
     },
@@ -93,11 +93,11 @@ export const schema = {
     checkLeader: {},
   },
   requests: {
-    post: { request: noteFields, response: record(place) },
+    post: { request: recordFields, response: record(place) },
     /** Produces a record at the leader. With acks=0, the producer gets no offset. */
     append: { request: { name: text }, response: record({ offset: nullable(offset) }) },
     /** Reads the records below the leader's high watermark. */
-    read: { request: {}, response: list(text, notesMax) },
+    read: { request: {}, response: list(text, recordsMax) },
   },
   events: {
     /** A consumer has processed a record, but has not written the result yet. */
@@ -125,7 +125,7 @@ export const schema = {
     },
     controller: { state: partitionState },
     /** The proposal is saved because the controller may still accept it after the leader has restarted. */
-    replica: { state: partitionState, proposal, entries: list(replicaEntry, notesMax), highWatermark: offset },
+    replica: { state: partitionState, proposal, entries: list(replicaEntry, recordsMax), highWatermark: offset },
   }),
 } as const satisfies ProtocolSchema
 

@@ -3,9 +3,9 @@
 import { linkKey, networkLatency, type PeerId, peerId, type Scenario, type ScriptLine } from '../../protocol.ts'
 import {
   commandOfOrder,
-  leaderFaints as crash,
+  leaderCrash as crash,
+  leaderCrashScript,
   type Order,
-  scriptOfLeaderFaints,
 } from '../shared/replicated-logs/scenarios.ts'
 import { buySeat } from '../shared/replicated-logs/theatre-seats.ts'
 import type { PaxosOptions } from './node-state.ts'
@@ -387,14 +387,14 @@ const logs: readonly Scenario<Paxos, PaxosOptions>[] = [
 
 // The Raft and ZAB labs run the same leader crash, so the three can be compared side by side.
 
-const leaderFaints: Scenario<Paxos, PaxosOptions> = {
+const leaderCrash: Scenario<Paxos, PaxosOptions> = {
   ...crash,
   title: 'Leader crash (Multi-Paxos)',
   description:
     'The log records food orders. Leader n4 will crash with two commands not yet chosen, and n5 must use phase 1 to find out which of them to keep.',
   nodeCount: 5,
   options: { variant: 'log', timeoutMs: 400, backoffMs: 100 },
-  script: scriptOfLeaderFaints(orderAt, { leader: n4, hasCurry: n1, lacksCurry: [n2, n3], nextLeader: n5 }),
+  script: leaderCrashScript(orderAt, { leader: n4, hasCurry: n1, lacksCurry: [n2, n3], nextLeader: n5 }),
   keyMoments: [
     {
       name: 'two-half-done',
@@ -441,7 +441,7 @@ export const scenarios: readonly Scenario<Paxos, PaxosOptions>[] = [
   ...duels,
   ...lostDisks,
   ...logs,
-  leaderFaints,
+  leaderCrash,
   {
     name: 'sixteen-days',
     title: 'Random proposals',

@@ -166,7 +166,7 @@ export const proofOfStake = defineProtocol({
 function beginSlot(node: ProofOfStakeNode, slot: number, ctx: NodeContext): void {
   node.slot = slot
   if (!node.isStarted) return
-  // If we are behind, shorten this slot so that our votes match the others'. A liar can at most halve our slots.
+  // If we are behind, shorten this slot so that our votes match the others'. A malicious node can at most halve our slots.
   const isLate = newestVotes(node.votes).some(vote => slot <= vote.slot && vote.slot <= latestSlot(node, ctx))
   ctx.setTimer({ type: 'startSlot' }, isLate ? Math.ceil(ctx.options.slotMs / 2) : ctx.options.slotMs)
   ctx.setTimer({ type: 'vote' }, Math.ceil(ctx.options.slotMs / 3))
@@ -189,7 +189,7 @@ function beginSlot(node: ProofOfStakeNode, slot: number, ctx: NodeContext): void
   ctx.broadcast({ type: 'block', block })
 }
 
-/** Limits how far a fast clock or a liar can take us beyond the slot that a third of the stake has reached. */
+/** Limits how far a fast clock or a malicious node can take us beyond the slot that a third of the stake has reached. */
 function latestSlot(node: ProofOfStakeNode, ctx: NodeContext): number {
   return slotOfOthers(node, ctx.options.parameters) + aheadEpochsMax * ctx.options.slotsPerEpoch
 }

@@ -30,7 +30,7 @@ export function requestHeaders(peer: PeerId, chain: Blockchain, ctx: NodeContext
 
 /**
  * Continues after the last header received, because a deep fork may overtake our chain only in a later batch. A peer stores at
- * most `storedBlocksMax` blocks, which bounds how many headers a liar can make us hold.
+ * most `storedBlocksMax` blocks, which bounds how many headers a malicious node can make us hold.
  */
 export function requestNextHeaders(
   peer: PeerId,

@@ -3,7 +3,7 @@
 import type { PeerId, Scenario, ScriptLine } from '../../protocol.ts'
 import type { RaftOptions } from './options.ts'
 import { electionExtensionScenarios, electionScenarios, staleLeader } from './scenarios/elections.ts'
-import { leaderFaints } from './scenarios/leader-crash.ts'
+import { leaderCrash } from './scenarios/leader-crash.ts'
 import { leaseScenarios } from './scenarios/leases.ts'
 import { logScenarios } from './scenarios/log-repair.ts'
 import { membershipScenarios } from './scenarios/membership-changes.ts'
@@ -14,7 +14,7 @@ import { keyValueWorkload } from './workload.ts'
 
 export const scenarios: readonly Scenario<Raft, RaftOptions>[] = [
   ...electionScenarios,
-  leaderFaints,
+  leaderCrash,
   twoLeaders,
   staleLeader,
   ...logScenarios,

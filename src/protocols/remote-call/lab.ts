@@ -57,7 +57,7 @@ const mutants: readonly Mutant<RemoteCallOptions, RemoteCallDecisions>[] = [
     description: 'A restarted client numbers its queries from 1 again and matches an old reply to a new query.',
     breaks: 'accurate-outcome',
     demonstration: { scenario: 'three-clients', seed: 146, hasRandomFaults: true },
-    decisions: { questionId: (_random, latest) => latest + 1 },
+    decisions: { queryId: (_random, latest) => latest + 1 },
   },
   {
     name: 'testsWithAllCalls',
@@ -152,7 +152,7 @@ export default defineLab({
     pay: 'buy a ticket',
     order: 'order number',
     seat: 'seat',
-    latestQuestionId: 'latest query ID',
+    latestQueryId: 'latest query ID',
     isCurrent: 'up to date',
     recognised: 'duplicate detected',
     timedOut: 'timed out',

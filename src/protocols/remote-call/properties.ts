@@ -72,10 +72,10 @@ export const properties = [
       seats: [] as readonly Seat[],
       orders: new Map() as OpenRequests<number>,
       /** The number of free seats at the time of each query. */
-      questions: new Map() as OpenRequests<number>,
+      queries: new Map() as OpenRequests<number>,
     }),
     check(memory, { peer, node, input, effects }) {
-      const { seatCount, seats, orders, questions } = memory
+      const { seatCount, seats, orders, queries } = memory
       if (node.role === 'server') {
         memory.seats = node.saved.seats
         return (
@@ -84,8 +84,8 @@ export const properties = [
         )
       }
       const left = seatCount - seats.length
-      noteRequest(questions, input, 'seatsLeft', () => left)
-      for (const [leftBefore, outcome] of takeSettled(questions, effects)) {
+      noteRequest(queries, input, 'seatsLeft', () => left)
+      for (const [leftBefore, outcome] of takeSettled(queries, effects)) {
         if (outcome.type !== 'respond') continue
         const { count, isCurrent } = outcome.response as { readonly count: number; readonly isCurrent: boolean }
         if (count < left) return msg('{peer} reported a seat count of {count}, which was too low', { peer, count })

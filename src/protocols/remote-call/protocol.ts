@@ -109,7 +109,7 @@ export interface Client {
   breaker: CircuitBreaker
   /** The cached result of the last successful query. */
   seatsLeft: number | null
-  latestQuestionId: number
+  latestQueryId: number
 }
 
 export type RemoteCallNode = Server | Client
@@ -145,7 +145,7 @@ const remoteCallDecisions = {
   isSoldOut: (free: number, hasSeat: boolean): boolean => free === 0 && !hasSeat,
 
   /** IDs are random, so that a reply to a query from before a crash cannot match a new query. */
-  questionId: (random: Random, _latest: number): number => random.between(0, 2 ** 32),
+  queryId: (random: Random, _latest: number): number => random.between(0, 2 ** 32),
 
   /** The call may have run, so we report an unknown outcome instead of a failure. */
   reportTimeout: (ctx: Pick<Context<RemoteCall>, 'abandon' | 'refuse'>, requestId: RequestId<'pay'>): void =>
@@ -192,7 +192,7 @@ export const remoteCall = defineProtocol({
         calls: new Map(),
         breaker: closed,
         seatsLeft: null,
-        latestQuestionId: 0,
+        latestQueryId: 0,
       }),
 
       onRequest: {
@@ -208,8 +208,8 @@ export const remoteCall = defineProtocol({
         seatsLeft(node, _request, requestId, ctx) {
           if (node.calls.size >= openCallsMax || !ctx.decisions.canCall(node.breaker))
             return respondWithoutServer(node, requestId, ctx)
-          node.latestQuestionId = ctx.decisions.questionId(ctx.random, node.latestQuestionId)
-          const id = `seats.${node.latestQuestionId}`
+          node.latestQueryId = ctx.decisions.queryId(ctx.random, node.latestQueryId)
+          const id = `seats.${node.latestQueryId}`
           call(node, { id, method: 'seatsLeft' }, { type: 'seatsLeft', requestId }, ctx)
         },
       },

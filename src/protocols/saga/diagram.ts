@@ -45,10 +45,10 @@ export const diagram: ProtocolDiagram<Saga, SagaNode, Memory> = {
   },
   draw(moment) {
     const { nodes, messages, memory, text } = moment
-    const agent = nodes.find(({ state }) => state?.role === 'agent')
-    const journeys = agent?.state?.role === 'agent' ? [...agent.state.saved.journeys.values()] : []
+    const orchestrator = nodes.find(({ state }) => state?.role === 'agent')
+    const sagas = orchestrator?.state?.role === 'agent' ? [...orchestrator.state.saved.journeys.values()] : []
     const role = text((moment.options as SagaOptions).coordination === 'choreography' ? 'initiator' : 'agent')
-    const latest = journeys.at(-1)
+    const latest = sagas.at(-1)
     const agentCaption =
       latest === undefined
         ? role
@@ -63,13 +63,13 @@ export const diagram: ProtocolDiagram<Saga, SagaNode, Memory> = {
       statusOf: ({ id }) => (memory.compensated.has(id) ? text('returned') : null),
       ownerOf: state => (state.role === 'company' ? (state.saved.owner?.traveller ?? null) : null),
       progressOf(traveller, parts) {
-        const journey = journeys.find(journey => journey.traveller === traveller)
-        if (journey?.isUndoing) return text('undoing')
-        const isIncomplete = journey === undefined ? isPartOfJourney(traveller) : journey.remaining.length > 0
+        const saga = sagas.find(saga => saga.traveller === traveller)
+        if (saga?.isUndoing) return text('undoing')
+        const isIncomplete = saga === undefined ? isPartOfSaga(traveller) : saga.remaining.length > 0
         return isIncomplete ? text('partly', { parts, all: nodes.length - 1 }) : null
       },
     })
-    const isPartOfJourney = (traveller: string): boolean =>
+    const isPartOfSaga = (traveller: string): boolean =>
       nodes.some(({ state }) => {
         const owner = state?.role === 'company' ? state.saved.owner : null
         return owner?.traveller === traveller && owner.journey !== null

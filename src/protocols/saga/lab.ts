@@ -21,7 +21,7 @@ const mutants: readonly Mutant<SagaOptions, SagaDecisions>[] = [
     description: 'The orchestrator does not compensate for a step that timed out, although it may have committed.',
     breaks: 'eventual-atomicity',
     demonstration: { scenario: 'many-travellers', seed: 35 },
-    decisions: { bookedAfterSilence: booked => booked },
+    decisions: { stepsToCompensate: booked => booked },
   },
   {
     name: 'cancelsOnce',
@@ -57,7 +57,7 @@ const mutants: readonly Mutant<SagaOptions, SagaDecisions>[] = [
   },
 ]
 
-/** A journey is canceled at the agent, and a single booking at the company that made it. */
+/** A saga is canceled at the orchestrator, and a single booking at the service that made it. */
 function travellerToCancel(node: SagaNode): string | undefined {
   if (node.role === 'agent') return [...node.saved.journeys.values()].find(({ isUndoing }) => !isUndoing)?.traveller
   return node.saved.owner?.journey === null ? node.saved.owner.traveller : undefined
@@ -158,7 +158,7 @@ export default defineLab({
     'role.company': 'service',
     saved: 'on disk',
     startCount: 'number of starts',
-    journeyCount: 'sagas since startup',
+    sagaCount: 'sagas since startup',
     journeys: 'saga log',
     remaining: 'remaining steps',
     isUndoing: 'compensating',

@@ -20,8 +20,8 @@ const { safety, safetyAfterStep, liveness, reachabilityAfterStep } = propertiesF
 const ownerOf = (node: SagaNode | undefined) => (node?.role === 'company' ? node.saved.owner : null)
 
 /** The services that hold a booking for this saga. */
-const companiesWith = (journey: number, peers: readonly PeerId[], cluster: ClusterView<SagaNode>) =>
-  peers.filter(peer => ownerOf(cluster.node(peer))?.journey === journey)
+const servicesWith = (saga: number, peers: readonly PeerId[], cluster: ClusterView<SagaNode>) =>
+  peers.filter(peer => ownerOf(cluster.node(peer))?.journey === saga)
 
 export const properties = [
   withNoClientWaiting(
@@ -34,25 +34,25 @@ export const properties = [
       observe: ({ bookings }, event, cluster) => observeBookings(bookings, event, cluster),
       check({ finalPart, bookings }, cluster) {
         const { livenessCore } = cluster
-        const agent = livenessCore.map(peer => cluster.node(peer)!).find(node => node.role === 'agent')
-        if (agent === undefined) return true
+        const orchestrator = livenessCore.map(peer => cluster.node(peer)!).find(node => node.role === 'agent')
+        if (orchestrator === undefined) return true
         // Past the pivot, the orchestrator retries for as long as it takes.
         const mayWait = finalPart !== 'none' && !isFullyConnected(cluster)
         for (const peer of livenessCore) {
           const owner = ownerOf(cluster.node(peer))
           if (owner === null) continue
           const isWanted = [...bookings.values()].some(({ traveller }) => traveller === owner.traveller)
-          const journey = owner.journey === null ? null : agent.saved.journeys.get(owner.journey)
-          const isUnfinished = journey === undefined || journey?.isUndoing || (journey?.remaining.length && !mayWait)
+          const saga = owner.journey === null ? null : orchestrator.saved.journeys.get(owner.journey)
+          const isUnfinished = saga === undefined || saga?.isUndoing || (saga?.remaining.length && !mayWait)
           if (!isWanted || isUnfinished)
             return msg('{peer} kept a booking for {traveller}, whose trip was not completed', {
               peer,
               traveller: owner.traveller,
             })
         }
-        for (const [number, { traveller, booked, isUndoing }] of agent.saved.journeys) {
+        for (const [number, { traveller, booked, isUndoing }] of orchestrator.saved.journeys) {
           const isPossible = booked.every(peer => livenessCore.includes(peer))
-          if (isPossible && (isUndoing || companiesWith(number, booked, cluster).length < booked.length))
+          if (isPossible && (isUndoing || servicesWith(number, booked, cluster).length < booked.length))
             return msg('{traveller}’s saga was neither completed nor compensated', { traveller })
         }
         return true
@@ -74,11 +74,11 @@ export const properties = [
       const completed = emitted(step.effects, 'completed').map(({ traveller }) => ({
         traveller,
         askedAt: step.peer,
-        companies: roles.in('company', cluster.members),
+        services: roles.in('company', cluster.members),
       }))
-      for (const { traveller, askedAt, companies } of [...promised, ...completed]) {
-        const missing = companies.find(company => {
-          const state = cluster.node(company)
+      for (const { traveller, askedAt, services } of [...promised, ...completed]) {
+        const missing = services.find(service => {
+          const state = cluster.node(service)
           return state !== undefined && ownerOf(state)?.traveller !== traveller
         })
         if (missing === askedAt)
@@ -146,8 +146,8 @@ export const properties = [
     title: 'Early compensation',
     description: 'A compensation arrives before the step that it undoes.',
     before: node => (node.role === 'company' ? node.saved.latestJourney : 0),
-    check: (_memory, { node, input }, _cluster, latestJourney = 0) =>
-      node.role === 'company' && (received(input, 'giveBack')?.message.journey ?? 0) > latestJourney,
+    check: (_memory, { node, input }, _cluster, latestSagaId = 0) =>
+      node.role === 'company' && (received(input, 'giveBack')?.message.journey ?? 0) > latestSagaId,
   }),
 ]
 
@@ -157,7 +157,7 @@ interface Booking {
   readonly traveller: string
   /** The orchestrator for a whole trip, or the service for a single booking. */
   readonly askedAt: PeerId
-  readonly companies: readonly PeerId[]
+  readonly services: readonly PeerId[]
   isPromised: boolean
   /** A cancellation with an unknown outcome may or may not take effect. */
   isCancelling: boolean
@@ -177,9 +177,9 @@ function observeBookings(bookings: ClientBookings, event: ObservedEvent<Saga>, c
         request: { type, traveller },
       },
     } = event
-    const companies = roles.of(askedAt) === 'agent' ? roles.in('company', cluster.members) : [askedAt]
+    const services = roles.of(askedAt) === 'agent' ? roles.in('company', cluster.members) : [askedAt]
     if (type === 'book')
-      bookings.set(requestId, { traveller, askedAt, companies, isPromised: false, isCancelling: false })
+      bookings.set(requestId, { traveller, askedAt, services: services, isPromised: false, isCancelling: false })
     else for (const [, booking] of ownAt(askedAt, traveller)) booking.isCancelling = true
   }
   const step = completedStep(event, cluster)

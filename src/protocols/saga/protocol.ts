@@ -1,5 +1,5 @@
 // A saga runs a long transaction as a series of local ones, each with a compensating transaction (Garcia-Molina &
-// Salem, "Sagas", 1987). Here a saga is a `journey`, the orchestrator is the `agent`, and each service is a `company`.
+// Salem, "Sagas", 1987). The schema calls a saga a `journey`, the orchestrator the `agent`, and a service a `company`.
 
 import {
   assignRoles,
@@ -28,7 +28,7 @@ import {
 } from '../../protocol.ts'
 
 const traveller = textOf(100)
-const companies = list(peer, 1_000)
+const services = list(peer, 1_000)
 
 const schema = {
   messages: {},
@@ -37,7 +37,7 @@ const schema = {
      * One step. It is idempotent: the reply says whether this saga holds the booking. With choreography, `next` lists
      * the remaining services, and the reply covers them too.
      */
-    book: { request: { journey: uint, traveller, next: companies }, response: bool },
+    book: { request: { journey: uint, traveller, next: services }, response: bool },
     /** The compensation for `book`. The reply is false if the booking is nonrefundable. */
     giveBack: { request: { journey: uint }, response: bool },
   },
@@ -58,7 +58,7 @@ const schema = {
     agent: {
       startCount: uint,
       /** The saga log, keyed by saga ID. */
-      journeys: mapOf(uint, record({ traveller, remaining: companies, booked: companies, isUndoing: bool })),
+      journeys: mapOf(uint, record({ traveller, remaining: services, booked: services, isUndoing: bool })),
     },
     company: {
       /** The current booking, or null if the resource is available. */
@@ -71,22 +71,22 @@ const schema = {
 export type Saga = typeof schema
 
 type Saved<Role> = Extract<Durable<Saga>, { readonly type: Role }>
-type Journey = Saved<'agent'>['journeys'] extends ReadonlyMap<number, infer J> ? J : never
+type SagaRecord = Saved<'agent'>['journeys'] extends ReadonlyMap<number, infer J> ? J : never
 
-interface Agent {
+interface Orchestrator {
   readonly role: 'agent'
   saved: Saved<'agent'>
-  journeyCount: number
+  sagaCount: number
   /** The waiting client of each saga. */
   readonly requestIds: Map<number, RequestId<'book'>>
 }
 
-interface Company {
+interface Service {
   readonly role: 'company'
   saved: Saved<'company'>
 }
 
-export type SagaNode = Agent | Company
+export type SagaNode = Orchestrator | Service
 /**
  * The orchestrator tags each call with its attempt number, starting at 1. A service tags it with the waiting caller.
  */
@@ -113,12 +113,12 @@ const sagaDecisions = {
   isFree: (owner: object | null): boolean => owner === null,
 
   /** A duplicate step, or one that arrives after its compensation, must have no effect. */
-  isNew: (journey: number, latestJourney: number): boolean => journey > latestJourney,
+  isNew: (sagaId: number, latestSagaId: number): boolean => sagaId > latestSagaId,
 
   isComplete: (remaining: readonly PeerId[]): boolean => remaining.length === 0,
 
   /** A step that timed out may have committed, so it needs compensation too. */
-  bookedAfterSilence: (booked: readonly PeerId[], silent: PeerId): readonly PeerId[] => [...booked, silent],
+  stepsToCompensate: (booked: readonly PeerId[], silent: PeerId): readonly PeerId[] => [...booked, silent],
 
   /** We retry a compensation until the service replies or leaves the cluster. */
   mustRetry: (response: boolean | null, isMember: boolean): boolean => response === null && isMember,
@@ -126,9 +126,9 @@ const sagaDecisions = {
 export type SagaDecisions = typeof sagaDecisions
 
 /** Each restart begins a new range of saga IDs, so they keep increasing. */
-const journeysPerStartMax = 1_000_000
+const sagasPerStartMax = 1_000_000
 /** Each service has one resource, so additional sagas would only fail. */
-const journeysMax = 5
+const sagasMax = 5
 
 export const saga = defineProtocol({
   name: 'saga',
@@ -141,33 +141,31 @@ export const saga = defineProtocol({
       start(ctx, durable = { type: 'agent', startCount: 0, journeys: new Map() }) {
         const saved = { ...durable, startCount: durable.startCount + 1 }
         ctx.save(saved)
-        const node: Agent = { role: 'agent', saved, journeyCount: 0, requestIds: new Map() }
+        const node: Orchestrator = { role: 'agent', saved, sagaCount: 0, requestIds: new Map() }
         // Resume every unfinished saga. We sort them because a saved map does not keep its order.
         for (const [number, { remaining, isUndoing }] of [...saved.journeys].sort(([left], [right]) => left - right)) {
-          if (isUndoing) giveBack(node, number, ctx)
-          else if (remaining.length > 0) bookNext(node, number, ctx)
+          if (isUndoing) compensate(node, number, ctx)
+          else if (remaining.length > 0) runNextStep(node, number, ctx)
         }
         return node
       },
 
       onRequest: {
         book(node, { traveller }, requestId, ctx) {
-          const companies = inOrder(roles.in('company', ctx.peers), ctx)
-          if (companies.length === 0) return ctx.refuse(requestId, 'there are no companies')
-          if (node.saved.journeys.size === journeysMax) return ctx.refuse(requestId, 'too many journeys')
-          const journey = node.saved.startCount * journeysPerStartMax + node.journeyCount++
-          node.requestIds.set(journey, requestId)
-          save(node, journey, { traveller, remaining: companies, booked: [], isUndoing: false }, ctx)
-          bookNext(node, journey, ctx)
+          const services = inOrder(roles.in('company', ctx.peers), ctx)
+          if (services.length === 0) return ctx.refuse(requestId, 'there are no companies')
+          if (node.saved.journeys.size === sagasMax) return ctx.refuse(requestId, 'too many journeys')
+          const sagaId = node.saved.startCount * sagasPerStartMax + node.sagaCount++
+          node.requestIds.set(sagaId, requestId)
+          save(node, sagaId, { traveller, remaining: services, booked: [], isUndoing: false }, ctx)
+          runNextStep(node, sagaId, ctx)
         },
 
         cancel(node, { traveller }, requestId, ctx) {
-          const own = [...node.saved.journeys].filter(
-            ([, journey]) => journey.traveller === traveller && !journey.isUndoing,
-          )
-          if (own.some(([, journey]) => isPastPivot(journey, ctx)))
+          const own = [...node.saved.journeys].filter(([, saga]) => saga.traveller === traveller && !saga.isUndoing)
+          if (own.some(([, saga]) => isPastPivot(saga, ctx)))
             return ctx.refuse(requestId, 'the flight is paid for good')
-          for (const [number, journey] of own) undo(node, number, journey, ctx)
+          for (const [number, saga] of own) undo(node, number, saga, ctx)
           ctx.respond(requestId, undefined)
         },
       },
@@ -175,29 +173,24 @@ export const saga = defineProtocol({
       onReply: {
         book(node, isBooked, { peer, request, operation }, ctx) {
           const attempt = operation as number
-          const journey = node.saved.journeys.get(request.journey)
-          if (journey === undefined || journey.isUndoing) return // The client has canceled the saga.
+          const saga = node.saved.journeys.get(request.journey)
+          if (saga === undefined || saga.isUndoing) return // The client has canceled the saga.
           const isLeft = !ctx.peers.includes(peer)
-          if (isBooked === null && !isLeft && (attempt < ctx.options.attemptsMax || isPastPivot(journey, ctx)))
+          if (isBooked === null && !isLeft && (attempt < ctx.options.attemptsMax || isPastPivot(saga, ctx)))
             return ctx.call(peer, { ...request, type: 'book' }, attempt + 1)
-          if (isBooked === null) return undo(node, request.journey, journey, ctx)
-          if (!isBooked) return undo(node, request.journey, { ...journey, remaining: [] }, ctx)
-          const remaining = journey.remaining.slice(1 + request.next.length)
-          save(
-            node,
-            request.journey,
-            { ...journey, remaining, booked: [...journey.booked, peer, ...request.next] },
-            ctx,
-          )
-          bookNext(node, request.journey, ctx)
+          if (isBooked === null) return undo(node, request.journey, saga, ctx)
+          if (!isBooked) return undo(node, request.journey, { ...saga, remaining: [] }, ctx)
+          const remaining = saga.remaining.slice(1 + request.next.length)
+          save(node, request.journey, { ...saga, remaining, booked: [...saga.booked, peer, ...request.next] }, ctx)
+          runNextStep(node, request.journey, ctx)
         },
 
         giveBack(node, response, { peer, request }, ctx) {
-          const journey = node.saved.journeys.get(request.journey)
-          if (journey === undefined) return
+          const saga = node.saved.journeys.get(request.journey)
+          if (saga === undefined) return
           if (ctx.decisions.mustRetry(response, ctx.peers.includes(peer)))
             return ctx.call(peer, { ...request, type: 'giveBack' })
-          save(node, request.journey, { ...journey, booked: journey.booked.filter(other => other !== peer) }, ctx)
+          save(node, request.journey, { ...saga, booked: saga.booked.filter(other => other !== peer) }, ctx)
           endIfUndone(node, request.journey, ctx)
         },
       },
@@ -207,23 +200,23 @@ export const saga = defineProtocol({
       start: (_ctx, saved = { type: 'company', owner: null, latestJourney: 0 }) => ({ role: 'company', saved }),
 
       onCall: {
-        book(node, { journey, traveller, next }, caller, ctx) {
-          if (ctx.decisions.isNew(journey, node.saved.latestJourney)) {
+        book(node, { journey: sagaId, traveller, next }, caller, ctx) {
+          if (ctx.decisions.isNew(sagaId, node.saved.latestJourney)) {
             const isFree = ctx.decisions.isFree(node.saved.owner)
-            change(node, { latestJourney: journey, ...(isFree && { owner: { traveller, journey } }) }, ctx)
+            change(node, { latestJourney: sagaId, ...(isFree && { owner: { traveller, journey: sagaId } }) }, ctx)
             if (isFree) ctx.emit({ type: 'booked', traveller })
           }
-          const isBooked = node.saved.owner?.journey === journey
-          const [company, ...others] = next
-          if (!isBooked || company === undefined) ctx.reply(caller, isBooked)
-          else ctx.call(company, { type: 'book', journey, traveller, next: others }, caller)
+          const isBooked = node.saved.owner?.journey === sagaId
+          const [service, ...others] = next
+          if (!isBooked || service === undefined) ctx.reply(caller, isBooked)
+          else ctx.call(service, { type: 'book', journey: sagaId, traveller, next: others }, caller)
         },
 
-        giveBack(node, { journey }, caller, ctx) {
-          const { owner, latestJourney } = node.saved
-          const isOwner = owner?.journey === journey
+        giveBack(node, { journey: sagaId }, caller, ctx) {
+          const { owner, latestJourney: latestSagaId } = node.saved
+          const isOwner = owner?.journey === sagaId
           if (isOwner && isFinal(ctx.self, ctx)) return ctx.reply(caller, false)
-          change(node, { latestJourney: Math.max(latestJourney, journey), ...(isOwner && { owner: null }) }, ctx)
+          change(node, { latestJourney: Math.max(latestSagaId, sagaId), ...(isOwner && { owner: null }) }, ctx)
           if (isOwner) ctx.emit({ type: 'returned', traveller: owner.traveller })
           ctx.reply(caller, true)
         },
@@ -231,10 +224,10 @@ export const saga = defineProtocol({
 
       onReply: {
         /** Choreography: if a later step fails, we compensate for ours and then pass the failure back. */
-        book(node, isBooked, { request: { journey }, operation: caller }, ctx) {
+        book(node, isBooked, { request: { journey: sagaId }, operation: caller }, ctx) {
           if (isBooked === null) return // The initiator will retry, or compensate everywhere.
           const { owner } = node.saved
-          if (!isBooked && owner?.journey === journey) {
+          if (!isBooked && owner?.journey === sagaId) {
             change(node, { owner: null }, ctx)
             ctx.emit({ type: 'returned', traveller: owner.traveller })
           }
@@ -267,67 +260,67 @@ export const saga = defineProtocol({
 const isFinal = (peer: PeerId, ctx: SagaContext): boolean => ctx.options.finalPart !== 'none' && peer === flight
 
 /** The services whose steps may be in progress. */
-const askedFor = ({ remaining }: Journey, ctx: SagaContext) =>
+const askedFor = ({ remaining }: SagaRecord, ctx: SagaContext) =>
   ctx.options.coordination === 'choreography' ? remaining : remaining.slice(0, 1)
 
 /** Once the pivot may have run, neither a timeout nor the client can abort the saga. Only a failed step can. */
-const isPastPivot = (journey: Journey, ctx: SagaContext): boolean =>
-  [...journey.booked, ...askedFor(journey, ctx)].some(peer => isFinal(peer, ctx))
+const isPastPivot = (saga: SagaRecord, ctx: SagaContext): boolean =>
+  [...saga.booked, ...askedFor(saga, ctx)].some(peer => isFinal(peer, ctx))
 
-function bookNext(node: Agent, number: number, ctx: SagaContext): void {
+function runNextStep(node: Orchestrator, number: number, ctx: SagaContext): void {
   const { traveller, remaining } = node.saved.journeys.get(number)!
   if (!ctx.decisions.isComplete(remaining)) {
-    const [company, ...others] = remaining
+    const [service, ...others] = remaining
     const next = ctx.options.coordination === 'choreography' ? others : []
-    return ctx.call(company!, { type: 'book', journey: number, traveller, next }, 1)
+    return ctx.call(service!, { type: 'book', journey: number, traveller, next }, 1)
   }
   ctx.emit({ type: 'completed', traveller })
   respond(node, number, true, ctx)
 }
 
 /** Aborts the saga. The client is told right away, before the compensations finish. */
-function undo(node: Agent, number: number, journey: Journey, ctx: SagaContext): void {
-  const perhapsBooked = askedFor(journey, ctx).reduce(ctx.decisions.bookedAfterSilence, journey.booked)
-  save(node, number, { ...journey, remaining: [], booked: perhapsBooked, isUndoing: true }, ctx)
+function undo(node: Orchestrator, number: number, saga: SagaRecord, ctx: SagaContext): void {
+  const possiblyCommitted = askedFor(saga, ctx).reduce(ctx.decisions.stepsToCompensate, saga.booked)
+  save(node, number, { ...saga, remaining: [], booked: possiblyCommitted, isUndoing: true }, ctx)
   respond(node, number, false, ctx)
-  giveBack(node, number, ctx)
+  compensate(node, number, ctx)
 }
 
 /** The steps are independent, so we compensate in parallel and an unresponsive service cannot delay the others. */
-function giveBack(node: Agent, journey: number, ctx: SagaContext): void {
-  for (const peer of node.saved.journeys.get(journey)!.booked) ctx.call(peer, { type: 'giveBack', journey })
-  endIfUndone(node, journey, ctx)
+function compensate(node: Orchestrator, sagaId: number, ctx: SagaContext): void {
+  for (const peer of node.saved.journeys.get(sagaId)!.booked) ctx.call(peer, { type: 'giveBack', journey: sagaId })
+  endIfUndone(node, sagaId, ctx)
 }
 
-function endIfUndone(node: Agent, number: number, ctx: SagaContext): void {
+function endIfUndone(node: Orchestrator, number: number, ctx: SagaContext): void {
   const { traveller, booked } = node.saved.journeys.get(number)!
   if (booked.length > 0) return
   save(node, number, null, ctx)
   ctx.emit({ type: 'undone', traveller })
 }
 
-function respond(node: Agent, journey: number, isBooked: boolean, ctx: SagaContext): void {
-  const requestId = node.requestIds.get(journey)
+function respond(node: Orchestrator, sagaId: number, isBooked: boolean, ctx: SagaContext): void {
+  const requestId = node.requestIds.get(sagaId)
   if (requestId === undefined) return
-  node.requestIds.delete(journey)
+  node.requestIds.delete(sagaId)
   ctx.respond(requestId, isBooked)
 }
 
-function save(node: Agent, number: number, journey: Journey | null, ctx: SagaContext): void {
-  const journeys = new Map(node.saved.journeys)
-  if (journey === null) journeys.delete(number)
-  else journeys.set(number, journey)
-  node.saved = { ...node.saved, journeys }
+function save(node: Orchestrator, number: number, saga: SagaRecord | null, ctx: SagaContext): void {
+  const sagas = new Map(node.saved.journeys)
+  if (saga === null) sagas.delete(number)
+  else sagas.set(number, saga)
+  node.saved = { ...node.saved, journeys: sagas }
   ctx.save(node.saved)
 }
 
-function change(node: Company, changes: Partial<Saved<'company'>>, ctx: SagaContext): void {
+function change(node: Service, changes: Partial<Saved<'company'>>, ctx: SagaContext): void {
   node.saved = { ...node.saved, ...changes }
   ctx.save(node.saved)
 }
 
 /** With the pivot last, every step that precedes a failure can be compensated. */
-function inOrder(companies: readonly PeerId[], ctx: SagaContext): readonly PeerId[] {
-  if (ctx.options.finalPart !== 'last') return companies
-  return [...companies.filter(peer => peer !== flight), ...companies.filter(peer => peer === flight)]
+function inOrder(services: readonly PeerId[], ctx: SagaContext): readonly PeerId[] {
+  if (ctx.options.finalPart !== 'last') return services
+  return [...services.filter(peer => peer !== flight), ...services.filter(peer => peer === flight)]
 }

@@ -3,9 +3,9 @@
 import { healthyNetwork, networkLatency, peerId, type Scenario, type Workload } from '../../protocol.ts'
 import type { Saga, SagaOptions } from './protocol.ts'
 
-const [agent, flight, hotel, car] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
-const journey = { nodeCount: 4, network: networkLatency(30, 50), saveMs: [5, 5] } as const
-const bookAt = (atMs: number, node: typeof agent, traveller: string) =>
+const [orchestrator, flight, hotel, car] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
+const saga = { nodeCount: 4, network: networkLatency(30, 50), saveMs: [5, 5] } as const
+const bookAt = (atMs: number, node: typeof orchestrator, traveller: string) =>
   ({ atMs, node, request: { type: 'book', traveller } }) as const
 
 /** Each client books a trip, or sometimes a single service, and then cancels it to make room for the next. */
@@ -33,16 +33,16 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     title: 'Normal case',
     description:
       'Lena asks the orchestrator, n1, for a flight (n2), a hotel (n3) and a car (n4). All three are available, and nothing fails.',
-    ...journey,
+    ...saga,
     durationMs: 1_000,
-    script: [bookAt(100, agent, 'Lena')],
+    script: [bookAt(100, orchestrator, 'Lena')],
     keyMoments: [
       {
         name: 'step-logged',
         title: 'Saga log',
         caption:
           '{n2} has committed the flight. {n1} logs that step before it starts the next, so that it can resume the saga after a crash.',
-        when: { node: agent, receives: 'bookReply' },
+        when: { node: orchestrator, receives: 'bookReply' },
       },
       {
         name: 'all-steps-done',
@@ -60,12 +60,16 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     isOpening: true,
     description:
       'Lena asks the orchestrator, n1, for a flight (n2), a hotel (n3) and a car (n4). The orchestrator will crash partway through the saga.',
-    ...journey,
+    ...saga,
     durationMs: 8_000,
-    script: [bookAt(100, agent, 'Lena'), bookAt(2_000, car, 'Tom')],
+    script: [bookAt(100, orchestrator, 'Lena'), bookAt(2_000, car, 'Tom')],
     triggeredFaults: [
-      { when: { node: hotel, emits: 'booked' }, fault: () => ({ type: 'crash', node: agent, disk: 'synced' }) },
-      { when: { node: hotel, emits: 'booked' }, afterMs: 6_000, fault: () => ({ type: 'restart', node: agent }) },
+      { when: { node: hotel, emits: 'booked' }, fault: () => ({ type: 'crash', node: orchestrator, disk: 'synced' }) },
+      {
+        when: { node: hotel, emits: 'booked' },
+        afterMs: 6_000,
+        fault: () => ({ type: 'restart', node: orchestrator }),
+      },
     ],
     keyMoments: [
       {
@@ -95,7 +99,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         title: 'Step fails',
         caption:
           '{n1} restarts and resumes from its log. Repeating the hotel step is harmless, but the car step fails, so the saga must be aborted.',
-        when: { node: agent, receives: 'bookReply', fields: { response: false } },
+        when: { node: orchestrator, receives: 'bookReply', fields: { response: false } },
       },
       {
         name: 'taken-back',
@@ -112,11 +116,11 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     title: 'Lost reply',
     description:
       'The orchestrator books a trip for Lena. The hotel (n3) will commit its step, but its replies will be lost.',
-    ...journey,
+    ...saga,
     durationMs: 4_000,
-    script: [bookAt(100, agent, 'Lena'), { atMs: 2_000, fault: { type: 'heal' } }],
+    script: [bookAt(100, orchestrator, 'Lena'), { atMs: 2_000, fault: { type: 'heal' } }],
     triggeredFaults: [
-      { when: { node: flight, emits: 'booked' }, fault: () => ({ type: 'cut', from: hotel, to: agent }) },
+      { when: { node: flight, emits: 'booked' }, fault: () => ({ type: 'cut', from: hotel, to: orchestrator }) },
     ],
     keyMoments: [
       {
@@ -148,18 +152,18 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     title: 'Compensation arrives first',
     description:
       'The orchestrator books a trip for Lena. Its requests to the car service (n4) will be delayed long enough for their compensation to overtake them.',
-    ...journey,
+    ...saga,
     durationMs: 4_000,
-    script: [bookAt(100, agent, 'Lena')],
+    script: [bookAt(100, orchestrator, 'Lena')],
     triggeredFaults: [
       {
         when: { node: flight, emits: 'booked' },
-        fault: () => ({ type: 'delay', from: agent, to: car, lowMs: 2_500, highMs: 2_500 }),
+        fault: () => ({ type: 'delay', from: orchestrator, to: car, lowMs: 2_500, highMs: 2_500 }),
       },
       {
         when: { node: hotel, emits: 'booked' },
         afterMs: 800,
-        fault: () => ({ type: 'delay', from: agent, to: car, lowMs: 30, highMs: 30 }),
+        fault: () => ({ type: 'delay', from: orchestrator, to: car, lowMs: 30, highMs: 30 }),
       },
     ],
     keyMoments: [
@@ -185,9 +189,9 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     title: 'Failed step and compensation',
     description:
       'Tom books the only car directly from n4. Lena then asks the orchestrator for a flight, a hotel and a car, in that order.',
-    ...journey,
+    ...saga,
     durationMs: 2_000,
-    script: [bookAt(100, car, 'Tom'), bookAt(500, agent, 'Lena')],
+    script: [bookAt(100, car, 'Tom'), bookAt(500, orchestrator, 'Lena')],
     keyMoments: [
       {
         name: 'car-says-no',
@@ -211,11 +215,11 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     title: 'Irreversible step first',
     description:
       'Lena’s flight is nonrefundable, and the saga books it first. Tom gets the only car before her saga starts.',
-    ...journey,
+    ...saga,
     durationMs: 2_000,
     options: { finalPart: 'first' },
     breaks: ['eventual-atomicity'],
-    script: [bookAt(100, car, 'Tom'), bookAt(500, agent, 'Lena')],
+    script: [bookAt(100, car, 'Tom'), bookAt(500, orchestrator, 'Lena')],
     keyMoments: [
       {
         name: 'no-money-back',
@@ -232,10 +236,10 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     title: 'Irreversible step last (pivot)',
     description:
       'Lena’s flight is nonrefundable, so the saga books it last. Tom gets the only car before her saga starts.',
-    ...journey,
+    ...saga,
     durationMs: 2_000,
     options: { finalPart: 'last' },
-    script: [bookAt(100, car, 'Tom'), bookAt(500, agent, 'Lena')],
+    script: [bookAt(100, car, 'Tom'), bookAt(500, orchestrator, 'Lena')],
     keyMoments: [
       {
         name: 'flight-not-booked',
@@ -252,10 +256,10 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     title: 'Choreography',
     description:
       'With choreography, n1 only starts Lena’s saga, and each service triggers the next step itself. Tom gets the only car first.',
-    ...journey,
+    ...saga,
     durationMs: 4_000,
     options: { coordination: 'choreography' },
-    script: [bookAt(100, car, 'Tom'), bookAt(600, agent, 'Lena')],
+    script: [bookAt(100, car, 'Tom'), bookAt(600, orchestrator, 'Lena')],
     keyMoments: [
       {
         name: 'passes-it-on',

@@ -38,10 +38,10 @@ export const diagram: ProtocolDiagram<Search, SearchNode, LatestSearch> = {
     for (const effect of effects) {
       if (effect.type !== 'send') continue
       const { to, message } = effect
-      const isQuestion = message.type === 'query' && message.searcher === latest.searcher && message.key === latest.key
+      const isQuery = message.type === 'query' && message.searcher === latest.searcher && message.key === latest.key
       const isResponse = message.type === 'found' && to === latest.searcher
-      if (isQuestion || isResponse)
-        latest.sent = [...latest.sent, { from: node, to, ttl: isQuestion ? message.hopsLeft : null }]
+      if (isQuery || isResponse)
+        latest.sent = [...latest.sent, { from: node, to, ttl: isQuery ? message.hopsLeft : null }]
     }
   },
 

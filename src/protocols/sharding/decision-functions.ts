@@ -50,7 +50,7 @@ export const shardingDecisions = {
   profilesToFetch: (unjoinedPhotos: readonly string[]): readonly string[] => [...new Set(unjoinedPhotos.map(userOf))],
 
   /** A denormalized profile has a copy in each of its user's photos, and an update must reach all of them. */
-  photosToUpdate: (photos: readonly string[], user: string): readonly string[] =>
-    photos.filter(photo => userOf(photo) === user),
+  photosToUpdate: (keys: readonly string[], user: string): readonly string[] =>
+    keys.filter(key => userOf(key) === user),
 }
 export type ShardingDecisions = typeof shardingDecisions

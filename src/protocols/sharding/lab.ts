@@ -9,7 +9,7 @@ import { partitionings } from './partitioning.ts'
 import { properties } from './properties.ts'
 import { sharding } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
-import { photosMax } from './schemas.ts'
+import { keysMax } from './schemas.ts'
 import { tableProperties } from './table-properties.ts'
 import { isAboutJoins, isAboutKeys } from './table-scenarios.ts'
 import { layouts } from './tables.ts'
@@ -232,14 +232,14 @@ export default defineLab({
     partitioning: partitionings,
     copies: [1, 2],
     cachedMax: [0, 0, 4],
-    capacity: [photosMax, photosMax, photosMax, photosMax, 12],
+    capacity: [keysMax, keysMax, keysMax, keysMax, 12],
     layout: ['keyValue', ...layouts],
   },
   variedScenarios: ['album', 'album', 'tables'],
   propertiesGivenUpBy: ({ partitioning, capacity }) => [
     ...(partitioning === 'ring' || partitioning === 'slots' ? [] : ['minimal-movement']),
     // Keys and updates that are destined for a full server stay where they are.
-    ...(capacity < photosMax ? ['placement-converges', 'no-lost-updates'] : []),
+    ...(capacity < keysMax ? ['placement-converges', 'no-lost-updates'] : []),
   ],
   displayNames: {
     // Calls

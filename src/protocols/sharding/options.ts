@@ -2,7 +2,7 @@
 
 import { enumOf, intBetween, protocolOptions } from '../../protocol.ts'
 import { partitionings } from './partitioning.ts'
-import { photosMax } from './schemas.ts'
+import { keysMax } from './schemas.ts'
 import { layouts } from './tables.ts'
 
 export const options = protocolOptions({
@@ -12,7 +12,7 @@ export const options = protocolOptions({
   /** The number of ring positions per server. */
   virtualNodes: [intBetween(1, 64), 12],
   /** The most keys that a server can store. */
-  capacity: [intBetween(1, photosMax), photosMax],
+  capacity: [intBetween(1, keysMax), keysMax],
   copies: [intBetween(1, 8), 1],
   /** The size of each server's LRU cache of keys from other shards. */
   cachedMax: [intBetween(0, 20), 0],

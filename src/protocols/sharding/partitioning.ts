@@ -15,7 +15,7 @@ export interface PartitioningOptions {
 }
 
 /** Returns a key's owners in order of preference. */
-export type Partitioner = (photo: string, members: readonly PeerId[]) => readonly PeerId[]
+export type Partitioner = (key: string, members: readonly PeerId[]) => readonly PeerId[]
 
 /** Memoized, so that the properties do not rebuild the ring or table for every key. */
 export const partitionerOf = memoized(createPartitioner)
@@ -30,13 +30,13 @@ function createPartitioner({
   const ringOf = memoized((members: readonly PeerId[]) => members.flatMap(member => pointsOf(member, virtualNodes)))
   const tableOf = memoized((members: readonly PeerId[]) => maglevTable(members.map(maglevBackendOf), maglevTableSize))
   const orders: Readonly<Record<Partitioning, Partitioner>> = {
-    remainder: (photo, members) => from(positionOf(photo) % members.length, members),
-    ring: (photo, members) => membersAfter(ringOf(members), positionOf(photo)),
-    slots: (photo, members) => membersBySlot(BigInt(slotOf(photo)), members),
-    maglev: (photo, members) => [...new Set(from(positionOf(photo) % maglevTableSize, tableOf(members)))],
-    alphabet: (photo, members) => from(Math.floor(alphabeticalPlace(photo) * members.length), members),
+    remainder: (key, members) => from(positionOf(key) % members.length, members),
+    ring: (key, members) => membersAfter(ringOf(members), positionOf(key)),
+    slots: (key, members) => membersBySlot(BigInt(slotOf(key)), members),
+    maglev: (key, members) => [...new Set(from(positionOf(key) % maglevTableSize, tableOf(members)))],
+    alphabet: (key, members) => from(Math.floor(alphabeticalPlace(key) * members.length), members),
   }
-  return (photo, members) => orders[partitioning](shardKeyOf(photo, layout), members).slice(0, copies)
+  return (key, members) => orders[partitioning](shardKeyOf(key, layout), members).slice(0, copies)
 }
 
 /** As in Redis Cluster: CRC16 of the key, or of its part in braces, so that related keys can be kept together. */
@@ -103,10 +103,8 @@ function membersBySlot(slot: bigint, members: readonly PeerId[]): readonly PeerI
 }
 
 /** Returns the sorted keys in a range, ignoring case in the bounds check. */
-export const namesBetween = (photos: Iterable<string>, first: string, last: string): readonly string[] =>
-  [...photos]
-    .filter(photo => photo.toLowerCase() >= first.toLowerCase() && photo.toLowerCase() <= last.toLowerCase())
-    .sort()
+export const namesBetween = (keys: Iterable<string>, first: string, last: string): readonly string[] =>
+  [...keys].filter(key => key.toLowerCase() >= first.toLowerCase() && key.toLowerCase() <= last.toLowerCase()).sort()
 
 /** Maps a key's first two letters to a number from 0 to 1. */
 function alphabeticalPlace(name: string): number {

@@ -55,19 +55,19 @@ export const properties = [
         if (request.type === 'browse')
           expected.set(
             requestId,
-            [...saved.keys()].filter(photo => isBetween(photo, request)),
+            [...saved.keys()].filter(key => isBetween(key, request)),
           )
       }
       observeUploads(memory, step)
       for (const effect of effects) {
         if (!('requestId' in effect)) continue
-        const photos = expected.get(effect.requestId)
+        const keys = expected.get(effect.requestId)
         expected.delete(effect.requestId)
-        if (effect.type !== 'respond' || photos === undefined) continue
+        if (effect.type !== 'respond' || keys === undefined) continue
         const response = effect.response as ReadResponse
         if (response.server === null)
-          return msg('key {looked} was acknowledged, but a read did not find it', { looked: String(photos[0]) })
-        const missing = photos.find(photo => response.photos?.includes(photo) === false)
+          return msg('key {looked} was acknowledged, but a read did not find it', { looked: String(keys[0]) })
+        const missing = keys.find(key => response.photos?.includes(key) === false)
         if (missing !== undefined)
           return msg('key {missing} was acknowledged, but {peer}’s range query omitted it', { missing, peer })
       }
@@ -86,20 +86,20 @@ export const properties = [
         const members = cluster.members.toSorted(compareMembers)
         const ownersOf = partitionerOf(options)
         const running = cluster.livenessCore.map(peer => [peer, cluster.node(peer)!] as const)
-        const lost = [...uploaded.keys()].find(photo => running.every(([, { saved }]) => !saved.photos.has(photo)))
+        const lost = [...uploaded.keys()].find(key => running.every(([, { saved }]) => !saved.photos.has(key)))
         if (lost !== undefined && isFullyConnected(cluster))
           return msg('key {lost} was acknowledged and then lost', { lost })
         for (const [peer, { saved }] of running) {
-          for (const photo of saved.photos.keys()) {
-            const owners = ownersOf(photo, members)
-            const missing = running.find(([other, node]) => owners.includes(other) && !node.saved.photos.has(photo))
+          for (const key of saved.photos.keys()) {
+            const owners = ownersOf(key, members)
+            const missing = running.find(([other, node]) => owners.includes(other) && !node.saved.photos.has(key))
             if (missing !== undefined)
-              return msg('{missing} never received key {photo}', { missing: missing[0], photo })
+              return msg('{missing} never received key {photo}', { missing: missing[0], photo: key })
             const areAllRunning = owners.every(owner => cluster.livenessCore.includes(owner))
             if (areAllRunning && !owners.includes(peer))
               return msg('{peer} kept key {photo}, which belongs to {owners}', {
                 peer,
-                photo,
+                photo: key,
                 owners: String(owners[0]),
               })
           }
@@ -149,22 +149,22 @@ export const properties = [
     check(memory, step) {
       const { peer, node, input, effects } = step
       const { options, received } = memory
-      const versionAt = (server: PeerId, photo: string) => received.get(server)?.get(photo) ?? 0
+      const versionAt = (server: PeerId, key: string) => received.get(server)?.get(key) ?? 0
       if (!received.has(peer)) received.set(peer, new Map())
       if (input.type === 'start' || effects.some(({ type }) => type === 'save'))
-        for (const [photo, version] of node.saved.photos)
-          if (version > versionAt(peer, photo)) received.get(peer)!.set(photo, version)
+        for (const [key, version] of node.saved.photos)
+          if (version > versionAt(peer, key)) received.get(peer)!.set(key, version)
       const acknowledged = observeUploads(memory, step)
       // A denormalized write also waits for its copies, so the row may have gained an owner since it was stored.
       noteRequest(memory.memberCounts, input, 'upload', () => node.members.length)
       const hasGrown = takeSettled(memory.memberCounts, effects).some(([count]) => count < node.members.length)
       if (options.layout === 'denormalized' && hasGrown) return true
-      for (const { photo, version } of acknowledged) {
-        const missing = partitionerOf(options)(photo, node.members).find(owner => versionAt(owner, photo) < version)
+      for (const { photo: key, version } of acknowledged) {
+        const missing = partitionerOf(options)(key, node.members).find(owner => versionAt(owner, key) < version)
         if (missing !== undefined)
           return msg('version {version} of key {photo} was acknowledged before it reached {missing}', {
             version,
-            photo,
+            photo: key,
             missing,
           })
       }
@@ -179,19 +179,19 @@ export const properties = [
     /** `uploaded` holds every version of each key that has been written. */
     memory: () => ({ uploaded: new Map<string, readonly number[]>(), open: new Map<RequestId, Request<Sharding>>() }),
     check({ uploaded, open }, { peer, node, input, effects }) {
-      const add = (photo: string, version: number) => uploaded.set(photo, [...(uploaded.get(photo) ?? []), version])
+      const add = (key: string, version: number) => uploaded.set(key, [...(uploaded.get(key) ?? []), version])
       // A write can reach the disk even if the server crashes before finishing the step.
-      if (input.type === 'start') for (const [photo, version] of node.saved.photos) add(photo, version)
+      if (input.type === 'start') for (const [key, version] of node.saved.photos) add(key, version)
       if (input.type === 'request' && input.request.type === 'upload') add(input.request.photo, input.request.version)
       else if (input.type === 'request') open.set(input.requestId, input.request)
       for (const [request, outcome] of takeSettled(open, effects)) {
         if (outcome.type !== 'respond') continue
-        const { server = null, version, photos = [] } = outcome.response as ReadResponse
-        const shown = request.type === 'look' && server !== null ? [request.photo] : photos
-        const invented = shown.find(photo => !uploaded.get(photo)?.some(one => one === (version ?? one)))
+        const { server = null, version, photos: keys = [] } = outcome.response as ReadResponse
+        const shown = request.type === 'look' && server !== null ? [request.photo] : keys
+        const invented = shown.find(key => !uploaded.get(key)?.some(one => one === (version ?? one)))
         if (invented !== undefined)
           return msg('{peer} returned a version of key {invented} that was never written', { peer, invented })
-        const unwanted = photos.find(photo => request.type === 'browse' && !isBetween(photo, request))
+        const unwanted = keys.find(key => request.type === 'browse' && !isBetween(key, request))
         if (unwanted !== undefined)
           return msg('{peer} returned key {unwanted}, which was outside the range', { peer, unwanted })
       }
@@ -209,13 +209,13 @@ export const properties = [
     check({ saved }, cluster) {
       if (!isFullyConnected(cluster)) return true // The update may be on an unreachable server.
       for (const peer of cluster.members)
-        for (const [photo, version] of cluster.node(peer)!.saved.photos)
-          if (version < (saved.get(photo) ?? 0))
+        for (const [key, version] of cluster.node(peer)!.saved.photos)
+          if (version < (saved.get(key) ?? 0))
             return msg('{peer} kept version {version} of key {photo} after version {saved} was acknowledged', {
               peer,
               version,
-              photo,
-              saved: String(saved.get(photo)),
+              photo: key,
+              saved: String(saved.get(key)),
             })
       return true
     },
@@ -229,8 +229,8 @@ export const properties = [
       if (event.type !== 'fault' || event.fault.type !== 'crash') return false
       const { node: crashed } = event.fault
       const others = cluster.members.filter(peer => peer !== crashed).map(peer => cluster.node(peer))
-      const photos = [...(cluster.node(crashed)?.saved.photos.keys() ?? [])]
-      return photos.some(photo => !others.some(node => node?.saved.photos.has(photo)))
+      const keys = [...(cluster.node(crashed)?.saved.photos.keys() ?? [])]
+      return keys.some(key => !others.some(node => node?.saved.photos.has(key)))
     },
   }),
 ]
@@ -251,10 +251,10 @@ export function observeUploads(
 ): readonly Upload[] {
   noteRequest(open, input, 'upload', request => request)
   const confirmed = takeSettled(open, effects).flatMap(([upload, { type }]) => (type === 'respond' ? [upload] : []))
-  for (const { photo, version } of confirmed) saved.set(photo, Math.max(version, saved.get(photo) ?? 0))
+  for (const { photo: key, version } of confirmed) saved.set(key, Math.max(version, saved.get(key) ?? 0))
   return confirmed
 }
 
 /** Written independently of the protocol's comparison, so that the two cannot share a bug. */
-export const isBetween = (photo: string, { first, last }: { readonly first: string; readonly last: string }): boolean =>
-  !(photo.toLowerCase() < first.toLowerCase() || last.toLowerCase() < photo.toLowerCase())
+export const isBetween = (key: string, { first, last }: { readonly first: string; readonly last: string }): boolean =>
+  !(key.toLowerCase() < first.toLowerCase() || last.toLowerCase() < key.toLowerCase())

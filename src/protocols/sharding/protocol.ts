@@ -6,7 +6,7 @@ import { type CallContext, type Durable, defineProtocol, type PeerId, type Reque
 import { type ShardingDecisions, shardingDecisions } from './decision-functions.ts'
 import { options, type ShardingOptions } from './options.ts'
 import { namesBetween, type Partitioner, partitionerOf } from './partitioning.ts'
-import { photosMax, type Sharding, schema } from './schemas.ts'
+import { keysMax, type Sharding, schema } from './schemas.ts'
 import {
   newOperation,
   nextRound,
@@ -25,7 +25,7 @@ export interface ShardingNode {
   readonly missingCopies: Map<string, ReadonlySet<PeerId>>
   /** For each key, the writes that are waiting for those acknowledgments. */
   readonly uploads: Map<string, readonly RequestId[]>
-  readonly browsing: Map<RequestId, Browsing>
+  readonly browsing: Map<RequestId, RangeQuery>
   /** The requests that take several rounds of reads, writes and scans. */
   readonly operations: Map<RequestId, Operation>
   /** The latest member count for which we know that migration has finished. */
@@ -34,7 +34,7 @@ export interface ShardingNode {
   readonly cache: Map<string, number>
 }
 
-interface Browsing {
+interface RangeQuery {
   /**
    * During a migration, we scan all servers and then the owners. A key that the first round missed has reached its
    * owner by then.
@@ -101,20 +101,20 @@ export const sharding = defineProtocol({
       if (ctx.options.layout === 'denormalized') begin(node, { ...request, type: 'upload' }, requestId, ctx)
       else write(node, request.photo, request.version, requestId, ctx)
     },
-    look: (node, { photo }, requestId, ctx) => read(node, photo, requestId, ctx),
+    look: (node, { photo: key }, requestId, ctx) => read(node, key, requestId, ctx),
     browse: (node, { first, last }, requestId, ctx) => scan(node, { first, last, isJoin: false }, requestId, ctx),
     join: (node, { first, last }, requestId, ctx) => begin(node, { type: 'join', first, last }, requestId, ctx),
   },
 
   onCall: {
-    store(node, { photos, memberCount }, caller, ctx) {
-      const added = isCurrent(memberCount, node, ctx) ? keep(node, photos, ctx) : null
+    store(node, { photos: keys, memberCount }, caller, ctx) {
+      const added = isCurrent(memberCount, node, ctx) ? keep(node, keys, ctx) : null
       if (ctx.decisions.isAcknowledged(added)) ctx.reply(caller, undefined)
       if (added !== null) copyToOwners(node, added, [], ctx) // We are now responsible for the other owners' copies.
     },
 
-    show(node, { photo, memberCount }, caller, ctx) {
-      const version = versionOf(node, photo)
+    show(node, { photo: key, memberCount }, caller, ctx) {
+      const version = versionOf(node, key)
       if (version > 0 || isCurrent(memberCount, node, ctx)) ctx.reply(caller, version)
     },
 
@@ -124,36 +124,41 @@ export const sharding = defineProtocol({
   },
 
   onReply: {
-    store(node, response, { peer, request: { photos, memberCount } }, ctx) {
-      const isNeeded = (photo: string) =>
-        node.missingCopies.get(photo)?.has(peer) === true && ctx.options.ownersOf(photo, node.members).includes(peer)
-      const isConfirmed = (photo: string) =>
+    store(node, response, { peer, request: { photos: keys, memberCount } }, ctx) {
+      const isNeeded = (key: string) =>
+        node.missingCopies.get(key)?.has(peer) === true && ctx.options.ownersOf(key, node.members).includes(peer)
+      const isConfirmed = (key: string) =>
         response !== null &&
         isCurrent(memberCount, node, ctx) &&
-        ctx.decisions.isVersionConfirmed(photos.get(photo)!, versionOf(node, photo))
-      const sent = [...photos.keys()]
-      const unconfirmed = sent.filter(photo => ctx.decisions.isSentAgain(isConfirmed(photo), isNeeded(photo)))
-      if (unconfirmed.length > 0) sendPhotos(node, peer, unconfirmed, ctx)
-      const arrived = sent.filter(photo => !unconfirmed.includes(photo))
-      for (const photo of arrived) {
-        const missing = new Set(node.missingCopies.get(photo))
+        ctx.decisions.isVersionConfirmed(keys.get(key)!, versionOf(node, key))
+      const sent = [...keys.keys()]
+      const unconfirmed = sent.filter(key => ctx.decisions.isSentAgain(isConfirmed(key), isNeeded(key)))
+      if (unconfirmed.length > 0) sendKeys(node, peer, unconfirmed, ctx)
+      const arrived = sent.filter(key => !unconfirmed.includes(key))
+      for (const key of arrived) {
+        const missing = new Set(node.missingCopies.get(key))
         missing.delete(peer)
-        node.missingCopies.set(photo, missing)
+        node.missingCopies.set(key, missing)
       }
       finishCopies(node, arrived, ctx)
     },
 
     show(node, version, { peer, request, operation }, ctx) {
-      const { photo } = request
-      if (ctx.decisions.isCacheable(version)) cache(node, photo, version ?? 0, ctx)
-      const localVersion = versionOf(node, photo)
+      const { photo: key } = request
+      if (ctx.decisions.isCacheable(version)) cache(node, key, version ?? 0, ctx)
+      const localVersion = versionOf(node, key)
       if (!version && ctx.decisions.hasArrivedHere(localVersion))
-        return finish(node, operation.requestId, { type: 'found', photo, server: ctx.self, version: localVersion }, ctx)
+        return finish(
+          node,
+          operation.requestId,
+          { type: 'found', photo: key, server: ctx.self, version: localVersion },
+          ctx,
+        )
       if (!version)
         return askNext(node, request, { ...operation, isSilent: operation.isSilent || version === null }, ctx)
-      if (!ctx.options.ownersOf(photo, node.members).includes(peer))
-        ctx.emit({ type: 'foundElsewhere', photo, server: peer })
-      finish(node, operation.requestId, { type: 'found', photo, server: peer, version }, ctx)
+      if (!ctx.options.ownersOf(key, node.members).includes(peer))
+        ctx.emit({ type: 'foundElsewhere', photo: key, server: peer })
+      finish(node, operation.requestId, { type: 'found', photo: key, server: peer, version }, ctx)
     },
 
     listPart(node, part, { request, operation: requestId }, ctx) {
@@ -170,24 +175,24 @@ export const sharding = defineProtocol({
   },
 })
 
-function write(node: ShardingNode, photo: string, version: number, requestId: RequestId, ctx: ShardingContext): void {
-  if (keep(node, new Map([[photo, version]]), ctx) === null)
+function write(node: ShardingNode, key: string, version: number, requestId: RequestId, ctx: ShardingContext): void {
+  if (keep(node, new Map([[key, version]]), ctx) === null)
     return finish(node, requestId, { type: 'failed', reason: 'there is no room' }, ctx)
-  node.uploads.set(photo, [...(node.uploads.get(photo) ?? []), requestId])
-  copyToOwners(node, [photo], [], ctx)
+  node.uploads.set(key, [...(node.uploads.get(key) ?? []), requestId])
+  copyToOwners(node, [key], [], ctx)
 }
 
-function read(node: ShardingNode, photo: string, requestId: RequestId, ctx: ShardingContext): void {
-  const cached = node.cache.get(photo)
-  if (cached !== undefined) cache(node, photo, cached, ctx)
-  const version = cached ?? versionOf(node, photo)
+function read(node: ShardingNode, key: string, requestId: RequestId, ctx: ShardingContext): void {
+  const cached = node.cache.get(key)
+  if (cached !== undefined) cache(node, key, cached, ctx)
+  const version = cached ?? versionOf(node, key)
   if (cached !== undefined || version > 0)
-    return finish(node, requestId, { type: 'found', photo, server: ctx.self, version }, ctx)
-  const owners = ctx.random.shuffle(ctx.options.ownersOf(photo, node.members).filter(owner => owner !== ctx.self))
+    return finish(node, requestId, { type: 'found', photo: key, server: ctx.self, version }, ctx)
+  const owners = ctx.random.shuffle(ctx.options.ownersOf(key, node.members).filter(owner => owner !== ctx.self))
   const others = node.members.filter(peer => peer !== ctx.self && !owners.includes(peer))
   askNext(
     node,
-    { photo, memberCount: node.members.length },
+    { photo: key, memberCount: node.members.length },
     { requestId, others: ctx.decisions.serversToAsk(owners, others), isSilent: false },
     ctx,
   )
@@ -239,52 +244,52 @@ const isCurrent = (memberCount: number, node: ShardingNode, ctx: ShardingContext
   ctx.decisions.isSameVersion(memberCount, node.members.length)
 
 /** Stores newer versions and returns their keys, or null if there is no room. */
-function keep(node: ShardingNode, photos: ReadonlyMap<string, number>, ctx: ShardingContext): string[] | null {
-  const added = [...photos].filter(([photo, version]) => ctx.decisions.isReplaced(versionOf(node, photo), version))
+function keep(node: ShardingNode, keys: ReadonlyMap<string, number>, ctx: ShardingContext): string[] | null {
+  const added = [...keys].filter(([key, version]) => ctx.decisions.isReplaced(versionOf(node, key), version))
   const all = new Map([...node.saved.photos, ...added])
   if (all.size > ctx.options.capacity) return null
-  for (const [photo, version] of photos)
-    if (all.get(photo)! > version) ctx.emit({ type: 'keepsNewer', photo, version: all.get(photo)! })
+  for (const [key, version] of keys)
+    if (all.get(key)! > version) ctx.emit({ type: 'keepsNewer', photo: key, version: all.get(key)! })
   if (added.length > 0) save(node, all, ctx)
-  return added.map(([photo]) => photo)
+  return added.map(([key]) => key)
 }
 
 /** Sends each key to the owners that it has gained. `finishCopies` later deletes the keys that we no longer own. */
 function copyToOwners(
   node: ShardingNode,
-  photos: readonly string[],
+  keys: readonly string[],
   before: readonly PeerId[],
   ctx: ShardingContext,
 ): void {
-  const photosByOwner = new Map<PeerId, string[]>()
-  for (const photo of photos) {
-    const previous = before.length === 0 ? [] : ctx.options.ownersOf(photo, before)
+  const keysByOwner = new Map<PeerId, string[]>()
+  for (const key of keys) {
+    const previous = before.length === 0 ? [] : ctx.options.ownersOf(key, before)
     const added = ctx.options
-      .ownersOf(photo, node.members)
+      .ownersOf(key, node.members)
       .filter(owner => owner !== ctx.self && !previous.includes(owner))
-    node.missingCopies.set(photo, new Set([...(node.missingCopies.get(photo) ?? []), ...added]))
-    for (const owner of added) photosByOwner.set(owner, [...(photosByOwner.get(owner) ?? []), photo])
+    node.missingCopies.set(key, new Set([...(node.missingCopies.get(key) ?? []), ...added]))
+    for (const owner of added) keysByOwner.set(owner, [...(keysByOwner.get(owner) ?? []), key])
   }
-  for (const [owner, photos] of photosByOwner) {
-    sendPhotos(node, owner, photos, ctx)
-    ctx.emit({ type: 'moves', count: photos.length, to: owner })
+  for (const [owner, keys] of keysByOwner) {
+    sendKeys(node, owner, keys, ctx)
+    ctx.emit({ type: 'moves', count: keys.length, to: owner })
   }
-  finishCopies(node, photos, ctx)
+  finishCopies(node, keys, ctx)
 }
 
-function finishCopies(node: ShardingNode, photos: readonly string[], ctx: ShardingContext): void {
+function finishCopies(node: ShardingNode, keys: readonly string[], ctx: ShardingContext): void {
   const deleted: string[] = []
   const written: RequestId[] = []
-  for (const photo of photos) {
-    const missingCount = node.missingCopies.get(photo)?.size ?? 0
-    const isOwner = ctx.options.ownersOf(photo, node.members).includes(ctx.self)
-    if (ctx.decisions.isDeleted(isOwner, missingCount)) deleted.push(photo)
-    if (missingCount === 0) node.missingCopies.delete(photo)
+  for (const key of keys) {
+    const missingCount = node.missingCopies.get(key)?.size ?? 0
+    const isOwner = ctx.options.ownersOf(key, node.members).includes(ctx.self)
+    if (ctx.decisions.isDeleted(isOwner, missingCount)) deleted.push(key)
+    if (missingCount === 0) node.missingCopies.delete(key)
     if (!ctx.decisions.isUploaded(missingCount)) continue
-    written.push(...(node.uploads.get(photo) ?? []))
-    node.uploads.delete(photo)
+    written.push(...(node.uploads.get(key) ?? []))
+    node.uploads.delete(key)
   }
-  if (deleted.length > 0) save(node, new Map([...node.saved.photos].filter(([photo]) => !deleted.includes(photo))), ctx)
+  if (deleted.length > 0) save(node, new Map([...node.saved.photos].filter(([key]) => !deleted.includes(key))), ctx)
   for (const requestId of written) finish(node, requestId, { type: 'written' }, ctx)
 }
 
@@ -301,9 +306,9 @@ function askNext(
   else finish(node, requestId, noAnswer, ctx)
 }
 
-function cache({ cache }: ShardingNode, photo: string, version: number, ctx: ShardingContext): void {
-  cache.delete(photo)
-  cache.set(photo, version)
+function cache({ cache }: ShardingNode, key: string, version: number, ctx: ShardingContext): void {
+  cache.delete(key)
+  cache.set(key, version)
   if (cache.size > ctx.options.cachedMax) cache.delete(cache.keys().next().value!)
 }
 
@@ -322,8 +327,8 @@ function finishRound(node: ShardingNode, range: Range, requestId: RequestId, ctx
   const browsing = node.browsing.get(requestId)!
   if (browsing.isLastRound) {
     node.browsing.delete(requestId)
-    const { photos, joined, askedCount } = browsing
-    return finish(node, requestId, { type: 'scanned', photos, joined, askedCount }, ctx)
+    const { photos: keys, joined, askedCount } = browsing
+    return finish(node, requestId, { type: 'scanned', photos: keys, joined, askedCount }, ctx)
   }
   if (!browsing.isMoving) node.settledCount = range.memberCount
   browsing.isLastRound = true
@@ -339,34 +344,34 @@ function serversWith(first: string, last: string, members: readonly PeerId[], ct
   return members.slice(from, to! + 1)
 }
 
-const versionOf = (node: ShardingNode, photo: string): number => node.saved.photos.get(photo) ?? 0
+const versionOf = (node: ShardingNode, key: string): number => node.saved.photos.get(key) ?? 0
 
-function save(node: ShardingNode, photos: ReadonlyMap<string, number>, ctx: ShardingContext): void {
-  node.saved = { photos }
+function save(node: ShardingNode, keys: ReadonlyMap<string, number>, ctx: ShardingContext): void {
+  node.saved = { photos: keys }
   ctx.save(node.saved)
 }
 
-function sendPhotos(node: ShardingNode, to: PeerId, names: readonly string[], ctx: ShardingContext): void {
-  const photos = new Map([...node.saved.photos].filter(([photo]) => names.includes(photo)))
-  ctx.call(to, { type: 'store', photos, memberCount: node.members.length })
+function sendKeys(node: ShardingNode, to: PeerId, names: readonly string[], ctx: ShardingContext): void {
+  const keys = new Map([...node.saved.photos].filter(([key]) => names.includes(key)))
+  ctx.call(to, { type: 'store', photos: keys, memberCount: node.members.length })
 }
 
 const membersOf = (self: PeerId, peers: Iterable<PeerId>): readonly PeerId[] => [self, ...peers].sort(compareMembers)
 
 function partOf(node: ShardingNode, { first, last, isJoin }: Range, ctx: ShardingContext): Part {
-  const keys = namesBetween(node.saved.photos.keys(), first, last)
-  const photos = ctx.options.layout === 'denormalized' ? keys.filter(key => !isCopy(key)) : keys
+  const inRange = namesBetween(node.saved.photos.keys(), first, last)
+  const keys = ctx.options.layout === 'denormalized' ? inRange.filter(key => !isCopy(key)) : inRange
   const joined = new Map<string, number>()
-  for (const photo of isJoin ? photos.filter(isPhotoRow) : []) {
+  for (const key of isJoin ? keys.filter(isPhotoRow) : []) {
     // The photo has its own copy of the profile, or the profile is on this shard.
-    const version = versionOf(node, copyKeyOf(photo)) || versionOf(node, userOf(photo))
-    if (version > 0) joined.set(photo, version)
+    const version = versionOf(node, copyKeyOf(key)) || versionOf(node, userOf(key))
+    if (version > 0) joined.set(key, version)
   }
-  return { photos, joined, isMoving: node.missingCopies.size > 0 }
+  return { photos: keys, joined, isMoving: node.missingCopies.size > 0 }
 }
 
-function addPart(browsing: Browsing, { photos, joined, isMoving }: Part): void {
-  browsing.photos = [...new Set([...browsing.photos, ...photos])].sort().slice(0, photosMax)
-  for (const [photo, version] of joined) browsing.joined.set(photo, Math.max(version, browsing.joined.get(photo) ?? 0))
+function addPart(browsing: RangeQuery, { photos: keys, joined, isMoving }: Part): void {
+  browsing.photos = [...new Set([...browsing.photos, ...keys])].sort().slice(0, keysMax)
+  for (const [key, version] of joined) browsing.joined.set(key, Math.max(version, browsing.joined.get(key) ?? 0))
   browsing.isMoving ||= isMoving
 }

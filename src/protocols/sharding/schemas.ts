@@ -15,12 +15,12 @@ import {
 } from '../../protocol.ts'
 
 export const photo = textOf(40)
-export const photosMax = 200
-const photos = list(photo, photosMax)
+export const keysMax = 200
+const photos = list(photo, keysMax)
 
 /** The client chooses the version, and the highest one wins. */
 const version = intBetween(1, 1_000)
-const versions = mapOf(photo, version, photosMax)
+const versions = mapOf(photo, version, keysMax)
 /** Zero means that the key was not found. */
 const foundVersion = intBetween(0, 1_000)
 
@@ -52,7 +52,7 @@ export const schema = {
     /** A range query. It returns the matching keys and the number of other servers queried. */
     browse: { request: { first: photo, last: photo }, response: record({ photos, askedCount: uint }) },
     /** Returns each photo in the range with the version of its user's profile. */
-    join: { request: { first: photo, last: photo }, response: mapOf(photo, foundVersion, photosMax) },
+    join: { request: { first: photo, last: photo }, response: mapOf(photo, foundVersion, keysMax) },
   },
   events: {
     /** The server is sending keys to their owner. */

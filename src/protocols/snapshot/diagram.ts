@@ -19,7 +19,7 @@ import type { Snapshot } from './schemas.ts'
 /** A payment's amount, or the type of a control message. */
 type MessageContent = number | 'marker' | 'rollBack'
 
-interface PurseEvent {
+interface BalanceEvent {
   readonly id: string
   readonly node: PeerId
   readonly atMs: number
@@ -42,8 +42,8 @@ interface PurseEvent {
   readonly cause: { readonly id: string; readonly says: MessageContent } | null
 }
 
-interface PurseHistory {
-  readonly events: PurseEvent[]
+interface BalanceHistory {
+  readonly events: BalanceEvent[]
   readonly rounds: Map<PeerId, number>
   startMs: number
   /** Payments that were lost or rejected as out of order, by ID. They will be retransmitted. */
@@ -59,10 +59,10 @@ const countId = (node: PeerId, round: number, epoch: number): string => `${node}
 const rollbackId = (node: PeerId, epoch: number): string => `${node} goes back ${epoch}`
 
 /** Checkpoint 0 is the start of the run, or the latest rollback. */
-const timeOfCopy = ({ events, startMs }: PurseHistory, node: PeerId, copy: number): number =>
+const timeOfCopy = ({ events, startMs }: BalanceHistory, node: PeerId, copy: number): number =>
   events.findLast(event => event.node === node && (event.copy === copy || event.undoesFromMs !== null))?.atMs ?? startMs
 
-const emptyHistory = (): PurseHistory => ({
+const emptyHistory = (): BalanceHistory => ({
   events: [],
   rounds: new Map(),
   startMs: 0,
@@ -113,7 +113,7 @@ const firstBarShare = 0.08
 /** Older events are dropped to save space. */
 const eventsMax = 24
 
-export const diagram: ProtocolDiagram<Snapshot, SnapshotNode, PurseHistory> = {
+export const diagram: ProtocolDiagram<Snapshot, SnapshotNode, BalanceHistory> = {
   memory: emptyHistory,
   observe(memory, event) {
     if (event.type === 'lost' && event.message.type === 'payment') {
@@ -188,7 +188,7 @@ export const diagram: ProtocolDiagram<Snapshot, SnapshotNode, PurseHistory> = {
 type Lane = LanesPart['lanes'][number]
 type Span = NonNullable<Lane['spans']>[number]
 
-function draw(moment: ClusterMoment<Snapshot, SnapshotNode, PurseHistory>): MomentDiagram<SnapshotNode> {
+function draw(moment: ClusterMoment<Snapshot, SnapshotNode, BalanceHistory>): MomentDiagram<SnapshotNode> {
   const { nodes, memory, atMs, endMs, text } = moment
   const { events, startMs } = memory
   const onTheWay = moment.messages.flatMap(arrivalOf)
@@ -223,7 +223,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, PurseHistory>): Mome
     }),
   }
 
-  function receivedAt({ id, cause, round }: PurseEvent): readonly DiagramMessage[] {
+  function receivedAt({ id, cause, round }: BalanceEvent): readonly DiagramMessage[] {
     const source = events.find(event => event.id === cause?.id)
     if (source === undefined) return []
     const message = messageOf(source, id, cause!.says)
@@ -232,7 +232,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, PurseHistory>): Mome
     return [{ ...message, text: text('overtaking', { coins: cause!.says }), textAt: overtakingTextAt }]
   }
 
-  function messageOf(source: PurseEvent, to: string, says: MessageContent): DiagramMessage {
+  function messageOf(source: BalanceEvent, to: string, says: MessageContent): DiagramMessage {
     const message = { from: source.id, to }
     return typeof says === 'string'
       ? { ...message, text: text(says), ...(says === 'marker' ? { shortText: 'M', textAt: markerTextAt } : {}) }
@@ -249,7 +249,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, PurseHistory>): Mome
     return [{ to, message: { ...messageOf(source, id, cause!.says), progress, isLost }, event: { id, time } }]
   }
 
-  function causeOf({ from, to, body }: MessageMoment<Snapshot>): PurseEvent['cause'] {
+  function causeOf({ from, to, body }: MessageMoment<Snapshot>): BalanceEvent['cause'] {
     if (body.type === 'payment') return { id: paymentId(from, to, body.number, body.epoch), says: body.coins }
     if (body.type === 'marker' && (memory.rounds.get(to) ?? 0) < body.round)
       return { id: countId(from, body.round, body.epoch), says: body.type }

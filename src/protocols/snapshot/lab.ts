@@ -32,7 +32,7 @@ const mutants: readonly Mutant<SnapshotOptions, SnapshotDecisions>[] = [
     description: 'A node does not record the payments that were in transit across the cut.',
     breaks: 'consistent-state',
     demonstration: { scenario: 'call-goes-the-way-of-coins' },
-    decisions: { isOnTheWay: () => false },
+    decisions: { isInTransit: () => false },
   },
   {
     name: 'stopsTooEarly',

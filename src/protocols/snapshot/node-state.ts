@@ -34,7 +34,7 @@ export const snapshotDecisions = {
   isNewRound: (heard: number, own: number): boolean => heard === own + 1,
 
   /** A message sent before the cut and received after it belongs to the channel's state. */
-  isOnTheWay: (sentInRound: number, ownRound: number): boolean => sentInRound < ownRound,
+  isInTransit: (sentInRound: number, ownRound: number): boolean => sentInRound < ownRound,
 
   /** A checkpoint's balance also includes the payments that we received out of order. */
   latestReceived: ({ receivedCount, receivedBeyond }: Channel): number => Math.max(receivedCount, ...receivedBeyond),

@@ -52,10 +52,10 @@ export const properties = [
     title: 'Conservation of money',
     description: 'The balances and the payments in transit always add up to the initial total.',
     check({ coins }, _step, cluster) {
-      const purses = cluster.members.map(peer => cluster.node(peer))
-      if (purses.includes(undefined)) return true // A crashed node's balance is on its disk.
-      if (new Set(purses.map(node => epochOf(node!))).size > 1) return true // A rollback is in progress.
-      const sum = purses.reduce((sum, node) => sum + node!.saved.coins, 0) + coinsOnTheWay(cluster)
+      const balances = cluster.members.map(peer => cluster.node(peer))
+      if (balances.includes(undefined)) return true // A crashed node's balance is on its disk.
+      if (new Set(balances.map(node => epochOf(node!))).size > 1) return true // A rollback is in progress.
+      const sum = balances.reduce((sum, node) => sum + node!.saved.coins, 0) + coinsInTransit(cluster)
       const all = coins * cluster.members.length
       return sum === all || msg('the total changed from {all} coins to {sum}', { all, sum })
     },
@@ -167,7 +167,7 @@ function holderOfOrphan(
 }
 
 /** The coins that have been sent but not yet received. */
-const coinsOnTheWay = (cluster: ClusterView<SnapshotNode>): number =>
+const coinsInTransit = (cluster: ClusterView<SnapshotNode>): number =>
   cluster.members.reduce((sum, from) => sum + coinsFrom(from, cluster), 0)
 
 function coinsFrom(from: PeerId, cluster: ClusterView<SnapshotNode>): number {

@@ -13,7 +13,7 @@ import {
   type SnapshotOptions,
   snapshotDecisions,
 } from './node-state.ts'
-import { copyOf, pursesAt, recoveryLine } from './rollback-recovery.ts'
+import { balancesAt, copyOf, recoveryLine } from './rollback-recovery.ts'
 import { type Channel, type ChannelItem, copiesMax, type Snapshot, schema, unconfirmedMax } from './schemas.ts'
 
 type SnapshotContext = Context<Snapshot, SnapshotOptions, SnapshotDecisions>
@@ -40,7 +40,7 @@ export const snapshot = defineProtocol({
       const { coins, number, round } = payment
       const { part } = node.saved
       const isNoted =
-        ctx.options.method !== 'call' && part !== null && ctx.decisions.isOnTheWay(round, node.saved.round)
+        ctx.options.method !== 'call' && part !== null && ctx.decisions.isInTransit(round, node.saved.round)
       change(node, { coins: node.saved.coins + coins })
       changeChannel(node, from, { gotCoins: channelOf(node, from).gotCoins + coins })
       if (isNoted) change(node, { part: { ...part, onTheWay: part.onTheWay + coins } })
@@ -75,10 +75,10 @@ export const snapshot = defineProtocol({
       if (node.search.copies.size < ctx.peers.length) return
       const all = new Map(node.search.copies).set(ctx.self, node.saved.copies)
       const line = recoveryLine(all, ctx.decisions.isOrphan)
-      const purses = pursesAt(line, all, peer => node.saved.recovery.purses.get(peer) ?? ctx.options.coins)
+      const balances = balancesAt(line, all, peer => node.saved.recovery.purses.get(peer) ?? ctx.options.coins)
       ctx.emit({ type: 'foundLine', line })
-      ctx.broadcast({ type: 'rollBack', epoch: epoch + 1, line, purses })
-      rollBack(node, { epoch: epoch + 1, line, purses }, ctx)
+      ctx.broadcast({ type: 'rollBack', epoch: epoch + 1, line, purses: balances })
+      rollBack(node, { epoch: epoch + 1, line, purses: balances }, ctx)
       ctx.respond(node.search.requestId, line)
       node.search = null
     },

@@ -2,7 +2,7 @@
 // Tolerance", 1975).
 
 import type { Durable, PeerId } from '../../protocol.ts'
-import { type Channel, type Copy, purseMax, type Snapshot } from './schemas.ts'
+import { balanceMax, type Channel, type Copy, type Snapshot } from './schemas.ts'
 
 type Copies = ReadonlyMap<PeerId, readonly Copy[]>
 
@@ -35,7 +35,7 @@ export function recoveryLine(copies: Copies, isOrphan: (received: number, sent: 
 }
 
 /** Each node's checkpointed balance, plus the payments then in transit to it, which will not be resent. */
-export function pursesAt(
+export function balancesAt(
   line: RecoveryLine,
   copies: Copies,
   initialCoinsOf: (peer: PeerId) => number,
@@ -45,7 +45,7 @@ export function pursesAt(
     [...line].map(([peer, number]) => {
       let coins = copies.get(peer)![number - 1]?.coins ?? initialCoinsOf(peer)
       for (const other of line.keys()) coins += numberIn(other, 'paidCoins', peer) - numberIn(peer, 'gotCoins', other)
-      return [peer, Math.max(0, Math.min(coins, purseMax))] // Checkpoints come from untrusted peers.
+      return [peer, Math.max(0, Math.min(coins, balanceMax))] // Checkpoints come from untrusted peers.
     }),
   )
 }

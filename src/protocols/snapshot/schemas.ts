@@ -18,8 +18,8 @@ import {
 
 export const coins = intBetween(0, 1_000_000)
 /** Small enough that the sum of all balances is exact. */
-export const purseMax = 2 ** 40
-const purse = intBetween(0, purseMax)
+export const balanceMax = 2 ** 40
+const balance = intBetween(0, balanceMax)
 
 /** The number of rollbacks so far. Messages from earlier epochs are ignored. */
 const epoch = uint
@@ -34,7 +34,7 @@ const items = {
    * The sender's recorded balance plus its channel state. It doubles as an acknowledgment, so that snapshots do not
    * fill the channel.
    */
-  report: { ...sent, coins: purse, receivedCount: uint },
+  report: { ...sent, coins: balance, receivedCount: uint },
 }
 const channelItem = variantOf(items)
 export type ChannelItem = Infer<typeof channelItem>
@@ -55,12 +55,12 @@ const channel = record({
 export type Channel = Infer<typeof channel>
 
 /** Our share of a snapshot, kept until every incoming channel has been recorded. */
-const part = record({ coins: purse, onTheWay: purse, markers: mapOf(peer, uint) })
+const part = record({ coins: balance, onTheWay: balance, markers: mapOf(peer, uint) })
 
 const perChannel = mapOf(peer, uint)
 /** An uncoordinated checkpoint. `sent` and `received` hold each channel's latest sequence numbers. */
 const copy = record({
-  coins: purse,
+  coins: balance,
   sent: perChannel,
   received: perChannel,
   paidCoins: perChannel,
@@ -71,7 +71,7 @@ export const copiesMax = 8
 const copies = list(copy, copiesMax)
 
 /** The checkpoint that each node rolls back to, and its resulting balance. */
-const recovery = { epoch, line: mapOf(peer, uint), purses: mapOf(peer, purse) }
+const recovery = { epoch, line: mapOf(peer, uint), purses: mapOf(peer, balance) }
 
 export const schema = {
   messages: {
@@ -98,17 +98,17 @@ export const schema = {
     paid: { to: peer, coins, number: uint },
     /** `isNoted` means that the payment was recorded as channel state. */
     gotCoins: { peer, coins, number: uint, isNoted: bool },
-    counted: { coins: purse },
+    counted: { coins: balance },
     summedUp: { coins: uint },
     savedCopy: { number: uint },
     foundLine: { line: mapOf(peer, uint) },
-    wentBack: { copy: uint, coins: purse, coinsBefore: purse, epoch },
+    wentBack: { copy: uint, coins: balance, coinsBefore: balance, epoch },
   },
   durable: record({
-    coins: purse,
+    coins: balance,
     round: uint,
     part: nullable(part),
-    reports: mapOf(peer, purse),
+    reports: mapOf(peer, balance),
     channels: mapOf(peer, channel),
     copies,
     /** The latest rollback. */

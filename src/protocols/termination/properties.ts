@@ -99,7 +99,9 @@ export const properties = [
       else if (round === memory.round) memory.passed.add(peer)
       const isCalled = received(input, 'call') !== undefined && node.saved.receivedCalls.size > before
       if (isCalled && !memory.passed.has(peer)) memory.called = peer
-      const isClean = [...emitted(effects, 'ended'), ...emitted(effects, 'notYet')].some(({ isStained }) => !isStained)
+      const isClean = [...emitted(effects, 'ended'), ...emitted(effects, 'notYet')].some(
+        ({ isStained: isBlack }) => !isBlack,
+      )
       return (
         !isClean ||
         memory.called === null ||

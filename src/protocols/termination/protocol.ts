@@ -187,9 +187,9 @@ function beginRound(node: TerminationNode, ctx: TerminationContext): void {
   ctx.setTimer({ type: 'nextRound' }, lostAfterRounds * ctx.options.roundMs)
   const round = node.saved.latestRound + 1
   node.token = null
-  const isStained = !ctx.decisions.isTrusted(round, node.saved.finishedRound)
+  const isBlack = !ctx.decisions.isTrusted(round, node.saved.finishedRound)
   change(node, { latestRound: round, isStained: false }, ctx)
-  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { type: 'token', round, balance: 0, isStained })
+  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { type: 'token', round, balance: 0, isStained: isBlack })
 }
 
 /** Once we are passive, we add our count and color to the token, forward it, and turn white. */
@@ -197,19 +197,19 @@ function passOn(node: TerminationNode, ctx: TerminationContext): void {
   const { token, saved } = node
   if (token === null || saved.tasks > 0) return
   const balance = token.balance + saved.balance
-  const isStained = token.isStained || saved.isStained
-  if (ctx.self === first) return finishRound(node, balance, isStained, ctx)
+  const isBlack = token.isStained || saved.isStained
+  if (ctx.self === first) return finishRound(node, balance, isBlack, ctx)
   node.token = null
   change(node, { latestRound: token.round, isStained: false }, ctx)
-  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { ...token, balance, isStained })
+  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { ...token, balance, isStained: isBlack })
 }
 
-function finishRound(node: TerminationNode, balance: number, isStained: boolean, ctx: TerminationContext): void {
+function finishRound(node: TerminationNode, balance: number, isBlack: boolean, ctx: TerminationContext): void {
   const { latestRound } = node.saved
   node.token = null
-  const isOver = ctx.options.method === 'whoSits' || (ctx.decisions.areCallsReceived(balance) && !isStained)
+  const isOver = ctx.options.method === 'whoSits' || (ctx.decisions.areCallsReceived(balance) && !isBlack)
   change(node, { finishedRound: latestRound, hasEnded: isOver }, ctx)
-  ctx.emit({ type: isOver ? 'ended' : 'notYet', balance, isStained })
+  ctx.emit({ type: isOver ? 'ended' : 'notYet', balance, isStained: isBlack })
   if (isOver) ctx.cancelTimer({ type: 'nextRound' })
   else ctx.decisions.afterFailedRound(ctx)
 }

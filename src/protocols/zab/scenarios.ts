@@ -1,7 +1,7 @@
 // Scenarios for ZAB. The writes are food orders: each key is a dish, and its value is a customer.
 
 import { networkLatency, type PeerId, peerId, type Scenario, type ScriptLine } from '../../protocol.ts'
-import { commandOfOrder, leaderFaints, type Order, scriptOfLeaderFaints } from '../shared/replicated-logs/scenarios.ts'
+import { commandOfOrder, leaderCrash, leaderCrashScript, type Order } from '../shared/replicated-logs/scenarios.ts'
 import type { Zab } from './schemas.ts'
 import type { ZabOptions } from './server/node-state.ts'
 import { guests } from './workload.ts'
@@ -156,13 +156,13 @@ const joinsInTheMiddle: Scenario<Zab, ZabOptions> = {
 
 // The Raft and Paxos labs run the same leader crash, so the three can be compared side by side.
 
-const leaderFaintsInZab: Scenario<Zab, ZabOptions> = {
-  ...leaderFaints,
+const leaderCrashInZab: Scenario<Zab, ZabOptions> = {
+  ...leaderCrash,
   title: 'Leader crash',
   isOpening: true,
   description:
     'The servers will elect n3 and log a few food orders. Then n3 will crash with two uncommitted proposals, and the next leader must decide their fate before it accepts writes.',
-  script: scriptOfLeaderFaints(orderAt),
+  script: leaderCrashScript(orderAt),
   keyMoments: [
     {
       name: 'first-commit',
@@ -247,7 +247,7 @@ const oldList: Scenario<Zab, ZabOptions> = {
 }
 
 export const scenarios: readonly Scenario<Zab, ZabOptions>[] = [
-  leaderFaintsInZab,
+  leaderCrashInZab,
   joinsInTheMiddle,
   ...elections,
   oldList,

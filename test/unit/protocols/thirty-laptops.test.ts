@@ -6,7 +6,7 @@ import { memberIds } from '../../../src/engine/core/ids.ts'
 import { type Lab, openingScenarioOf } from '../../../src/lab/define-lab.ts'
 import { prepareExperiment } from '../../../src/lab/experiment.ts'
 import allReduce from '../../../src/protocols/all-reduce/lab.ts'
-import { recognise } from '../../../src/protocols/all-reduce/perceptron.ts'
+import { classify } from '../../../src/protocols/all-reduce/perceptron.ts'
 import kademlia from '../../../src/protocols/kademlia/lab.ts'
 import mapReduce from '../../../src/protocols/map-reduce/lab.ts'
 import { coordinator } from '../../../src/protocols/map-reduce/protocol.ts'
@@ -88,7 +88,7 @@ test.each(['ring', 'star'])('thirty laptops learn one model that recognises the 
   simulator.runUntil(() => models().every(({ round }) => round === 4), 20_000)
   const { weights } = models()[0]
   for (const model of models()) expect(model).toMatchObject({ round: 4, weights })
-  expect(drawings.map(({ pixels }) => recognise(weights, pixels))).toEqual(drawings.map(({ digit }) => digit))
+  expect(drawings.map(({ pixels }) => classify(weights, pixels))).toEqual(drawings.map(({ digit }) => digit))
 })
 
 test('each of thirty nodes of Kademlia finds all thirty names, also after more than a minute', () => {

@@ -76,7 +76,7 @@ export const replicationProperties = [
         confirmed.push({ name, offset: offset ?? entries.length - 1, epoch: state.epoch })
       }
       if (state.leader !== peer) return true
-      const lost = confirmed.find(note => note.epoch <= state.epoch && !isSame(entries[note.offset], note))
+      const lost = confirmed.find(record => record.epoch <= state.epoch && !isSame(entries[record.offset], record))
       return lost === undefined || msg('{name}’s record was lost', { name: lost.name })
     },
   }),

@@ -3,9 +3,9 @@
 import type { PeerId, Scenario, ScriptLine } from '../../../protocol.ts'
 import {
   commandOfOrder,
-  leaderFaints as crash,
+  leaderCrash as crash,
+  leaderCrashScript,
   type Order,
-  scriptOfLeaderFaints,
 } from '../../shared/replicated-logs/scenarios.ts'
 import type { RaftOptions } from '../options.ts'
 import type { Raft } from '../schemas.ts'
@@ -14,7 +14,7 @@ import { faultAt, n1, n2, n3 } from './script-lines.ts'
 /** A session's ID is its log index. This one follows the preset entry and n3's no-op. */
 const session = 3
 
-export const leaderFaints: Scenario<Raft, RaftOptions> = {
+export const leaderCrash: Scenario<Raft, RaftOptions> = {
   ...crash,
   title: 'Leader crash',
   description:
@@ -33,7 +33,7 @@ export const leaderFaints: Scenario<Raft, RaftOptions> = {
     faultAt(0, { type: 'loss', perMille: 1_000, from: n2, to: n1 }),
     faultAt(800, { type: 'heal' }),
     { atMs: 1_100, node: n3, request: { type: 'openSession' } },
-    ...scriptOfLeaderFaints(orderAt),
+    ...leaderCrashScript(orderAt),
   ],
   keyMoments: [
     {

@@ -24,7 +24,7 @@ const faultAt = (atMs: number, fault: Fault) => ({ atMs, fault })
 const loseMessages = (from: PeerId, to: PeerId): Fault => ({ type: 'loss', perMille: 1_000, from, to })
 
 /** The leader crashes with two uncommitted orders. The curry has reached one follower, and the taco none. */
-export const leaderFaints = {
+export const leaderCrash = {
   name: 'leader-faints',
   nodeCount: 3,
   durationMs: 5_000,
@@ -40,7 +40,7 @@ interface Cast {
 }
 const threeServers: Cast = { leader: n3, hasCurry: n1, lacksCurry: [n2], nextLeader: n1 }
 
-export function scriptOfLeaderFaints<V extends ProtocolSchema>(
+export function leaderCrashScript<V extends ProtocolSchema>(
   requestAt: (atMs: number, node: PeerId, order: Order) => ScriptLine<V>,
   { leader, hasCurry, lacksCurry, nextLeader } = threeServers,
 ): readonly ScriptLine<V>[] {

@@ -6,7 +6,12 @@ import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.
 import { Simulator } from '../../../../src/engine/simulator/simulator.ts'
 import { runExperiment } from '../../../../src/lab/experiment.ts'
 import lab from '../../../../src/protocols/broadcast/lab.ts'
-import { type BroadcastOptions, broadcast, guarantees, postsMax } from '../../../../src/protocols/broadcast/protocol.ts'
+import {
+  type BroadcastOptions,
+  broadcast,
+  broadcastsMax,
+  guarantees,
+} from '../../../../src/protocols/broadcast/protocol.ts'
 import { drawKeyMoment } from '../../elements/lab/diagram/draw-session.ts'
 
 const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
@@ -85,10 +90,10 @@ test.each(guarantees)(
 test('a node refuses a post beyond its limit', () => {
   const { simulator, wait } = startChat('bestEffort', 1)
   const outcomes: string[] = []
-  for (let count = 0; count <= postsMax; count++)
+  for (let count = 0; count <= broadcastsMax; count++)
     simulator.request(n1, { type: 'post', text: 'a' }, ({ type }) => void outcomes.push(type))
   wait(10_000)
-  expect(outcomes).toEqual([...Array(postsMax).fill('answered'), 'refused'])
+  expect(outcomes).toEqual([...Array(broadcastsMax).fill('answered'), 'refused'])
 })
 
 test('the diagram shows what a held-back message is waiting for', () => {

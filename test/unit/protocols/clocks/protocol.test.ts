@@ -4,27 +4,31 @@ import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { ClocksOptions } from '../../../../src/protocols/clocks/node-state.ts'
 import { areConcurrent, clocks } from '../../../../src/protocols/clocks/protocol.ts'
-import type { Note } from '../../../../src/protocols/clocks/schemas.ts'
+import type { StampedMessage } from '../../../../src/protocols/clocks/schemas.ts'
 import { hybridClocks } from '../../../conformance/hybrid-clocks.ts'
 import { testGroundTruth } from '../../../support/ground-truth.ts'
 import { SteppedNode } from '../stepped-node.ts'
 
-const [n1, n2, n3] = ['n1', 'n2', 'n3'].map(peerId) as [Note['author'], Note['author'], Note['author']]
+const [n1, n2, n3] = ['n1', 'n2', 'n3'].map(peerId) as [
+  StampedMessage['author'],
+  StampedMessage['author'],
+  StampedMessage['author'],
+]
 const nodeWith = (options: Partial<ClocksOptions>) => new SteppedNode(clocks(options), n1, [n2, n3])
 
 const noteOf = (
-  author: Note['author'],
+  author: StampedMessage['author'],
   time: number,
   count: number,
-  vector: readonly [Note['author'], number][],
-): Note => ({
+  vector: readonly [StampedMessage['author'], number][],
+): StampedMessage => ({
   author,
   text: 'me',
   timestamp: { time, count },
   vector: new Map(vector),
 })
-const telling = (note: Note) =>
-  ({ type: 'notes', notes: [note], timestamp: note.timestamp, vector: note.vector }) as const
+const telling = (stamped: StampedMessage) =>
+  ({ type: 'notes', notes: [stamped], timestamp: stamped.timestamp, vector: stamped.vector }) as const
 const write = { type: 'write', text: 'me' } as const
 
 testGroundTruth('hybrid logical clocks under backward jumps', hybridClocks)

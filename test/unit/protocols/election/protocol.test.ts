@@ -17,7 +17,7 @@ const nodeOf = (self: PeerId, options: Partial<ElectionOptions>) =>
   )
 const elect = { type: 'elect' } as const
 const callsOf = ({ calls }: ReturnType<typeof nodeOf>) => calls.map(({ to, message }) => `${to} ${message.type}`)
-const note = (candidate: PeerId, isElected = false, epoch = 0) => ({
+const ringMessage = (candidate: PeerId, isElected = false, epoch = 0) => ({
   type: 'passNote',
   candidate,
   epoch,
@@ -62,11 +62,11 @@ test('Bully: a node that restarts, or hears of a lower leader, calls an election
 
 test('Ring: a node passes on a higher name, replaces a lower one by its own, and drops it if it has done so', () => {
   const node = nodeOf(n2, { algorithm: 'ring' })
-  node.receiveCall(n1, note(n1))
+  node.receiveCall(n1, ringMessage(n1))
   expect(node.calls).toMatchObject([{ to: n3, message: { candidate: n2 } }])
-  node.receiveCall(n1, note(n1))
+  node.receiveCall(n1, ringMessage(n1))
   expect(node.calls).toEqual([])
-  node.receiveCall(n1, note(n4))
+  node.receiveCall(n1, ringMessage(n4))
   expect(node.calls).toMatchObject([{ to: n3, message: { candidate: n4 } }])
 })
 
@@ -82,11 +82,11 @@ test('Ring: whoever gets its own name back leads, and skips a neighbor that does
 
 test('Ring: a note whose candidate has crashed does not go round for ever', () => {
   const node = nodeOf(n1, { algorithm: 'ring' })
-  node.receiveCall(n4, note(n3))
+  node.receiveCall(n4, ringMessage(n3))
   expect(callsOf(node)).toEqual(['n2 passNote'])
-  node.receiveCall(n4, note(n3))
+  node.receiveCall(n4, ringMessage(n3))
   expect(node.calls).toEqual([])
-  node.receiveCall(n4, { ...note(n3), noteId: 2, hops: 4 })
+  node.receiveCall(n4, { ...ringMessage(n3), noteId: 2, hops: 4 })
   expect(node.calls).toEqual([])
 })
 
