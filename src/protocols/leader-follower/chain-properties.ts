@@ -14,8 +14,8 @@ import {
 } from '../../protocol.ts'
 import type { LeaderFollowerNode } from './node-state.ts'
 import { hasChain, type LeaderFollowerOptions } from './options.ts'
-import { noEssays, observeSavedEssays } from './properties.ts'
-import type { Essay, LeaderFollower } from './schemas.ts'
+import { noWrites, observeAcknowledgedWrites } from './properties.ts'
+import type { LeaderFollower, LogEntry } from './schemas.ts'
 
 const { safetyAfterStep, liveness } = propertiesFor<LeaderFollower, LeaderFollowerNode, LeaderFollowerOptions>()
 
@@ -23,7 +23,7 @@ interface ChainLogs {
   /** The servers in the master's configuration, apart from one that is still joining. */
   servers: readonly PeerId[]
   /** Each server's log, which survives a crash. */
-  readonly logs: Map<PeerId, readonly Essay[]>
+  readonly logs: Map<PeerId, readonly LogEntry[]>
 }
 const noLogs = (): ChainLogs => ({ servers: [], logs: new Map() })
 
@@ -35,13 +35,13 @@ export const chainProperties = [
     source: 'for fail-stop servers',
     appliesTo: hasChain,
     /** `seen` is the log as far as clients know it, and `reads` holds its value when each pending read began. */
-    memory: () => ({ ...noEssays(), seen: new Map<number, string>(), reads: new Map<RequestId, [number, string][]>() }),
+    memory: () => ({ ...noWrites(), seen: new Map<number, string>(), reads: new Map<RequestId, [number, string][]>() }),
     check(memory, step) {
       const { peer, node, input, effects } = step
       if (node.saved.chain === null) return true
       const { seen, reads } = memory
       noteRequest(reads, input, 'read', () => [...seen])
-      observeSavedEssays(memory, step)
+      observeAcknowledgedWrites(memory, step)
       for (const { number, author } of memory.saved.splice(0)) seen.set(number, author)
       for (const [expected, outcome] of takeSettled(reads, effects)) {
         if (outcome.type !== 'respond') continue
@@ -83,10 +83,10 @@ export const chainProperties = [
     title: 'Stored on the whole chain',
     description: 'Every server in a chain has every acknowledged write, unless that server is still joining.',
     appliesTo: hasChain,
-    memory: () => ({ ...noLogs(), ...noEssays() }),
+    memory: () => ({ ...noLogs(), ...noWrites() }),
     check(memory, step) {
       if (!observeLogs(memory, step)) return true
-      observeSavedEssays(memory, step)
+      observeAcknowledgedWrites(memory, step)
       for (const peer of memory.servers) {
         const log = memory.logs.get(peer) ?? []
         const missing = memory.saved.find(({ number, author }) => log[number - 1]?.author !== author)
@@ -121,10 +121,10 @@ export const chainProperties = [
         const outside = core.find(peer => peer !== master && !servers.includes(peer))
         if (outside !== undefined && isFullyConnected(cluster))
           return msg('{peer} never joined the chain', { peer: outside })
-        const { essays } = cluster.node(servers[0]!)!.saved
+        const { log } = cluster.node(servers[0]!)!.saved
         const behind = servers.find(peer => {
           const { saved } = cluster.node(peer)!
-          return peer !== joining && (saved.confirmedCount < essays.length || !deepEqual(saved.essays, essays))
+          return peer !== joining && (saved.confirmedCount < log.length || !deepEqual(saved.log, log))
         })
         return behind === undefined || msg('{node} never committed its whole log', { node: behind })
       },
@@ -134,9 +134,9 @@ export const chainProperties = [
 
 /** Returns false in the leader topology. */
 function observeLogs(memory: ChainLogs, { peer, node }: CompletedStep<LeaderFollower, LeaderFollowerNode>): boolean {
-  const { chain, essays } = node.saved
+  const { chain, log } = node.saved
   if (chain === null) return false
   if (node.isMaster) memory.servers = chain.servers.filter(server => server !== chain.joining)
-  else memory.logs.set(peer, essays)
+  else memory.logs.set(peer, log)
   return true
 }

@@ -3,14 +3,14 @@
 import { type PeerId, peerId, type Scenario, type ScriptLine } from '../../protocol.ts'
 import type { LeaderFollowerOptions } from './options.ts'
 import type { LeaderFollower } from './schemas.ts'
-import { earlier, handInAt, n1, n2, n3, readAt, school } from './script.ts'
+import { baseScenario, earlier, n1, n2, n3, readAt, writeAt } from './script.ts'
 import { chainClients } from './workload.ts'
 
 const n4 = peerId('n4')
 
 /** Each hop takes 20 ms. The master sends a heartbeat every 500 ms, and removes a server that misses three. */
 const chainOfThree = {
-  ...school,
+  ...baseScenario,
   nodeCount: 4,
   durationMs: 6_500,
   setupAtMs: 1_000,
@@ -32,7 +32,7 @@ export const chainScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOpt
     durationMs: 2_500,
     script: [
       ...earlier,
-      handInAt(1_600, 'Mia'),
+      writeAt(1_600, 'Mia'),
       readAt(1_630, 'Kim', 0, n3),
       readAt(1_645, 'Kim', 0, n3),
       readAt(1_650, 'Leo', 0, n1),
@@ -77,9 +77,9 @@ export const chainScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOpt
     script: [
       ...earlier,
       { atMs: 1_550, fault: { type: 'cut', from: n1, to: n2 } },
-      handInAt(1_600, 'Mia'),
+      writeAt(1_600, 'Mia'),
       crashAt(1_700, n1),
-      handInAt(3_700, 'Mia', n2),
+      writeAt(3_700, 'Mia', n2),
     ],
     keyMoments: [
       {
@@ -110,7 +110,7 @@ export const chainScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOpt
     title: 'Chain: a middle server fails',
     description: 'The head, n1, will forward Mia’s write to n2, which will crash before it can pass the write on.',
     ...chainOfThree,
-    script: [...earlier, handInAt(1_600, 'Mia'), crashAt(1_610, n2), handInAt(2_200, 'Leo')],
+    script: [...earlier, writeAt(1_600, 'Mia'), crashAt(1_610, n2), writeAt(2_200, 'Leo')],
     keyMoments: [
       {
         name: 'chain-broken',
@@ -143,7 +143,7 @@ export const chainScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOpt
     ...chainOfThree,
     script: [
       ...earlier,
-      handInAt(1_600, 'Mia'),
+      writeAt(1_600, 'Mia'),
       crashAt(1_630, n3),
       readAt(3_700, 'Kim', 0, n2),
       { atMs: 4_200, fault: { type: 'restart', node: n3 } },
@@ -189,7 +189,7 @@ export const chainScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOpt
     script: [
       ...earlier,
       { atMs: 1_600, fault: { type: 'partition', groups: [[n1, n2, n4], [n3]] } },
-      handInAt(3_700, 'Mia'),
+      writeAt(3_700, 'Mia'),
       readAt(4_200, 'Kim', 0, n3),
     ],
     breaks: ['strong-consistency'],

@@ -3,7 +3,7 @@
 
 import type { Handlers, PeerId } from '../../protocol.ts'
 import { confirm, type LeaderFollowerContext, type LeaderFollowerNode, save } from './node-state.ts'
-import { type Chain, chainLengthMax, essaysMax, type LeaderFollower } from './schemas.ts'
+import { type Chain, chainLengthMax, entriesMax, type LeaderFollower } from './schemas.ts'
 
 type AllHandlers = Handlers<LeaderFollower, LeaderFollowerNode, LeaderFollowerContext>
 
@@ -28,18 +28,18 @@ export function startInChain(node: LeaderFollowerNode, ctx: LeaderFollowerContex
 // Servers ignore messages from any other configuration, so a removed server cannot affect those that have moved on.
 export const chainHandlers: ChainHandlers = {
   onMessage: {
-    forward(node, { number, start, essays }, from, ctx) {
-      const { chain, essays: own, confirmedCount } = node.saved
+    forward(node, { number, start, essays: entries }, from, ctx) {
+      const { chain, log: own, confirmedCount } = node.saved
       if (chain?.number !== number || from !== neighborOf(chain, -1, ctx)) return
       if (chain.joining === ctx.self && !node.hasCaughtUp) {
-        if (start > 0 || essays.length < confirmedCount) return // This message predates our restart.
+        if (start > 0 || entries.length < confirmedCount) return // This message predates our restart.
         // The predecessor's log replaces ours, which may end with writes that never left this server.
-        save(node, { essays }, ctx)
+        save(node, { log: entries }, ctx)
         node.hasCaughtUp = true
         ctx.emit({ type: 'becomesTail' })
       } else {
-        const added = ctx.decisions.entriesToAppend(own.length, start, essays)
-        if (added.length > 0) save(node, { essays: [...own, ...added].slice(0, essaysMax) }, ctx)
+        const added = ctx.decisions.entriesToAppend(own.length, start, entries)
+        if (added.length > 0) save(node, { log: [...own, ...added].slice(0, entriesMax) }, ctx)
       }
       propagate(node, chain, own.length, ctx)
       // The predecessor may be resending these writes because it missed our ACK.
@@ -47,9 +47,9 @@ export const chainHandlers: ChainHandlers = {
     },
 
     reachedTail(node, { number, count }, from, ctx) {
-      const { chain, essays } = node.saved
+      const { chain, log } = node.saved
       if (chain?.number !== number || from !== neighborOf(chain, 1, ctx)) return
-      commit(node, chain, Math.min(count, essays.length), ctx)
+      commit(node, chain, Math.min(count, log.length), ctx)
     },
 
     configure(node, { chain }, from, ctx) {
@@ -96,14 +96,15 @@ const neighborOf = ({ servers }: Chain, offset: 1 | -1, ctx: LeaderFollowerConte
 
 /** Commits the log if we are the tail, or else forwards it from `first` on. Returns how many writes it forwarded. */
 export function propagate(node: LeaderFollowerNode, chain: Chain, first: number, ctx: LeaderFollowerContext): number {
-  if (ctx.decisions.commitsOnArrival(isTail(node, chain, ctx))) commit(node, chain, node.saved.essays.length, ctx)
+  if (ctx.decisions.commitsOnArrival(isTail(node, chain, ctx))) commit(node, chain, node.saved.log.length, ctx)
   const successor = neighborOf(chain, 1, ctx)
   if (successor === undefined) return 0
   const isJoining = successor === chain.joining
   const start = isJoining ? 0 : first
-  const essays = node.saved.essays.slice(start)
-  if (isJoining || essays.length > 0) ctx.send(successor, { type: 'forward', number: chain.number, start, essays })
-  return essays.length
+  const entries = node.saved.log.slice(start)
+  if (isJoining || entries.length > 0)
+    ctx.send(successor, { type: 'forward', number: chain.number, start, essays: entries })
+  return entries.length
 }
 
 function commit(node: LeaderFollowerNode, chain: Chain, count: number, ctx: LeaderFollowerContext): void {

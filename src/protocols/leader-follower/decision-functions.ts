@@ -3,19 +3,19 @@
 import type { Durable } from '../../protocol.ts'
 import { compareEpochs } from './epoch.ts'
 import type { WaitMode } from './options.ts'
-import type { Epoch, Essay, LeaderFollower } from './schemas.ts'
+import type { Epoch, LeaderFollower, LogEntry } from './schemas.ts'
 
 export const leaderFollowerDecisions = {
   /** How many followers must store a write before the leader commits it. */
-  copiesNeeded(waitFor: WaitMode, { isImportant }: Essay, followers: number): number {
+  copiesNeeded(waitFor: WaitMode, { isImportant }: LogEntry, followers: number): number {
     if (waitFor === 'all') return followers
     if (waitFor === 'inSync') return Math.max(1, followers) // Like min.insync.replicas = 2 in Kafka.
     return waitFor === 'one' || (waitFor === 'oneIfImportant' && isImportant) ? 1 : 0
   },
 
   /** An uncommitted write can still be lost in a failover, so reads must not return it. */
-  readableEssays: ({ essays, confirmedCount }: Durable<LeaderFollower>): readonly Essay[] =>
-    essays.slice(0, confirmedCount),
+  readableEntries: ({ log, confirmedCount }: Durable<LeaderFollower>): readonly LogEntry[] =>
+    log.slice(0, confirmedCount),
 
   /** Session guarantees: if the client has seen more than we have, its read waits until we catch up. */
   mustWait: (atLeast: number, readableCount: number): boolean => atLeast > readableCount,
@@ -26,7 +26,7 @@ export const leaderFollowerDecisions = {
     (compareEpochs(other.epoch, own.epoch) === 0 && other.count > own.count),
 
   /** The leader's entries replace ours from `start` on, which discards any writes that conflict with them. */
-  essaysAfter: (own: readonly Essay[], start: number, copied: readonly Essay[]): readonly Essay[] => [
+  logAfter: (own: readonly LogEntry[], start: number, copied: readonly LogEntry[]): readonly LogEntry[] => [
     ...own.slice(0, start),
     ...copied,
   ],
@@ -41,7 +41,7 @@ export const leaderFollowerDecisions = {
   isReadyAsTail: (isJoining: boolean, hasCaughtUp: boolean): boolean => !isJoining || hasCaughtUp,
 
   /** Entries that would leave a gap are ignored, which keeps our log a prefix of our predecessor's. */
-  entriesToAppend: (ownCount: number, start: number, forwarded: readonly Essay[]): readonly Essay[] =>
+  entriesToAppend: (ownCount: number, start: number, forwarded: readonly LogEntry[]): readonly LogEntry[] =>
     start > ownCount ? [] : forwarded.slice(ownCount - start),
 
   /** The paper's Sent list starts after the last write that the tail has acknowledged. */

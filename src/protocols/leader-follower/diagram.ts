@@ -22,7 +22,7 @@ export const names: DisplayNames = {
   leads: 'leader',
   copies: 'follower',
   asleep: 'paused',
-  essays: 'The log on each replica',
+  logs: 'The log on each replica',
   partition: 'network partition',
   isSaved: 'write {number} acknowledged',
   waits: 'waiting',
@@ -50,7 +50,7 @@ export const names: DisplayNames = {
 const authorHues: readonly Hue[] = ['green', 'blue', 'vermillion', 'purple']
 
 /** Any more would not fit. */
-const [essaysShownMax, peopleMax] = [8, 4]
+const [entriesShownMax, peopleMax] = [8, 4]
 
 interface Person {
   readonly name: string
@@ -96,8 +96,8 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
     const { nodes, memory, text } = moment
     const { authors } = memory
     const hueOf = (author: string): Hue => authorHues[authors.indexOf(author) % authorHues.length]!
-    const countMax = Math.max(memory.saved.size, ...nodes.map(({ state }) => state?.saved.essays.length ?? 0))
-    const first = Math.max(0, countMax - essaysShownMax)
+    const countMax = Math.max(memory.saved.size, ...nodes.map(({ state }) => state?.saved.log.length ?? 0))
+    const first = Math.max(0, countMax - entriesShownMax)
     const indexes = Array.from({ length: countMax - first }, (_, place) => first + place)
     const chain = latestChainOf(nodes)
     const master = chain && nodes.find(({ state }) => state?.isMaster)?.id
@@ -126,11 +126,11 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
       node({ id, status, state }) {
         if (state === undefined) return {}
         if (chain !== undefined) return signInChain(id, state, chain)
-        const { epoch, essays } = state.saved
+        const { epoch, log } = state.saved
         if (epoch.leader === id)
           return { role: 'leader', caption: text('leads'), detail: text('inEpoch', { number: epoch.number }) }
         const leader = nodes.find(node => node.id === epoch.leader)?.state
-        const lag = Math.max(0, (leader?.saved.essays.length ?? 0) - essays.length)
+        const lag = Math.max(0, (leader?.saved.log.length ?? 0) - log.length)
         const role = leader?.leftBehind.has(id) ? 'outOfSync' : status === 'paused' ? 'asleep' : 'copies'
         return { caption: text(role), detail: text('lag', { count: lag }) }
       },
@@ -141,7 +141,7 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
           { type: 'nodes', nodes: [...signs.filter(({ id }) => id === master), ...memory.asked.map(personOf)] },
           {
             type: 'cells',
-            label: text('essays'),
+            label: text('logs'),
             columns: indexes.map(index => `${index + 1}`),
             rows: rowsByPartition({ nodes: replicas, partitions: moment.partitions }, text('partition'), node => [
               { header: signs.find(({ id }) => id === node.id)!, cells: indexes.map(index => cellAt(node, index)) },
@@ -161,7 +161,7 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
       }
       const [isHead, isTail] = [chain.servers[0] === id, chain.servers.at(-1) === id]
       const role = isHead ? (isTail ? 'headAndTail' : 'head') : isTail ? 'tail' : 'middle'
-      const count = saved.essays.length - saved.confirmedCount
+      const count = saved.log.length - saved.confirmedCount
       return {
         ...(isHead && { role: 'leader' }),
         caption: text(chain.joining === id ? 'joining' : role),
@@ -178,23 +178,23 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
 
     function cellAt(node: NodeMoment<LeaderFollowerNode>, index: number): DiagramCell | null {
       const { id, status, state, previousState } = node
-      const essay = state?.saved.essays[index]
+      const entry = state?.saved.log[index]
       const saved = memory.saved.get(index + 1)
       const isLeader = chain === undefined && state?.saved.epoch.leader === id
-      if (essay === undefined) {
+      if (entry === undefined) {
         const isLost = status !== 'down' && (isLeader || chain?.servers[0] === id) && saved !== undefined
         return isLost ? { text: saved, hue: hueOf(saved), status: 'lost', detail: text('lost') } : null
       }
-      if (status === 'down') return { text: essay.author, status: 'unavailable' }
-      const before = previousState?.saved.essays[index]
+      if (status === 'down') return { text: entry.author, status: 'unavailable' }
+      const before = previousState?.saved.log[index]
       return {
-        text: essay.author,
-        hue: hueOf(essay.author),
+        text: entry.author,
+        hue: hueOf(entry.author),
         status: (chain === undefined ? saved !== undefined : index < state!.saved.confirmedCount)
           ? 'committed'
           : 'pending',
-        isChanged: previousState !== undefined && before?.author !== essay.author,
-        ...(before === undefined || before.author === essay.author ? {} : { previous: before.author }),
+        isChanged: previousState !== undefined && before?.author !== entry.author,
+        ...(before === undefined || before.author === entry.author ? {} : { previous: before.author }),
         ...(isLeader && saved === undefined && { detail: acksOf(state!, index) }),
       }
     }
@@ -203,7 +203,7 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
     function acksOf({ saved, copiedCounts, leftBehind }: LeaderFollowerNode, index: number): string {
       const { waitFor } = moment.options as LeaderFollowerOptions
       const followerCount = nodes.length - 1 - leftBehind.size
-      const needed = leaderFollowerDecisions.copiesNeeded(waitFor, saved.essays[index]!, followerCount)
+      const needed = leaderFollowerDecisions.copiesNeeded(waitFor, saved.log[index]!, followerCount)
       return text('acks', { count: [...copiedCounts.values()].filter(count => count > index).length, needed })
     }
   },

@@ -18,7 +18,7 @@ const mutants: readonly Mutant<LeaderFollowerOptions, LeaderFollowerDecisions>[]
     description: 'The leader acknowledges a write while one follower still lacks it.',
     breaks: 'durability',
     demonstration: { scenario: 'class-hands-in', seed: 2, hasRandomFaults: true },
-    decisions: { copiesNeeded: (_waitFor, _essay, followers) => followers - 1 },
+    decisions: { copiesNeeded: (_waitFor, _entry, followers) => followers - 1 },
   },
   {
     name: 'laggardTakesOver',
@@ -42,7 +42,7 @@ const mutants: readonly Mutant<LeaderFollowerOptions, LeaderFollowerDecisions>[]
     description: 'A replica returns writes that are not committed yet.',
     breaks: 'monotonic-reads',
     demonstration: { scenario: 'class-hands-in', seed: 16, hasRandomFaults: true },
-    decisions: { readableEssays: ({ essays }) => essays },
+    decisions: { readableEntries: ({ log }) => log },
   },
   {
     name: 'keepsEverything',
@@ -50,7 +50,7 @@ const mutants: readonly Mutant<LeaderFollowerOptions, LeaderFollowerDecisions>[]
     description: 'A deposed leader keeps the writes that conflict with the new leader’s log.',
     breaks: 'convergence',
     scenario: 'two-leaders',
-    decisions: { essaysAfter: (own, start, copied) => [...own, ...copied.slice(own.length - start)] },
+    decisions: { logAfter: (own, start, copied) => [...own, ...copied.slice(own.length - start)] },
   },
   {
     name: 'leaderAloneIsEnough',
@@ -59,7 +59,7 @@ const mutants: readonly Mutant<LeaderFollowerOptions, LeaderFollowerDecisions>[]
     breaks: 'acknowledged-copies',
     options: { waitFor: 'inSync' },
     demonstration: { scenario: 'class-hands-in', seed: 1, hasRandomFaults: true },
-    decisions: { copiesNeeded: (_waitFor, _essay, followers) => followers },
+    decisions: { copiesNeeded: (_waitFor, _entry, followers) => followers },
   },
   {
     name: 'ignoresEpochs',
@@ -107,7 +107,7 @@ const mutants: readonly Mutant<LeaderFollowerOptions, LeaderFollowerDecisions>[]
     description: 'A server forwards each write only once, even if its successor fails before passing the write on.',
     breaks: 'chain-repair',
     scenario: 'chain-middle-fails',
-    decisions: { firstToResend: ({ essays }) => essays.length },
+    decisions: { firstToResend: ({ log }) => log.length },
   },
 ]
 
@@ -271,6 +271,7 @@ export default defineLab({
     saved: 'on disk',
     number: 'number',
     essays: 'log',
+    log: 'log',
     confirmedCount: 'committed position',
     copiedCounts: 'follower positions',
     writes: 'pending writes',

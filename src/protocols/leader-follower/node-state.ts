@@ -51,7 +51,7 @@ export function confirm(node: LeaderFollowerNode, count: number, ctx: LeaderFoll
 }
 
 export function respondToReads(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
-  const authors = ctx.decisions.readableEssays(node.saved).map(({ author }) => author)
+  const authors = ctx.decisions.readableEntries(node.saved).map(({ author }) => author)
   for (const read of node.reads.splice(0))
     if (ctx.decisions.mustWait(read.atLeast, authors.length)) node.reads.push(read)
     else ctx.respond(read.requestId, authors)

@@ -19,7 +19,7 @@ import type { Progress } from './decision-functions.ts'
 import { compareEpochs } from './epoch.ts'
 import type { LeaderFollowerNode } from './node-state.ts'
 import { hasLeader, type LeaderFollowerOptions } from './options.ts'
-import type { Essay, LeaderFollower } from './schemas.ts'
+import type { LeaderFollower, LogEntry } from './schemas.ts'
 
 const { safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<
   LeaderFollower,
@@ -28,11 +28,11 @@ const { safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<
 >()
 
 /** Pending and acknowledged writes. Two leaders may have acknowledged different writes at the same position. */
-interface SavedEssays {
+interface AcknowledgedWrites {
   readonly authors: Map<RequestId, string>
   readonly saved: { readonly number: number; readonly author: string }[]
 }
-export const noEssays = (): SavedEssays => ({ authors: new Map(), saved: [] })
+export const noWrites = (): AcknowledgedWrites => ({ authors: new Map(), saved: [] })
 
 /** What a client had already seen when it started a read. */
 interface Reading {
@@ -45,24 +45,24 @@ export const properties = [
     id: 'durability',
     title: 'Durability',
     description: 'An acknowledged write is never lost.',
-    memory: () => ({ ...noEssays(), lists: new Map<PeerId, readonly Essay[]>() }),
+    memory: () => ({ ...noWrites(), lists: new Map<PeerId, readonly LogEntry[]>() }),
     check(memory, step) {
-      observeSavedEssays(memory, step)
+      observeAcknowledgedWrites(memory, step)
       const { peer, node, effects } = step
       const before = memory.lists.get(peer) ?? [] // This survives a crash.
-      memory.lists.set(peer, node.saved.essays)
+      memory.lists.set(peer, node.saved.log)
       const isNewLeader = emitted(effects, 'leads').length > 0
-      if (before === node.saved.essays && !isNewLeader) return true
-      const isMissing = ({ number, author }: SavedEssays['saved'][number], essays = node.saved.essays): boolean =>
-        essays[number - 1]?.author !== author
-      const deleted = memory.saved.find(essay => isMissing(essay) && !isMissing(essay, before))
+      if (before === node.saved.log && !isNewLeader) return true
+      const isMissing = ({ number, author }: AcknowledgedWrites['saved'][number], log = node.saved.log): boolean =>
+        log[number - 1]?.author !== author
+      const deleted = memory.saved.find(entry => isMissing(entry) && !isMissing(entry, before))
       if (deleted !== undefined)
         return msg('{peer} discarded {author}’s acknowledged write {number}', {
           peer,
           number: deleted.number,
           author: deleted.author,
         })
-      const unknown = isNewLeader && memory.saved.find(essay => isMissing(essay))
+      const unknown = isNewLeader && memory.saved.find(entry => isMissing(entry))
       return (
         !unknown ||
         msg('{peer} became the leader without {author}’s acknowledged write {number}', {
@@ -78,17 +78,17 @@ export const properties = [
     id: 'read-your-writes',
     title: 'Read-your-writes',
     description: 'A client’s reads include all of its own acknowledged writes.',
-    memory: () => ({ ...noEssays(), essays: new Map<RequestId, SavedEssays['saved'][number]>() }),
+    memory: () => ({ ...noWrites(), ownWrites: new Map<RequestId, AcknowledgedWrites['saved'][number]>() }),
     check(memory, step) {
       const { input, effects, peer } = step
       if (input.type === 'request' && input.request.type === 'read') {
         const { reader } = input.request
         const own = memory.saved.findLast(({ author }) => author === reader)
-        if (own !== undefined) memory.essays.set(input.requestId, own)
+        if (own !== undefined) memory.ownWrites.set(input.requestId, own)
       }
-      observeSavedEssays(memory, step)
+      observeAcknowledgedWrites(memory, step)
       for (const effect of effects) {
-        const own = effect.type === 'respond' ? memory.essays.get(effect.requestId) : undefined
+        const own = effect.type === 'respond' ? memory.ownWrites.get(effect.requestId) : undefined
         if (
           effect.type === 'respond' &&
           own !== undefined &&
@@ -144,10 +144,10 @@ export const properties = [
         const leader = servers.find(({ peer, epoch }) => epoch.leader === peer)
         if (leader === undefined)
           return servers.length === 0 || takeover === 'manual' || msg('no node became the leader')
-        const other = servers.find(({ epoch, essays }) => !deepEqual([epoch, essays], [leader.epoch, leader.essays]))
+        const other = servers.find(({ epoch, log }) => !deepEqual([epoch, log], [leader.epoch, leader.log]))
         if (other !== undefined)
           return msg('{node} and {other} ended with different logs', { node: leader.peer, other: other.peer })
-        const hiding = servers.find(({ essays, confirmedCount }) => confirmedCount !== essays.length)
+        const hiding = servers.find(({ log, confirmedCount }) => confirmedCount !== log.length)
         const isPossible = isFullyConnected(cluster) && servers.length > 1
         return hiding === undefined || !isPossible || msg('{node} never committed its whole log', { node: hiding.peer })
       },
@@ -178,37 +178,37 @@ export const properties = [
     appliesTo: hasLeader,
     memory: ({ waitFor }) => ({
       waitFor,
-      essays: new Map<RequestId, Essay>(),
+      writes: new Map<RequestId, LogEntry>(),
       /** The last log that each node had in each epoch. */
-      lists: new Map<string, readonly Essay[]>(),
+      lists: new Map<string, readonly LogEntry[]>(),
       /** Each leader's out-of-sync followers. */
       leftBehind: new Map<PeerId, Set<PeerId>>(),
     }),
-    check({ waitFor, essays, lists, leftBehind }, step, { members }) {
+    check({ waitFor, writes, lists, leftBehind }, step, { members }) {
       const { peer, node, input, effects } = step
       if (node.saved.chain !== null) return true
       const keyOf = (server: PeerId) => `${node.saved.epoch.number} ${node.saved.epoch.leader} ${server}`
-      evictOldest(lists.set(keyOf(peer), node.saved.essays))
+      evictOldest(lists.set(keyOf(peer), node.saved.log))
       const lagging = updateLeftBehind(leftBehind, step)
       if (input.type === 'request' && input.request.type === 'handIn')
-        evictOldest(essays.set(input.requestId, input.request))
+        evictOldest(writes.set(input.requestId, input.request))
       for (const effect of effects) {
-        const essay = effect.type === 'respond' ? essays.get(effect.requestId) : undefined
-        if (effect.type !== 'respond' || essay === undefined) continue
+        const entry = effect.type === 'respond' ? writes.get(effect.requestId) : undefined
+        if (effect.type !== 'respond' || entry === undefined) continue
         const number = effect.response as number
-        const hasIt = (server: PeerId) => lists.get(keyOf(server))?.[number - 1]?.author === essay.author
+        const hasIt = (server: PeerId) => lists.get(keyOf(server))?.[number - 1]?.author === entry.author
         const copies = members.filter(server => server !== peer && hasIt(server)).length
         const isKept = {
           none: true,
           one: copies > 0,
-          oneIfImportant: copies > 0 || !essay.isImportant,
+          oneIfImportant: copies > 0 || !entry.isImportant,
           inSync: copies > 0 && members.every(server => hasIt(server) || lagging.has(server)),
           all: members.every(hasIt),
         }
         if (!hasIt(peer) || !isKept[waitFor])
           return msg('{peer} acknowledged {author}’s write before enough replicas had stored it', {
             peer,
-            author: essay.author,
+            author: entry.author,
           })
       }
       return true
@@ -233,7 +233,7 @@ export const properties = [
       if (timeout !== undefined) responses?.delete(timeout.callId)
       if (input.type === 'request' || emitted(effects, 'leads').length === 0) return true
       const isAhead = (other: Progress | null) =>
-        other !== null && (compareEpochs(other.epoch, epoch) || other.count - node.saved.essays.length) > 0
+        other !== null && (compareEpochs(other.epoch, epoch) || other.count - node.saved.log.length) > 0
       return (
         ![...(responses?.values() ?? [])].some(isAhead) ||
         msg('{peer} promoted itself although it knew of a more up-to-date follower', { peer })
@@ -252,13 +252,13 @@ function updateLeftBehind(
   if (input.type === 'start' || emitted(effects, 'leads').length > 0) followers.clear()
   for (const event of emitted(effects, 'leavesBehind')) followers.add(event.peer)
   const copied = received(input, 'copied')
-  if (copied?.message.count === node.saved.essays.length && deepEqual(copied.message.epoch, node.saved.epoch))
+  if (copied?.message.count === node.saved.log.length && deepEqual(copied.message.epoch, node.saved.epoch))
     followers.delete(copied.from)
   return followers
 }
 
-export function observeSavedEssays(
-  { authors, saved }: SavedEssays,
+export function observeAcknowledgedWrites(
+  { authors, saved }: AcknowledgedWrites,
   { input, effects }: CompletedStep<LeaderFollower, LeaderFollowerNode>,
 ): void {
   if (input.type === 'request' && input.request.type === 'handIn') authors.set(input.requestId, input.request.author)

@@ -7,7 +7,7 @@ import { leaderFollowerDecisions, type Progress } from './decision-functions.ts'
 import { compareEpochs } from './epoch.ts'
 import { confirm, type LeaderFollowerContext, type LeaderFollowerNode, respondToReads, save } from './node-state.ts'
 import { options } from './options.ts'
-import { type Epoch, type Essay, essaysMax, schema } from './schemas.ts'
+import { type Epoch, entriesMax, type LogEntry, schema } from './schemas.ts'
 
 const readsMax = 20
 /** A follower is out of sync after this many replication intervals without an ACK. */
@@ -22,7 +22,7 @@ export const leaderFollower = defineProtocol({
 
   start(ctx, durable): LeaderFollowerNode {
     const chain = ctx.options.topology === 'chain' ? firstChain(ctx) : null
-    const saved = durable ?? { epoch: { number: 1, leader: peerId('n1') }, essays: [], confirmedCount: 0, chain }
+    const saved = durable ?? { epoch: { number: 1, leader: peerId('n1') }, log: [], confirmedCount: 0, chain }
     const node: LeaderFollowerNode = {
       saved,
       copiedCounts: new Map(),
@@ -45,18 +45,18 @@ export const leaderFollower = defineProtocol({
   onMessage: {
     ...chainHandlers.onMessage,
 
-    copy(node, { epoch, start, essays, confirmedCount }, from, ctx) {
+    copy(node, { epoch, start, essays: entries, confirmedCount }, from, ctx) {
       if (node.saved.chain !== null) return // A chain has no leader.
       const order = compareEpochs(epoch, node.saved.epoch)
       if (order < 0 || epoch.leader !== from || (order > 0 && start > 0)) return // The sender is deposed, or the batch is partial.
       if (order > 0) {
-        follow(node, epoch, essays, ctx)
-      } else if (start + essays.length > node.saved.essays.length && start <= node.saved.essays.length) {
-        save(node, { essays: ctx.decisions.essaysAfter(node.saved.essays, start, essays) }, ctx)
+        follow(node, epoch, entries, ctx)
+      } else if (start + entries.length > node.saved.log.length && start <= node.saved.log.length) {
+        save(node, { log: ctx.decisions.logAfter(node.saved.log, start, entries) }, ctx)
       }
       node.failover = null
       expectLeader(ctx)
-      const count = node.saved.essays.length
+      const count = node.saved.log.length
       ctx.send(from, { type: 'copied', epoch, count })
       confirm(node, Math.min(confirmedCount, count), ctx)
     },
@@ -65,7 +65,7 @@ export const leaderFollower = defineProtocol({
       if (!isLeader(node, ctx) || compareEpochs(epoch, node.saved.epoch) !== 0) return
       node.copiedCounts.set(from, Math.max(count, node.copiedCounts.get(from) ?? 0))
       node.answeredMs.set(from, ctx.nowMs)
-      if (count === node.saved.essays.length) node.leftBehind.delete(from)
+      if (count === node.saved.log.length) node.leftBehind.delete(from)
       confirmCopied(node, ctx)
     },
   },
@@ -114,10 +114,10 @@ export const leaderFollower = defineProtocol({
       const { chain } = node.saved
       if (chain === null && !isLeader(node, ctx)) return ctx.refuse(requestId, 'another server leads')
       if (chain !== null && !isHead(chain, ctx)) return ctx.refuse(requestId, 'this is not the head')
-      if (node.saved.essays.length === essaysMax) return ctx.refuse(requestId, 'there is no room')
-      save(node, { essays: [...node.saved.essays, { author, isImportant }] }, ctx)
-      node.writes.set(node.saved.essays.length, requestId)
-      if (chain !== null) return propagate(node, chain, node.saved.essays.length - 1, ctx)
+      if (node.saved.log.length === entriesMax) return ctx.refuse(requestId, 'there is no room')
+      save(node, { log: [...node.saved.log, { author, isImportant }] }, ctx)
+      node.writes.set(node.saved.log.length, requestId)
+      if (chain !== null) return propagate(node, chain, node.saved.log.length - 1, ctx)
       if (ctx.options.waitFor !== 'none') sendCopies(node, ctx)
       confirmCopied(node, ctx)
     },
@@ -146,7 +146,7 @@ function expectLeader(ctx: LeaderFollowerContext): void {
 
 function lead(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
   save(node, { epoch: { number: node.saved.epoch.number + 1, leader: ctx.self } }, ctx)
-  ctx.emit({ type: 'leads', epoch: node.saved.epoch.number, count: node.saved.essays.length })
+  ctx.emit({ type: 'leads', epoch: node.saved.epoch.number, count: node.saved.log.length })
   ctx.cancelTimer({ type: 'leaderTimeout' })
   node.copiedCounts.clear()
   node.answeredMs.clear()
@@ -156,23 +156,23 @@ function lead(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
 }
 
 /** Adopts a new leader's log. Any writes that the new log lacks are lost, even if they were acknowledged. */
-function follow(node: LeaderFollowerNode, epoch: Epoch, copied: readonly Essay[], ctx: LeaderFollowerContext): void {
-  const own = node.saved.essays
-  const firstDifference = own.findIndex((essay, index) => copied[index]?.author !== essay.author)
+function follow(node: LeaderFollowerNode, epoch: Epoch, copied: readonly LogEntry[], ctx: LeaderFollowerContext): void {
+  const own = node.saved.log
+  const firstDifference = own.findIndex((entry, index) => copied[index]?.author !== entry.author)
   const lost = firstDifference < 0 ? 0 : own.length - firstDifference
   if (isLeader(node, ctx)) ctx.emit({ type: 'stepsDown', leader: epoch.leader, lost })
   for (const requestId of node.writes.values()) ctx.abandon(requestId, 'another server leads')
   node.writes.clear()
   const confirmedCount = Math.min(node.saved.confirmedCount, own.length - lost)
-  save(node, { epoch, essays: ctx.decisions.essaysAfter(own, 0, copied), confirmedCount }, ctx)
+  save(node, { epoch, log: ctx.decisions.logAfter(own, 0, copied), confirmedCount }, ctx)
 }
 
 function sendCopies(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
   ctx.setTimer({ type: 'sendCopies' }, ctx.options.copyIntervalMs)
-  const { epoch, essays, confirmedCount } = node.saved
+  const { epoch, log, confirmedCount } = node.saved
   for (const peer of ctx.peers) {
     const start = node.copiedCounts.get(peer) ?? 0
-    ctx.send(peer, { type: 'copy', epoch, start, essays: essays.slice(start), confirmedCount })
+    ctx.send(peer, { type: 'copy', epoch, start, essays: log.slice(start), confirmedCount })
   }
 }
 
@@ -191,17 +191,17 @@ function leaveBehind(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void
 /** A write commits once enough followers have stored it and all earlier writes have committed. */
 function confirmCopied(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
   const followers = [...ctx.peers].filter(peer => !node.leftBehind.has(peer))
-  const isCopied = (essay: Essay, index: number): boolean => {
+  const isCopied = (entry: LogEntry, index: number): boolean => {
     const copies = followers.filter(peer => (node.copiedCounts.get(peer) ?? 0) > index).length
-    return copies >= ctx.decisions.copiesNeeded(ctx.options.waitFor, essay, followers.length)
+    return copies >= ctx.decisions.copiesNeeded(ctx.options.waitFor, entry, followers.length)
   }
-  const missing = node.saved.essays.findIndex(
-    (essay, index) => index >= node.saved.confirmedCount && !isCopied(essay, index),
+  const missing = node.saved.log.findIndex(
+    (entry, index) => index >= node.saved.confirmedCount && !isCopied(entry, index),
   )
-  confirm(node, missing < 0 ? node.saved.essays.length : missing, ctx)
+  confirm(node, missing < 0 ? node.saved.log.length : missing, ctx)
 }
 
-const progressOf = ({ saved }: LeaderFollowerNode): Progress => ({ epoch: saved.epoch, count: saved.essays.length })
+const progressOf = ({ saved }: LeaderFollowerNode): Progress => ({ epoch: saved.epoch, count: saved.log.length })
 
 const isLeader = ({ saved }: LeaderFollowerNode, ctx: LeaderFollowerContext): boolean =>
   saved.chain === null && saved.epoch.leader === ctx.self

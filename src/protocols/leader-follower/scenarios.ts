@@ -4,12 +4,12 @@ import type { Scenario } from '../../protocol.ts'
 import { chainScenarios } from './chain-scenarios.ts'
 import type { LeaderFollowerOptions } from './options.ts'
 import type { LeaderFollower } from './schemas.ts'
-import { earlier, handInAt, n1, n2, n3, readAt, school } from './script.ts'
-import { students } from './workload.ts'
+import { baseScenario, earlier, n1, n2, n3, readAt, writeAt } from './script.ts'
+import { clients } from './workload.ts'
 
 // Anomalies caused by replication lag, and three remedies: a minimum position, leader reads and sticky sessions.
 
-const lagging = { ...school, durationMs: 2_500, options: { waitFor: 'none' } } as const
+const lagging = { ...baseScenario, durationMs: 2_500, options: { waitFor: 'none' } } as const
 
 const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>[] = [
   {
@@ -18,7 +18,7 @@ const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     description:
       'Replication is asynchronous, and no node will fail. Mia is about to write to the leader and then read from a follower.',
     ...lagging,
-    script: [...earlier, handInAt(1_020, 'Mia'), readAt(1_220, 'Mia', 0)],
+    script: [...earlier, writeAt(1_020, 'Mia'), readAt(1_220, 'Mia', 0)],
     breaks: ['read-your-writes'],
     keyMoments: [
       {
@@ -44,7 +44,7 @@ const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     description:
       'Mia writes to the leader and then reads from a follower. This time her read carries the log position of her write.',
     ...lagging,
-    script: [...earlier, handInAt(1_020, 'Mia'), readAt(1_220, 'Mia', 3)],
+    script: [...earlier, writeAt(1_020, 'Mia'), readAt(1_220, 'Mia', 3)],
     keyMoments: [
       {
         name: 'asks-for-3',
@@ -68,7 +68,7 @@ const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     title: 'Reading from the leader',
     description: 'Mia writes to the leader and then reads from it too, while the followers lag behind.',
     ...lagging,
-    script: [...earlier, handInAt(1_020, 'Mia'), readAt(1_220, 'Mia', 0, n1)],
+    script: [...earlier, writeAt(1_020, 'Mia'), readAt(1_220, 'Mia', 0, n1)],
     keyMoments: [
       {
         name: 'leader-has-it',
@@ -85,7 +85,7 @@ const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     title: 'Non-monotonic reads',
     description: 'After Mia’s write, Kim reads twice: first from the leader, and then from a lagging follower.',
     ...lagging,
-    script: [...earlier, handInAt(1_020, 'Mia'), readAt(1_120, 'Kim', 0, n1), readAt(1_220, 'Kim', 0)],
+    script: [...earlier, writeAt(1_020, 'Mia'), readAt(1_120, 'Kim', 0, n1), readAt(1_220, 'Kim', 0)],
     breaks: ['monotonic-reads'],
     keyMoments: [
       {
@@ -105,7 +105,7 @@ const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     ...lagging,
     script: [
       ...earlier,
-      handInAt(1_020, 'Mia'),
+      writeAt(1_020, 'Mia'),
       readAt(1_120, 'Kim', 0),
       { atMs: 1_150, fault: { type: 'crash', node: n2, disk: 'synced' } },
       { atMs: 1_180, fault: { type: 'restart', node: n2 } },
@@ -127,12 +127,12 @@ const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
 
 /** The leader replicates every 500 ms, and crashes before the batch that would carry Mia's write. */
 const lastMinute = {
-  ...school,
+  ...baseScenario,
   durationMs: 6_000,
   script: [
     ...earlier,
     { atMs: 1_100, fault: { type: 'pause', node: n3 } },
-    handInAt(1_600, 'Mia'),
+    writeAt(1_600, 'Mia'),
     { atMs: 1_850, fault: { type: 'crash', node: n1, disk: 'synced' } },
   ],
 } as const
@@ -219,7 +219,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     script: [
       ...earlier,
       { atMs: 1_100, fault: { type: 'pause', node: n3 } },
-      handInAt(1_600, 'Mia'),
+      writeAt(1_600, 'Mia'),
       { atMs: 3_400, fault: { type: 'crash', node: n1, disk: 'synced' } },
     ],
     keyMoments: [
@@ -245,13 +245,13 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     title: 'Choosing the new leader',
     description:
       'Replication is semi-synchronous, and the link from n1 to n2 is down. The leader is about to crash, just after Mia’s write.',
-    ...school,
+    ...baseScenario,
     durationMs: 6_000,
     options: { waitFor: 'one' },
     script: [
       ...earlier,
       { atMs: 1_100, fault: { type: 'cut', from: n1, to: n2 } },
-      handInAt(1_600, 'Mia'),
+      writeAt(1_600, 'Mia'),
       { atMs: 1_850, fault: { type: 'crash', node: n1, disk: 'synced' } },
     ],
     keyMoments: [
@@ -277,14 +277,14 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     title: 'Split brain',
     description:
       'Replication is asynchronous, and a partition has isolated the leader. The followers assume that the leader has crashed, but it is still accepting writes.',
-    ...school,
+    ...baseScenario,
     durationMs: 6_000,
     options: { waitFor: 'none' },
     script: [
       ...earlier,
       { atMs: 1_100, fault: { type: 'partition', groups: [[n1], [n2, n3]] } },
-      handInAt(3_000, 'Leo', n2),
-      handInAt(3_200, 'Mia'),
+      writeAt(3_000, 'Leo', n2),
+      writeAt(3_200, 'Mia'),
       { atMs: 4_000, fault: { type: 'heal' } },
     ],
     breaks: ['durability'],
@@ -318,12 +318,12 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     title: 'Manual failover',
     description:
       'Each write chooses its own mode: Mia’s essay was replicated semi-synchronously, and Leo’s draft will be asynchronous. A partition has isolated the leader, and failover is manual.',
-    ...school,
+    ...baseScenario,
     durationMs: 6_000,
     options: { waitFor: 'oneIfImportant', takeover: 'manual' },
     script: [
       ...earlier,
-      handInAt(1_500, 'Mia'),
+      writeAt(1_500, 'Mia'),
       { atMs: 1_600, fault: { type: 'partition', groups: [[n1], [n2, n3]] } },
       { atMs: 1_700, node: n1, request: { type: 'handIn', author: 'Leo', isImportant: false } },
       { atMs: 1_850, fault: { type: 'crash', node: n1, disk: 'synced' } },
@@ -358,7 +358,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     durationMs: 8_000,
     options: { copyIntervalMs: 50, leaderTimeoutMs: 300 },
     script: [{ atMs: 4_000, node: n2, request: { type: 'promote' } }],
-    workload: students,
+    workload: clients,
   },
   ...chainScenarios,
 ]

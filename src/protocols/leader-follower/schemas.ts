@@ -1,4 +1,5 @@
-// The messages, requests, events and durable state of leader-follower replication. An essay is one log entry.
+// The messages, requests, events and durable state of leader-follower replication.
+// Messages carry log entries in `essays`, and `handIn` is a write. Share links contain both names.
 
 import {
   bool,
@@ -13,12 +14,12 @@ import {
   uint,
 } from '../../protocol.ts'
 
-export const essaysMax = 200
+export const entriesMax = 200
 const author = textOf(40)
-const position = intBetween(0, essaysMax)
+const position = intBetween(0, entriesMax)
 
-const essay = record({ author, isImportant: bool })
-export type Essay = Infer<typeof essay>
+const entry = record({ author, isImportant: bool })
+export type LogEntry = Infer<typeof entry>
 
 /** One leader's time in office. If two epochs have the same number, the higher node ID wins. */
 const epoch = record({ number: uint, leader: peer })
@@ -39,11 +40,11 @@ export type Chain = Infer<typeof chain>
 export const schema = {
   messages: {
     /** The log from `start` on, and the leader's committed position. */
-    copy: { epoch, start: position, essays: list(essay, essaysMax), confirmedCount: position },
+    copy: { epoch, start: position, essays: list(entry, entriesMax), confirmedCount: position },
     /** The follower has `count` entries on disk. */
     copied: { epoch, count: position },
     /** Passes the log from `start` on to the successor. `number` is the sender's configuration. */
-    forward: { number: uint, start: position, essays: list(essay, essaysMax) },
+    forward: { number: uint, start: position, essays: list(entry, entriesMax) },
     /** Tells the predecessor that the tail has `count` entries. */
     reachedTail: { number: uint, count: position },
     /** The master's current configuration, which doubles as its heartbeat. */
@@ -65,7 +66,7 @@ export const schema = {
     /** Appends a write, and returns its log position once it has committed. */
     handIn: { request: { author, isImportant: bool }, response: position },
     /** Returns the authors in the committed log, once it has at least `atLeast` entries. */
-    read: { request: { reader: author, atLeast: position }, response: list(author, essaysMax) },
+    read: { request: { reader: author, atLeast: position }, response: list(author, entriesMax) },
     /** Makes this node the leader without consulting the others. */
     promote: { request: {}, response: uint },
   },
@@ -83,7 +84,7 @@ export const schema = {
   },
   durable: record({
     epoch,
-    essays: list(essay, essaysMax),
+    log: list(entry, entriesMax),
     /** The length of the committed log. It is durable, so that reads do not go backward after a restart. */
     confirmedCount: position,
     /** The latest configuration that this node knows, or null in the leader topology. */

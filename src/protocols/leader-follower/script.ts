@@ -5,9 +5,9 @@ import type { LeaderFollower } from './schemas.ts'
 
 export const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
 /** Saves are instant here. Otherwise a caption could report an acknowledgment that a crash would still cancel. */
-export const school = { nodeCount: 3, network: networkLatency(20, 20) } as const
+export const baseScenario = { nodeCount: 3, network: networkLatency(20, 20) } as const
 
-export const handInAt = (atMs: number, author: string, node = n1): ScriptLine<LeaderFollower> => ({
+export const writeAt = (atMs: number, author: string, node = n1): ScriptLine<LeaderFollower> => ({
   atMs,
   node,
   request: { type: 'handIn', author, isImportant: true },
@@ -17,4 +17,4 @@ export const readAt = (atMs: number, reader: string, atLeast: number, node = n2)
   node,
   request: { type: 'read', reader, atLeast },
 })
-export const earlier = [handInAt(100, 'Ana'), handInAt(300, 'Ben')]
+export const earlier = [writeAt(100, 'Ana'), writeAt(300, 'Ben')]

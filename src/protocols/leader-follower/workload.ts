@@ -1,12 +1,12 @@
-// Random clients: students who submit essays and read the log, and a teacher who only reads.
+// Random clients that write and read the log, and one that only reads.
 
 import type { Workload } from '../../protocol.ts'
 import type { LeaderFollower } from './schemas.ts'
 
 interface Client {
   name: string
-  /** The teacher always reads from the same replica, with no minimum position. */
-  readonly isTeacher: boolean
+  /** A read-only client always reads from the same replica, with no minimum position. */
+  readonly isReadOnly: boolean
   left: number
   atLeast: number
   isReading: boolean
@@ -19,14 +19,14 @@ interface Client {
 /** Clients stop this long before the end, so that replication and pending reads can finish. */
 const settleMs = 2_000
 
-/** A student reads from any replica, and passes the highest log position seen so far. */
-export const students: Workload<LeaderFollower, Client> = {
+/** A client reads from any replica, and passes the highest log position seen so far. */
+export const clients: Workload<LeaderFollower, Client> = {
   clientCount: 5,
   thinkTimeMs: [50, 300],
   attemptTimeoutMs: 500,
   initialMemory: name => ({
     name,
-    isTeacher: name === 'c5',
+    isReadOnly: name === 'c5',
     left: 50,
     atLeast: 0,
     isReading: false,
@@ -36,21 +36,21 @@ export const students: Workload<LeaderFollower, Client> = {
   }),
   nextOperation(client, random, { nowMs, endMs }) {
     if (client.left-- === 0 || nowMs > endMs - settleMs) return null
-    client.isReading = client.isTeacher || random.chance(0.5)
+    client.isReading = client.isReadOnly || random.chance(0.5)
     client.isImportant = random.chance(0.5)
     return { f: client.isReading ? 'read' : 'handIn', value: null }
   },
   requestFor: ({ name, atLeast, isReading, isImportant }) =>
     isReading ? { type: 'read', reader: name, atLeast } : { type: 'handIn', author: name, isImportant },
-  chooseNode({ isTeacher, isReading, leaderIndex }, members, _attempt, random) {
-    if (isTeacher) return members.at(-1)!
+  chooseNode({ isReadOnly, isReading, leaderIndex }, members, _attempt, random) {
+    if (isReadOnly) return members.at(-1)!
     return isReading ? random.pick(members) : members[leaderIndex % members.length]!
   },
   completeOrRetry(client, _operation, outcome) {
     // After a timeout the client cannot know its position, so it starts a new session under a new name.
-    if (outcome.type === 'unknown' && !client.isTeacher) client.name = `${client.name.split('-')[0]}-${client.left}`
+    if (outcome.type === 'unknown' && !client.isReadOnly) client.name = `${client.name.split('-')[0]}-${client.left}`
     if (outcome.type !== 'answered') client[client.isReading ? 'tailIndex' : 'leaderIndex']++
-    if (outcome.type !== 'answered' || client.isTeacher) return outcome
+    if (outcome.type !== 'answered' || client.isReadOnly) return outcome
     const seen = Array.isArray(outcome.response) ? outcome.response.length : (outcome.response as number)
     client.atLeast = Math.max(client.atLeast, seen)
     return outcome
@@ -59,14 +59,14 @@ export const students: Workload<LeaderFollower, Client> = {
 
 /** The same clients for a chain. They find its head and its tail by trying one node after another. */
 export const chainClients: Workload<LeaderFollower, Client> = {
-  ...students,
+  ...clients,
   chooseNode: ({ isReading, leaderIndex, tailIndex }, members) =>
     members[(isReading ? tailIndex : leaderIndex) % members.length]!,
 }
 
 /** Writes every few seconds, which is slow enough to follow in a live run. It stops long before the log is full. */
 export const lightWorkload: Workload<LeaderFollower, Client> = {
-  ...students,
+  ...clients,
   clientCount: 1,
   thinkTimeMs: [5_000, 8_000],
   attemptTimeoutMs: 4_000,

@@ -19,8 +19,8 @@ function finalChain(experiment: Omit<Experiment, 'lab' | 'seed'>): readonly stri
   simulator.runTo(scenario.durationMs + 3_000)
   const savedOn = (peer: typeof n1) => (simulator.node(peer) as LeaderFollowerNode).saved
   return savedOn(n4).chain!.servers.map(peer => {
-    const { essays, confirmedCount } = savedOn(peer)
-    return [peer, ...essays.slice(0, confirmedCount).map(({ author }) => author)].join(' ')
+    const { log, confirmedCount } = savedOn(peer)
+    return [peer, ...log.slice(0, confirmedCount).map(({ author }) => author)].join(' ')
   })
 }
 
@@ -40,9 +40,9 @@ test('a former head discards the write that never left it when it rejoins', () =
   simulator.injectFault({ type: 'heal' })
   simulator.injectFault({ type: 'restart', node: n1 })
   simulator.runTo(6_000)
-  const { chain, essays } = (simulator.node(n1) as LeaderFollowerNode).saved
+  const { chain, log } = (simulator.node(n1) as LeaderFollowerNode).saved
   expect(chain).toMatchObject({ servers: [n2, n3, n1], joining: null })
-  expect(essays.map(({ author }) => author)).toEqual(['Ana', 'Ben', 'Leo', 'Mia'])
+  expect(log.map(({ author }) => author)).toEqual(['Ana', 'Ben', 'Leo', 'Mia'])
 })
 
 test('a removed tail refuses reads after a restart, before it hears from the master', () => {
