@@ -111,15 +111,22 @@ export class RecordStore {
   wants(header: RecordHeader): boolean {
     const held = this.get(header)
     if (held === undefined) return !this.#isAbsent(header.author) || costOf(this.#absentRecords()) < absentBytesMax
-    return header.version > held.version || (header.version === held.version && header.hash > held.hash)
+    return compareVersions(header, held) > 0
   }
 
   /** Keeps the record if it is authentic and newer than ours. */
   async receive(signed: SignedRecord): Promise<void> {
     const received = { ...signed, hash: hashOf(signed.value) }
-    const { author, topic, value, version, signature } = received
-    if (!this.wants(received)) return
-    if (!(await this.#signerOf(author).verify(author, this.#statementOf(received), signature))) return
+    if (this.wants(received) && (await this.isAuthentic(received))) this.keep(received)
+  }
+
+  isAuthentic(received: SignedRecord & RecordHeader): boolean | Promise<boolean> {
+    return this.#signerOf(received.author).verify(received.author, this.#statementOf(received), received.signature)
+  }
+
+  /** Keeps a record that has passed `isAuthentic`, if it is newer than ours. */
+  keep(received: StoredRecord): void {
+    const { author, topic, value, version } = received
     if (!this.wants(received) || !this.#fitsAuthor(received, value)) return
     // We signed it before a reload, with a clock that was ahead. What we have published since then must win.
     if (author === this.#options.self && this.#publishedTopics.has(topic))
@@ -174,6 +181,10 @@ export class RecordStore {
     return encodeStatement({ room: this.#options.roomId, header })
   }
 }
+
+/** Positive if the first copy of a record is newer. The hash breaks ties. */
+export const compareVersions = (one: RecordHeader, other: RecordHeader): number =>
+  one.version - other.version || Number(one.hash > other.hash) - Number(one.hash < other.hash)
 
 export const hashOf = (bytes: Uint8Array): string => toHex(sha256(bytes).subarray(0, 16))
 

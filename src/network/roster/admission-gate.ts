@@ -10,15 +10,17 @@ import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { nameBytesMax, roomMessage } from '../messaging/messages.ts'
 import { type DialRule, directRoute, type NetworkAdapterListener } from '../network-adapters/network-adapter.ts'
-import { ownerAuthor, type RecordName, type RecordStore, signedRecord } from '../records/store.ts'
+import { ownerAuthor, type RecordName, type RecordStore, type StoredRecord, signedRecord } from '../records/store.ts'
 import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
 import { OwnerRecord } from './owner-record.ts'
 import { type BackupCipher, backupHoldersMax, type RosterBackup, rosterBackup } from './roster-backup.ts'
+import type { RosterRecord } from './roster-record.ts'
 import {
+  emptyRoster,
   ownerRole,
   ownerTabTopic,
   type RosterState,
-  rosterState,
+  removedIn,
   rosterTopic,
   type Verdict,
   verdict,
@@ -51,18 +53,20 @@ export const gateMessage = variantOf({
 /** The first byte of a gate message. No room message starts with it. */
 export const gateTag = 0xff
 const backupTopic = 'backup'
+const olderRostersTopic = 'older rosters'
 const gossipTag = encodeWithSchema(roomMessage, { type: 'gossip', isFirst: false, rpcs: [] })[0]
 
 class Link {
   received: Greeting | null = null
   /** The last greeting we sent, as JSON. */
   sent: string | null = null
-  readonly sentVersions = new Map<string, number>()
+  readonly sentVersions = new Map<string, number | string>()
   /** How the room sees the link; null while it is hidden. */
   exposedAs: 'peer' | 'audience' | null = null
+  hasBeenPeer = false
 
   /** Returns false if this version has already been sent. */
-  markSent(topic: string, version: number): boolean {
+  markSent(topic: string, version: number | string): boolean {
     if (this.sentVersions.get(topic) === version) return false
     this.sentVersions.set(topic, version)
     return true
@@ -73,7 +77,7 @@ export class AdmissionGate {
   readonly self: PeerId
   /** Whether this tab has the owner's key. */
   readonly isOwner: boolean
-  readonly list: OwnerRecord<RosterState>
+  readonly list: RosterRecord
   readonly ownerTab: OwnerRecord<PeerId>
   readonly events = new EventEmitter<{ change: undefined; close: undefined }>()
   readonly #inner: RoomNetworkAdapter
@@ -91,14 +95,14 @@ export class AdmissionGate {
   #backup: RosterBackup | null = null
 
   /** Only the owner has a cipher. */
-  constructor(inner: RoomNetworkAdapter, store: RecordStore, cipher: BackupCipher | null) {
+  constructor(inner: RoomNetworkAdapter, store: RecordStore, list: RosterRecord, cipher: BackupCipher | null) {
     const isOwner = cipher !== null
     this.#cipher = cipher
     this.self = inner.self
     this.isOwner = isOwner
     this.#inner = inner
     this.#store = store
-    this.list = new OwnerRecord(store, rosterTopic, rosterState, isOwner)
+    this.list = list
     this.ownerTab = new OwnerRecord(store, ownerTabTopic, peer, isOwner)
     store.mayExchange = (id, name) => this.#mayExchange(id, name)
     this.list.subscribe(() => {
@@ -130,7 +134,11 @@ export class AdmissionGate {
   /** The tab that acts for the owner. A tab that the owner has removed needs the key to claim that again. */
   get owner(): PeerId | undefined {
     const { value: id, version } = this.ownerTab
-    return version <= this.list.version && this.list.value?.removed.includes(id!) ? undefined : id
+    return version <= this.list.version && this.#removed.includes(id!) ? undefined : id
+  }
+
+  get #removed(): readonly PeerId[] {
+    return removedIn(this.list.value ?? emptyRoster)
   }
 
   /** Null until this peer has heard from the owner or a member. */
@@ -264,7 +272,8 @@ export class AdmissionGate {
     const delayMs = this.#rates.overdraw(from, 1, performance.now())
     if (delayMs > 0) this.#inner.pauseReading?.(from, delayMs)
     const message = bytes[0] === gateTag ? decodeOrNull(gateMessage, bytes.subarray(1), 'admission') : null
-    if (message?.type === 'record' && this.#takesRecord(from, message.record)) void this.#store.receive(message.record)
+    if (message?.type === 'record' && this.#takesRecord(from, message.record))
+      void (message.record.topic === rosterTopic ? this.list : this.#store).receive(message.record)
     if (message?.type === 'backup') this.#receiveBackup(from, message.backup)
     if (message?.type !== 'greeting') return
     // A peer's first message can precede the adapter's notification, and it may have reconnected without one.
@@ -274,6 +283,8 @@ export class AdmissionGate {
       link.sent = ''
       link.sentVersions.clear()
     }
+    // A peer ignores our rosters until it learns that it has left the audience, and replication will not resend these.
+    if (message.greeting.accepts && link.received?.accepts === false) link.sentVersions.delete(olderRostersTopic)
     link.received = message.greeting
     // Only the owner's greeting can affect other links, because it carries this peer's standing.
     this.#update(from === this.owner ? undefined : [from])
@@ -281,8 +292,8 @@ export class AdmissionGate {
 
   #receiveBackup(from: PeerId, backup: RosterBackup): void {
     if (this.#cipher !== null) {
-      const roster = backup.version > this.list.version ? this.#cipher.decrypt(backup) : null
-      if (roster !== null) void this.#store.receive(roster)
+      const roster = this.#cipher.decrypt(backup)
+      if (roster !== null) void this.list.receive(roster)
     } else if (from === this.owner && backup.version >= (this.#backup?.version ?? 0)) {
       this.#backup = backup
       this.#links.get(from)?.sentVersions.set(backupTopic, backup.version)
@@ -309,6 +320,7 @@ export class AdmissionGate {
       // A link that changes its kind is hidden for one pass, so that gossip and records start over on it.
       const isRestarting = kind !== null && link.exposedAs !== null && kind !== link.exposedAs
       link.exposedAs = isRestarting ? null : kind
+      link.hasBeenPeer ||= link.exposedAs === 'peer'
       needsSecondPass ||= isRestarting
     }
     this.#sendBackups()
@@ -321,11 +333,9 @@ export class AdmissionGate {
   #greet(id: PeerId, link: Link): Link['exposedAs'] {
     const accepts = this.#accepts(id)
     const isAudience = [this.ownVerdict, this.verdictOn(id)].some(verdict => verdict?.standing === 'audience')
-    // Once the link is exposed, record replication takes over.
-    if (link.exposedAs !== 'peer') {
-      void this.#sendRecord(id, link, ownerTabTopic)
-      if (accepts && !isAudience) void this.#sendRecord(id, link, rosterTopic)
-    }
+    // The owner's device may have missed a removal that this peer saw before it joined the audience.
+    const isWitness = id === this.owner && !link.hasBeenPeer && this.#removed.length > 0
+    this.#sendOwnerRecords(id, link, accepts && (!isAudience || isWitness))
     const greeting: Greeting = {
       accepts,
       name: id === this.owner ? this.#name : '',
@@ -353,10 +363,21 @@ export class AdmissionGate {
     })
   }
 
-  async #sendRecord(id: PeerId, link: Link, topic: string): Promise<void> {
-    const stored = this.#store.get({ author: ownerAuthor, topic })
-    if (stored === undefined || !link.markSent(topic, stored.version)) return
-    this.#send(id, { type: 'record', record: await this.#store.sign(stored) })
+  #sendOwnerRecords(id: PeerId, link: Link, includesRoster: boolean): void {
+    const send = (topic: string, records: readonly StoredRecord[]) => {
+      if (!link.markSent(topic, records.map(({ version, hash }) => `${version} ${hash}`).join())) return
+      for (const stored of records)
+        void this.#store.sign(stored).then(record => this.#send(id, { type: 'record', record }))
+    }
+    const claim = this.#store.get({ author: ownerAuthor, topic: ownerTabTopic })
+    const rosters = this.list.copies
+    const isReplicating = link.exposedAs === 'peer'
+    // Once the link is exposed, record replication takes over, but it carries only the highest version.
+    if (!isReplicating && claim !== undefined) send(ownerTabTopic, [claim])
+    if (!includesRoster) return
+    // These go first, so that the peer does not enforce the highest version without the removals that it lacks.
+    send(olderRostersTopic, rosters.slice(1))
+    if (!isReplicating) send(rosterTopic, rosters.slice(0, 1))
   }
 
   #send(to: PeerId, message: Infer<typeof gateMessage>): void {

@@ -5,18 +5,23 @@ import type { Schema } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { controlCharacters } from '../encoding/control-characters.ts'
+import { randomInteger } from '../identity/random-id.ts'
 import type { RecordStore } from '../records/store.ts'
 import type { AdmissionGate } from './admission-gate.ts'
 import { OwnerRecord } from './owner-record.ts'
 import {
   type Admission,
   emptyRoster,
+  type MemberChange,
+  membersIn,
   ownerRole,
   type RosterMember,
   type RosterState,
+  removedIn,
   type Standing,
   withMember,
-  withoutMember,
+  withRemoval,
+  withRemovalsUndone,
 } from './roster-state.ts'
 
 /** If the owner has two tabs, the later one acts for it. The other one takes over when that has been gone this long. */
@@ -29,7 +34,7 @@ const listingDelayMsPerMember = 15
 /** By this time after its first link opens, a recovered owner has received the roster that members hold. */
 const recoveryMs = 1000
 
-type Decision = (list: RosterState) => RosterState
+type Decision = (list: RosterState, version: number) => RosterState
 
 /** The member list of a room that has an owner, along with the owner's controls. It is available as `room.roster`. */
 export class Roster {
@@ -82,12 +87,12 @@ export class Roster {
 
   /** All listed members, including those that are offline. */
   get members(): readonly RosterMember[] {
-    return this.#list.members
+    return membersIn(this.#list)
   }
 
   /** The peers that the owner has removed. */
   get removed(): readonly PeerId[] {
-    return this.#list.removed
+    return removedIn(this.#list)
   }
 
   /** The peers that are waiting to be admitted. Only the owner's active tab sees them. */
@@ -113,10 +118,12 @@ export class Roster {
     return new OwnerRecord(this.#store, topic, schema, this.isOwner)
   }
 
-  /** Admits a peer, even if it was removed earlier. Use `isAudience` to move a member into or out of the audience. */
+  /** Admits a peer, even if it is listed in `removed`. Use `isAudience` to move a member into or out of the audience. */
   admit(id: PeerId, options: { readonly isAudience?: boolean } = {}): void {
     const { isAudience } = options
-    this.#change(id, list => this.#withMember(list, { id, ...(isAudience !== undefined && { isAudience }) }))
+    const seen = this.#list
+    const change = { id, isAdmitted: true, ...(isAudience !== undefined && { isAudience }) }
+    this.#change(id, (list, version) => this.#withMember(withRemovalsUndone(list, id, seen), change, version))
   }
 
   /**
@@ -127,9 +134,11 @@ export class Roster {
     const moves = (member: RosterMember) => member.role !== ownerRole && member.isAudience !== isAudience(member.id)
     const moved = new Map(this.#withPresent().members.flatMap(one => (moves(one) ? [[one.id, !one.isAudience]] : [])))
     if (moved.size === 0) return
-    this.#change(null, list => ({
+    this.#change(null, (list, audienceVersion) => ({
       ...list,
-      members: list.members.map(member => ({ ...member, isAudience: moved.get(member.id) ?? member.isAudience })),
+      members: list.members.map(member =>
+        moved.has(member.id) ? { ...member, isAudience: moved.get(member.id)!, audienceVersion } : member,
+      ),
     }))
   }
 
@@ -138,7 +147,8 @@ export class Roster {
    * that is in no group, such as the owner, still connects to everyone. An empty list reunites the room.
    */
   setGroups(groups: readonly (readonly PeerId[])[]): void {
-    if (!deepEqual(groups, this.#list.groups)) this.#change(null, list => ({ ...list, groups }))
+    if (!deepEqual(groups, this.#list.groups))
+      this.#change(null, (list, groupsVersion) => ({ ...list, groups, groupsVersion }))
   }
 
   /** Makes this the owner's active tab, to which the audience connects. Use it when the owner has several tabs open. */
@@ -148,21 +158,21 @@ export class Roster {
 
   /** Disconnects a peer from everyone and keeps it out. An open room switches to `ask`. */
   remove(id: PeerId): void {
-    this.#change(id, list => withoutMember(list, id))
+    const removal = { id, version: this.#timestamp(), nonce: randomInteger(32), isUndone: false }
+    this.#change(id, list => withRemoval(list, removal))
   }
 
   /** Sets or clears a member's role. A role is a label of up to 32 bytes whose meaning your app defines. */
   setRole(id: PeerId, role: string | null): void {
     if (role === ownerRole) throw new RangeError(`role: "${ownerRole}" is reserved for tabs that have the owner's key`)
-    this.#change(id, list => {
-      if (!list.members.some(member => member.id === id)) throw new RangeError(`${id} is not listed; admit it first`)
-      return this.#withMember(list, { id, role })
-    })
+    if (!this.#withPresent().members.some(member => member.id === id))
+      throw new RangeError(`${id} is not listed; admit it first`)
+    this.#change(id, (list, version) => this.#withMember(list, { id, role }, version))
   }
 
   /** Sets how the room treats newcomers. Existing members stay in the room and can still reconnect. */
   setAdmission(admission: Admission, { newcomersAreAudience = this.#list.newcomersAreAudience } = {}): void {
-    this.#change(null, list => ({ ...list, admission, newcomersAreAudience }))
+    this.#change(null, (list, admissionVersion) => ({ ...list, admission, newcomersAreAudience, admissionVersion }))
   }
 
   /** Whether the roster calls for a link to this peer, and there is none. @internal */
@@ -181,25 +191,31 @@ export class Roster {
 
   #change(subject: PeerId | null, decision: Decision): void {
     if (this.isOwner && subject === this.#gate.self) throw new RangeError("The owner's own entry cannot be changed.")
-    const list = decision(this.#withPresent())
+    const version = this.#provisional === null ? this.#timestamp() : this.#nextVersion
+    const list = decision(this.#withPresent(), version)
     this.#provisional?.push(decision)
-    if (this.#provisional === null) this.#gate.list.publish(list)
-    else this.#amend(list)
+    this.#gate.list.publish(list, version)
   }
 
-  /** Raises the version by just one, so that it never outranks a decision made on another device. */
-  #amend(list: RosterState): void {
-    this.#gate.list.restore(list, this.#gate.list.version + 1)
+  /** Higher by just one, so that it does not outrank a decision made on another device. */
+  get #nextVersion(): number {
+    return this.#gate.list.version + 1
+  }
+
+  /** Outranks every decision that this tab has seen, even if its clock is behind. */
+  #timestamp(): number {
+    return Math.max(Date.now(), this.#nextVersion)
   }
 
   #finishRecovery(): void {
     const decisions = this.#provisional ?? []
     this.#provisional = null
-    if (decisions.length > 0) this.#change(null, list => decisions.reduce((next, decision) => decision(next), list))
+    if (decisions.length > 0)
+      this.#change(null, (list, version) => decisions.reduce((next, decision) => decision(next, version), list))
   }
 
-  #withMember(list: RosterState, change: Parameters<typeof withMember>[1]): RosterState {
-    return withMember(list, change, id => this.#gate.exposedPeers().includes(id))
+  #withMember(list: RosterState, change: MemberChange, version = this.#nextVersion): RosterState {
+    return withMember(list, change, version, id => this.#gate.exposedPeers().includes(id))
   }
 
   /** Everyone who comes in is listed, so that closing the room does not shut them out. */
@@ -207,8 +223,9 @@ export class Roster {
     const { self } = this.#gate
     let list = this.#list
     const isListedAsOwner = list.members.some(({ id, role }) => id === self && role === ownerRole)
-    if (!isListedAsOwner && (this.owner === self || !list.removed.includes(self)))
-      list = this.#withMember(list, { id: self, role: ownerRole, isAudience: false })
+    // A removed tab can become the active one only by signing a new claim, which proves that it is the owner.
+    if (!isListedAsOwner && this.owner === self) list = withRemovalsUndone(list, self, list)
+    if (!isListedAsOwner) list = this.#withMember(list, { id: self, role: ownerRole, isAudience: false })
     const listed = new Set(list.members.map(({ id }) => id))
     for (const id of this.owner === self ? this.#gate.exposedPeers() : [])
       if (!listed.has(id)) list = this.#withMember(list, { id })
@@ -217,7 +234,7 @@ export class Roster {
 
   #listPresent(): void {
     const list = this.#withPresent()
-    if (list !== this.#list) this.#amend(list)
+    if (list !== this.#list) this.#gate.list.publish(list, this.#nextVersion)
   }
 
   #maintain(): void {

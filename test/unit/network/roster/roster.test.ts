@@ -159,10 +159,11 @@ it("hands back to the owner's first tab when its second one closes", async () =>
 
 it('forgets the earliest absent member without a role when the list is full', () => {
   const isPresent = (id: string) => id === 'peer1'
-  let list = withMember(emptyRoster, { id: peerId('peer0'), role: 'miner' }, isPresent)
-  for (let number = 1; number < listedMax; number++) list = withMember(list, { id: peerId(`peer${number}`) }, isPresent)
+  let list = withMember(emptyRoster, { id: peerId('peer0'), role: 'miner' }, 1, isPresent)
+  for (let number = 1; number < listedMax; number++)
+    list = withMember(list, { id: peerId(`peer${number}`) }, 1, isPresent)
   expect(list.members).toHaveLength(listedMax)
-  list = withMember(list, { id: peerId('one more') }, isPresent)
+  list = withMember(list, { id: peerId('one more') }, 1, isPresent)
   expect(list.members).toHaveLength(listedMax)
   expect(list.members.slice(0, 3).map(({ id }) => id)).toEqual(['peer0', 'peer1', 'peer3'])
 })
