@@ -4,18 +4,24 @@
 import { Doc, encodeStateAsUpdate, Map as SharedMap, Text } from 'yjs'
 import { sha256 } from '../../src/algorithms/crypto/hash.ts'
 import { cardsMapName, columnsMapName, readBoard } from '../../src/elements/documents/board/document-reader.ts'
+import { acquireDocument } from '../../src/elements/documents/reference-counted-documents.ts'
+import { savedDisplayName } from '../../src/elements/documents/saved-display-name.ts'
 import { utf8Encode } from '../../src/engine/core/bytes.ts'
 import { openDocument } from '../../src/services/documents/open-document.ts'
-import type { SharedDocument } from '../../src/services/documents/public-types.ts'
 import { isUntouchedSample } from './sample-content.ts'
 
 /** How long the room's content has to arrive. If it takes longer, it ends up next to the sample. */
 const sampleDelayMs = 2000
 
-export async function copyPrivateDocument(target: SharedDocument): Promise<void> {
-  const source = openDocument(null, target.name)
-  await Promise.all([source.loaded, target.loaded])
+export async function copyPrivateDocument(name: string, room: string): Promise<void> {
+  const source = openDocument(null, name)
+  await source.loaded
   await source.close()
+  // An element opens its document only when it scrolls into view. We open it now, and keep it open so that the copy syncs.
+  const defaults = { password: '', relays: null, meet: '', owner: '', permit: null }
+  const { opened } = await acquireDocument({ ...defaults, room, document: name, name: savedDisplayName() })
+  const target = opened.document
+  await target.loaded
   if (isUntouchedSample(source.doc)) {
     // The sample is not the user's work, so keep it out of a room that is already in use.
     await new Promise(resolve => setTimeout(resolve, sampleDelayMs))

@@ -1,11 +1,10 @@
-// The form that enters a room and takes a copy of the user's private documents along. The request to copy travels in
-// sessionStorage rather than in the URL, so that following a link can never publish private text.
+// The form that enters a room and, if the user asks, copies their private documents into it. The request to copy travels
+// in sessionStorage rather than in the URL, so that following a link can never publish private text.
 
 import type { SharedDocument } from '../../src/services/documents/public-types.ts'
 
 const copiedDocuments = ['notes', 'plan']
-const copyRequestKey = (documentName: string) => `tabswarm copy ${documentName} to room`
-const copiedKey = (room: string) => `tabswarm copied to room ${room}`
+const copyRequestKey = 'tabswarm copy to room'
 
 export function setUpRoomForm(form: HTMLFormElement, currentRoom: string): void {
   const roomInput = form.querySelector<HTMLInputElement>('input[name=room]')!
@@ -15,44 +14,43 @@ export function setUpRoomForm(form: HTMLFormElement, currentRoom: string): void 
   form.querySelector<HTMLElement>('.copy')!.hidden = !isPrivate
   form.querySelector<HTMLElement>('.private')!.hidden = isPrivate
 
-  // Returning to a room should not add a second copy. Changing only the default keeps an explicit choice intact.
-  const suggestCopy = () => {
-    copyBox.defaultChecked = !storage('localStorage')?.getItem(copiedKey(roomInput.value))
-  }
-  roomInput.addEventListener('input', suggestCopy)
-  addEventListener('pageshow', suggestCopy)
+  // A request is valid for one page load. If it lingered, it would publish what the user writes in private later.
+  const requestedRoom = tabStorage()?.getItem(copyRequestKey)
+  tabStorage()?.removeItem(copyRequestKey)
+  if (!isPrivate && requestedRoom === currentRoom) void copyPrivateDocuments(currentRoom)
 
   const openDocuments = new Map<string, SharedDocument>()
-  document.body.addEventListener('swarm-document-opened', async ({ detail: { document: opened } }) => {
+  document.body.addEventListener('swarm-document-opened', ({ detail: { document: opened } }) => {
     openDocuments.set(opened.name, opened)
-    const key = copyRequestKey(opened.name)
-    if (isPrivate || storage('sessionStorage')?.getItem(key) !== currentRoom) return
-    const { copyPrivateDocument } = await import('./copy-private-document.ts')
-    await copyPrivateDocument(opened)
-    storage('sessionStorage')?.removeItem(key)
-    storage('localStorage')?.setItem(copiedKey(currentRoom), 'yes')
   })
 
   form.addEventListener('submit', async event => {
     event.preventDefault()
     const room = roomInput.value
-    const shouldCopy = isPrivate && copyBox.checked
-    for (const name of copiedDocuments) storage('sessionStorage')?.setItem(copyRequestKey(name), shouldCopy ? room : '')
+    tabStorage()?.setItem(copyRequestKey, isPrivate && copyBox.checked ? room : '')
     await Promise.all([...openDocuments.values()].map(opened => opened.flush()))
     const lang = new URL(location.href).searchParams.get('lang')
     location.assign(`?${new URLSearchParams({ room, ...(lang !== null && { lang }) })}`)
   })
 
-  // The board opens only when scrolled into view, so its request may be left over. It must not cover later private edits.
-  addEventListener('pageshow', () => {
-    if (isPrivate) for (const name of copiedDocuments) storage('sessionStorage')?.removeItem(copyRequestKey(name))
+  // The Back button must not carry the choice over to another room. Without the back-forward cache, the box's
+  // `autocomplete="off"` has the same effect.
+  addEventListener('pageshow', ({ persisted }) => {
+    if (!persisted) return
+    copyBox.checked = false
+    tabStorage()?.removeItem(copyRequestKey)
   })
 }
 
+async function copyPrivateDocuments(room: string): Promise<void> {
+  const { copyPrivateDocument } = await import('./copy-private-document.ts')
+  await Promise.all(copiedDocuments.map(name => copyPrivateDocument(name, room)))
+}
+
 /** Null if the browser blocks storage. */
-function storage(kind: 'localStorage' | 'sessionStorage'): Storage | null {
+function tabStorage(): Storage | null {
   try {
-    return window[kind]
+    return sessionStorage
   } catch {
     return null
   }

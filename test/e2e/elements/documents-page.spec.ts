@@ -13,10 +13,21 @@ async function serveWithRelay() {
 }
 
 const textIn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
+const copyBoxIn = (page: Page) => page.getByLabel('Copy my text and cards into the room')
 
 async function type(page: Page, text: string): Promise<void> {
   await textIn(page).press('Control+End')
   await page.keyboard.insertText(text)
+}
+
+async function addCard(page: Page, text: string): Promise<void> {
+  const board = page.locator('swarm-board')
+  await scrollUntilOpen(board, '.words >> nth=0')
+  await board.getByRole('button', { name: 'Add a card' }).first().press('Enter')
+  await board.getByLabel('Card text').fill(text)
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Escape')
+  await expect(board.getByRole('button', { name: text, exact: true })).toBeVisible()
 }
 
 async function enterRoom(page: Page, room: string): Promise<void> {
@@ -54,7 +65,7 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
       await stranger.context().close()
     })
 
-    test('entering a room adds private work to it, but following a link does not', async ({ browser, context }) => {
+    test('copies private work into a room only when the user asks', async ({ browser, context }) => {
       const page = await openDocuments(context)
       await type(page, 'my draft')
       await scrollUntilOpen(page.locator('swarm-board'), '.words >> nth=0')
@@ -71,6 +82,14 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
       await expect(textIn(page)).not.toContainText('their work')
       await expect(textIn(member)).toHaveText('their work')
       await enterRoom(page, 'cs101')
+      await expect(textIn(page)).toContainText('their work')
+      await type(page, ', reviewed')
+      await expect(textIn(member)).toHaveText('their work, reviewed')
+
+      await page.getByRole('link', { name: 'Back to my private documents' }).click()
+      await expect(textIn(page)).toContainText('my draft')
+      await copyBoxIn(page).check()
+      await enterRoom(page, 'cs101')
       for (const tab of [page, member]) {
         await expect(textIn(tab)).toContainText('my draft')
         await expect(textIn(tab)).toContainText('their work')
@@ -78,13 +97,24 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
         await expect(tab.locator('swarm-board .words')).toHaveText(cards)
       }
 
-      await page.getByRole('link', { name: 'Back to my private documents' }).click()
-      await expect(textIn(page)).toContainText('my draft')
-      const copyBox = page.getByLabel('Copy my text and cards into the room')
-      await page.getByLabel('Room', { exact: true }).fill('cs101')
-      await expect(copyBox).not.toBeChecked()
-      await page.getByLabel('Room', { exact: true }).fill('cs102')
-      await expect(copyBox).toBeChecked()
+      await page.goBack()
+      await expect(copyBoxIn(page)).toBeVisible()
+      await expect(copyBoxIn(page)).not.toBeChecked()
       await member.context().close()
+    })
+
+    test('keeps a card private if it was added after the copy was requested', async ({ context }) => {
+      const [page, privateTab] = [await openDocuments(context), await openDocuments(context)]
+      await page.setViewportSize({ width: 1280, height: 600 }) // The board stays closed while it is out of view.
+      await type(page, 'my draft')
+      await addCard(privateTab, 'Shared card')
+      await copyBoxIn(page).check()
+      await enterRoom(page, 'cs102')
+      await expect(textIn(page)).toContainText('my draft')
+
+      await addCard(privateTab, 'Secret card')
+      await scrollUntilOpen(page.locator('swarm-board'), '.columns')
+      await expect(page.getByRole('button', { name: 'Shared card', exact: true })).toBeVisible()
+      await expect(page.getByRole('button', { name: 'Secret card', exact: true })).toHaveCount(0)
     })
   })
