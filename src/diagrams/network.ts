@@ -57,11 +57,11 @@ export function renderNetwork(part: NetworkPart, context: RenderContext): Templa
 
 /** If the caption starts with the node's name, the name is shown in bold. */
 function renderCaption(node: PlacedNode, context: RenderContext): TemplateResult | typeof nothing {
-  const { id, caption, detail, isCaptionAbove } = node
+  const { id, caption, detail, isCaptionAbove = false, isCaptionBeside = false } = node
   const owner = renderOwner(id, context)
   if (!caption && !detail && owner === nothing) return nothing
   const text = caption?.startsWith(`${id} `) ? html`<b>${id}</b>${caption.slice(id.length)}` : caption
-  return html`<span class=${isCaptionAbove ? 'caption above' : 'caption'} aria-hidden="true"><span data-obstacle>${owner}${text}${
+  return html`<span class=${classMap({ caption: true, above: isCaptionAbove, beside: isCaptionBeside })} aria-hidden="true"><span data-obstacle>${owner}${text}${
     detail ? html`<small>${detail}</small>` : nothing
   }</span></span>`
 }
@@ -101,6 +101,14 @@ export const networkStyles = css`
     pointer-events: none;
   }
   .network .caption.above { inset-block: auto calc(100% + var(--space-2)); }
+  .network .caption.beside { inset: 50% auto auto calc(100% + var(--space-2)); translate: 0 -50%; max-inline-size: 28cqi; text-align: start; }
+  .network .beside .owner { margin-inline: 0; white-space: nowrap; }
+  .network:has(.beside) {
+    --stack: calc(min(var(--nodes), 16) * 2.6 * var(--small)); /* Two lines of caption per node. */
+    --half: min(var(--usual), max(var(--stack), min(var(--height), 100cqi / var(--ratio))) / var(--nodes) / 2);
+    inline-size: 100%;
+    min-block-size: var(--stack);
+  }
   .network .caption > span { min-inline-size: 0; overflow-wrap: anywhere; }
   .network .caption small { display: block; color: var(--quiet); }
   .network .owner { max-inline-size: 7em; margin-inline: auto; }

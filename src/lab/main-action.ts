@@ -29,7 +29,7 @@ interface RequestAction<Node> {
   /** Protocol requests to send first, such as the rest of a burst. Their outcomes are not reported. */
   precededBy?(context: RequestContext<Node>): readonly { readonly node: PeerId; readonly request: Request<any> }[]
   /** Describes the outcome. This overrides the form's `describeResponse`. */
-  describeResponse?(response: any, values: any): AnswerDescription | null
+  describeResponse?(response: any, values: any, node: Node | undefined): AnswerDescription | null
 }
 
 export interface ClusterState<Node = any> {

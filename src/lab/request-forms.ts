@@ -18,8 +18,11 @@ export interface RequestForm<V extends ProtocolSchema = any, Node = any, F exten
   readonly keepsSpaces?: true
   /** `node` is the state of the node that will receive the request. */
   requestFor(values: RecordOf<F>, node: Node | undefined): Request<V>
-  /** Return null to show the raw response, which is the default. Expect any value that the schema allows. */
-  describeResponse?(response: unknown, values: RecordOf<F>): AnswerDescription | null
+  /**
+   * Return null to show the raw response, which is the default. Expect any value that the schema allows. The description
+   * stays on screen as the run continues, so `node` is the responder's current state, or undefined while it is down.
+   */
+  describeResponse?(response: unknown, values: RecordOf<F>, node: Node | undefined): AnswerDescription | null
   /** For requests that only the leader serves, returns the node that this node believes is the leader. */
   leaderKnownTo?(node: Node, self: PeerId): PeerId | null
 }

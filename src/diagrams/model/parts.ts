@@ -59,6 +59,8 @@ export interface NetworkPart extends PartBase {
     readonly x?: number
     readonly y?: number
     readonly isCaptionAbove?: boolean
+    /** For nodes that are stacked in one column. The caption goes on the right, and the nodes shrink to fit. */
+    readonly isCaptionBeside?: boolean
   })[]
   /** The node IDs in each partition, from top to bottom. */
   readonly partitions?: readonly (readonly string[])[]

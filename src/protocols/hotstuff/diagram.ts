@@ -24,6 +24,7 @@ import {
   type RefusedSales,
   type RequestCost,
   replicaNames,
+  replicasIn,
 } from '../shared/byzantine-replicas/diagram.ts'
 import { primaryOf } from '../shared/byzantine-replicas/replica-node.ts'
 import type { ProposedRequest } from '../shared/byzantine-replicas/signed-requests.ts'
@@ -114,7 +115,7 @@ function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentDiag
   const { nodes, text } = moment
   const { cost, refused, blocks, sold, buyers, received } = moment.memory
   const { buyerOf, hueOf, outcomeOf } = buyerSigns(buyers, text)
-  const replicas = nodes.filter(({ id, state }) => state?.replicas.includes(id))
+  const replicas = replicasIn(moment)
   const showsCost = moment.memory.hasResponded && isCostShown(replicas)
   const honest = replicas.flatMap(({ isHonest, state }) => (isHonest && state ? state : []))
   const certified = new Set(replicas.map(({ state }) => state?.durable.highest.block.hash))

@@ -26,6 +26,7 @@ import {
   type RefusedSales,
   type RequestCost,
   replicaNames,
+  replicasIn,
 } from '../shared/byzantine-replicas/diagram.ts'
 import { primaryOf } from '../shared/byzantine-replicas/replica-node.ts'
 import { digestOf, type ProposedRequest } from '../shared/byzantine-replicas/signed-requests.ts'
@@ -138,8 +139,8 @@ function draw(moment: ClusterMoment<Pbft, PbftNode, Phase>): MomentDiagram<PbftN
   const { nodes, messages, memory: phase, text } = moment
   const { sequenceNumber } = phase
   const { buyerOf, hueOf, outcomeOf } = buyerSigns(phase.buyers, text)
-  const replicas = nodes.filter(({ id, state }) => state?.replicas.includes(id))
-  const honest = replicas.filter(({ isHonest }) => isHonest)
+  const replicas = replicasIn(moment)
+  const honest = replicas.filter(({ isHonest, state }) => isHonest && state !== undefined)
   const needed = pbftDecisions.quorum(replicas.length)
   const f = faultyMax(replicas.length)
 

@@ -133,8 +133,10 @@ function draw(moment: ClusterMoment<Ping, PingNode, Memory>): MomentDiagram<Ping
       ...sign,
       caption: known(id),
       ...(hasRoundTrip && { detail: text('roundTrip', { ms: Math.round(roundTripMs) }) }),
-      x: 84,
-      y: 18 + (60 * (index - 1)) / Math.max(1, others.length - 1),
+      // There is room for a caption below each of two peers, but no more.
+      ...(others.length <= 2
+        ? { x: 84, y: 18 + 60 * (index - 1) }
+        : { x: 66, y: (100 * (index - 0.5)) / others.length, isCaptionBeside: true }),
     }
   }
 

@@ -284,7 +284,8 @@ function proofTree({ payment, index, merkleBranch }: PaymentProof, merkleRoot: B
   return { type: 'tree', nodes: nodes.reverse().flat() }
 }
 
-const shortHash = (hash: BlockHash): string => hash.slice(0, 5)
+/** At a high difficulty, the first digits of every block's hash are zeros, so we show its last digits instead. */
+const shortHash = (hash: BlockHash): string => (hash.startsWith('0000') ? `0…${hash.slice(-3)}` : hash.slice(0, 5))
 
 const workOf = ({ blockchain: { blocks, tip } }: FullNode): number => blocks.get(tip)!.chainWork
 

@@ -1,6 +1,7 @@
 // The proof-of-work lab, with its actions, attacks and display names.
 
-import { defaultFaultSchedule, defineLab, msg } from '../../protocol.ts'
+import type { BlockHash } from '../../algorithms.ts'
+import { defaultFaultSchedule, defineLab, msg, type Text } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
 import { workAtOnceMax } from './mining.ts'
 import { mutants } from './mutants.ts'
@@ -20,6 +21,15 @@ function canPay(node: ProofOfWorkNode, id: string): boolean {
   if (node.role !== 'fullNode') return false
   const balance = wallet.accountsIn(node).find(({ owner }) => owner === id)?.amount ?? 0
   return balance > node.mempool.filter(({ payer }) => payer === id).length
+}
+
+function describePayment(id: BlockHash, node: ProofOfWorkNode | undefined): Text {
+  const confirmations = node === undefined ? null : wallet.confirmationsOf(node, id)
+  // The node may have crashed, dropped the payment or pruned its block, so we cannot tell what became of it.
+  if (confirmations === null) return msg('The payment was broadcast.')
+  return confirmations === 0
+    ? msg('The payment is in the mempool, waiting for a block.')
+    : msg('The payment has been included in a block.')
 }
 
 export default defineLab({
@@ -69,7 +79,7 @@ export default defineLab({
       request: 'pay',
       isPersonal: true,
       values: ({ id }) => ({ payer: id, payee: 'Max', amount: 1, fee: 0 }),
-      describeResponse: () => ({ sentence: msg('The payment is in the mempool, waiting for a block.') }),
+      describeResponse: (id, _values, node) => ({ sentence: describePayment(id, node) }),
     },
     { label: msg('Partition the network'), fault: 'partition' },
   ],

@@ -99,7 +99,8 @@ function describeResponse(
   response: unknown,
   { session, t, formatter }: OutcomeContext,
 ): OutcomeDescription {
-  const described = (describe ?? requestFormsOf(session)[formName]!.describeResponse)?.(response, values)
+  const { node } = session.replayedNode(action.node)
+  const described = (describe ?? requestFormsOf(session)[formName]!.describeResponse)?.(response, values, node)
   if (described) {
     return { type: described.isNegative ? 'refused' : 'answered', sentence: formatter.t(described.sentence) }
   }

@@ -142,6 +142,16 @@ export const messagesPerRequest = {
 
 const clusterSizes = [4, 7, 10, 13]
 
+/** Includes replicas that have no state, because they have not started yet or have lost their disk. */
+export function replicasIn<Node extends Pick<ReplicaNode, 'replicas'>>({
+  nodes,
+  options,
+}: Pick<ClusterMoment<any, Node>, 'nodes' | 'options'>): readonly NodeMoment<Node>[] {
+  const configured = (options as { readonly replicas: readonly PeerId[] | null }).replicas
+  const replicas = configured ?? nodes.find(({ state }) => state !== undefined)?.state?.replicas
+  return replicas === undefined ? nodes : nodes.filter(({ id }) => replicas.includes(id))
+}
+
 /** Larger clusters without Byzantine replicas show the message cost instead of individual votes. */
 export const isCostShown = (replicas: readonly NodeMoment[]): boolean =>
   replicas.length > clusterSizes[0]! && replicas.every(({ isHonest }) => isHonest)

@@ -3,8 +3,10 @@
 import { describe, expect, test } from 'vitest'
 import { cellOf } from '../../../../src/diagrams/cell.ts'
 import type { ColumnPart, MatrixPart, NetworkPart, QuorumPart, RowPart } from '../../../../src/diagrams/model/parts.ts'
+import { LabSession } from '../../../../src/lab/interactive/session.ts'
+import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import lab from '../../../../src/protocols/pbft/lab.ts'
-import { drawKeyMoment } from '../../elements/lab/diagram/draw-session.ts'
+import { drawKeyMoment, drawSession } from '../../elements/lab/diagram/draw-session.ts'
 
 function draw(moment: string, seed: number, scenario = 'leader-lies') {
   const { diagram } = drawKeyMoment(lab, scenario, moment, seed)
@@ -56,4 +58,13 @@ test('two Byzantine replicas get both requests prepared', () => {
     'n3, view 0: Emil 2/2 1/3',
     'n4, view 0: Cleo 2/2 1/3',
   ])
+})
+
+test.each(['leader-lies', 'lying-answers'])('shows the same f and quorum while the nodes of %s start', scenario => {
+  const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario }))
+  session.run.advanceTo(0)
+  for (let position = 0; position <= session.members.length; position++) {
+    session.goTo(position)
+    expect((drawSession(session).diagram as RowPart).parts[1]).toHaveProperty('title', 'Seq. no. 1 (f = 1, quorum 3)')
+  }
 })

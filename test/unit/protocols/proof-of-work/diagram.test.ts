@@ -88,16 +88,28 @@ test('of a long chain, only the newest blocks are drawn, and how long the latest
   expect(points!.every(([, seconds]) => seconds > 0 && seconds < 6)).toBe(true)
 })
 
-test('a tree of 10,000 blocks is drawn within a frame', () => {
+/** A moment in which five nodes hold a chain of blocks with these hashes. */
+function momentWithChain(hashes: readonly string[]) {
   const blocks = new Map<string, StoredBlock>()
-  for (let height = 0; height < 2_000; height++) {
-    const header = { version: 1, previousHash: `${height - 1}`, merkleRoot: '', time: 600 * height, bits: 0, nonce: 0 }
+  for (const [height, hash] of hashes.entries()) {
+    const previousHash = hashes[height - 1] ?? ''
+    const header = { version: 1, previousHash, merkleRoot: '', time: 600 * height, bits: 0, nonce: 0 }
     const coinbase = { height, owner: 'n1', amount: 50 }
-    blocks.set(`${height}`, { block: { header, coinbase, payments: [] }, height, chainWork: height, spent: [] })
+    blocks.set(hash, { block: { header, coinbase, payments: [] }, height, chainWork: height, spent: [] })
   }
-  const state = { role: 'fullNode', blockchain: { blocks, tip: '1999', unspent: new Map() }, mempool: [] }
+  const state = { role: 'fullNode', blockchain: { blocks, tip: hashes.at(-1), unspent: new Map() }, mempool: [] }
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].map(id => ({ id, state, previousState: state }))
-  const moment = { nodes, memory: { name: null }, options: lab.defaultOptions, text: (name: string) => name }
+  return { nodes, memory: { name: null }, options: lab.defaultOptions, text: (name: string) => name }
+}
+
+test('tells blocks apart when their hashes start with many zeros', () => {
+  const moment = momentWithChain(['a', 'b', 'c'].map(digit => '00000000'.padEnd(64, digit)))
+  const [chain] = (lab.diagram!.draw(moment as never).cluster!([]) as ColumnPart).parts as [BlockchainPart]
+  expect(chain.blocks.flatMap(({ fields }) => fields?.at(-1)?.value ?? [])).toEqual(['0…aaa', '0…bbb', '0…ccc'])
+})
+
+test('a tree of 10,000 blocks is drawn within a frame', () => {
+  const moment = momentWithChain(Array.from({ length: 2_000 }, (_, height) => `${height}`))
   const draw = () => lab.diagram!.draw(moment as never).cluster!([])
   const frameCount = 60 // the first ten include the time of the compiler's threads
   const frameMs = 16

@@ -1,0 +1,37 @@
+// Live runs add an owner's label to each node, so their diagrams need more room than simulated ones.
+
+import { expect } from '@playwright/test'
+import { test } from '../journeys/visitor.ts'
+import { enterName, runOn } from './lab-sections.ts'
+
+test('keeps ping’s nodes and captions apart in three tabs', async ({ newTab, context }) => {
+  const page = await newTab('Labs')
+  await page.locator('.card[data-lab="ping"]').getByRole('link').click()
+  await runOn(page, 'Browser tabs')
+  await enterName(page, 'Ann')
+  for (const name of ['Bob', 'Cleo']) {
+    const opening = context.waitForEvent('page')
+    await page.getByRole('button', { name: 'Open another tab' }).click()
+    await enterName(await opening, name)
+    await page.bringToFront()
+  }
+  const network = page.locator('swarm-diagram .network')
+  await expect(network).toContainText('Cleo')
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 1440, height: 900 },
+    { width: 375, height: 667 },
+  ]) {
+    await page.setViewportSize(viewport)
+    const overlapping = await network.locator('.node, .caption').evaluateAll(elements =>
+      elements.flatMap((one, index) =>
+        elements.slice(index + 1).flatMap(other => {
+          const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()]
+          const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+          return overlaps ? [`${one.textContent.trim()} and ${other.textContent.trim()}`] : []
+        }),
+      ),
+    )
+    expect.soft(overlapping, `at a width of ${viewport.width}`).toEqual([])
+  }
+})
