@@ -16,7 +16,12 @@ export interface PropertySummary {
   /** The first explanation, with the seed that produced it. */
   reason: string | null
   seed: number | null
+  /** Why the lab expects this property to be violated. Null if a violation is a failure. */
+  readonly expectedBecause: string | null
 }
+
+export const isFailure = ({ verdict, expectedBecause }: PropertySummary): boolean =>
+  verdict === 'violated' && expectedBecause === null
 
 export class AggregatedVerdicts {
   readonly properties: readonly PropertySummary[]
@@ -35,7 +40,7 @@ export class AggregatedVerdicts {
   readonly #digest = new RunningDigest()
   #lastDigest: string | null = null
 
-  constructor(lab: Lab) {
+  constructor(lab: Lab, expectedViolations: ReadonlyMap<string, string> = new Map()) {
     this.properties = lab.properties.map(({ id, description, type }) => ({
       id,
       description,
@@ -43,6 +48,7 @@ export class AggregatedVerdicts {
       verdict: type === 'reachability' ? 'unknown' : 'holds',
       reason: null,
       seed: null,
+      expectedBecause: expectedViolations.get(id) ?? null,
     }))
   }
 
@@ -65,9 +71,9 @@ export class AggregatedVerdicts {
     return this.runs === 1 ? (this.#lastDigest ?? '') : this.#digest.value
   }
 
-  /** The lowest seed that broke a property or threw. */
+  /** The lowest seed that violated a property unexpectedly or threw. */
   get violatingSeed(): number | null {
-    const seeds = this.properties.flatMap(({ verdict, seed }) => (verdict === 'violated' ? [seed!] : []))
+    const seeds = this.properties.filter(isFailure).map(({ seed }) => seed!)
     if (this.stopped !== null) seeds.push(this.stopped.seed)
     return seeds.length === 0 ? null : Math.min(...seeds)
   }

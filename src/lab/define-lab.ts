@@ -179,10 +179,19 @@ export interface Lab<V extends ProtocolSchema = any, Node = any, Options = any, 
   readonly variedNodeCounts?: readonly number[]
   /** The option values that randomized tests choose from, in order to reach rare code paths. */
   readonly variedOptions?: { readonly [K in keyof Options]?: readonly Options[K][] }
-  /** Returns the IDs of the properties that these options deliberately give up. Randomized tests skip those. */
-  propertiesGivenUpBy?(options: Options): readonly string[]
+  /** Randomized tests skip the properties that these give up, and `tabswarm simulate` expects them to be violated. */
+  readonly tradeoffs?: readonly Tradeoff<Options>[]
   /** The default bounds for model checking. */
   readonly explorationBounds?: Partial<ExplorationBounds<V, Node>>
+}
+
+/** A choice of options that deliberately gives up some properties. */
+interface Tradeoff<Options = any> {
+  appliesTo(options: Options): boolean
+  /** The IDs of the properties. */
+  readonly givesUp: readonly string[]
+  /** A sentence that explains why they can be violated. */
+  readonly reason: string
 }
 
 interface RealPeersSettings<Options = any> {
@@ -216,6 +225,17 @@ interface RealPeersSettings<Options = any> {
 }
 
 export const worstFaultScheduleOf = (lab: Lab): FaultSchedule => lab.faultSchedule ?? defaultFaultSchedule
+
+/** Maps the ID of each property that these options give up to the reason. */
+export const propertiesGivenUpBy = ({ tradeoffs = [] }: Lab, options: object): ReadonlyMap<string, string> =>
+  new Map(
+    tradeoffs
+      .filter(({ appliesTo }) => appliesTo(options))
+      .flatMap(({ givesUp, reason }) => givesUp.map(id => [id, reason] as const)),
+  )
+
+export const withoutProperties = (lab: Lab, ids: ReadonlyMap<string, unknown>): Lab =>
+  ids.size === 0 ? lab : { ...lab, properties: lab.properties.filter(({ id }) => !ids.has(id)) }
 
 /** The seed that labs open with. */
 export const defaultSeed = 1

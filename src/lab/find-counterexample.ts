@@ -15,6 +15,8 @@ import {
   type Lab,
   type Mutant,
   plannedDurationMs,
+  propertiesGivenUpBy,
+  withoutProperties,
   worstFaultScheduleOf,
 } from './define-lab.ts'
 import { type Experiment, type ExperimentReport, findMutant, protocolOptionsOf, runExperiment } from './experiment.ts'
@@ -105,9 +107,7 @@ export function withFaultSchedule(lab: Lab, faultSchedule: FaultSchedule, seed: 
   const options = Object.fromEntries(varied.map(([name, values]) => [name, random.pick(values)]))
   const name = random.pick(lab.variedScenarios ?? [lab.baseScenario])
   const scenario = findByName(lab.scenarios, 'scenario', name)
-  const givenUp = lab.propertiesGivenUpBy?.(protocolOptionsOf(lab, { scenario: name, options }))
-  const checked =
-    givenUp === undefined ? lab : { ...lab, properties: lab.properties.filter(({ id }) => !givenUp.includes(id)) }
+  const checked = withoutProperties(lab, propertiesGivenUpBy(lab, protocolOptionsOf(lab, { scenario: name, options })))
   const size = lab.variedNodeCounts && { nodeCount: random.pick(lab.variedNodeCounts) }
   const durationMs = plannedDurationMs(scenario, faultSchedule)
   return { lab: checked, seed, scenario: name, options, ...size, faultSchedule, durationMs }

@@ -1,11 +1,13 @@
 // `tabswarm simulate`: runs a protocol in the simulator for one or many seeds and checks its properties.
 
+import { deepEqual } from '../../engine/core/state-value.ts'
 import { toJson } from '../../engine/trace/extended-json.ts'
 import { formatCounterexample } from '../../lab/counterexample-formatter.ts'
 import { minimizeCounterexample } from '../../lab/counterexample-minimizer.ts'
-import type { Experiment } from '../../lab/experiment.ts'
+import { findByName, propertiesGivenUpBy, withoutProperties } from '../../lab/define-lab.ts'
+import { type Experiment, findMutant, protocolOptionsOf } from '../../lab/experiment.ts'
 import { traceHeaderOf } from '../../lab/trace-header-from-experiment.ts'
-import { AggregatedVerdicts, type PropertySummary } from '../aggregated-verdicts.ts'
+import { AggregatedVerdicts, isFailure, type PropertySummary } from '../aggregated-verdicts.ts'
 import { BadArgument, type ParsedArguments } from '../arguments.ts'
 import type { Command, ExitCode } from '../command-definition.ts'
 import { experimentOptions, formatSimulateCommand, parseExperimentOptions } from '../experiment-options.ts'
@@ -34,7 +36,7 @@ export const simulate: Command = {
     const lab = await loadLab(args.onlyPositional('PROTOCOL'))
     const experiment = parseExperimentOptions(args, lab)
     const seeds = parseSeedOptions(args)
-    const verdicts = new AggregatedVerdicts(lab)
+    const verdicts = new AggregatedVerdicts(lab, expectedViolationsOf(experiment))
     const traceFile = args.textOption('trace')
     if (traceFile !== null) {
       const recorded = { ...experiment, seed: seeds.first }
@@ -68,6 +70,26 @@ export const simulate: Command = {
   },
 }
 
+/** Maps the ID of each property that the lab expects this run to violate to the reason. */
+function expectedViolationsOf(experiment: Omit<Experiment, 'seed'>): ReadonlyMap<string, string> {
+  const { lab, mutant } = experiment
+  const {
+    name,
+    nodeCount,
+    breaks = [],
+  } = findByName(lab.scenarios, 'scenario', experiment.scenario ?? lab.baseScenario)
+  const options = protocolOptionsOf(lab, experiment)
+  // Other settings may be meant to fix the very violation that the scenario demonstrates.
+  const isUnchanged =
+    (experiment.nodeCount ?? nodeCount) === nodeCount && deepEqual(options, protocolOptionsOf(lab, { scenario: name }))
+  const expected = new Map([
+    ...(isUnchanged ? breaks : []).map(id => [id, `The scenario ${name} demonstrates this violation.`] as const),
+    ...propertiesGivenUpBy(lab, options),
+  ])
+  if (mutant !== undefined) expected.delete(findMutant(lab, mutant).breaks)
+  return expected
+}
+
 interface SeedRange {
   readonly first: number
   readonly count: number
@@ -89,7 +111,9 @@ function printReport(
   io: ProcessIo,
 ): void {
   const { properties, counts, digest, stopped, violatingSeed } = verdicts
-  const full = violatingSeed === null ? null : { ...experiment, seed: violatingSeed }
+  // A counterexample ends at its first violation, which must not be an expected one.
+  const checked = withoutProperties(experiment.lab, expectedViolationsOf(experiment))
+  const full = violatingSeed === null ? null : { ...experiment, lab: checked, seed: violatingSeed }
   const violated = full === null ? null : minimizeWithinTimeLimit(full, properties)
   const events = violated === null ? null : formatCounterexample(violated)
   if (args.has('json')) {
@@ -98,7 +122,8 @@ function printReport(
       violated === null
         ? null
         : { seed: violated.seed, command: formatSimulateCommand(violated), full: formatSimulateCommand(full!), events }
-    const verdict = (['holds', 'violated', null, 'unknown'] as const)[verdicts.exitCode]
+    const success = properties.some(({ verdict }) => verdict === 'violated') ? 'expected' : 'holds'
+    const verdict = ([success, 'violated', null, 'unknown'] as const)[verdicts.exitCode]
     const { trace: _format, seed: _seed, ...run } = toJson(header) as Record<string, unknown>
     io.writeOutput(
       JSON.stringify({
@@ -118,16 +143,7 @@ function printReport(
   const seeds = count === 1 ? `seed ${first}` : `seeds 1 to ${verdicts.runs}`
   const title = [`scenario ${scenario}`, seeds, ...(mutant === undefined ? [] : [`mutant ${mutant}`])]
   io.writeOutput(`${lab.name}: ${[...title, ...(faultSchedule === null ? [] : ['random faults'])].join(', ')}`)
-  io.writeOutput(
-    formatTable(
-      properties.map(property => [
-        property.id,
-        verdictText(property),
-        property.description,
-        ...reasonColumns(property, count),
-      ]),
-    ),
-  )
+  io.writeOutput(formatTable(properties.map(property => [property.id, verdictText(property), property.description])))
   const { simulatedMs, ...rest } = counts
   io.writeOutput(
     `${Object.entries(rest)
@@ -135,6 +151,7 @@ function printReport(
       .join(', ')} in ${(simulatedMs / 1000).toFixed(3)} s`,
   )
   io.writeOutput(`digest ${digest}`)
+  for (const line of properties.flatMap(explanationLines)) io.writeOutput(line)
   if (stopped !== null) io.writeOutput(`the protocol stopped with seed ${stopped.seed}: ${stopped.reason}`)
   if (violated !== null)
     io.writeOutput(
@@ -144,7 +161,7 @@ function printReport(
 
 /** Minimizes for the first property that this run broke; a run that ended with an exception is not minimized. */
 function minimizeWithinTimeLimit(experiment: Experiment, properties: readonly PropertySummary[]): Experiment {
-  const property = properties.find(({ verdict, seed }) => verdict === 'violated' && seed === experiment.seed)
+  const property = properties.find(property => isFailure(property) && property.seed === experiment.seed)
   if (property === undefined) return experiment
   const deadlineMs = performance.now() + minimizeLimitMs
   return minimizeCounterexample(experiment, property.id, { isCancelled: () => performance.now() > deadlineMs })
@@ -154,11 +171,13 @@ function minimizeWithinTimeLimit(experiment: Experiment, properties: readonly Pr
 /** How long a user waits for a shorter counterexample. */
 const minimizeLimitMs = 10_000
 
-function verdictText({ type, verdict }: PropertySummary): string {
-  return type === 'reachability' ? (verdict === 'holds' ? 'reached' : 'not reached') : verdict
+function verdictText({ type, verdict, expectedBecause }: PropertySummary): string {
+  if (type === 'reachability') return verdict === 'holds' ? 'reached' : 'not reached'
+  return verdict === 'violated' && expectedBecause !== null ? 'violated (expected)' : verdict
 }
 
-function reasonColumns({ type, reason, seed }: PropertySummary, count: number): string[] {
+function explanationLines({ id, type, verdict, reason, seed, expectedBecause }: PropertySummary): string[] {
   if (reason === null || type === 'reachability') return []
-  return [count === 1 ? `But ${reason}` : `But ${reason} (seed ${seed})`]
+  const isExpected = verdict === 'violated' && expectedBecause !== null
+  return [`\n${id} (seed ${seed}): ${reason}`, ...(isExpected ? [`  This is expected. ${expectedBecause}`] : [])]
 }

@@ -137,9 +137,17 @@ export default defineLab({
     supervision: ['restart', 'restart', 'restartAll', 'stop', 'resume'],
     whileAsking: ['goesOn', 'goesOn', 'waits'],
   },
-  propertiesGivenUpBy: ({ supervision, whileAsking }) => [
-    ...(supervision === 'resume' ? ['correct-reply'] : []),
-    ...(whileAsking === 'waits' ? ['deadlock-freedom'] : []),
+  tradeoffs: [
+    {
+      appliesTo: ({ supervision }) => supervision === 'resume',
+      givesUp: ['correct-reply'],
+      reason: 'An actor that resumes after a failure keeps its corrupted state.',
+    },
+    {
+      appliesTo: ({ whileAsking }) => whileAsking === 'waits',
+      givesUp: ['deadlock-freedom'],
+      reason: 'Actors that block until they get a reply can end up waiting for each other.',
+    },
   ],
   explorationBounds: { requests: [{ type: 'order', dish: 'souffle' }] },
   displayNames: {

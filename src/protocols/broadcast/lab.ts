@@ -160,12 +160,18 @@ export default defineLab({
   onRealPeers: { spreadsBots: true, quorum: () => 1 },
   faultSchedule: { ...churnFaultSchedule, membersMax: 6 },
   variedOptions: { guarantee: guarantees },
-  propertiesGivenUpBy: ({ guarantee }) => [
-    ...Object.entries(weakestGuarantees)
-      .filter(([, weakest]) => guarantees.indexOf(guarantee) < guarantees.indexOf(weakest))
-      .map(([property]) => property),
-    // Random faults may leave the sequencer unreachable.
-    ...(guarantee === 'total' ? ['validity'] : []),
+  tradeoffs: [
+    ...Object.entries(weakestGuarantees).map(([property, weakest]) => ({
+      appliesTo: ({ guarantee }: BroadcastOptions) => guarantees.indexOf(guarantee) < guarantees.indexOf(weakest),
+      givesUp: [property],
+      reason: `The chosen guarantee is weaker than “${weakest}”, which this property requires.`,
+    })),
+    {
+      appliesTo: ({ guarantee }) => guarantee === 'total',
+      givesUp: ['validity'],
+      reason:
+        'Total order relies on a fixed sequencer, so no new message is delivered while the sequencer is unreachable.',
+    },
   ],
   explorationBounds: { requests: [{ type: 'post', text: 'Lunch?' }] },
   displayNames: {

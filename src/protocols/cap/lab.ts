@@ -128,7 +128,13 @@ export default defineLab({
   onRealPeers: { options: { timeoutMs: 3_000 } },
   faultSchedule: quickRestartFaultSchedule,
   variedOptions: { prefers: ['consistency', 'consistency', 'availability'] },
-  propertiesGivenUpBy: ({ prefers }) => (prefers === 'availability' ? ['linearizability'] : []),
+  tradeoffs: [
+    {
+      appliesTo: ({ prefers }) => prefers === 'availability',
+      givesUp: ['linearizability'],
+      reason: 'To stay available, nodes respond even when they cannot reach each other.',
+    },
+  ],
   explorationBounds: { requests: [{ type: 'rent', bike: 1, rider: 'Ana' }] },
   displayNames: {
     // Calls and timers

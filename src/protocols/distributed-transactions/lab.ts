@@ -195,10 +195,22 @@ export default defineLab({
   },
   faultSchedule: { ...defaultFaultSchedule, weights, everyMs: [50, 600], crashWhileSavingPerMille: 1 },
   variedOptions: { isolation: ['serializable', 'snapshot'] },
-  propertiesGivenUpBy: ({ isolation, hasWoundWait, hasCommitWait }) => [
-    ...(isolation === 'snapshot' ? ['serializability'] : []),
-    ...(hasWoundWait ? [] : ['termination']),
-    ...(hasCommitWait ? [] : ['external-consistency']),
+  tradeoffs: [
+    {
+      appliesTo: ({ isolation }) => isolation === 'snapshot',
+      givesUp: ['serializability'],
+      reason: 'Snapshot isolation allows write skew.',
+    },
+    {
+      appliesTo: ({ hasWoundWait }) => !hasWoundWait,
+      givesUp: ['termination'],
+      reason: 'Without wound-wait, transactions can deadlock.',
+    },
+    {
+      appliesTo: ({ hasCommitWait }) => !hasCommitWait,
+      givesUp: ['external-consistency'],
+      reason: 'Without commit wait, clock skew can give a later transaction an earlier timestamp.',
+    },
   ],
   displayNames: {
     ...raftDisplayNames,

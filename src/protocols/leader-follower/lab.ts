@@ -243,12 +243,20 @@ export default defineLab({
   faultSchedule: quickRestartFaultSchedule,
   variedOptions: { waitFor: ['all', 'all', ...waitModes] },
   variedScenarios: ['class-hands-in', 'class-hands-in', 'chain-workload'],
-  propertiesGivenUpBy({ topology, waitFor }) {
-    // Random faults are not fail-stop, so the master can remove a tail that keeps serving reads.
-    if (topology === 'chain') return ['strong-consistency', 'monotonic-reads']
-    // Failover needs no majority, so it can promote a follower that lacks an acknowledged write.
-    return waitFor === 'all' ? [] : ['durability', 'read-your-writes', 'monotonic-reads']
-  },
+  tradeoffs: [
+    {
+      appliesTo: ({ topology }) => topology === 'chain',
+      givesUp: ['strong-consistency', 'monotonic-reads'],
+      reason:
+        'Chain replication assumes fail-stop faults. Under other faults, the master can remove a tail that keeps serving reads.',
+    },
+    {
+      appliesTo: ({ topology, waitFor }) => topology !== 'chain' && waitFor !== 'all',
+      givesUp: ['durability', 'read-your-writes', 'monotonic-reads'],
+      reason:
+        'The leader does not wait for every follower, so a follower that lacks an acknowledged write can serve reads or be promoted.',
+    },
+  ],
   explorationBounds: { requests: [{ type: 'handIn', author: 'Mia', isImportant: true }] },
   displayNames: {
     // Messages and timers

@@ -114,8 +114,18 @@ export default defineLab({
     election: ['clean', 'clean', 'clean', 'unclean'],
   },
   variedScenarios: ['post-office', 'busy-replicas'],
-  propertiesGivenUpBy: ({ acks, election }) =>
-    election === 'unclean' ? ['durability', 'high-watermark'] : acks === 'all' ? [] : ['durability'],
+  tradeoffs: [
+    {
+      appliesTo: ({ election }) => election === 'unclean',
+      givesUp: ['durability', 'high-watermark'],
+      reason: 'An unclean election can choose a leader that lacks committed records.',
+    },
+    {
+      appliesTo: ({ acks }) => acks !== 'all',
+      givesUp: ['durability'],
+      reason: 'Without acks=all, a record is acknowledged before every in-sync replica has it.',
+    },
+  ],
   explorationBounds: { requests: [{ type: 'post', name: 'Mia', address: 'Rome', effort: 1 }] },
   displayNames: {
     // Calls and timers

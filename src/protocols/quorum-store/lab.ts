@@ -161,12 +161,18 @@ export default defineLab({
     readRepair: ['beforeResponse', 'beforeResponse', 'background'],
     timeoutMs: [50, 200],
   },
-  propertiesGivenUpBy: ({ doHintsCount, readRepair }) =>
-    doHintsCount
-      ? ['no-stale-reads', 'no-new-old-inversion']
-      : readRepair === 'beforeResponse'
-        ? []
-        : ['no-new-old-inversion'],
+  tradeoffs: [
+    {
+      appliesTo: ({ doHintsCount }) => doHintsCount,
+      givesUp: ['no-stale-reads', 'no-new-old-inversion'],
+      reason: 'A sloppy write quorum need not overlap with a read quorum.',
+    },
+    {
+      appliesTo: ({ readRepair }) => readRepair !== 'beforeResponse',
+      givesUp: ['no-new-old-inversion'],
+      reason: 'A read does not write its value back before it responds, so a later read can return an older value.',
+    },
+  ],
   displayNames: {
     // Calls and timers
     write: 'WRITE',

@@ -138,7 +138,13 @@ export default defineLab({
     backoff: ['exponentialWithJitter', 'exponential', 'none'],
     hasCircuitBreaker: [true, true, false],
   },
-  propertiesGivenUpBy: ({ semantics }) => (semantics === 'atLeastOnce' ? ['at-most-once'] : []),
+  tradeoffs: [
+    {
+      appliesTo: ({ semantics }) => semantics === 'atLeastOnce',
+      givesUp: ['at-most-once'],
+      reason: 'With at-least-once semantics, the server executes a retry as a new call.',
+    },
+  ],
   explorationBounds: { requests: [{ type: 'pay', order: 7 }] },
   displayNames: {
     // Messages and timers

@@ -236,10 +236,17 @@ export default defineLab({
     layout: ['keyValue', ...layouts],
   },
   variedScenarios: ['album', 'album', 'tables'],
-  propertiesGivenUpBy: ({ partitioning, capacity }) => [
-    ...(partitioning === 'ring' || partitioning === 'slots' ? [] : ['minimal-movement']),
-    // Keys and updates that are destined for a full server stay where they are.
-    ...(capacity < keysMax ? ['placement-converges', 'no-lost-updates'] : []),
+  tradeoffs: [
+    {
+      appliesTo: ({ partitioning }) => partitioning !== 'ring' && partitioning !== 'slots',
+      givesUp: ['minimal-movement'],
+      reason: 'When a server joins or leaves, this partitioning scheme can also move keys between the other servers.',
+    },
+    {
+      appliesTo: ({ capacity }) => capacity < keysMax,
+      givesUp: ['placement-converges', 'no-lost-updates'],
+      reason: 'Keys and updates that are destined for a full server stay where they are.',
+    },
   ],
   displayNames: {
     // Calls

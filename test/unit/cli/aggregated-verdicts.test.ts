@@ -60,3 +60,11 @@ test('the first explanation is kept with its seed', () => {
   verdicts.add(6, stopped)
   expect(verdicts.stopped).toEqual({ seed: 6, reason: 'AssertionError: terms only rise' })
 })
+
+test('an expected violation does not hide a failure in a later run', () => {
+  const verdicts = new AggregatedVerdicts(lab, new Map([['first', 'Elections need no majority.']]))
+  verdicts.add(1, judged(violated, holds))
+  expect(verdicts).toMatchObject({ exitCode: 0, violatingSeed: null })
+  verdicts.add(2, stopped)
+  expect(verdicts).toMatchObject({ exitCode: 1, violatingSeed: 2 })
+})

@@ -64,7 +64,9 @@ export function runAndCollectFailures(experiment: Experiment, failures: string[]
       if (isMeant && !isViolated)
         failures.push(`${experimentName(experiment)}: [${id}] ${description} It was meant to fall, and did not`)
       if (isViolated && !isMeant)
-        failures.push(`${experimentName(experiment)}: [${id}] ${description} But ${english(verdict.explanation)}`)
+        failures.push(
+          `${experimentName(experiment)}: [${id}] ${description} Violation: ${english(verdict.explanation)}`,
+        )
     }
     return report
   } catch (error) {

@@ -18,7 +18,7 @@ describe('the suite over all protocols', () => {
   test('names the seed and the property of what breaks, and still hears every word', () => {
     const { failures, words } = sweepSeeds(mutated('takesOldAnswers'))
     expect(failures.join('\n')).toMatch(
-      /slow-answers, seed 1: \[fresh-responses\] A node starts trusting a peer only .* But n\d accepted a pong/,
+      /slow-answers, seed 1: \[fresh-responses\] A node starts trusting a peer only .* Violation: n\d accepted a pong/,
     )
     expect(schemaNamesOf(ping.protocol({}).schema).filter(word => !words.has(word))).toEqual([])
   })

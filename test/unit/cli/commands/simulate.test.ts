@@ -70,7 +70,7 @@ test('a violated property is printed with its seed, its counterexample and the c
     'forgetsItsRound',
   )
   expect(code).toBe(1)
-  const [, seed] = out.match(/unique-rounds +violated .*\(seed (\d+)\)/)!
+  const [, seed] = out.match(/^unique-rounds \(seed (\d+)\): /m)!
   expect(out).toContain(
     `ping, 2 nodes, seed ${seed}, scenario closed-lid, mutant forgetsItsRound, 2 faults in addition to the scenario's\n`,
   )
@@ -160,4 +160,29 @@ test('an interrupt prints the results so far and exits with 3', async () => {
   expect(code).toBe(3)
   expect(err).toMatch(/^interrupted after \d+ of 100000 seeds$/m)
   expect(out).toMatch(/^ping: scenario calm, seeds 1 to \d+, random faults$/m)
+})
+
+describe('expected violations', () => {
+  const simulate = (line: string) => runCommand('simulate', ...line.split(' '))
+
+  test('reports a property that the options give up as expected, with the reason', async () => {
+    const { code, out } = await simulate('broadcast --seeds 5 --faults random')
+    expect(out).toMatch(/^ {2}validity +violated \(expected\) /m)
+    expect(out).toMatch(/^validity \(seed \d\): n\d broadcast .*, but .*\n {2}This is expected\. .*sequencer/m)
+    expect(out).not.toMatch(/But |to repeat it/)
+    expect(code).toBe(0)
+  })
+
+  test('still fails when a mutant violates the property that must catch it', async () => {
+    const { code, out } = await simulate('broadcast --mutant neverRelays --set guarantee=bestEffort')
+    expect(out).toMatch(/^\[agreement\] /m)
+    expect(code).toBe(1)
+  })
+
+  test('expects the violation that a scenario demonstrates, but only with the scenario’s settings', async () => {
+    const { code, out } = await simulate('quorum-store --scenario tell-one-ask-one --json')
+    expect(code).toBe(0)
+    expect(JSON.parse(out)).toMatchObject({ verdict: 'expected', violated: null })
+    expect((await simulate('quorum-store --scenario tell-one-ask-one --set timeoutMs=999')).code).toBe(1)
+  })
 })
