@@ -3,7 +3,7 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { LitElement } from 'lit'
 import { expectAccessible } from './accessibility-checks.ts'
-import { type DocumentsPageFixture, documentOf, scrollUntilOpen, test } from './documents-page-fixture.ts'
+import { type DocumentsPageFixture, documentOf, scrollToBoard, test } from './documents-page-fixture.ts'
 
 let documents: DocumentsPageFixture
 test.beforeEach(({ documents: opened }) => {
@@ -17,7 +17,7 @@ const newsIn = (page: Page) => boardIn(page).locator('.unseen[aria-live]')
 
 async function openAs(context: BrowserContext, name: string, query = '?room=cs101'): Promise<Page> {
   const page = await documents.open(context, name, query)
-  await scrollUntilOpen(boardIn(page), '.columns')
+  await scrollToBoard(page)
   return page
 }
 

@@ -4,7 +4,7 @@ import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import { startRelay } from '../../../src/server/server.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { openWindow } from '../open-window.ts'
-import { scrollUntilOpen } from './documents-page-fixture.ts'
+import { scrollToBoard } from './documents-page-fixture.ts'
 import { serveSite } from './site-server.ts'
 
 async function serveWithRelay() {
@@ -22,7 +22,7 @@ async function type(page: Page, text: string): Promise<void> {
 
 async function addCard(page: Page, text: string): Promise<void> {
   const board = page.locator('swarm-board')
-  await scrollUntilOpen(board, '.words >> nth=0')
+  await scrollToBoard(page, '.words >> nth=0')
   await board.getByRole('button', { name: 'Add a card' }).first().press('Enter')
   await board.getByLabel('Card text').fill(text)
   await page.keyboard.press('Enter')
@@ -68,7 +68,7 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
     test('copies private work into a room only when the user asks', async ({ browser, context }) => {
       const page = await openDocuments(context)
       await type(page, 'my draft')
-      await scrollUntilOpen(page.locator('swarm-board'), '.words >> nth=0')
+      await scrollToBoard(page, '.words >> nth=0')
       const cards = await page.locator('swarm-board .words').allTextContents()
 
       const member = await openWindow(host === 'a relay' ? await browser.newContext() : context)
@@ -93,7 +93,7 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
       for (const tab of [page, member]) {
         await expect(textIn(tab)).toContainText('my draft')
         await expect(textIn(tab)).toContainText('their work')
-        await scrollUntilOpen(tab.locator('swarm-board'), '.columns')
+        await scrollToBoard(tab)
         await expect(tab.locator('swarm-board .words')).toHaveText(cards)
       }
 
@@ -113,7 +113,7 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
       await expect(textIn(page)).toContainText('my draft')
 
       await addCard(privateTab, 'Secret card')
-      await scrollUntilOpen(page.locator('swarm-board'), '.columns')
+      await scrollToBoard(page)
       await expect(page.getByRole('button', { name: 'Shared card', exact: true })).toBeVisible()
       await expect(page.getByRole('button', { name: 'Secret card', exact: true })).toHaveCount(0)
     })

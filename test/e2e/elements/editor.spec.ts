@@ -4,7 +4,7 @@ import { type BrowserContext, chromium, expect, type Page } from '@playwright/te
 import { startRelay } from '../../../src/server/server.ts'
 import { spanish } from '../../support/translators.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
-import { DocumentsPageFixture, documentOf, scrollUntilOpen, test } from './documents-page-fixture.ts'
+import { DocumentsPageFixture, documentOf, scrollToBoard, test } from './documents-page-fixture.ts'
 
 let documents: DocumentsPageFixture
 test.beforeEach(({ documents: opened }) => {
@@ -86,7 +86,7 @@ test('a name that is given once is the name on every document of the page, and t
   context,
 }) => {
   const [ann, bob] = [await openAs(context, ''), await openAs(context, 'Bob')]
-  await scrollUntilOpen(ann.locator('swarm-board'), '.badge')
+  await scrollToBoard(ann, '.badge')
   await editorIn(ann)
     .getByRole('button', { name: /^Guest \d+ \(you\)$/ })
     .click()

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
-import { scrollUntilOpen } from '../elements/documents-page-fixture.ts'
+import { scrollToBoard } from '../elements/documents-page-fixture.ts'
 import { test, type Visit } from './visitor.ts'
 
 async function joinRoom(visit: Visit, room: string, name: string): Promise<Page> {
@@ -72,7 +72,7 @@ test('share a board between two devices', async ({ newDevice }) => {
     await page.getByRole('textbox', { name: 'Room', exact: true }).fill('project')
     await page.getByRole('button', { name: 'Open', exact: true }).click()
     await expect(page).toHaveURL(/room=project/)
-    await scrollUntilOpen(page.locator('swarm-board'), '.columns')
+    await scrollToBoard(page)
   }
   await ann.getByRole('button', { name: 'Add a card' }).first().press('Enter')
   await ann.getByLabel('Card text').fill('Implement Raft')
