@@ -5,7 +5,7 @@ import { wireValueDepthMax } from '../../engine/core/wire-value.ts'
 import { effectsMax, logLengthMax, logsMax } from '../program.ts'
 
 export const harness = `
-import ast, collections, enum, functools, io, itertools, json, math, os, random, sys, time, traceback, types, warnings
+import ast, builtins, collections, enum, functools, io, itertools, json, math, os, random, sys, time, traceback, types, warnings
 
 FILE = "solution.py"
 SAFE_INTEGER = 2**53 - 1
@@ -278,6 +278,15 @@ class BaseNode(StableObject):
 
 # ---- Running a node
 
+def create_modules():
+    """Returns the modules that hold a node's global variables. The rest of the standard library is too slow to load per node."""
+    api, solution, own_builtins = map(types.ModuleType, ("tabswarm", "solution", "builtins"))
+    api.Node = type("Node", (BaseNode,), {})
+    vars(own_builtins).update(vars(builtins))
+    vars(solution).update(__builtins__=vars(own_builtins), __tick__=tick, __object__=StableObject)
+    return {"tabswarm": api, "solution": solution, "__main__": solution, "builtins": own_builtins}
+
+
 class Incarnation:
     """One node, from its start until it crashes."""
 
@@ -285,6 +294,7 @@ class Incarnation:
         self.code = code
         self.node = None
         self.hashes = {}
+        self.modules = create_modules()
 
     def step(self, input):
         self.now = input["now"]
@@ -325,11 +335,7 @@ class Incarnation:
             raise TypeError("Handlers cannot be async or yield. Keep what you are waiting for in a field, and return.")
 
     def evaluate_file(self):
-        api = sys.modules["tabswarm"] = types.ModuleType("tabswarm")
-        api.Node = type("Node", (BaseNode,), {})
-        # Dataclasses look up their module by name.
-        module = sys.modules["solution"] = types.ModuleType("solution")
-        module.__tick__, module.__object__ = tick, StableObject
+        api, module = self.modules["tabswarm"], self.modules["solution"]
         exec(self.code, vars(module))
         classes = [value for value in vars(module).values() if isinstance(value, type) and issubclass(value, api.Node)]
         leaves = {found for found in classes if found is not api.Node and not found.__subclasses__()}
@@ -348,6 +354,8 @@ current = None
 def enter(handle):
     global current, ticks, outermost
     current, ticks, outermost = incarnations[handle], 0, None
+    # Imports, dataclasses and pickle look up modules by name, and must find those of the running node.
+    sys.modules.update(current.modules)
     return current
 
 

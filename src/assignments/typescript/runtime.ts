@@ -19,17 +19,9 @@ import { ExecutionMeter, InfiniteLoopError } from './execution-meter.ts'
 type Start = Extract<NodeInput, { readonly type: 'start' }>
 
 const timerFunctions = ['setTimeout', 'setInterval', 'queueMicrotask'] as const
-const parameters = [
-  'exports',
-  'require',
-  '$meter',
-  '$file',
-  'console',
-  'Math',
-  'Date',
-  'performance',
-  ...timerFunctions,
-]
+const globalObjectNames = ['globalThis', 'global', 'self'] as const
+const replacedGlobals = ['console', 'Math', 'Date', 'performance', ...timerFunctions, ...globalObjectNames]
+const parameters = ['exports', 'require', '$meter', '$file', ...replacedGlobals]
 
 /** Takes the output of `compileTypeScript`. Throws `ProgramError` if the JavaScript engine rejects it. */
 export function loadTypeScript(compiled: string): Program {
@@ -110,20 +102,12 @@ class TypeScriptNode implements ProgramNode {
     const log = (...values: unknown[]) => {
       if (this.#logs.length < logsMax) this.#logs.push(values.map(format).join(' '))
     }
+    const globals = globalObject(now, random, log)
     const exports: { default?: new () => Node } = {}
     const meter = this.#meter
     const caller = meter.enter(meter.addFile('solution') + 1)
     try {
-      this.#evaluate(
-        ...[exports, require, meter, 0],
-        { log, info: log, debug: log, warn: log, error: log },
-        Object.create(Math, { random: { value: () => random.float() } }),
-        dateAt(now),
-        { now },
-        ...timerFunctions.map(name => () => {
-          throw new Error(`${name} is not available in the simulator. Use this.setTimer.`)
-        }),
-      )
+      this.#evaluate(exports, require, meter, 0, ...replacedGlobals.map(name => globals[name]))
       if (exports.default?.prototype instanceof Base) return new exports.default()
       throw new Error('The file needs a default export: export default class extends Node { … }')
     } catch (error) {
@@ -132,6 +116,25 @@ class TypeScriptNode implements ProgramNode {
       meter.leave(caller)
     }
   }
+}
+
+/** A node's own `globalThis`. It can read the built-ins, but other nodes and later incarnations never see what it assigns. */
+function globalObject(now: () => number, random: SeededRandom, log: (...values: unknown[]) => void) {
+  const own: Record<string, unknown> = {
+    console: { log, info: log, debug: log, warn: log, error: log },
+    Math: Object.create(Math, { random: { value: () => random.float() } }),
+    Date: dateAt(now),
+    performance: { now },
+    // Browsers refuse to call this as a method of any object but the real global one.
+    structuredClone: (value: unknown) => structuredClone(value),
+  }
+  for (const name of timerFunctions)
+    own[name] = () => {
+      throw new Error(`${name} is not available in the simulator. Use this.setTimer.`)
+    }
+  const globals = new Proxy(own, { get: (_, name) => Reflect.get(name in own ? own : globalThis, name) })
+  for (const name of globalObjectNames) own[name] = globals
+  return globals
 }
 
 /** Each node has its own base class, so `this.id` and the rest already work in field initializers. */
