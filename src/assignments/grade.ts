@@ -1,6 +1,7 @@
 // The trusted side of the grader. It replays the recordings of a solution's runs, judges them and computes the score.
 
-import { deriveSeed } from '../engine/core/seeded-random.ts'
+import { sha256Hex } from '../algorithms/crypto/hash.ts'
+import { utf8Encode } from '../engine/core/bytes.ts'
 import { findByName } from '../lab/define-lab.ts'
 import type { Assignment, Stage } from './define-assignment.ts'
 import { type GradingTask, performTask, taskResult } from './perform-task.ts'
@@ -65,7 +66,7 @@ async function gradeStage(
   { seed: gradingSeed = 1, minimizes = true, signal, onProgress }: GradingOptions,
 ): Promise<Violation | null> {
   for (let run = 1; run <= stage.runs; run++) {
-    const seed = deriveSeed(gradingSeed, stage.name, run)
+    const seed = runSeed(gradingSeed, assignment, stage, run)
     const replay = (recorded: Recording) =>
       stageExperiment(assignment, stage, seed, replayer(recorded), messageTypesIn(recorded))
     const ask = async (phase: GradingTask['type']) => {
@@ -85,6 +86,12 @@ async function gradeStage(
     return smaller?.property === violation.property ? smaller : violation
   }
   return null
+}
+
+/** The untrusted side learns this seed. Unlike `deriveSeed`, a cryptographic hash cannot be reversed to find the private one. */
+function runSeed(gradingSeed: number, assignment: Assignment, stage: Stage, run: number): number {
+  const input = utf8Encode(JSON.stringify([gradingSeed, assignment.name, stage.name, run]))
+  return Number.parseInt(sha256Hex(input).slice(0, 8), 16)
 }
 
 /** Runs the solution in this process. Use it only for code that you trust. */

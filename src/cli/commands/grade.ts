@@ -1,6 +1,6 @@
 // `tabswarm grade`: runs an assignment's tests against one solution, and reports the score.
 
-import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Assignment, Stage } from '../../assignments/define-assignment.ts'
 import { BadArgument, type ParsedArguments } from '../arguments.ts'
@@ -18,6 +18,7 @@ export const grade: Command = {
   positionalsUsage: 'ASSIGNMENT FILE',
   options: {
     seed: { valueName: 'S', description: 'Determines every run; default: 1, as in the browser.' },
+    'seed-file': { valueName: 'FILE', description: 'Reads a private seed from a file, and never prints it.' },
     stage: {
       valueName: 'STAGE',
       isRepeatable: true,
@@ -53,7 +54,8 @@ export const grade: Command = {
 }
 
 async function gradeAndPrint(args: ParsedArguments, io: ProcessIo): Promise<readonly StageReport[]> {
-  const seed = args.integerOption('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1
+  const seed = readSeed(args)
+  const publicSeed = args.has('seed-file') ? null : seed
   const limits = {
     timeLimitMs: args.durationOptionMs('time-limit') ?? 60_000,
     memoryLimitMb: args.integerOption('memory-limit', 256, 65_536) ?? 1_024,
@@ -72,7 +74,7 @@ async function gradeAndPrint(args: ParsedArguments, io: ProcessIo): Promise<read
   if (folder !== null) writing('--counterexamples', folder, () => mkdirSync(folder, { recursive: true }))
 
   const print = args.has('json') ? () => {} : io.writeOutput
-  print(`${assignment.title}: ${file}, seed ${seed}\n`)
+  print(`${assignment.title}: ${file}, ${publicSeed === null ? 'private seed' : `seed ${publicSeed}`}\n`)
   const stages: StageReport[] = []
   for await (const stage of gradeSubmission(submission, { assignment: nameOrPath, language, ...limits })) {
     stages.push(stage)
@@ -94,8 +96,28 @@ async function gradeAndPrint(args: ParsedArguments, io: ProcessIo): Promise<read
   }
   print(`${stages.at(-1)!.failure === null ? '\n' : ''}${formatScore(stages)}`)
   if (args.has('json'))
-    io.writeOutput(JSON.stringify({ assignment: assignment.name, seed, ...totalOf(stages), stages }))
+    io.writeOutput(JSON.stringify({ assignment: assignment.name, seed: publicSeed, ...totalOf(stages), stages }))
   return stages
+}
+
+/** Students see these errors in Gradescope, so they must not quote a private seed. */
+function readSeed(args: ParsedArguments): number {
+  const path = args.textOption('seed-file')
+  if (path === null) {
+    if (args.has('seed') && args.has('uid'))
+      throw new BadArgument('--seed', 'a solution can read the command line, even with --uid. Use --seed-file.')
+    return args.integerOption('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1
+  }
+  if (args.has('seed')) throw new BadArgument('--seed-file', 'expected either this option or --seed, not both')
+  const text = readTextFile('--seed-file', path).trim()
+  const { uid, mode } = statSync(path)
+  if (args.has('uid') && (uid !== 0 || (mode & 0o077) !== 0))
+    throw new BadArgument('--seed-file', `only root may have access to '${path}'. Run chown root and chmod 600 on it.`)
+  if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text)
+  throw new BadArgument(
+    '--seed-file',
+    `expected '${path}' to contain a whole number from 0 to ${Number.MAX_SAFE_INTEGER}`,
+  )
 }
 
 function chooseStages({ stages }: Assignment, chosen: readonly string[]): readonly Stage[] {

@@ -2,13 +2,13 @@
 
 // @module-tag ci
 
-import { readFileSync } from 'node:fs'
+import { chmodSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { assignmentLoaders } from '../../../../src/assignments/catalog.ts'
 import { edited, failuresOf, grade } from '../../assignments/grading.ts'
-import { root } from '../call-program.ts'
+import { call, root } from '../call-program.ts'
 import { uniqueIdsInPython, uniqueIdsInTypeScript, uniqueIdsModule } from '../grading-guide.ts'
 import { runCommand, temporaryFolder } from '../run-command.ts'
 
@@ -55,6 +55,45 @@ test('a failed stage has the same verdict as in the browser, and a counterexampl
   expect(text).toMatch(/sends Hello\(hops: 1\).*\n +logs: at 0/)
   expect(results.tests[1]).toMatchObject({ status: 'failed', score: 0, output: expect.stringContaining(text) })
   expect(JSON.stringify(results)).not.toContain('48271')
+})
+
+describe('a private seed', { timeout }, () => {
+  const seed = '190283746556473'
+  function seedFile(text: string, mode: number): string {
+    const path = files.write('seed.txt', text)
+    chmodSync(path, mode)
+    return path
+  }
+
+  test('gives the same runs as --seed, and is not printed', async () => {
+    const source = uniqueIdsInTypeScript('throw new Error(String(Math.random()))')
+    const published = await submit('solution.ts', source, '--seed', seed)
+    for (const format of [[], ['--json']]) {
+      const hidden = await submit('solution.ts', source, '--seed-file', seedFile(`${seed}\n`, 0o600), ...format)
+      expect(hidden.results).toEqual(published.results)
+      expect(JSON.stringify(hidden)).not.toContain(seed)
+    }
+  })
+
+  test.runIf(process.platform === 'linux')("is not in the grader's command line", async () => {
+    const spy = `throw new Error(process.getBuiltinModule('fs').readFileSync('/proc/' + process.ppid + '/cmdline', 'utf8'))`
+    const solution = files.write('spy.ts', uniqueIdsInTypeScript(spy))
+    const words = ['grade', assignment, solution, '--seed-file', seedFile(seed, 0o600)]
+    const { out } = await call(process.execPath, ['--import', 'tsx', 'src/cli/main.ts', ...words])
+    expect(out).toContain('--seed-file')
+    expect(out).not.toContain(seed)
+  })
+
+  test.each([
+    ['is on the command line with --uid', () => ['--seed', seed, '--uid', '65534'], /^--seed: .* Use --seed-file/],
+    ['is readable by others', () => ['--seed-file', seedFile(seed, 0o644), '--uid', '65534'], /chmod 600/],
+    ['is malformed', () => ['--seed-file', seedFile(`seed=${seed}`, 0o600)], /to contain a whole number/],
+    ['is given twice', () => ['--seed-file', seedFile(seed, 0o600), '--seed', seed], /not both/],
+  ])('is refused without being quoted if it %s', async (_, options, expected) => {
+    const refused = await submit('solution.ts', uniqueIdsInTypeScript(), ...options())
+    expect(refused).toMatchObject({ code: 2, err: expect.stringMatching(expected) })
+    expect(JSON.stringify(refused)).not.toContain(seed)
+  })
 })
 
 describe('a submission gets a valid result if it', { timeout }, () => {
