@@ -7,6 +7,7 @@ import { defineAssignment } from '../define-assignment.ts'
 import { availability } from '../shared/availability.ts'
 import { type BroadcastSchema, broadcastSchema, deliveryWithin, integrity } from '../shared/broadcast-properties.ts'
 import { crash, heal, partition, unreliableNetwork } from '../shared/fault-scripts.ts'
+import { randomValues } from '../shared/random-values.ts'
 import { requestStream } from '../shared/request-stream.ts'
 import { causalOrder, fifoOrder, localDelivery, smallMessages } from './properties.ts'
 
@@ -14,16 +15,19 @@ import { causalOrder, fifoOrder, localDelivery, smallMessages } from './properti
 const busyMs = 3_000
 const latencyMs = 3_000
 
-const scenario = (faults: readonly TimedFault[]) => ({
-  nodeCount: 4,
-  durationMs: busyMs + latencyMs,
-  network: networkLatency(5, 150),
-  script: faults.length === 0 ? [] : [...faults, heal(busyMs)],
-  workload: requestStream<BroadcastSchema<string>>(50, [10, 60], number => ({
-    type: 'broadcast',
-    value: `message ${number}`,
-  })),
-})
+const scenario = (faults: readonly TimedFault[]) => (seed: number) => {
+  const values = randomValues(seed)
+  return {
+    nodeCount: 4,
+    durationMs: busyMs + latencyMs,
+    network: networkLatency(5, 150),
+    script: faults.length === 0 ? [] : [...faults, heal(busyMs)],
+    workload: requestStream<BroadcastSchema<string>>(50, [10, 60], index => ({
+      type: 'broadcast',
+      value: `post ${values[index]}`,
+    })),
+  }
+}
 
 const unordered = [availability, localDelivery, integrity, smallMessages, deliveryWithin(latencyMs)]
 const ordered = [fifoOrder, causalOrder, ...unordered]

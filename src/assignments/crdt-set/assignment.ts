@@ -2,6 +2,7 @@
 
 import { memberIds, peerId } from '../../engine/core/ids.ts'
 import type { Request } from '../../engine/core/protocol.ts'
+import { deriveSeed } from '../../engine/core/seeded-random.ts'
 import { networkLatency } from '../../engine/faults/network-conditions.ts'
 import type { ScriptLine } from '../../engine/trace/script-line.ts'
 import { defineAssignment } from '../define-assignment.ts'
@@ -29,14 +30,22 @@ const read = (atMs: number, node: string): Line => ({ atMs, node: peerId(node), 
 /** Random requests use these elements. The scripts use others, so that their outcome is never ambiguous. */
 const fruits = ['apples', 'bananas', 'cherries', 'figs', 'grapes', 'lemons', 'mangoes', 'pears']
 
-const scenario = (types: readonly RequestType[], script: readonly Line[]) => ({
+/** Each item has a different number in every run, as in `milk-483`, so that a replica cannot guess the elements. */
+const numbered = (item: string, seed: number): string => `${item}-${100 + (deriveSeed(seed, 'element', item) % 900)}`
+
+const numberedLine = (line: Line, seed: number): Line =>
+  'request' in line && line.request.type !== 'read'
+    ? { ...line, request: { ...line.request, element: numbered(line.request.element, seed) } }
+    : line
+
+const scenario = (types: readonly RequestType[], script: readonly Line[]) => (seed: number) => ({
   nodeCount: 3,
   durationMs: finalReadMs + 50,
   network: networkLatency(5, 50),
-  script: [...script, ...memberIds(3).map(node => read(finalReadMs, node))],
-  workload: requestStream<ReplicatedSet>(50, [80, 100], (_number, random) => {
+  script: [...script.map(line => numberedLine(line, seed)), ...memberIds(3).map(node => read(finalReadMs, node))],
+  workload: requestStream<ReplicatedSet>(50, [80, 100], (_index, random) => {
     const type = random.pick(types)
-    return type === 'read' ? { type } : { type, element: random.pick(fruits) }
+    return type === 'read' ? { type } : { type, element: numbered(random.pick(fruits), seed) }
   }),
 })
 

@@ -10,26 +10,27 @@ import { defineAssignment } from '../define-assignment.ts'
 import { availability } from '../shared/availability.ts'
 import { type BroadcastSchema, broadcastSchema, deliveryWithin, integrity } from '../shared/broadcast-properties.ts'
 import { crash, heal, loseMessages, partition, unreliableNetwork } from '../shared/fault-scripts.ts'
+import { randomValues } from '../shared/random-values.ts'
 import { requestStream } from '../shared/request-stream.ts'
 
 /** When the requests and the faults stop. */
 const busyMs = 3_000
 const latencyMs = 2_000
 
-/** Values are scrambled, so that a range or a maximum cannot stand for a set of them. The modulus is prime. */
-const scramble = (number: number): number => (number * 617) % 997
-
-const scenario = (nodeCount: number, valueCount: number, faults: readonly TimedFault[]) => ({
-  nodeCount,
-  durationMs: busyMs + latencyMs,
-  network: networkLatency(10, 30),
-  script: faults.length === 0 ? [] : [...faults, heal(busyMs)],
-  workload: requestStream<BroadcastSchema<number>>(
-    valueCount,
-    [(2 * busyMs) / 3 / valueCount, busyMs / valueCount],
-    number => ({ type: 'broadcast', value: scramble(number) }),
-  ),
-})
+const scenario = (nodeCount: number, valueCount: number, faults: readonly TimedFault[]) => (seed: number) => {
+  const values = randomValues(seed)
+  return {
+    nodeCount,
+    durationMs: busyMs + latencyMs,
+    network: networkLatency(10, 30),
+    script: faults.length === 0 ? [] : [...faults, heal(busyMs)],
+    workload: requestStream<BroadcastSchema<number>>(
+      valueCount,
+      [(2 * busyMs) / 3 / valueCount, busyMs / valueCount],
+      index => ({ type: 'broadcast', value: values[index]! }),
+    ),
+  }
+}
 
 const messageBudget = (budget: number) =>
   propertiesFor<BroadcastSchema<number>, unknown>().safetyAfterStep({

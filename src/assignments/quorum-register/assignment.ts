@@ -3,6 +3,7 @@
 import type { ObservedEvent } from '../../engine/checkers/properties/property.ts'
 import { networkLatency } from '../../engine/faults/network-conditions.ts'
 import { defineAssignment, type StageScenario } from '../define-assignment.ts'
+import { randomValues } from '../shared/random-values.ts'
 import { timeLimit } from '../shared/time-limit.ts'
 import { linearizability } from './linearizability.ts'
 import { progress, responseMsMax } from './progress.ts'
@@ -110,12 +111,12 @@ export default defineAssignment({
       description: 'Three clients read and write while random faults strike for 4 seconds. Then a majority recovers.',
       points: 10,
       runs: 6,
-      scenario: {
+      scenario: seed => ({
         nodeCount: 5,
         durationMs: clientsUntilMs + responseMsMax + 500,
         network,
-        workload: randomClients(clientsUntilMs),
-      },
+        workload: randomClients(clientsUntilMs, randomValues(seed)),
+      }),
       faultSchedule: {
         everyMs: [20, 200],
         untilMs: faultsUntilMs,

@@ -131,15 +131,22 @@ export function* restarts(cluster: Cluster): ScriptSteps {
   }
 }
 
-/** Each client writes its own range of values, and gives up on a request after 400 ms. */
-export const randomClients = (untilMs: number): Workload<Register, { lastValue: number }> => ({
-  clientCount: 3,
+const clientCount = 3
+
+/** Each client writes its own share of the values, and gives up on a request after 400 ms. */
+export const randomClients = (
+  untilMs: number,
+  values: readonly number[],
+): Workload<Register, { unwritten: number[] }> => ({
+  clientCount,
   thinkTimeMs: [0, 100],
   attemptTimeoutMs: 400,
-  initialMemory: client => ({ lastValue: 1_000 * Number(client.slice(1)) }),
+  initialMemory: client => ({
+    unwritten: values.filter((_, index) => index % clientCount === Number(client.slice(1)) - 1),
+  }),
   nextOperation(memory, random, { nowMs }) {
     if (nowMs > untilMs) return null
-    return random.chance(0.4) ? { f: 'write', value: ++memory.lastValue } : { f: 'read', value: null }
+    return random.chance(0.4) ? { f: 'write', value: memory.unwritten.pop()! } : { f: 'read', value: null }
   },
   requestFor: (_memory, { f, value }) => (f === 'write' ? { type: 'write', value: value as number } : { type: 'read' }),
   // The history of operations shows a read's value rather than the record around it.

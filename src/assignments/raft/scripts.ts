@@ -46,17 +46,22 @@ function* heal(cluster: Cluster): ScriptSteps {
 const delay = (cluster: Cluster, byMs: number, from: PeerId | null = null, to: PeerId | null = null): void =>
   cluster.inject({ type: 'delay', lowMs: byMs, highMs: byMs, from, to })
 
-/** Submits the commands c1, c2 and so on. It never submits one twice, so solutions need not detect duplicates. */
+/**
+ * Submits commands such as c7-483. The sequence number makes each one unique, so solutions need not detect duplicates,
+ * and the random suffix keeps a follower from guessing it.
+ */
 class Client {
   readonly #cluster: Cluster
   #count = 0
+  #lastCommand = ''
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
   }
 
   submit(node: PeerId) {
-    return this.#cluster.request(node, { type: 'submit', command: `c${++this.#count}` })
+    this.#lastCommand = `c${++this.#count}-${this.#cluster.random.between(100, 999)}`
+    return this.#cluster.request(node, { type: 'submit', command: this.#lastCommand })
   }
 
   /** Submits commands until a leader among these nodes commits one, and returns that leader. */
@@ -78,7 +83,7 @@ class Client {
       emitted.some(({ node, event }) => node === member && event.type === 'apply' && commands.has(event.command))
     while (!members.every(hasApplied)) {
       yield* this.commit()
-      commands.add(`c${this.#count}`)
+      commands.add(this.#lastCommand)
       yield { forMs: resubmitMs, until: () => members.every(hasApplied) }
     }
     stop(this.#cluster)

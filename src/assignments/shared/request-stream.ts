@@ -5,15 +5,15 @@ import type { Random } from '../../engine/core/seeded-random.ts'
 import type { Workload } from '../../engine/trace/workload.ts'
 import { backgroundWorkload } from '../../lab/background-workload.ts'
 
-/** `requestOf` gets the request's number, which starts at 1. */
+/** `requestOf` gets the request's index, which starts at 0. */
 export function requestStream<V extends ProtocolSchema>(
   total: number,
   thinkTimeMs: readonly [low: number, high: number],
-  requestOf: (number: number, random: Random) => Request<V>,
+  requestOf: (index: number, random: Random) => Request<V>,
 ): Workload<V> {
   const endless = backgroundWorkload<V>({
     thinkTimeMs,
-    next: ({ members, random, count }) => ({ node: random.pick(members), request: requestOf(count + 1, random) }),
+    next: ({ members, random, count }) => ({ node: random.pick(members), request: requestOf(count, random) }),
   })
   return {
     ...endless,

@@ -29,7 +29,7 @@ testSolutions(assignment, {
         [isReady, 'true'],
         [announce, ''],
       ],
-      failure: /^fifo-order: fifo-order: n\d delivered “message \d+” before “message \d+”, although n\d broadcast/,
+      failure: /^fifo-order: fifo-order: n\d delivered “post \d+” before “post \d+”, although n\d broadcast/,
     },
     'checks only the origin’s entry of the vector': {
       edits: [[isReady, '(post.after[post.origin] === this.delivered[post.origin])']],

@@ -137,7 +137,7 @@ const mistakes = {
   'responds before the command is committed': {
     edits: [['this.waiting.set(command, id)', 'this.respond(id, { index: this.log.length })']],
     stage: 'replication',
-    failure: /: correct-responses: n\d told the client that command c1 is committed at index 1, but no node/,
+    failure: /: correct-responses: n\d told the client that command c1-\d+ is committed at index 1, but no node/,
   },
   'counts indexes from zero': {
     edits: [["'apply', index: this.commitIndex", "'apply', index: this.commitIndex - 1"]],
@@ -157,17 +157,17 @@ const mistakes = {
   'never tells followers what is committed': {
     edits: [['leaderCommit: this.commitIndex', 'leaderCommit: 0']],
     stage: 'replication',
-    failure: /: progress: .* committed command c1 at index 1. After 5 s, n\d had applied only 0 entries/,
+    failure: /: progress: .* committed command c1-\d+ at index 1. After 5 s, n\d had applied only 0 entries/,
   },
   'remembers only one waiting client': {
     edits: [['this.waiting.set(command, id)', 'this.waiting = new Map([[command, id]])']],
     stage: 'replication',
-    failure: /: leader-responds: The leader, n\d, received command c\d+ at \d+ ms, but did not respond/,
+    failure: /: leader-responds: The leader, n\d, received command c\d+-\d+ at \d+ ms, but did not respond/,
   },
   'has no election restriction': {
     edits: [[isUpToDate, 'true']],
     stage: 'leader-changes',
-    failure: /: state-machine-safety: n\d applied command c\d+ at index \d+, but n\d had applied command/,
+    failure: /: state-machine-safety: n\d applied command c\d+-\d+ at index \d+, but n\d had applied command/,
   },
   'votes for the longer log regardless of its term': {
     edits: [[isUpToDate, 'lastLogIndex >= this.log.length']],
