@@ -3,12 +3,11 @@
 import { MalformedError } from '../engine/core/byte-reader-writer.ts'
 import { memberIds } from '../engine/core/ids.ts'
 import type { Protocol } from '../engine/core/protocol.ts'
-import type { WireValue } from '../engine/core/wire-value.ts'
 import type { TraceEvent } from '../engine/trace/event.ts'
 import { malformedTraceErrorOnLine } from '../engine/trace/malformed-error.ts'
 import { actionAt, manualActionsMax, type TimedManualAction } from '../engine/trace/manual-actions.ts'
 import type { TraceHeader } from '../engine/trace/trace.ts'
-import { baseScenarioOf, type Lab, NotInLab } from './define-lab.ts'
+import { type Lab, NotInLab } from './define-lab.ts'
 import { type Experiment, prepareExperiment } from './experiment.ts'
 
 /** Throws `NotRepeatable` for a run on real peers, whose network behavior cannot be reproduced. */
@@ -25,6 +24,7 @@ export function experimentFromTraceHeader(header: TraceHeader, lab: Lab): Experi
     faults,
     manualActions,
     isWithoutClients,
+    isWithoutScript,
     durationMs,
     plannedEndMs,
   } = header
@@ -43,6 +43,7 @@ export function experimentFromTraceHeader(header: TraceHeader, lab: Lab): Experi
     faults,
     manualActions,
     isWithoutClients,
+    ...(isWithoutScript ? { isWithoutScript } : {}),
     ...(mutant === null ? {} : { mutant }),
     ...(saveMs === null ? {} : { saveMs }),
     ...(plannedEndMs === undefined ? {} : { plannedEndMs }),
@@ -58,32 +59,19 @@ export function protocolFromTraceHeader(
 }
 
 /**
- * Converts any trace to an experiment. A live run becomes a simulation with the same cluster, and the same faults and
- * requests at the same times. It may unfold differently, because the network is simulated. Throws `NotRepeatable`
- * unless the nodes are named n1, n2, and so on.
+ * Converts any trace to an experiment. A live run becomes a simulation with the same cluster and options, and the same
+ * faults and requests at the same times. It may unfold differently, because the network is simulated. Throws
+ * `NotRepeatable` unless the nodes are named n1, n2, and so on.
  */
 export function experimentFromTrace(header: TraceHeader, events: readonly TraceEvent[], lab: Lab): Experiment {
   if (header.backend === 'simulated') return experimentFromTraceHeader(header, lab)
-  const recordedScenario = lab.scenarios.find(({ name }) => name === header.scenario)
-  // Live runs are not scripted, so prefer a scenario without a script.
-  const scenarioWithoutScript =
-    lab.scenarios.find(({ script, triggeredFaults }) => script === undefined && triggeredFaults === undefined) ??
-    baseScenarioOf(lab)
-  const recorded: Readonly<Record<string, WireValue>> = { ...recordedScenario?.options, ...header.options }
-  const options = Object.fromEntries(
-    Object.entries(recorded).filter(([name]) => !Object.hasOwn(lab.onRealPeers?.options ?? {}, name)),
-  )
+  // A live run's mining difficulty is meant for a pool of workers, and is far too high for the simulator.
+  const liveOnly = (lab.hasMiners && lab.onRealPeers?.options) || {}
+  const options = Object.fromEntries(Object.entries(header.options).filter(([name]) => !Object.hasOwn(liveOnly, name)))
   const manualActions = events.flatMap(action => manualActionsIn(action)).slice(0, manualActionsMax)
-  const backend = 'simulated'
+  // A live run ignores its scenario's script, and its clients' requests are among the recorded ones.
   return experimentFromTraceHeader(
-    {
-      ...header,
-      backend,
-      scenario: scenarioWithoutScript.name,
-      options,
-      manualActions,
-      isWithoutClients: true,
-    },
+    { ...header, backend: 'simulated', options, manualActions, isWithoutClients: true, isWithoutScript: true },
     lab,
   )
 }

@@ -37,6 +37,8 @@ export interface Experiment {
   readonly saveMs?: readonly [low: number, high: number]
   /** Disables the scenario's workload. */
   readonly isWithoutClients?: boolean
+  /** Disables the scenario's scripted and triggered faults and requests. */
+  readonly isWithoutScript?: boolean
   /** Pass `strictStep` to enforce the protocol contract. It is about ten times slower. */
   readonly step?: StepFunction
   readonly stopsAtFirstViolation?: boolean
@@ -119,7 +121,8 @@ export function prepareExperiment(experiment: Experiment): {
   readonly triggeredFaults: readonly TimedFault[]
 } {
   const { lab, seed } = experiment
-  const scenario = findByName(lab.scenarios, 'scenario', experiment.scenario ?? lab.baseScenario)
+  const named = findByName(lab.scenarios, 'scenario', experiment.scenario ?? lab.baseScenario)
+  const scenario = experiment.isWithoutScript ? withoutScript(named) : named
   const mutant = experiment.mutant === undefined ? undefined : findMutant(lab, experiment.mutant)
   const options = protocolOptionsOf(lab, experiment)
   const { workload, network, saveMs = experiment.saveMs } = scenario
@@ -139,6 +142,9 @@ export function prepareExperiment(experiment: Experiment): {
   })
   return { simulator, scenario, options, triggeredFaults: armTriggers(scenario, simulator) }
 }
+
+const withoutScript = ({ script, triggeredFaults, triggeredRequests, adaptiveScript, ...setup }: Scenario): Scenario =>
+  setup
 
 /** Resolves a run's protocol options. The scenario overrides the defaults, then the mutant, then the user. */
 export function protocolOptionsOf(

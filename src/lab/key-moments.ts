@@ -27,6 +27,8 @@ export const searchedEventsMax = 10_000
 export class KeyMoments {
   readonly scenario: Scenario | null
   readonly mutant: Mutant | null
+  /** False for a live run, and for a simulation that repeats one. */
+  readonly followsScript: boolean
   readonly #run: Run
   readonly #hasOtherOptions: boolean
   /** Whether the run starts from the scenario's own setup. See `describedLength` for actions and changed options. */
@@ -41,12 +43,13 @@ export class KeyMoments {
     this.mutant = run.lab.mutants.find(({ name }) => name === header.mutant) ?? null
     this.isAsWritten = this.scenario !== null && isAsWritten(run, this.scenario)
     this.#hasOtherOptions = Object.keys(header.options).length > 0
+    this.followsScript = run.backend === 'simulated' && !header.isWithoutScript
     this.#run = run
   }
 
-  /** All of the scenario's moments, found or not. Live runs have none, because they do not follow the script. */
+  /** All of the scenario's moments, found or not. A run that does not follow the script has none. */
   get declared(): readonly KeyMoment[] {
-    return (this.#run.backend === 'simulated' && this.scenario?.keyMoments) || []
+    return (this.followsScript && this.scenario?.keyMoments) || []
   }
 
   /**

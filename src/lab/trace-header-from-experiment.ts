@@ -22,6 +22,7 @@ export function traceHeaderOf(
     manualActions: experiment.manualActions ?? [],
     saveMs: experiment.saveMs ?? null,
     isWithoutClients: experiment.isWithoutClients ?? false,
+    ...(experiment.isWithoutScript ? { isWithoutScript: true } : {}),
     durationMs: durationMsOf(experiment, scenario),
     ...(experiment.plannedEndMs === undefined ? {} : { plannedEndMs: experiment.plannedEndMs }),
     backend: 'simulated',

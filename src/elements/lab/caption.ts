@@ -87,9 +87,9 @@ export function captionOf(session: LabSession, texts: CaptionTexts): Caption {
 
 /** A scenario's description may mention its settings, so it is shown only while they apply. */
 export function setupCaptionOf(run: Run, { labTexts, t }: CaptionTexts): string {
-  const { scenario } = keyMomentsOf(run)
+  const { scenario, followsScript } = keyMomentsOf(run)
   const { options, nodes, mutant } = run.header
-  if (run.backend !== 'simulated' || scenario === null) return ''
+  if (!followsScript || scenario === null) return ''
   const isChanged = Object.keys(options).length > 0 || nodes.length !== scenario.nodeCount || mutant !== null
   return isChanged
     ? t('The scenario now runs with different settings. Step through it to see what changes.')

@@ -80,6 +80,7 @@ const headerFields: ValidatorsOf<TraceHeader> = {
   manualActions: manualActionsValidator(null),
   saveMs: orNull(rangeMs),
   isWithoutClients: bool,
+  isWithoutScript: optionalField(bool),
   durationMs: uint,
   plannedEndMs: optionalField(uint),
   backend: enumOf('simulated', 'tabs', 'laptops'),

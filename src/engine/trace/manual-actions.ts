@@ -4,7 +4,7 @@ import { MalformedError } from '../core/byte-reader-writer.ts'
 import { schemasOf } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Choice, Message, ProtocolSchema, Request } from '../core/protocol.ts'
-import { list, peer, text, uint } from '../core/schema.ts'
+import { list, peer, text, uint, uintMax } from '../core/schema.ts'
 import { type Fault, fault } from '../faults/fault.ts'
 import {
   anyRecord,
@@ -46,7 +46,7 @@ export interface TimedManualAction<V extends ProtocolSchema = any> {
 
 /** Schedules an action by time alone, regardless of the event count. */
 export const actionAt = <V extends ProtocolSchema>(atMs: number, action: ManualAction<V>): TimedManualAction<V> => ({
-  afterEventCount: Number.MAX_SAFE_INTEGER,
+  afterEventCount: uintMax,
   atMs,
   action,
 })

@@ -29,6 +29,8 @@ export interface TraceHeader {
   readonly saveMs: readonly [low: number, high: number] | null
   /** True if the scenario's workload was disabled. */
   readonly isWithoutClients: boolean
+  /** True if the scenario's scripted faults and requests were disabled. */
+  readonly isWithoutScript?: boolean
   readonly durationMs: number
   /** The end time given to clients, if it cannot be derived from the scenario and fault schedule. */
   readonly plannedEndMs?: number

@@ -40,7 +40,10 @@ export const shareLinkParameters = [
 type ShareLinkParameter = (typeof shareLinkParameters)[number]
 
 /** Experiment inputs that have no parameter of their own. Only a run loaded from a trace has them. */
-export type InputsFromTrace = Pick<Experiment, 'durationMs' | 'plannedEndMs' | 'faults' | 'saveMs' | 'isWithoutClients'>
+export type InputsFromTrace = Pick<
+  Experiment,
+  'durationMs' | 'plannedEndMs' | 'faults' | 'saveMs' | 'isWithoutClients' | 'isWithoutScript'
+>
 
 export interface ShareLink {
   readonly parameters: { readonly [C in ShareLinkParameter]?: string }
@@ -72,12 +75,14 @@ export const inputsFromTraceOf = ({
   faults = [],
   saveMs,
   isWithoutClients,
+  isWithoutScript,
 }: Experiment): InputsFromTrace => ({
   ...(durationMs === undefined ? {} : { durationMs }),
   ...(plannedEndMs === undefined ? {} : { plannedEndMs }),
   ...(faults.length === 0 ? {} : { faults }),
   ...(saveMs === undefined ? {} : { saveMs }),
   ...(isWithoutClients ? { isWithoutClients } : {}),
+  ...(isWithoutScript ? { isWithoutScript } : {}),
 })
 
 /** Converts an experiment's parameters to `<swarm-lab>` attributes. */
@@ -172,6 +177,7 @@ const inputsFromTraceFields: ValidatorsOf<InputsFromTrace> = {
   faults: optionalField(timedFaults),
   saveMs: optionalField(rangeMs),
   isWithoutClients: optionalField(bool),
+  isWithoutScript: optionalField(bool),
 }
 
 const parseInputsFromTrace = (text = '{}'): InputsFromTrace =>

@@ -128,8 +128,8 @@ function outcomeCaption(session: LabSession, labTexts: LabTexts, t: Translator):
 /** "With W = 2 and R = 2, Read freshness holds in this run." Null unless the settings are all that the reader changed. */
 function outcomeOfSettings(session: LabSession, labTexts: LabTexts, t: Translator): string | null {
   const { run, propertyReports } = session
-  const { scenario, mutant } = keyMomentsOf(run)
-  const changes = describeChangedSettings(session, labTexts)
+  const { scenario, mutant, followsScript } = keyMomentsOf(run)
+  const changes = followsScript ? describeChangedSettings(session, labTexts) : []
   if (changes.length === 0 || mutant !== null || run.actions.length > 0 || run.header.faultSchedule !== null)
     return null
   const list = new Intl.ListFormat(t.language)
