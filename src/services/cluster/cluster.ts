@@ -165,6 +165,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return this.#run.nowMs
   }
 
+  /** The run has stopped, and the next one has not started yet. @internal */
+  get isBetweenRuns(): boolean {
+    return this.#run.isClosed && this.#cleanups.length > 0
+  }
+
   /** The members, with the peer that runs each. */
   get nodes(): readonly ClusterNode[] {
     const { manifest, members } = this.#run

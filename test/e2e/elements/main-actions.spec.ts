@@ -13,6 +13,9 @@ const labNames = readdirSync(join(import.meta.dirname, '../../../src/protocols')
   .filter(entry => entry.isDirectory() && entry.name !== 'shared')
   .map(({ name }) => name)
 
+/** Work can be sent only until the computation terminates, so it has to outlast a slow machine. */
+const optionsByLab: Readonly<Record<string, string>> = { termination: '{"taskMs":10000}' }
+
 const often = { intervals: [100, 100, 200, 500], timeout: 60_000 }
 
 let site: ServedSite
@@ -34,21 +37,13 @@ for (const protocol of labNames)
     for (const tab of tabs)
       await expect.poll(async () => (await runOf(tab)).hosts, often).toEqual(Array(3).fill('present'))
 
-    // An attempt may fail through no fault of the lab: an election is under way, or only another tab has mined coins.
-    let attemptCount = 0
-    await expect(async () => {
-      const [actor, observer] = [tabs[(attemptCount + 2) % 3]!, tabs[attemptCount % 3]!]
-      const buttons = actor.locator('.main-actions button')
-      // On a slow machine, a one-shot protocol may have finished already. Its last button starts it again.
-      if (++attemptCount % 20 === 0 && (await runOf(actor)).isOneShot) await buttons.last().click()
-      const [diagram, { interventionCount }] = [await diagramOf(observer), await runOf(observer)]
-      await buttons.first().click()
-      expect(await actor.locator('.action-outcome[data-unavailable]').count(), 'no node can perform the action').toBe(0)
-      const report = observer.locator('.actions-of-others p', { hasText: (await runOf(actor)).name }).first()
-      await expect(report).toHaveAttribute('data-outcome', /answered|injected/, { timeout: 60_000 })
-      await expect.poll(async () => (await runOf(observer)).interventionCount, often).toBeGreaterThan(interventionCount)
-      await expect.poll(() => diagramOf(observer), often).not.toBe(diagram)
-    }).toPass({ intervals: [250], timeout: 120_000 })
+    const actor = await chooseActor(tabs)
+    const observer = tabs.find(tab => tab !== actor)!
+    const [diagram, { interventionCount }] = [await diagramOf(observer), await runOf(observer)]
+    await actor.locator('.main-actions button').first().click()
+    await expectSuccessReport(observer, actor)
+    await expect.poll(async () => (await runOf(observer)).interventionCount, often).toBeGreaterThan(interventionCount)
+    await expect.poll(() => diagramOf(observer), often).not.toBe(diagram)
 
     for (const tab of tabs) {
       expect((await runOf(tab)).falseViolations).toEqual([])
@@ -56,6 +51,21 @@ for (const protocol of labNames)
     }
     expect(errors).toEqual([])
   })
+
+test('an action that is pressed as a new tab restarts the run takes effect in the new run', async ({ context }) => {
+  const ann = await startRun(context, 'election')
+  // The page presses the button itself, to hit the moment at which the new run has no leader. Keeping the button from before
+  // the restart also checks that it is not replaced, which would swallow a click in progress.
+  await ann
+    .locator('.main-actions button')
+    .first()
+    .evaluate((button: HTMLElement) => {
+      const lab = document.querySelector<SwarmLab>('swarm-lab')!
+      const press = () => void lab.updateComplete.then(() => button.isConnected && button.click())
+      lab.addEventListener('swarm-run', press, { once: true })
+    })
+  await expectSuccessReport(await joinRun(ann), ann)
+})
 
 test('the workload runs by itself, and any tab can turn it off', async ({ context }) => {
   const ann = await startRun(context, 'raft')
@@ -67,9 +77,31 @@ test('the workload runs by itself, and any tab can turn it off', async ({ contex
   await expect(ann.getByRole('checkbox', { name: 'Background requests' })).not.toBeChecked()
 })
 
+async function expectSuccessReport(observer: Page, actor: Page): Promise<void> {
+  const report = observer.locator('.actions-of-others p', { hasText: (await runOf(actor)).name })
+  await expect(report).toHaveAttribute('data-outcome', /answered|injected/, { timeout: 60_000 })
+}
+
+/** The newest tab that can act. A payment needs coins, and any tab may be the first to mine some. */
+async function chooseActor(tabs: readonly Page[]): Promise<Page> {
+  const canAct = (tab: Page) =>
+    tab.locator('swarm-lab').evaluate((element: SwarmLab) => {
+      const { lab, history, members, ownNode } = element.session!
+      const payment = lab.mainActions!.find(action => 'isPersonal' in action)
+      if (payment === undefined) return true
+      const { node } = history.nodeAt(ownNode()!, history.length)
+      return node !== undefined && payment.target!(node, ownNode()!, { members, nodes: new Map() }) !== false
+    })
+  let index = -1
+  const findActor = async () => (index = (await Promise.all(tabs.map(canAct))).lastIndexOf(true))
+  await expect.poll(findActor, { ...often, timeout: 120_000 }).not.toBe(-1)
+  return tabs[index]!
+}
+
 async function startRun(context: BrowserContext, protocol: string): Promise<Page> {
   const page = await openWindow(context)
-  await page.goto(`${site.origin}demo/lab.html?protocol=${protocol}`)
+  const options = optionsByLab[protocol]
+  await page.goto(`${site.origin}demo/lab.html?${new URLSearchParams({ protocol, ...(options && { options }) })}`)
   await runOn(page, 'Browser tabs')
   return await withNode(page)
 }
@@ -95,7 +127,6 @@ const runOf = (page: Page) =>
     const intended = lab.scenarios.find(({ name }) => name === run.header.scenario)?.breaks ?? []
     return {
       name: hostOf(ownNode()!)?.name ?? '',
-      isOneShot: lab.isOneShot,
       hosts: history
         .membersAt(history.length)
         .map(hostOf)

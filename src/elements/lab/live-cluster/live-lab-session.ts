@@ -168,6 +168,21 @@ export class LiveLabSession {
     return nodeCountFor(this.#config, hostCount + 1) > hostCount
   }
 
+  /** Another run is replacing this one, or is about to because a tab is joining. */
+  get isRunEnding(): boolean {
+    return !this.#isClosed && (this.#isRestarting || this.cluster.isBetweenRuns || this.#isTabJoining)
+  }
+
+  /** Every reachable node has started, and the recording shows its current state. */
+  get isRunUnderWay(): boolean {
+    const { history } = this.session
+    const hasStarted = (id: PeerId) => {
+      const { node, status } = history.nodeAt(id, history.length)
+      return node !== undefined || status === 'down'
+    }
+    return this.recording.isCaughtUp && this.cluster.nodes.every(node => !node.isReachable || hasStarted(node.id))
+  }
+
   /** Starts the next run for everyone who is here now. Throws `InvalidAttributeError`. */
   async restart(attributes = this.#current.attributes, variation: RunVariation = {}): Promise<void> {
     const { self, otherParticipants } = this.cluster
@@ -204,6 +219,19 @@ export class LiveLabSession {
   /** The participants who have a node and are present, in node order. */
   get #hosts(): readonly PeerId[] {
     return this.cluster.nodes.filter(node => node.isReachable && !node.isBot).map(node => node.peer)
+  }
+
+  /** Whether a tab in the room is going to call `#startRunForNewTab`, even if it has not opened the cluster yet. */
+  get #isTabJoining(): boolean {
+    const { self, manifest, nodes } = this.cluster
+    const others = [...this.room.peers.keys()].filter(peer => !this.cluster.hasLeft(peer))
+    const hosts = new Set(nodes.map(node => node.peer))
+    return (
+      !manifest.acceptsJoins &&
+      (this.#options.isPrivate || others.every(peer => this.#sameBrowserPeers.has(peer))) &&
+      [...hosts].every(peer => peer === self || others.includes(peer)) &&
+      Math.min(others.length + 1, this.#config.nodesMax) > hosts.size
+    )
   }
 
   #update(): void {
@@ -330,5 +358,6 @@ function runSettingsOf(config: LabClusterConfig, options: LiveLabSessionOptions,
 async function endRun({ run, session }: RecordedSession): Promise<void> {
   run.disconnect()
   for (const _ of run.propertyVerdicts.checkAtEnd()) await new Promise(resolve => setTimeout(resolve))
-  session.notifyListeners()
+  // Let the lab switch to the next run first. Drawing this one as ended would remove its buttons, perhaps during a click.
+  setTimeout(() => session.notifyListeners())
 }

@@ -5,6 +5,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool } from '../../../engine/core/schema.ts'
 import { msg } from '../../../engine/core/text.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
+import type { MainAction } from '../../../lab/main-action.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { randomId } from '../../../network/identity/random-id.ts'
 import { sharedPageUrl } from '../../../network/room/shared-page-url.ts'
@@ -24,6 +25,7 @@ import { absenceText } from '../node-owners.ts'
 import type { LabAttributes } from '../session/experiment-from-attributes.ts'
 import { type OpenedSession, requireLab } from '../session/open-from-attributes.ts'
 import type { ActionReport } from './action-feed.ts'
+import { type LiveActionOptions, performLiveAction } from './live-action.ts'
 import type { LiveLabSession } from './live-lab-session.ts'
 import { hostedNodesText, lostQuorumText, nodeLabel, restartText } from './node-labels.ts'
 import { nameLengthMax, ParticipantNames } from './participant-names.ts'
@@ -189,6 +191,12 @@ export class SwarmLiveCluster extends LitElement {
   /** The name that the other participants see. It is empty until the room is joined. */
   get userName(): string {
     return this.#joined?.live.room.name ?? ''
+  }
+
+  /** @internal */
+  async performAction(action: MainAction, options: Omit<LiveActionOptions, 'restart'>): Promise<void> {
+    if (this.#joined === null) return
+    await performLiveAction(this.#joined.live, action, { ...options, restart: traitor => this.runAgain(traitor) })
   }
 
   /** @internal */

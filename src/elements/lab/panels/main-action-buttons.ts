@@ -2,25 +2,23 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { Fault } from '../../../engine/faults/fault.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { MainAction } from '../../../lab/main-action.ts'
 import { mayCrashNodes, mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
 import { clientName } from '../../documents/saved-display-name.ts'
 import { describeOutcome, type OutcomeContext } from '../faults/request-outcomes.ts'
-import type { ActionReport } from '../live-cluster/action-feed.ts'
+import type { ActionProgress } from '../live-cluster/live-action.ts'
 import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 import { restartHint } from '../node-owners.ts'
 import type { PlaybackController } from '../playback/controller.ts'
 import {
   type ActionContext,
-  type ActionResult,
   mainActionsOf,
   performMainAction,
   runAgain,
   undoingFaultOf,
 } from './perform-main-action.ts'
-import { renderActionsOfOthers, reportRequests, undoingLabel } from './shared-actions.ts'
+import { renderActionsOfOthers, undoingLabel } from './shared-actions.ts'
 
 /** Stands in for a reader who has no name. */
 const defaultUser = 'Zoe'
@@ -28,10 +26,10 @@ const defaultUser = 'Zoe'
 export class MainActionButtons {
   readonly #playback: PlaybackController
   readonly #cluster: () => SwarmLiveCluster | null
-  #latest: { readonly session: LabSession; readonly result: ActionResult } | null = null
+  #latest: ActionProgress | null = null
   /** The node that the latest action could not restart, because its tab is gone. */
   #strandedNode: PeerId | undefined
-  #stopReporting: (() => void) | undefined
+  #pressCount = 0
 
   constructor(playback: PlaybackController, cluster: () => SwarmLiveCluster | null) {
     this.#playback = playback
@@ -53,16 +51,15 @@ export class MainActionButtons {
       if (undoing === null) return formatter.t(action.label)
       return undoingLabel(undoing.type, 'node' in undoing ? undoing.node : null, t)
     }
-    const button = (label: string, perform: (context: ActionContext) => ActionResult, action?: MainAction) =>
-      html`<button type="button" @click=${() => this.#perform(session, perform, action)}>${label}</button>`
-    const again = (context: ActionContext) => {
-      runAgain(context)
-      return true
+    const button = (label: string, press: () => void) => html`<button type="button" @click=${press}>${label}</button>`
+    const again = () => {
+      runAgain(this.#contextOf(session))
+      this.#show({ session, result: true })
     }
     return html`<span class="main-actions">
       ${mainActionsOf(session)
         .filter(isAllowed)
-        .map(action => button(labelOf(action), context => this.#performAndReport(action, context), action))}
+        .map(action => button(labelOf(action), () => this.#perform(action, session)))}
       ${lab.isOneShot && mayRestart ? button(t('Run again'), again) : nothing}
     </span>`
   }
@@ -71,7 +68,8 @@ export class MainActionButtons {
     const { session, t } = context
     if (session.lab.mainActions === undefined) return nothing
     const result = this.#latest?.session === session ? this.#latest.result : true
-    const sentences = typeof result === 'boolean' ? [] : result.map(sent => describeOutcome(sent, context)?.sentence)
+    const sentences = typeof result === 'object' ? result.map(sent => describeOutcome(sent, context)?.sentence) : []
+    if (result === 'pending' && session.isLive) sentences.push(t('Waiting until a node can do that…'))
     const refusal = this.#strandedNode
       ? restartHint(session, this.#strandedNode, t)
       : t('No node can do that right now.')
@@ -80,43 +78,36 @@ export class MainActionButtons {
       ${renderActionsOfOthers(this.#cluster(), context)}`
   }
 
-  #performAndReport(action: MainAction, context: ActionContext): ActionResult {
-    const { session } = context
+  #perform(action: MainAction, session: LabSession): void {
     const cluster = this.#cluster()
-    if (cluster === null || !session.isLive) return performMainAction(action, context)
-    const index = session.lab.mainActions!.indexOf(action)
-    const reportFault = (step: ActionReport['step'], node: PeerId) =>
-      cluster.reportAction({ action: index, step, node, outcome: 'injected' })
-    // A traitor's report belongs to the run that it starts.
-    const restartLive = (traitor: PeerId) =>
-      void cluster.runAgain(traitor).then(() => session.isLive || reportFault('perform', traitor))
-    session.goTo(session.history.length)
-    const step = undoingFaultOf(action, session)?.type ?? 'perform'
-    const result = performMainAction(action, { ...context, restartLive })
-    if (result === false) return false
-    this.#stopReporting?.()
-    const latest = session.run.actions.at(-1)?.action
-    if (result !== true) this.#stopReporting = reportRequests(cluster, session, index, result)
-    else if (latest?.type === 'fault' && !('fault' in action && action.fault === 'traitor'))
-      reportFault(step, nodeOf(latest.fault) ?? session.members[0]!)
-    return result
+    const context = this.#contextOf(session)
+    const press = ++this.#pressCount
+    const isRestart = 'fault' in action && action.fault === 'restart'
+    const isStranded = (node: PeerId) => (session.hostOf(node)?.presence ?? 'present') !== 'present'
+    this.#strandedNode = isRestart ? session.members.find(isStranded) : undefined
+    if (cluster === null || !session.isLive) return this.#show({ session, result: performMainAction(action, context) })
+    // Earlier actions carry on, but only the latest one is described.
+    void cluster.performAction(action, {
+      user: context.user,
+      onProgress: progress => press === this.#pressCount && this.#show(progress),
+      onReport: report => press === this.#pressCount && cluster.reportAction(report),
+    })
   }
 
-  #perform(session: LabSession, perform: (context: ActionContext) => ActionResult, action?: MainAction): void {
+  #contextOf(session: LabSession): ActionContext {
     const cluster = this.#cluster()
-    const result = perform({
+    return {
       session,
       user: cluster?.userName || clientName() || defaultUser,
       restartLive: traitor => void cluster?.runAgain(traitor),
-    })
-    this.#latest = { session, result }
-    const isRestart = action !== undefined && 'fault' in action && action.fault === 'restart'
-    const isStranded = (node: PeerId) => (session.hostOf(node)?.presence ?? 'present') !== 'present'
-    this.#strandedNode = isRestart ? session.members.find(isStranded) : undefined
-    session.notifyListeners()
-    if (result !== false) this.#playback.play()
+    }
+  }
+
+  #show(progress: ActionProgress): void {
+    this.#latest = progress
+    progress.session.notifyListeners()
+    // The reader may have opened another run while the action was waiting.
+    const isShown = (this.#cluster()?.shownSession ?? progress.session) === progress.session
+    if (isShown && progress.result !== false) this.#playback.play()
   }
 }
-
-const nodeOf = (fault: Fault): PeerId | null =>
-  'node' in fault ? fault.node : fault.type === 'cut' ? fault.from : null

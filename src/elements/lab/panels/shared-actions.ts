@@ -1,11 +1,9 @@
-// Tells the other participants of a live run about the reader's main actions, and shows theirs.
+// Shows the main actions of a live run's other participants.
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { OutcomeContext } from '../faults/request-outcomes.ts'
-import { type SentRequest, statusOf } from '../faults/send-request.ts'
 import type { ActionReport } from '../live-cluster/action-feed.ts'
 import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 
@@ -13,34 +11,6 @@ import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 export function undoingLabel(step: 'heal' | 'restart' | 'resume', node: PeerId | null, t: Translator): string {
   if (step === 'heal') return t('Heal the network')
   return step === 'restart' ? t('Restart {node}', { node }) : t('Resume {node}', { node })
-}
-
-/** Reports the requests now, and again when they have all ended. Returns a function that stops waiting for that. */
-export function reportRequests(
-  cluster: SwarmLiveCluster,
-  session: LabSession,
-  action: number,
-  requests: readonly SentRequest[],
-): () => void {
-  const currentReport = (): ActionReport => {
-    const reports = requests.map(sent => ({
-      node: sent.action.node,
-      outcome: statusOf(sent, session)?.type ?? ('unknown' as const),
-    }))
-    const decisive =
-      reports.find(({ outcome }) => outcome === 'waiting') ??
-      reports.find(({ outcome }) => outcome !== 'answered') ??
-      reports[0]!
-    return { action, step: 'perform', ...decisive }
-  }
-  cluster.reportAction(currentReport())
-  const stop = session.watch(() => {
-    const report = currentReport()
-    if (session.isLive && report.outcome === 'waiting') return
-    stop()
-    if (session.isLive) cluster.reportAction(report)
-  })
-  return stop
 }
 
 export function renderActionsOfOthers(

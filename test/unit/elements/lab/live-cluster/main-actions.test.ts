@@ -1,10 +1,10 @@
 // Runs every lab on three in-memory tabs, under its background workload, and performs its first main action in two of them.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { statusOf } from '../../../../../src/elements/lab/faults/send-request.ts'
+import { performLiveAction } from '../../../../../src/elements/lab/live-cluster/live-action.ts'
 import { LiveLabSession } from '../../../../../src/elements/lab/live-cluster/live-lab-session.ts'
 import { SameBrowserPeers } from '../../../../../src/elements/lab/live-cluster/same-browser-peers.ts'
-import { mainActionsOf, performMainAction } from '../../../../../src/elements/lab/panels/perform-main-action.ts'
+import { mainActionsOf } from '../../../../../src/elements/lab/panels/perform-main-action.ts'
 import { labNames } from '../../../../../src/elements/lab/protocol-loaders.ts'
 import { requireLab } from '../../../../../src/elements/lab/session/open-from-attributes.ts'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
@@ -30,19 +30,16 @@ async function openTab(name: string, lab: Lab, attributes = {}): Promise<LiveLab
 }
 
 async function performFirstAction(tab: LiveLabSession): Promise<void> {
-  const restartLive = (traitor: ReturnType<typeof peerId> | null) => void tab.restart(undefined, { traitor })
-  const perform = () =>
-    performMainAction(mainActionsOf(tab.session)[0]!, { session: tab.session, user: 'Zoe', restartLive })
-  // No node may qualify yet, for example during the first election.
-  let result = perform()
-  for (let second = 0; result === false && second < 20; second++) {
-    await wait(1000)
-    result = perform()
-  }
-  expect(result).not.toBe(false)
-  const outcomes = () => (typeof result === 'boolean' ? [] : result).map(sent => statusOf(sent, tab.session)?.type)
-  for (let second = 0; second === 0 || (outcomes().includes('waiting') && second < 31); second++) await wait(1000)
-  expect(outcomes().filter(outcome => outcome !== 'answered')).toEqual([])
+  let outcome = 'unavailable'
+  let isDone = false
+  void performLiveAction(tab, mainActionsOf(tab.session)[0]!, {
+    user: 'Zoe',
+    restart: traitor => tab.restart(undefined, { traitor }),
+    onProgress() {},
+    onReport: report => (outcome = report.outcome),
+  }).finally(() => (isDone = true))
+  while (!isDone) await wait(1000)
+  expect(outcome).toMatch(/answered|injected/)
 }
 
 test.for(labs)('$name answers its first action, and violates no property by accident', async lab => {
