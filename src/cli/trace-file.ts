@@ -8,6 +8,7 @@ import { MalformedTraceError } from '../engine/trace/malformed-error.ts'
 import type { Trace, TraceHeader } from '../engine/trace/trace.ts'
 import type { Lab } from '../lab/define-lab.ts'
 import { protocolFromUntrustedHeader } from '../lab/experiment-from-trace.ts'
+import { withCurrentNames } from '../lab/former-names.ts'
 import { BadArgument } from './arguments.ts'
 import { loadLab } from './protocol-loader.ts'
 import { readTextFile } from './read-text-file.ts'
@@ -21,10 +22,10 @@ export interface LoadedTrace {
 export async function loadTraceFile(path: string): Promise<LoadedTrace> {
   const text = readTextFile('TRACE', path)
   try {
-    const header = parseTraceHeader(text)
+    const header = parseTraceHeader(text, withCurrentNames)
     const lab = await loadLab(header.protocol, 'TRACE: line 1: protocol')
     const protocol = protocolFromUntrustedHeader(header, lab)
-    return { lab, protocol, trace: parseTrace(text, protocol.schema) }
+    return { lab, protocol, trace: parseTrace(text, protocol.schema, withCurrentNames) }
   } catch (error) {
     throw error instanceof MalformedTraceError ? new BadArgument('TRACE', error.message) : error
   }

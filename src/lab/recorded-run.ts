@@ -10,6 +10,7 @@ import type { Trace, TraceHeader } from '../engine/trace/trace.ts'
 import type { Lab } from './define-lab.ts'
 import { protocolOptionsOf } from './experiment.ts'
 import { protocolFromTraceHeader, protocolFromUntrustedHeader } from './experiment-from-trace.ts'
+import { withCurrentNames } from './former-names.ts'
 import { LivePropertyVerdicts } from './live-property-verdicts.ts'
 import { PropertyVerdicts } from './property-verdicts.ts'
 import { clusterViewAtEnd } from './recording/cluster-view.ts'
@@ -101,12 +102,12 @@ export async function parseRecordedRun(
 ): Promise<RecordedRun<any, any>> {
   if (text.length > traceTextLengthMax)
     throw new MalformedTraceError(1, 'trace', `expected at most ${traceTextLengthMax} characters`)
-  const header = parseTraceHeader(text)
+  const header = parseTraceHeader(text, withCurrentNames)
   if (header.nodes.length > traceNodesMax)
     throw new MalformedTraceError(1, 'nodes', `expected at most ${traceNodesMax}`)
   const lab = await labNamed(header.protocol)
   if (lab === null) throw new MalformedTraceError(1, 'protocol', `no such lab: ${header.protocol.slice(0, 40)}`)
-  const trace = parseTrace(text, protocolFromUntrustedHeader(header, lab).schema)
+  const trace = parseTrace(text, protocolFromUntrustedHeader(header, lab).schema, withCurrentNames)
   const misplaced = trace.events.findIndex(({ index }, position) => index !== position)
   if (misplaced >= 0) throw new MalformedTraceError(misplaced + 2, 'index', `expected ${misplaced}`)
   const run = new RecordedRun(lab, trace)

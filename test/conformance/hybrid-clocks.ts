@@ -22,7 +22,8 @@ function checkHybridClock(steps: readonly ClockStep[]): CaseResult[] {
     node.nowMs = pt
     const reading = { timestamp: { time, count: logical } satisfies Timestamp, vector: new Map([[other, index + 1]]) }
     if (op === 'now') node.request({ type: 'work' })
-    else node.receiveMessage(other, { type: 'notes', ...reading, notes: [{ author: other, text: '', ...reading }] })
+    else
+      node.receiveMessage(other, { type: 'messages', ...reading, messages: [{ author: other, text: '', ...reading }] })
     const { timestamp } = node.state.saved
     return expect.length === 0
       ? []

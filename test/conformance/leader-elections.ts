@@ -34,15 +34,15 @@ export function ringMessages(ranks: readonly number[]): number {
   const decisions = { ...electionDecisions, isHigher: (one: PeerId, other: PeerId) => rankOf(one) > rankOf(other) }
   const simulator = new Simulator({ protocol: election({ ...quiet, algorithm: 'ring' }, decisions), members, seed: 1 })
   simulator.injectFault({ type: 'order', isKept: true })
-  let notes = 0
+  let ringMessages = 0
   simulator.watch(event => {
     if (event.type !== 'step') return
     for (const effect of event.effects)
-      if (effect.type === 'send' && effect.message.type === 'passNote' && !effect.message.isElected) notes++
+      if (effect.type === 'send' && effect.message.type === 'ringMessage' && !effect.message.isElected) ringMessages++
   })
   for (const member of members) simulator.request(member, { type: 'elect' })
   simulator.runTo(2_000)
-  return notes
+  return ringMessages
 }
 
 const ordersOf = (ids: readonly number[]): readonly (readonly number[])[] =>

@@ -115,7 +115,7 @@ const journey = (
 })
 const held: Partial<DiagramNode> = { hue: 'blue', fill: 'light', badge: 'locked', caption: 'held for Lena' }
 const lenas: Partial<DiagramNode> = { hue: 'blue', caption: 'Lena’s' }
-const traveller = (id: string, hue: Hue, caption: string, fill: 'full' | 'empty' = 'empty') =>
+const traveler = (id: string, hue: Hue, caption: string, fill: 'full' | 'empty' = 'empty') =>
   node(id, hue, { role: 'client', fill, caption })
 
 const commit: Story = {
@@ -131,7 +131,7 @@ const commit: Story = {
         {},
         [held, held, held],
         parts.map(([id]) => message(id, 'agent', 'yes', 'blue')),
-        [traveller('Lena', 'blue', '“one moment”')],
+        [traveler('Lena', 'blue', '“one moment”')],
       ),
     },
     {
@@ -142,7 +142,7 @@ const commit: Story = {
         { role: 'member', badge: 'crashed' },
         [held, held, held],
         [],
-        [traveller('Lena', 'blue', '“one moment”'), traveller('Tom', 'vermillion', '“one moment”')],
+        [traveler('Lena', 'blue', '“one moment”'), traveler('Tom', 'vermillion', '“one moment”')],
       ),
     },
     {
@@ -153,7 +153,7 @@ const commit: Story = {
         { isChanged: true },
         [lenas, lenas, lenas],
         parts.map(([id]) => message('agent', id, 'book', 'blue')),
-        [traveller('Lena', 'blue', 'travels', 'full'), traveller('Tom', 'vermillion', '“no car”')],
+        [traveler('Lena', 'blue', 'travels', 'full'), traveler('Tom', 'vermillion', '“no car”')],
       ),
     },
   ],

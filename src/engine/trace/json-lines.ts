@@ -21,20 +21,28 @@ export function serializeTrace({ header, events }: Trace): string {
   return [toJsonLine(header), ...events.map(toJsonLine)].join('')
 }
 
+/** Rewrites a line that an earlier version of the named protocol may have recorded. */
+type Migration = <T>(protocol: string, line: T) => T
+const unchanged: Migration = (_protocol, line) => line
+
 /** Parses only the header, which names the protocol whose schema is needed to parse the rest. */
-export function parseTraceHeader(text: string): TraceHeader {
-  for (const { line, json } of parseLines(text)) return withLineInErrors(line, () => validateTraceHeader(json))
+export function parseTraceHeader(text: string, migrate = unchanged): TraceHeader {
+  for (const { line, json } of parseLines(text)) {
+    const header = withLineInErrors(line, () => validateTraceHeader(json))
+    return migrate(header.protocol, header)
+  }
   throw new MalformedTraceError(1, 'trace', 'expected a header, got nothing')
 }
 
 /** Throws a `MalformedTraceError` that names the line and field. */
-export function parseTrace<V extends ProtocolSchema>(text: string, schema: V): Trace<V> {
+export function parseTrace<V extends ProtocolSchema>(text: string, schema: V, migrate = unchanged): Trace<V> {
+  const header = parseTraceHeader(text, migrate)
   const validate = traceEventValidator(schema)
   const events: TraceEvent<V>[] = []
   for (const { line, json } of parseLines(text)) {
-    if (line > 1) events.push(withLineInErrors(line, () => validateOrder(validate(json), events.at(-1))))
+    if (line > 1)
+      events.push(withLineInErrors(line, () => validateOrder(validate(migrate(header.protocol, json)), events.at(-1))))
   }
-  const header = parseTraceHeader(text)
   withLineInErrors(1, () => manualActionsValidator(schema).check(header.manualActions, 'manualActions'))
   return { header, events }
 }

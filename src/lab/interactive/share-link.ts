@@ -9,6 +9,7 @@ import { optionalField, type ValidatorsOf, validateRecord } from '../../engine/t
 import { rangeMs, timedFaults } from '../../engine/trace/header-validator.ts'
 import { manualActionsValidator, type TimedManualAction } from '../../engine/trace/manual-actions.ts'
 import { type Experiment, prepareExperiment } from '../experiment.ts'
+import { withCurrentNames } from '../former-names.ts'
 import { SimulatedRun } from '../simulated-run.ts'
 import {
   isEmptyWalkthrough,
@@ -141,10 +142,8 @@ export function parseShareLink(text: string): ShareLink {
  * Replays the run up to the link's position, which can take up to a minute. Throws `MalformedError` if the link does
  * not match the experiment.
  */
-export function* sessionFromShareLink(
-  experiment: Experiment,
-  { inputsFromTrace, manualActions, position, walkthrough }: Omit<ShareLink, 'parameters'>,
-): Sliced<LabSession> {
+export function* sessionFromShareLink(experiment: Experiment, link: Omit<ShareLink, 'parameters'>): Sliced<LabSession> {
+  const { inputsFromTrace, manualActions, position, walkthrough } = withCurrentNames(experiment.lab.name, link)
   const { schema } = prepareExperiment(experiment).simulator.protocol
   const checked = manualActionsValidator(schema).check(manualActions, 'link.edits') as readonly TimedManualAction[]
   const run = new SimulatedRun({ ...experiment, ...inputsFromTrace, manualActions: checked })

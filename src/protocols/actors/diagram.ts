@@ -52,7 +52,7 @@ export const names: DisplayNames = {
   reply: 'Reply',
   failed: 'Failed',
   decide: 'Directive',
-  startAnew: 'Restart',
+  restart: 'Restart',
   ...namesOfDishes('dish'),
   ...namesOfDishes('plate'),
 }

@@ -17,7 +17,7 @@ const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     decisions: { mayReadNext: () => true },
   },
   {
-    name: 'keepsThePan',
+    name: 'keepsPrivateState',
     title: 'Restart keeps state',
     description: 'A restarted actor keeps its corrupt state.',
     breaks: 'correct-reply',
@@ -94,7 +94,7 @@ const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     description: 'The waiter reports that an order failed when it has only timed out.',
     breaks: 'accurate-outcome',
     scenario: 'one-bad-order',
-    options: { guestTimeoutMs: 3_000 },
+    options: { requestTimeoutMs: 3_000 },
     decisions: { giveUp: (ctx, requestId) => ctx.refuse(requestId, 'no answer in time') },
   },
 ]
@@ -188,10 +188,10 @@ export default defineLab({
     whileAsking: 'ask mode',
     'whileAsking.waits': 'blocking',
     'whileAsking.goesOn': 'non-blocking',
-    cookMs: 'time per order (ms)',
-    talkMs: 'time per other message (ms)',
+    workMs: 'time per order (ms)',
+    otherMessageMs: 'time per other message (ms)',
     replyMs: 'ask timeout (ms)',
-    guestTimeoutMs: 'request timeout (ms)',
+    requestTimeoutMs: 'request timeout (ms)',
     reportMs: 'failure report interval (ms)',
   },
 })

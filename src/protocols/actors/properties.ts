@@ -92,7 +92,7 @@ export const properties = [
         kindOf: ({ dish }) => dish,
       })
     },
-    check({ orders, askedMs, guestTimeoutMs, replyMs, supervision, whileAsking }, cluster) {
+    check({ orders, askedMs, requestTimeoutMs, replyMs, supervision, whileAsking }, cluster) {
       const { livenessCore, members } = cluster
       for (const peer of livenessCore) {
         const node = cluster.node(peer)!
@@ -107,7 +107,8 @@ export const properties = [
         const quietMs = cluster.nowMs - Math.max(askedMs.get(peer) ?? 0, orders.latestFaultMs)
         if (asked.length > 0 && quietMs > 2 * replyMs) return msg('{peer} never stopped waiting for a reply', { peer })
       }
-      if (overdueRequest(orders, cluster, 2 * guestTimeoutMs) !== undefined) return msg('a client never got an outcome')
+      if (overdueRequest(orders, cluster, 2 * requestTimeoutMs) !== undefined)
+        return msg('a client never got an outcome')
       // With other settings, a failure or a deadlock can make valid orders fail too.
       const mustServe = supervision === 'restart' && whileAsking === 'goesOn' && livenessCore.length === members.length
       const isFailing = mustServe && nodeWithFailingRequests(orders, cluster) !== undefined
@@ -178,7 +179,7 @@ export const properties = [
     before: node => (node.role === 'cook' ? node.status : 'working'),
     check({ supervision }, { peer, node, input, effects }, { members }, before = 'working') {
       const otherCount = supervision === 'restartAll' && received(input, 'failed') ? members.length - 2 : 0
-      if (sent(effects, 'startAnew').length !== otherCount)
+      if (sent(effects, 'restart').length !== otherCount)
         return msg('{peer} did not follow the supervision strategy', { peer })
       if (node.role !== 'cook' || before === 'working') return true
       const isDecided = before === 'failed' && received(input, 'decide') !== undefined
@@ -199,7 +200,7 @@ export const properties = [
       const returned = received(input, 'cannotCook')?.message.id
       if (returned !== undefined && pendingRequests.includes(returned) && !isRefused)
         return msg('a client was not told that its order had been returned')
-      const isUnknown = (expiredTimer(input, 'requestTimeout') ?? received(input, 'startAnew')) !== undefined
+      const isUnknown = (expiredTimer(input, 'requestTimeout') ?? received(input, 'restart')) !== undefined
       return !(isRefused && isUnknown) || msg('an order that might still succeed was reported as failed')
     },
   }),

@@ -28,12 +28,12 @@ const options = protocolOptions({
   supervision: [enumOf('resume', 'restart', 'restartAll', 'stop'), 'restart'],
   /** Whether an actor blocks until its ask is answered. */
   whileAsking: [enumOf('waits', 'goesOn'), 'goesOn'],
-  cookMs: [intBetween(1, 60_000), 2_000],
+  workMs: [intBetween(1, 60_000), 2_000],
   /** The time it takes to process any message other than `cook`. */
-  talkMs: [intBetween(1, 60_000), 300],
+  otherMessageMs: [intBetween(1, 60_000), 300],
   /** The timeout for an ask. */
   replyMs: [intBetween(1, 60_000), 10_000],
-  guestTimeoutMs: [intBetween(1, 600_000), 60_000],
+  requestTimeoutMs: [intBetween(1, 600_000), 60_000],
   /** A failed actor resends its report at this interval until it gets a directive. */
   reportMs: [intBetween(1, 60_000), 500],
 })
@@ -89,7 +89,7 @@ export const actors = defineProtocol({
             directive: ctx.options.supervision === 'restartAll' ? 'restart' : ctx.options.supervision,
           })
           if (!ctx.decisions.mustRestartOthers(ctx.options.supervision)) return
-          for (const peer of ctx.peers) if (peer !== from) ctx.send(peer, { type: 'startAnew' })
+          for (const peer of ctx.peers) if (peer !== from) ctx.send(peer, { type: 'restart' })
         },
       },
     },
@@ -112,7 +112,7 @@ export const actors = defineProtocol({
             return ctx.refuse(requestId, 'the restaurant is full')
           node.nextId++
           node.pendingRequests.set(id, { dish, requestId })
-          ctx.setTimer({ type: 'requestTimeout', id }, ctx.options.guestTimeoutMs)
+          ctx.setTimer({ type: 'requestTimeout', id }, ctx.options.requestTimeoutMs)
           processMailbox(node, ctx)
         },
       },
@@ -126,7 +126,7 @@ export const actors = defineProtocol({
           refuseOrder(node, id, ctx)
           processMailbox(node, ctx)
         },
-        startAnew(node, _message, from, ctx) {
+        restart(node, _message, from, ctx) {
           if (from !== supervisor) return
           for (const { requestId } of node.pendingRequests.values())
             ctx.abandon(requestId, 'the waiter knows nothing any more')
@@ -180,7 +180,7 @@ export const actors = defineProtocol({
           processMailbox(node, ctx)
         },
 
-        startAnew(node, _message, from, ctx) {
+        restart(node, _message, from, ctx) {
           if (from !== supervisor || node.status !== 'working') return
           for (const envelope of [...node.mailbox.processing, ...node.mailbox.asked]) returnToSender(envelope, ctx)
           node.privateState = []
@@ -249,7 +249,7 @@ function beginWork(node: Waiter | Cook, envelope: Envelope, ctx: ActorsContext):
   node.mailbox.processing = [...node.mailbox.processing, envelope]
   if (node.role === 'cook' && work.type === 'cook')
     node.privateState = [...node.privateState, work.dish].slice(-plateMax)
-  ctx.setTimer({ type: 'handled', number }, work.type === 'cook' ? ctx.options.cookMs : ctx.options.talkMs)
+  ctx.setTimer({ type: 'handled', number }, work.type === 'cook' ? ctx.options.workMs : ctx.options.otherMessageMs)
 }
 
 function request(node: Waiter | Cook, envelope: Envelope, peer: PeerId, ctx: ActorsContext): void {

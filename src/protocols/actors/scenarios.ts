@@ -253,7 +253,7 @@ export const scenarios: readonly Scenario<Actors, ActorOptions>[] = [
       'Four clients place random orders, including poison messages and orders that make one actor ask another.',
     nodeCount: 4,
     durationMs: 5_000,
-    options: { cookMs: 20, talkMs: 3, replyMs: 300, guestTimeoutMs: 1_500, reportMs: 100 },
+    options: { workMs: 20, otherMessageMs: 3, replyMs: 300, requestTimeoutMs: 1_500, reportMs: 100 },
     workload: pendingRequests,
   },
 ]

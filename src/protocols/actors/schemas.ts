@@ -26,7 +26,7 @@ export const schema = {
     failed: {},
     decide: { directive },
     /** Restarts a failed actor's siblings under one-for-all. */
-    startAnew: {},
+    restart: {},
   },
   timers: {
     /** Fires when the actor has finished processing this message. */

@@ -66,7 +66,7 @@ export const diagram: ProtocolDiagram<AllReduce, AllReduceNode, Map<string, Work
   draw({ nodes, messages, memory, text, ...moment }) {
     const { topology } = moment.options as AllReduceOptions
     const count = nodes.length
-    const examples = nodes.flatMap(({ state }) => state?.saved.drawings ?? [])
+    const examples = nodes.flatMap(({ state }) => state?.saved.examples ?? [])
     const knownTo = ({ state }: NodeMoment<AllReduceNode>) =>
       examples.filter(({ pixels, digit }) => state && classify(state.saved.weights, pixels) === digit).length
 
@@ -139,7 +139,7 @@ export const diagram: ProtocolDiagram<AllReduce, AllReduceNode, Map<string, Work
     function detailOf(node: NodeMoment<AllReduceNode>): string {
       const digit = memory.get(node.id)?.guess ?? null
       if (digit !== null) return text('latestPrediction', { digit })
-      const own = node.state?.saved.drawings ?? []
+      const own = node.state?.saved.examples ?? []
       const known = knownTo(node)
       if (own.length === 0 || known > own.length) return text('knows', { count: known })
       return text('ownDigits', { digits: [...new Set(own.map(({ digit }) => digit))].sort().join(', ') })

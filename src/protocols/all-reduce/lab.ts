@@ -34,7 +34,7 @@ const mutants: readonly Mutant<AllReduceOptions, AllReduceDecisions>[] = [
     decisions: { areSameMembers: () => true },
   },
   {
-    name: 'countsDrawingsAtOnce',
+    name: 'countsExamplesAtOnce',
     title: 'Example added mid-round',
     description: 'A worker counts a new example toward a round that has already started.',
     breaks: 'latest-model',
@@ -96,7 +96,7 @@ export default defineLab({
     // State of a node
     saved: 'on disk',
     weights: 'weights',
-    drawings: 'training examples',
+    examples: 'training examples',
     sinceRound: 'first round',
     modelId: 'model ID',
     members: 'members',

@@ -7,10 +7,10 @@ import { digits } from './scenarios.ts'
 export const mainActions: readonly MainAction<AllReduceNode>[] = [
   {
     label: msg('Add a training example'),
-    target: ({ saved }) => saved.drawings.length < examplesMax,
+    target: ({ saved }) => saved.examples.length < examplesMax,
     request: 'draw',
     values({ nodes }) {
-      const digit = [...nodes.values()].flatMap(({ saved }) => saved.drawings).length % digits.length
+      const digit = [...nodes.values()].flatMap(({ saved }) => saved.examples).length % digits.length
       return { pixels: digits[digit], digit }
     },
     describeResponse: (_response, { digit }) => ({
@@ -23,7 +23,7 @@ export const mainActions: readonly MainAction<AllReduceNode>[] = [
     // Another worker's example shows what this one has learned through all-reduce.
     values: ({ id, nodes }) => ({
       pixels:
-        [...nodes].flatMap(([other, { saved }]) => (other === id ? [] : saved.drawings)).at(-1)?.pixels ?? digits[1],
+        [...nodes].flatMap(([other, { saved }]) => (other === id ? [] : saved.examples)).at(-1)?.pixels ?? digits[1],
     }),
     describeResponse: digit => ({ sentence: msg('The model classifies the image as a {digit}.', { digit }) }),
   },

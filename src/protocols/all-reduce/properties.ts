@@ -37,7 +37,7 @@ export const properties = [
       saved.set(peer, node.saved)
       if (before === undefined || before === node.saved) return true
       const { weights, round } = before
-      if (node.saved.drawings.length < before.drawings.length) return msg('{peer} lost a training example', { peer })
+      if (node.saved.examples.length < before.examples.length) return msg('{peer} lost a training example', { peer })
       if (node.saved.round < round) return msg('{peer} went back to an earlier round', { peer })
       const model = `${node.saved.round} ${idOf(node.saved.weights)}`
       if (emitted(effects, 'caughtUp').length > 0)
@@ -46,7 +46,7 @@ export const properties = [
       evictOldest(models)
       if (emitted(effects, 'learned').length === 0) return true
       const examples = node
-        .previous!.members.flatMap(member => saved.get(member)?.drawings ?? [])
+        .previous!.members.flatMap(member => saved.get(member)?.examples ?? [])
         .filter(({ sinceRound }) => sinceRound <= round)
       const expected = add(weights, correctionsFor(weights, examples))
       return `${node.saved.weights}` === `${expected}` || msg('{peer} ended up with the wrong model', { peer })
@@ -100,7 +100,7 @@ export const properties = [
     check(_options, { peer, node, input, effects }) {
       if (input.type !== 'request' || !effects.some(({ type }) => type === 'respond')) return true
       const { request } = input
-      const { drawings: examples, round, weights } = node.saved
+      const { examples, round, weights } = node.saved
       if (request.type === 'recognise') {
         const isRight = emitted(effects, 'guessed')[0]?.digit === classify(weights, request.pixels)
         return isRight || msg('{peer} did not use its latest model', { peer })
@@ -116,7 +116,7 @@ export const properties = [
     title: 'Model learns',
     description: 'A worker classifies every worker’s examples correctly.',
     check(_options, { node, effects }, cluster) {
-      const examples = (nodesOf(cluster, cluster.members) ?? []).flatMap(({ saved }) => saved.drawings)
+      const examples = (nodesOf(cluster, cluster.members) ?? []).flatMap(({ saved }) => saved.examples)
       return (
         emitted(effects, 'learned').length > 0 &&
         examples.length > 1 &&

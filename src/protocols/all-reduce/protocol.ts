@@ -74,7 +74,7 @@ const schema = {
     caughtUp: { round: uint },
     guessed: { digit },
   },
-  durable: record({ round: uint, weights, drawings: list(example, 50) }),
+  durable: record({ round: uint, weights, examples: list(example, 50) }),
 } as const satisfies ProtocolSchema
 
 export type AllReduce = typeof schema
@@ -141,7 +141,7 @@ export const allReduce = defineProtocol({
   decisions: allReduceDecisions,
   callTimeoutMs: options => options.timeoutMs,
 
-  start(ctx, saved = { round: 0, weights: untrained, drawings: [] }): AllReduceNode {
+  start(ctx, saved = { round: 0, weights: untrained, examples: [] }): AllReduceNode {
     ctx.setTimer({ type: 'nextRound' }, ctx.options.pauseMs)
     return {
       saved,
@@ -156,11 +156,11 @@ export const allReduce = defineProtocol({
 
   onRequest: {
     draw(node, { pixels, digit }, requestId: RequestId<'draw'>, ctx) {
-      const { drawings: examples, round } = node.saved
+      const { examples, round } = node.saved
       if (examples.length === examplesMax) return ctx.refuse(requestId, 'there is no more paper')
       node.saved = {
         ...node.saved,
-        drawings: [...examples, { pixels, digit, sinceRound: ctx.decisions.firstRoundOfExample(round) }],
+        examples: [...examples, { pixels, digit, sinceRound: ctx.decisions.firstRoundOfExample(round) }],
       }
       ctx.save(node.saved)
       ctx.respond(requestId, undefined)
@@ -304,7 +304,7 @@ function begin(node: AllReduceNode, ctx: AllReduceContext): void {
   ctx.setTimer({ type: 'nextRound' }, ctx.options.pauseMs)
 }
 
-function roundFor({ round, weights, drawings: examples }: Durable<AllReduce>, ctx: AllReduceContext): Round {
+function roundFor({ round, weights, examples }: Durable<AllReduce>, ctx: AllReduceContext): Round {
   const members = [ctx.self, ...ctx.peers].sort(compareMembers)
   const corrections = correctionsFor(
     weights,

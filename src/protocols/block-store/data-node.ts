@@ -33,7 +33,7 @@ export const dataNodeHandlers: HandlersOfRole<BlockStore, DataNode, BlockStoreCo
 
     read: (_node, { name }, requestId, ctx) => ctx.call(nameNode, { type: 'locate', name }, requestId),
 
-    scratch(node, _request, requestId, ctx) {
+    corrupt(node, _request, requestId, ctx) {
       const [first, ...others] = node.saved.pieces
       if (first !== undefined && first.bytes.length > 0) {
         const bytes = first.bytes.with(0, first.bytes[0]! ^ 1)

@@ -167,7 +167,7 @@ export default defineLab({
     // Requests and events
     save: 'write a file',
     read: 'read a file',
-    scratch: 'corrupt a replica',
+    corrupt: 'corrupt a replica',
     found: 'data read',
     foundDamaged: 'checksum mismatch',
     missed: 'declared dead',

@@ -34,7 +34,7 @@ const users: Workload<BlockStore, { readonly client: string; count: number }> = 
   initialMemory: client => ({ client, count: 0 }),
   nextOperation(memory, random, { nowMs, endMs }) {
     if (nowMs > endMs - 1_500) return null
-    if (random.chance(0.08)) return { f: 'scratch', value: null }
+    if (random.chance(0.08)) return { f: 'corrupt', value: null }
     const latest = 1 + Math.floor(nowMs / newNameMs)
     const text = `${memory.client} writes ${'lá '.repeat(random.between(0, 20))}${memory.count++}`
     if (random.chance(0.2)) return { f: 'save', key: `film ${latest}`, value: text }
@@ -46,7 +46,7 @@ const users: Workload<BlockStore, { readonly client: string; count: number }> = 
       ? { type: 'save', name: key as string, text: value as string }
       : f === 'read'
         ? { type: 'read', name: key as string }
-        : { type: 'scratch' },
+        : { type: 'corrupt' },
   chooseNode: (_memory, members, _attempt, random) => pickMember(members, member => member !== nameNode, random),
 }
 
@@ -221,7 +221,7 @@ export const scenarios: readonly Scenario<BlockStore, BlockStoreOptions>[] = [
     title: 'Corrupt replica',
     description: 'A bit will flip in n2’s replica of block 1, without n2 noticing. Then n8 will read the file.',
     ...trip,
-    script: [saveFilm, { atMs: 3_000, node: n2, request: { type: 'scratch' } }, readFilm(4_000)],
+    script: [saveFilm, { atMs: 3_000, node: n2, request: { type: 'corrupt' } }, readFilm(4_000)],
     setupAtMs: 900,
     keyMoments: [
       {

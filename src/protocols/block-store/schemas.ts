@@ -71,7 +71,7 @@ export const schema = {
     save: { request: { name, text }, response: empty },
     read: { request: { name }, response: text },
     /** Simulates silent corruption by flipping a bit in the DataNode's first block. */
-    scratch: { request: {}, response: empty },
+    corrupt: { request: {}, response: empty },
   },
   events: {
     saved: { name },

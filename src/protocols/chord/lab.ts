@@ -40,7 +40,7 @@ const mutants: readonly Mutant<ChordOptions, ChordDecisions>[] = [
     decisions: { nextHops: known => known },
   },
   {
-    name: 'knowsOnlyNeighbours',
+    name: 'knowsOnlyNeighbors',
     title: 'No finger table',
     description: 'A node never looks beyond its successor list.',
     breaks: 'fingers-converge',

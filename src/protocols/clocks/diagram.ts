@@ -66,7 +66,7 @@ export const diagram: ProtocolDiagram<Clocks, ClocksNode, Memory> = {
       if (effect.type !== 'emit') continue
       const reading = 'vector' in effect.event ? effect.event : { timestamp: { time: 0, count: 0 }, vector: new Map() }
       const id = effect.event.type === 'refusedTime' ? `${heardFrom} refused ${atMs}` : eventName(node, reading.vector)
-      const text = input.type === 'message' && input.message.type !== 'notes' ? input.message.type : ''
+      const text = input.type === 'message' && input.message.type !== 'messages' ? input.message.type : ''
       memory.events.push({ text, ...effect.event, ...reading, id, node, atMs, heardFrom })
     }
     if (memory.events.length <= eventsMax) return
@@ -162,10 +162,10 @@ function draw(moment: ClusterMoment<Clocks, ClocksNode, Memory>): MomentDiagram<
   /** For a message in flight that carries something new, returns its arrow and its future receive event. */
   function arrivalOf({ id, from, to, body, progress, isLost }: MessageMoment<Clocks>) {
     const source = events.find(event => event.id === eventName(from, body.vector))
-    const known = nodes.find(node => node.id === to)?.state?.saved.notes ?? []
+    const known = nodes.find(node => node.id === to)?.state?.saved.messages ?? []
     const news =
-      body.type === 'notes'
-        ? body.notes.findLast(sent => !known.some(other => isSameMessage(sent, other)))?.text
+      body.type === 'messages'
+        ? body.messages.findLast(sent => !known.some(other => isSameMessage(sent, other)))?.text
         : body.type
     if (source === undefined || news === undefined || progress === 0) return []
     const time = source.atMs - startMs + (atMs - source.atMs) / progress
@@ -184,7 +184,7 @@ function draw(moment: ClusterMoment<Clocks, ClocksNode, Memory>): MomentDiagram<
   }
 
   function messagesInOrder(): readonly Diagram[] {
-    const lists = nodes.map(({ state }) => state?.saved.notes ?? [])
+    const lists = nodes.map(({ state }) => state?.saved.messages ?? [])
     const messages = lists
       .reduce((longest, list) => (list.length > longest.length ? list : longest), [])
       .slice(-messagesShownMax)

@@ -118,7 +118,7 @@ export default defineLab({
     'setBy.majority': 'majority of servers (Marzullo)',
     synchronizeMs: 'synchronization interval (ms)',
     repeatMs: 'retransmission interval (ms)',
-    notes: 'messages',
+    messages: 'messages',
     write: 'broadcast a message',
     'setBy.nobody': 'none',
   },

@@ -170,7 +170,7 @@ export const properties = [
         return msg('{peer}’s clock went backward', { peer })
       const [wrote] = emitted(effects, 'wrote')
       if (wrote === undefined || clock === 'interval') return true // `external-consistency` covers TrueTime.
-      const read = node.saved.notes.filter(stamped => !isSameMessage(stamped, { ...wrote, author: peer }))
+      const read = node.saved.messages.filter(stamped => !isSameMessage(stamped, { ...wrote, author: peer }))
       const isLatest = read.every(stamped => isLater(wrote.timestamp, stamped.timestamp))
       return isLatest || msg('{peer} gave a message a timestamp no higher than one it had already seen', { peer })
     },
@@ -232,8 +232,8 @@ export const properties = [
       memory.areClocksRight &&= clockErrorMs(event, cluster) <= uncertaintyMs
       const [wrote] = emitted(event.effects, 'wrote')
       const { latest } = memory
-      for (const { message } of sent(event.effects, 'notes'))
-        for (const stamped of message.notes)
+      for (const { message } of sent(event.effects, 'messages'))
+        for (const stamped of message.messages)
           if (memory.latest === null || isLater(stamped.timestamp, memory.latest.timestamp)) memory.latest = stamped
       if (endsWaitEarly(event, cluster, uncertaintyMs))
         return msg('{node} published a message before its timestamp had passed', { node: event.node })
@@ -287,11 +287,11 @@ export const properties = [
       const step = completedStep(event, cluster)
       if (step === null) return
       const { peer, node, effects } = step
-      const { notes: messages } = node.saved
+      const { messages } = node.saved
       const before = memory.lists.get(peer) ?? []
-      const shown = sent(effects, 'notes')
+      const shown = sent(effects, 'messages')
         .slice(0, 1)
-        .flatMap(({ message }) => message.notes)
+        .flatMap(({ message }) => message.messages)
       const mustStay = before === messages ? shown : [...before, ...shown]
       if (mustStay.some(stamped => isLost(stamped, messages))) memory.loser = peer
       memory.lists.set(peer, messages)
@@ -299,12 +299,12 @@ export const properties = [
     check({ areClocksRight, loser }, cluster) {
       if (loser !== null) return msg('{loser} lost a message', { loser })
       if (!areClocksRight) return true
-      const lists = cluster.livenessCore.map(peer => ({ peer, notes: cluster.node(peer)!.saved.notes }))
-      const twice = lists.find(({ notes: messages }) =>
+      const lists = cluster.livenessCore.map(peer => ({ peer, messages: cluster.node(peer)!.saved.messages }))
+      const twice = lists.find(({ messages }) =>
         messages.some((stamped, index) => index > 0 && isSameMessage(stamped, messages[index - 1]!)),
       )
       if (twice !== undefined) return msg('{node} stored a message twice', { node: twice.peer })
-      const other = lists.find(({ notes: messages }) => namesOf(messages) !== namesOf(lists[0]!.notes))
+      const other = lists.find(({ messages }) => namesOf(messages) !== namesOf(lists[0]!.messages))
       return (
         other === undefined ||
         msg('{node} and {other} ended up with different message sequences', { node: lists[0]!.peer, other: other.peer })
@@ -319,8 +319,8 @@ export const properties = [
     title: 'Concurrent events',
     description: 'Two nodes send messages such that neither happens before the other.',
     check(_options, { node, input }) {
-      const [heard] = received(input, 'notes')?.message.notes ?? []
-      return heard !== undefined && node.saved.notes.some(stamped => areConcurrent(stamped, heard))
+      const [heard] = received(input, 'messages')?.message.messages ?? []
+      return heard !== undefined && node.saved.messages.some(stamped => areConcurrent(stamped, heard))
     },
   }),
 
@@ -337,8 +337,8 @@ const readingsOf = (event: Step): readonly Reading[] =>
 function endsWaitEarly(step: Step, cluster: ClusterView<ClocksNode>, uncertaintyMs: number): boolean {
   if (emitted(step.effects, 'published').length === 0) return false
   const earliestMs = step.atMs + clockOffsetMs(step, cluster) - uncertaintyMs
-  return sent(step.effects, 'notes').some(({ message }) =>
-    message.notes.some(stamped => stamped.timestamp.time >= earliestMs),
+  return sent(step.effects, 'messages').some(({ message }) =>
+    message.messages.some(stamped => stamped.timestamp.time >= earliestMs),
   )
 }
 

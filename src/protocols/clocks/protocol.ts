@@ -27,7 +27,7 @@ export const clocks = defineProtocol({
   options,
   decisions: clocksDecisions,
 
-  start(ctx, saved = { notes: [], timestamp: { time: 0, count: 0 }, vector: new Map() }): ClocksNode {
+  start(ctx, saved = { messages: [], timestamp: { time: 0, count: 0 }, vector: new Map() }): ClocksNode {
     ctx.setTimer({ type: 'repeat' }, ctx.options.repeatMs)
     if (ctx.options.setBy !== 'nobody') ctx.setTimer({ type: 'synchronize' }, ctx.options.synchronizeMs)
     const lastSet = { number: saved.vector.get(ctx.self) ?? 0, clockMs: 0, errorMaxMs: 0 }
@@ -35,8 +35,8 @@ export const clocks = defineProtocol({
   },
 
   onMessage: {
-    notes(node, { notes: messages, timestamp, vector }, from, ctx) {
-      const unknown = messages.filter(message => !node.saved.notes.some(known => isSameMessage(known, message)))
+    messages(node, { messages, timestamp, vector }, from, ctx) {
+      const unknown = messages.filter(message => !node.saved.messages.some(known => isSameMessage(known, message)))
       if (unknown.length === 0 || !ctx.peers.includes(from)) return
       if (isTooFarAhead(node, timestamp, ctx)) return ctx.emit({ type: 'refusedTime', peer: from })
       if (!keep(node, unknown, ctx)) return // All of these messages are too old to keep.
@@ -100,7 +100,7 @@ export const clocks = defineProtocol({
 
     repeat(node, _timer, ctx) {
       ctx.setTimer({ type: 'repeat' }, ctx.options.repeatMs)
-      if (node.saved.notes.length > 0) ctx.broadcast({ type: 'notes', ...node.saved })
+      if (node.saved.messages.length > 0) ctx.broadcast({ type: 'messages', ...node.saved })
     },
   },
 
@@ -212,16 +212,16 @@ function waitFor(node: ClocksNode, message: StampedMessage, ctx: ClocksContext):
 function publish(node: ClocksNode, message: StampedMessage, requestId: RequestId<'write'>, ctx: ClocksContext): void {
   keep(node, [message], ctx)
   ctx.save(node.saved)
-  ctx.broadcast({ type: 'notes', ...node.saved, notes: [message] })
+  ctx.broadcast({ type: 'messages', ...node.saved, messages: [message] })
   ctx.respond(requestId, undefined)
 }
 
 /** Stores the messages in timestamp order and returns whether any of them was recent enough to keep. */
 function keep(node: ClocksNode, added: readonly StampedMessage[], ctx: ClocksContext): boolean {
-  const messages = [...node.saved.notes, ...added]
+  const messages = [...node.saved.messages, ...added]
     .sort((left, right) => compareMessages(left, right, ctx))
     .slice(-messagesMax)
-  node.saved = { ...node.saved, notes: messages }
+  node.saved = { ...node.saved, messages }
   return added.some(message => messages.includes(message))
 }
 

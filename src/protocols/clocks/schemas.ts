@@ -35,7 +35,7 @@ const messages = list(message, messagesMax)
 export const schema = {
   messages: {
     /** Carries the sender's latest timestamps. */
-    notes: { notes: messages, ...reading },
+    messages: { messages, ...reading },
     /** The reply echoes `sentMs`. */
     askTime: { sentMs: clockTime, ...reading },
     tellTime: { sentMs: clockTime, clockMs: clockTime, ...reading },
@@ -64,7 +64,7 @@ export const schema = {
     comparedClocks: reading,
     setClock: { errorMaxMs: uint, ...reading },
   },
-  durable: record({ notes: messages, ...reading }),
+  durable: record({ messages, ...reading }),
 } as const satisfies ProtocolSchema
 
 export type Clocks = typeof schema

@@ -20,7 +20,7 @@ export const names: DisplayNames = {
   counterValue: 'counter value',
   atVersion: 'version {version}',
   lockedBy: 'locked by {peer}',
-  ownCount: 'own count: {visits}',
+  ownCount: 'own count: {increments}',
   hasRead: 'read {count}',
   hasWritten: 'wrote {count}',
   waits: 'waiting',
@@ -31,7 +31,7 @@ export const names: DisplayNames = {
   write: 'WRITE {count}',
   writeIfValue: 'WRITE {count} if {expected}',
   writeIfVersion: 'WRITE {count} if v{version}',
-  merge: 'MERGE {visits}',
+  merge: 'MERGE {increments}',
   done: 'OK',
   outdated: 'rejected',
 }
@@ -55,16 +55,16 @@ export const diagram: ProtocolDiagram<ConcurrentUpdates, ConcurrentUpdatesNode, 
   },
   draw({ nodes, messages, memory, options, text }) {
     const { method } = options as ConcurrentUpdatesOptions
-    const clients = nodes.filter(({ state }) => state?.role === 'door')
+    const clients = nodes.filter(({ state }) => state?.role === 'client')
     const server = nodes.map(({ state }) => state).find(state => state?.role === 'server')
     const total = server?.role === 'server' ? server.saved.counter.count : 0
     const incrementCount = clients.reduce(
-      (sum, { state }) => sum + (state?.role === 'door' ? state.saved.visits : 0),
+      (sum, { state }) => sum + (state?.role === 'client' ? state.saved.increments : 0),
       0,
     )
     return {
       node({ id, state, previousState }) {
-        if (state?.role !== 'door') {
+        if (state?.role !== 'client') {
           const isChanged = previousState?.role === 'server' && previousState.saved.counter.count !== total
           const badge = state?.role === 'server' && state.lockHolder !== null ? ({ badge: 'locked' } as const) : {}
           return {
@@ -78,7 +78,8 @@ export const diagram: ProtocolDiagram<ConcurrentUpdates, ConcurrentUpdatesNode, 
           }
         }
         const caption = text('client')
-        if (method === 'crdtCounter') return { caption, detail: text('ownCount', { visits: state.saved.visits }) }
+        if (method === 'crdtCounter')
+          return { caption, detail: text('ownCount', { increments: state.saved.increments }) }
         const count = memory.byDoor.get(id)
         if (state.currentRequest === null)
           return { caption, ...(count === undefined ? {} : { detail: text('hasWritten', { count: count + 1 }) }) }
@@ -120,7 +121,7 @@ export const diagram: ProtocolDiagram<ConcurrentUpdates, ConcurrentUpdatesNode, 
     /** The state that the method uses to prevent lost updates. */
     function serverDetail(): string {
       if (server?.role !== 'server') return ''
-      const { counter, visitsByDoor: incrementsByClient } = server.saved
+      const { counter, incrementsByClient } = server.saved
       if (server.lockHolder !== null) return text('lockedBy', { peer: server.lockHolder })
       if (method === 'crdtCounter') return clients.map(({ id }) => incrementsByClient.get(id) ?? 0).join(' + ')
       return method === 'versionNumber' ? text('atVersion', { version: counter.version }) : ''

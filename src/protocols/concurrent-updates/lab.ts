@@ -43,7 +43,7 @@ const mutants: readonly Mutant<ConcurrentUpdatesOptions, ConcurrentUpdatesDecisi
     decisions: { expireLock: () => {} },
   },
   {
-    name: 'forgetsVisitor',
+    name: 'forgetsIncrement',
     title: 'No recovery',
     description: 'A client that restarts does not finish the increment that it had started.',
     breaks: 'no-lost-updates',
@@ -53,8 +53,8 @@ const mutants: readonly Mutant<ConcurrentUpdatesOptions, ConcurrentUpdatesDecisi
 ]
 
 const increment = {
-  target: node => node.role === 'door' && -node.queue.length,
-  request: 'enter',
+  target: node => node.role === 'client' && -node.queue.length,
+  request: 'increment',
   describeResponse: () => ({ sentence: msg('The increment was acknowledged.') }),
 } satisfies Partial<MainAction<ConcurrentUpdatesNode>>
 
@@ -106,7 +106,7 @@ export default defineLab({
     lockMs: [10, 200],
     timeoutMs: [40, 100],
   },
-  explorationBounds: { requests: [{ type: 'enter' }] },
+  explorationBounds: { requests: [{ type: 'increment' }] },
   displayNames: {
     // Messages and timers
     tryAgain: 'retry timer',
@@ -119,18 +119,18 @@ export default defineLab({
     isLockedByOther: 'locked by another client',
     lockExpiry: 'lock expiry',
     // Requests and events
-    enter: 'increment',
+    increment: 'increment',
     counted: 'counter updated',
-    visit: 'sequence number',
-    visits: 'own increments',
+    sequenceNumber: 'sequence number',
+    increments: 'own increments',
     'reason.too many are waiting': 'too many increments are queued',
     // State of a node
     saved: 'on disk',
     server: 'server',
-    door: 'client',
+    client: 'client',
     'role.server': 'server',
-    'role.door': 'client',
-    visitsByDoor: 'increments per client',
+    'role.client': 'client',
+    incrementsByClient: 'increments per client',
     lockHolder: 'lock holder',
     isCounting: 'update in progress',
     currentRequest: 'current request',

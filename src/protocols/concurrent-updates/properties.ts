@@ -13,15 +13,15 @@ export const properties = [
     /** The highest number of increments that the server has recorded for each client. This survives a crash. */
     memory: () => new Map<PeerId, number>(),
     check(counted, { node }) {
-      if (node.role === 'door') return true
-      const { counter, visitsByDoor: incrementsByClient } = node.saved
+      if (node.role === 'client') return true
+      const { counter, incrementsByClient } = node.saved
       for (const [client, increments] of incrementsByClient)
         counted.set(client, Math.max(increments, counted.get(client) ?? 0))
       const increments = [...counted.values()].reduce((sum, increments) => sum + increments, 0)
       return (
         counter.count === increments ||
-        msg('the server accepted {visits} increments, but the counter was {count}', {
-          visits: increments,
+        msg('the server accepted {increments} increments, but the counter was {count}', {
+          increments,
           count: counter.count,
         })
       )
@@ -33,14 +33,14 @@ export const properties = [
     appliesTo: ({ method }) => method !== 'crdtCounter',
     title: 'Applied before acknowledged',
     description: 'Except with the CRDT, a client reports success only after the server has applied its increment.',
-    before: node => (node.role === 'door' ? node.saved.visits : 0),
-    memory: () => ({ visitsByDoor: new Map() as ReadonlyMap<PeerId, number> }),
+    before: node => (node.role === 'client' ? node.saved.increments : 0),
+    memory: () => ({ incrementsByClient: new Map() as ReadonlyMap<PeerId, number> }),
     check(memory, { peer, node, input, effects }, _cluster, sequence = 0) {
-      if (node.role === 'server') memory.visitsByDoor = node.saved.visitsByDoor
+      if (node.role === 'server') memory.incrementsByClient = node.saved.incrementsByClient
       const hasWaited = input.type !== 'request' && effects.some(({ type }) => type === 'respond')
       return (
         !hasWaited ||
-        memory.visitsByDoor.get(peer)! >= sequence ||
+        memory.incrementsByClient.get(peer)! >= sequence ||
         msg('{peer} reported success for an increment that the server had not applied', { peer })
       )
     },
@@ -66,11 +66,11 @@ export const properties = [
         const server = nodes.map(([, node]) => node).find(node => node?.role === 'server')
         if (server?.role !== 'server') return true
         for (const [peer, node] of nodes) {
-          if (node?.role !== 'door') continue
-          const counted = server.saved.visitsByDoor.get(peer) ?? 0
+          if (node?.role !== 'client') continue
+          const counted = server.saved.incrementsByClient.get(peer) ?? 0
           if (counted > (asked.get(peer) ?? 0))
             return msg('the server applied more increments from {peer} than were requested', { peer })
-          if (counted !== node.saved.visits || counted < (acknowledged.get(peer) ?? 0))
+          if (counted !== node.saved.increments || counted < (acknowledged.get(peer) ?? 0))
             return msg('an increment from {peer} never reached the server', { peer })
         }
         return true

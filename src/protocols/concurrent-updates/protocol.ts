@@ -35,10 +35,10 @@ const schema = {
   calls: {
     /** With the `lock` method, a read also acquires the lock. */
     read: { request: {}, response: record({ counter, isLockedByOther: bool }) },
-    /** Returns whether the write succeeded. `visit` is a sequence number that identifies retries. */
-    write: { request: { visit: increments, count: uint, readCounter: counter }, response: bool },
+    /** Returns whether the write succeeded. `sequenceNumber` identifies retries. */
+    write: { request: { sequenceNumber: increments, count: uint, readCounter: counter }, response: bool },
     /** The client's own count, which is its entry in the grow-only counter. */
-    merge: { request: { visits: increments }, response: empty },
+    merge: { request: { increments }, response: empty },
   },
   timers: {
     tryAgain: {},
@@ -47,7 +47,7 @@ const schema = {
   },
   requests: {
     /** Increments the counter. */
-    enter: { request: {}, response: empty },
+    increment: { request: {}, response: empty },
   },
   events: {
     counted: { count: uint },
@@ -55,8 +55,8 @@ const schema = {
     conflict: {},
   },
   durable: variantOf({
-    server: { counter, visitsByDoor: mapOf(peer, increments) },
-    door: { visits: increments },
+    server: { counter, incrementsByClient: mapOf(peer, increments) },
+    client: { increments },
   }),
 } as const satisfies ProtocolSchema
 
@@ -73,19 +73,19 @@ export interface Server {
 }
 
 interface Client {
-  readonly role: 'door'
-  saved: Saved<'door'>
+  readonly role: 'client'
+  saved: Saved<'client'>
   /** Whether the server may still be missing our latest increment. */
   isCounting: boolean
   /** The request that is waiting for the current increment. */
-  currentRequest: RequestId<'enter'> | null
-  readonly queue: RequestId<'enter'>[]
+  currentRequest: RequestId<'increment'> | null
+  readonly queue: RequestId<'increment'>[]
 }
 
 export type ConcurrentUpdatesNode = Server | Client
 type UpdateContext = CallContext<ConcurrentUpdates, ConcurrentUpdatesOptions, ConcurrentUpdatesDecisions>
 
-const roles = assignRoles({ server: 1, door: 'rest' })
+const roles = assignRoles({ server: 1, client: 'rest' })
 
 const methods = ['readThenWrite', 'lock', 'compareAndSet', 'versionNumber', 'crdtCounter'] as const
 type Method = (typeof methods)[number]
@@ -132,7 +132,7 @@ export const concurrentUpdates = defineProtocol({
   callTimeoutMs: options => options.timeoutMs,
   ...handlersByRole<ConcurrentUpdates, ConcurrentUpdatesNode, UpdateContext>(schema, roles, {
     server: {
-      start(_ctx, saved = { type: 'server', counter: { count: 0, version: 0 }, visitsByDoor: new Map() }) {
+      start(_ctx, saved = { type: 'server', counter: { count: 0, version: 0 }, incrementsByClient: new Map() }) {
         return { role: 'server', saved, lockHolder: null }
       },
 
@@ -146,8 +146,8 @@ export const concurrentUpdates = defineProtocol({
           ctx.reply(caller, { counter: node.saved.counter, isLockedByOther })
         },
 
-        write(node, { visit: sequence, count, readCounter }, caller, ctx) {
-          const { counter, visitsByDoor: incrementsByClient } = node.saved
+        write(node, { sequenceNumber: sequence, count, readCounter }, caller, ctx) {
+          const { counter, incrementsByClient } = node.saved
           if (ctx.decisions.isRepeated(sequence, incrementsByClient.get(caller.peer) ?? 0))
             return ctx.reply(caller, true)
           const canWrite = ctx.decisions.canWrite(
@@ -162,8 +162,8 @@ export const concurrentUpdates = defineProtocol({
           ctx.reply(caller, canWrite)
         },
 
-        merge(node, { visits: increments }, caller, ctx) {
-          const known = node.saved.visitsByDoor.get(caller.peer) ?? 0
+        merge(node, { increments }, caller, ctx) {
+          const known = node.saved.incrementsByClient.get(caller.peer) ?? 0
           const { count } = node.saved.counter
           if (increments > known) saveIncrements(node, caller.peer, increments, count + increments - known, ctx)
           ctx.reply(caller, undefined)
@@ -175,15 +175,15 @@ export const concurrentUpdates = defineProtocol({
       },
     },
 
-    door: {
-      start(ctx, saved = { type: 'door', visits: 0 }) {
-        const isCounting = ctx.decisions.isCountingAfterRestart(saved.visits)
-        if (isCounting) sendIncrement(saved.visits, ctx)
-        return { role: 'door', saved, isCounting, currentRequest: null, queue: [] }
+    client: {
+      start(ctx, saved = { type: 'client', increments: 0 }) {
+        const isCounting = ctx.decisions.isCountingAfterRestart(saved.increments)
+        if (isCounting) sendIncrement(saved.increments, ctx)
+        return { role: 'client', saved, isCounting, currentRequest: null, queue: [] }
       },
 
       onRequest: {
-        enter(node, _request, requestId, ctx) {
+        increment(node, _request, requestId, ctx) {
           if (node.queue.length === queueMax) return ctx.refuse(requestId, 'too many are waiting')
           node.queue.push(requestId)
           if (isCrdt(ctx) || !node.isCounting) startNextIncrement(node, ctx)
@@ -192,27 +192,27 @@ export const concurrentUpdates = defineProtocol({
 
       onReply: {
         read(node, response, { peer }, ctx) {
-          const { visits: increments } = node.saved
+          const { increments } = node.saved
           if (response === null) return sendIncrement(increments, ctx)
           if (response.isLockedByOther) return ctx.setTimer({ type: 'tryAgain' }, ctx.random.between(10, 50))
           const { counter } = response
-          ctx.call(peer, { type: 'write', visit: increments, count: counter.count + 1, readCounter: counter })
+          ctx.call(peer, { type: 'write', sequenceNumber: increments, count: counter.count + 1, readCounter: counter })
         },
 
         write(node, isWritten, { peer, request }, ctx) {
           if (ctx.decisions.isCounted(isWritten)) finishIncrement(node, ctx)
           else if (isWritten === null && ctx.peers.includes(peer)) ctx.call(peer, { ...request, type: 'write' })
-          else sendIncrement(node.saved.visits, ctx)
+          else sendIncrement(node.saved.increments, ctx)
         },
 
         merge(node, response, { request }, ctx) {
-          node.isCounting = response === null || request.visits < node.saved.visits
-          if (node.isCounting) sendIncrement(node.saved.visits, ctx)
+          node.isCounting = response === null || request.increments < node.saved.increments
+          if (node.isCounting) sendIncrement(node.saved.increments, ctx)
         },
       },
 
       onTimer: {
-        tryAgain: (node, _timer, ctx) => sendIncrement(node.saved.visits, ctx),
+        tryAgain: (node, _timer, ctx) => sendIncrement(node.saved.increments, ctx),
       },
     },
   }),
@@ -221,11 +221,11 @@ export const concurrentUpdates = defineProtocol({
 const isCrdt = (ctx: UpdateContext) => ctx.options.method === 'crdtCounter'
 
 function saveIncrements(node: Server, client: PeerId, increments: number, count: number, ctx: UpdateContext): void {
-  const { counter, visitsByDoor: incrementsByClient } = node.saved
+  const { counter, incrementsByClient } = node.saved
   node.saved = {
     ...node.saved,
     counter: { count, version: counter.version + 1 },
-    visitsByDoor: new Map(incrementsByClient).set(client, increments),
+    incrementsByClient: new Map(incrementsByClient).set(client, increments),
   }
   ctx.save(node.saved)
   ctx.emit({ type: 'counted', count })
@@ -234,11 +234,11 @@ function saveIncrements(node: Server, client: PeerId, increments: number, count:
 function startNextIncrement(node: Client, ctx: UpdateContext): void {
   const currentRequest = node.queue.shift()
   if (currentRequest === undefined) return
-  node.saved = { ...node.saved, visits: node.saved.visits + 1 }
+  node.saved = { ...node.saved, increments: node.saved.increments + 1 }
   ctx.save(node.saved)
   if (isCrdt(ctx)) ctx.respond(currentRequest, undefined)
   else node.currentRequest = currentRequest
-  if (!node.isCounting) sendIncrement(node.saved.visits, ctx)
+  if (!node.isCounting) sendIncrement(node.saved.increments, ctx)
   node.isCounting = true
 }
 
@@ -246,7 +246,7 @@ function startNextIncrement(node: Client, ctx: UpdateContext): void {
 function sendIncrement(increments: number, ctx: UpdateContext): void {
   const [server] = roles.in('server', ctx.peers)
   if (server === undefined) ctx.setTimer({ type: 'tryAgain' }, ctx.options.timeoutMs)
-  else ctx.call(server, isCrdt(ctx) ? { type: 'merge', visits: increments } : { type: 'read' })
+  else ctx.call(server, isCrdt(ctx) ? { type: 'merge', increments } : { type: 'read' })
 }
 
 function finishIncrement(node: Client, ctx: UpdateContext): void {

@@ -19,7 +19,7 @@ const whileLocked = 160
 const incrementAt = (atMs: number, node: typeof left): ScriptLine<ConcurrentUpdates> => ({
   atMs,
   node,
-  request: { type: 'enter' },
+  request: { type: 'increment' },
 })
 const oneThenTwo = [incrementAt(100, left), incrementAt(1_000, left), incrementAt(1_000, right)]
 
@@ -27,15 +27,15 @@ const oneThenTwo = [incrementAt(100, left), incrementAt(1_000, left), incrementA
 const settleMs = 4_000
 
 /** Each workload client sends all its increments through the same door. */
-const clients: Workload<ConcurrentUpdates, { left: number; readonly door: number }> = {
+const clients: Workload<ConcurrentUpdates, { left: number; readonly client: number }> = {
   clientCount: 4,
   thinkTimeMs: [10, 200],
   attemptTimeoutMs: 1_000,
-  initialMemory: (_client, random) => ({ left: 60, door: random.between(0, 1_000) }),
+  initialMemory: (_client, random) => ({ left: 60, client: random.between(0, 1_000) }),
   nextOperation: (memory, _random, { nowMs, endMs }) =>
-    memory.left-- > 0 && nowMs < endMs - settleMs ? { f: 'enter', value: null } : null,
-  requestFor: () => ({ type: 'enter' }),
-  chooseNode: ({ door: client }, members) => members[1 + (client % (members.length - 1))]!,
+    memory.left-- > 0 && nowMs < endMs - settleMs ? { f: 'increment', value: null } : null,
+  requestFor: () => ({ type: 'increment' }),
+  chooseNode: ({ client }, members) => members[1 + (client % (members.length - 1))]!,
 }
 
 export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOptions>[] = [
@@ -202,7 +202,7 @@ export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOp
         title: 'Local updates',
         caption:
           'Neither client can reach the server, yet both increments succeed immediately. Each client changes only its own count, so there is no race.',
-        when: { node: right, receives: 'enter' },
+        when: { node: right, receives: 'increment' },
       },
       {
         name: 'added-up',

@@ -48,11 +48,11 @@ export const diagram: ProtocolDiagram<Election, ElectionNode, Sent> = {
     if (event.type === 'fault' && event.fault.type === 'partition') sent.wasNetworkCut = true
     if (event.type !== 'step') return
     for (const effect of event.effects) {
-      if (effect.type === 'send' && effect.message.type !== 'passNoteReply') sent.count++
+      if (effect.type === 'send' && effect.message.type !== 'ringMessageReply') sent.count++
       if (effect.type === 'emit' && effect.event.type === 'leads' && sent.wasNetworkCut)
         sent.elected = [...sent.elected, event.node]
     }
-    if (event.input.type !== 'message' || event.input.message.type !== 'passNote') return
+    if (event.input.type !== 'message' || event.input.message.type !== 'ringMessage') return
     const { from, message } = event.input
     sent.hops = [...sent.hops, { from, to: event.node, candidate: message.candidate, isElected: message.isElected }]
   },

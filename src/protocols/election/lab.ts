@@ -73,7 +73,7 @@ const mutants: readonly Mutant<ElectionOptions, ElectionDecisions>[] = [
     decisions: { isSearching: () => false },
   },
   {
-    name: 'passesNotesForEver',
+    name: 'forwardsForever',
     title: 'No hop limit',
     description: 'Nodes keep forwarding a crashed candidate’s messages around the ring.',
     breaks: 'bounded-forwarding',
@@ -138,13 +138,13 @@ export default defineLab({
   explorationBounds: { requests: [{ type: 'elect' }], isSynchronous: true, depth: 9 },
   displayNames: {
     // Calls, messages and timers
-    passNote: 'ring message',
-    passNoteReply: 'ACK',
+    ringMessage: 'ring message',
+    ringMessageReply: 'ACK',
     announce: 'heartbeat',
     leaderTimeout: 'leader timeout',
     isElected: 'elected',
     isAgreed: 'vote granted',
-    noteId: 'message ID',
+    messageId: 'message ID',
     hops: 'hops',
     sentMessageIds: 'ring messages sent',
     // Requests and events

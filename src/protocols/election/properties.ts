@@ -155,7 +155,7 @@ export const properties = [
     memory: () => ({ membersMax: 0 }),
     check(memory, { effects }, { members }) {
       memory.membersMax = Math.max(memory.membersMax, members.length)
-      const ringMessage = sent(effects, 'passNote').find(({ message }) => message.hops > memory.membersMax)?.message
+      const ringMessage = sent(effects, 'ringMessage').find(({ message }) => message.hops > memory.membersMax)?.message
       return (
         ringMessage === undefined ||
         msg('{candidate}’s message kept circling the ring', { candidate: ringMessage.candidate })

@@ -29,7 +29,7 @@ const ringMessageFields = {
   /** False for an ELECTION message, and true for the winner's ELECTED message. */
   isElected: bool,
   /** A random ID for detecting duplicates. */
-  noteId: uint,
+  messageId: uint,
   /** The number of nodes that have forwarded the message. */
   hops: uint,
 }
@@ -41,7 +41,7 @@ const schema = {
     /** The bully algorithm's ELECTION message. The reply is OK. */
     election: { request: { epoch: uint }, response: empty },
     /** Passes a ring message to the successor. */
-    passNote: { request: ringMessageFields, response: empty },
+    ringMessage: { request: ringMessageFields, response: empty },
     /** Requests a vote for this epoch. The reply carries the voter's latest epoch. */
     agree: { request: { epoch: uint }, response: record({ isAgreed: bool, epoch: uint }) },
   },
@@ -163,7 +163,7 @@ export const election = defineProtocol({
       joinElection(node, epoch, ctx)
     },
 
-    passNote(node, message, caller, ctx) {
+    ringMessage(node, message, caller, ctx) {
       ctx.reply(caller, undefined)
       receiveRingMessage(node, message, ctx)
     },
@@ -185,7 +185,7 @@ export const election = defineProtocol({
       else if (node.unanswered.size === 0) standForEpoch(node, ctx)
     },
 
-    passNote(node, response, { peer, request }, ctx) {
+    ringMessage(node, response, { peer, request }, ctx) {
       if (response === null) sendRingMessage(node, request, peer, ctx) // Skip the unresponsive successor.
     },
 
@@ -264,24 +264,19 @@ function startElection(node: ElectionNode, ctx: ElectionContext): void {
 
 function sendOwnRingMessage(node: ElectionNode, isElected: boolean, ctx: ElectionContext): void {
   const messageId = ctx.random.between(0, messageIdMax)
-  sendRingMessage(
-    node,
-    { candidate: ctx.self, epoch: node.saved.epoch, isElected, noteId: messageId, hops: 0 },
-    ctx.self,
-    ctx,
-  )
+  sendRingMessage(node, { candidate: ctx.self, epoch: node.saved.epoch, isElected, messageId, hops: 0 }, ctx.self, ctx)
 }
 
 /** Sends the message to the successor of `after`. If no other node is left, we receive it ourselves. */
 function sendRingMessage(node: ElectionNode, message: RingMessage, after: PeerId, ctx: ElectionContext): void {
-  node.sentMessageIds.set(message.candidate, message.noteId)
+  node.sentMessageIds.set(message.candidate, message.messageId)
   const next = nextInRing(after, [...ctx.peers, ctx.self])!
   if (next === ctx.self) receiveRingMessage(node, message, ctx)
-  else ctx.call(next, { ...message, type: 'passNote' })
+  else ctx.call(next, { ...message, type: 'ringMessage' })
 }
 
 function receiveRingMessage(node: ElectionNode, message: RingMessage, ctx: ElectionContext): void {
-  const { candidate, epoch, isElected, noteId: messageId, hops } = message
+  const { candidate, epoch, isElected, messageId, hops } = message
   const isOwn = candidate === ctx.self
   const wasSent = node.sentMessageIds.get(candidate) === messageId
   if (isOwn !== wasSent) return // This is a duplicate.

@@ -117,7 +117,7 @@ export const scenarios: readonly Scenario<Election, ElectionOptions>[] = [
         title: 'ELECTION',
         caption:
           '{n1} sends ELECTION with its own ID. Each node forwards the higher of that ID and its own, so only the highest ID can travel all the way around.',
-        when: { node: n4, receives: 'passNote' },
+        when: { node: n4, receives: 'ringMessage' },
       },
       {
         name: 'note-comes-back',

@@ -10,13 +10,13 @@ export const names: DisplayNames = {
   drill: 'drill',
   flood: 'flood',
   storm: 'storm',
-  sounds: 'source',
+  broadcasts: 'source',
   lies: 'Byzantine',
-  hears: 'delivered “{reason}”',
+  delivers: 'delivered “{reason}”',
   sleeps: 'not delivered',
   haveHeard: 'of {count} nodes have delivered the latest alarm',
   cutOff: 'An isolated node counts as faulty, so it is not required to deliver.',
-  'phase.siren': 'SEND',
+  'phase.send': 'SEND',
   'phase.echo': 'ECHO',
   'phase.ready': 'READY',
 }
@@ -54,19 +54,19 @@ export const diagram: ProtocolDiagram<FailureModels, BroadcastNode, Latest> = {
     const { node, input, effects } = event
     if (input.type === 'request') Object.assign(latest, { source: node, told: [] })
     if (input.type !== 'message') return
-    const hears = effects.some(effect => effect.type === 'emit' && effect.event.type === 'hears')
+    const hears = effects.some(effect => effect.type === 'emit' && effect.event.type === 'delivers')
     if (hears || input.from === latest.source)
       remember(latest, { from: input.from, to: node, body: input.message, progress: 1, isLost: false })
   },
   draw({ nodes, messages, options, partitions, memory: { source, told }, text, translated }) {
     const heardBy = (state: BroadcastNode | undefined) =>
-      source === null ? null : (state?.saved.alarms.get(source)?.heard ?? null)
+      source === null ? null : (state?.saved.instances.get(source)?.delivered ?? null)
     const count = nodes.filter(({ state }) => heardBy(state) !== null).length
     const onTheWay = messages.filter(message => message.progress > 0 && !told.some(other => isSameLink(other, message)))
 
     /** The Bracha threshold that a node is working toward: ECHOs until it sends READY, and READYs after that. */
     function votesAt(id: PeerId, state: BroadcastNode | undefined) {
-      const alarm = source === null ? undefined : state?.saved.alarms.get(source)
+      const alarm = source === null ? undefined : state?.saved.instances.get(source)
       if (alarm === undefined || (options as BroadcastOptions).method !== 'agreed') return {}
       return {
         detail: alarm.ready.has(id)
@@ -83,7 +83,7 @@ export const diagram: ProtocolDiagram<FailureModels, BroadcastNode, Latest> = {
         if (heard === null)
           return { role, ...(source === null ? {} : { caption: text('sleeps') }), ...votesAt(id, state) }
         const isChanged = previousState !== undefined && heardBy(previousState) === null
-        const caption = id === source ? text('sounds') : text('hears', { reason: translated(heard) })
+        const caption = id === source ? text('broadcasts') : text('delivers', { reason: translated(heard) })
         return { role, hue: hues[heard], caption, isChanged, ...votesAt(id, state) }
       },
       cluster: signs => ({

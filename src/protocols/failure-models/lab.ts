@@ -9,7 +9,7 @@ import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<BroadcastOptions, BroadcastDecisions>[] = [
   {
-    name: 'believesMessengers',
+    name: 'believesRelays',
     title: 'No source check',
     description: 'A node accepts a SEND from any peer, so an alarm can be forged in another node’s name.',
     breaks: 'validity',
@@ -25,7 +25,7 @@ const mutants: readonly Mutant<BroadcastOptions, BroadcastDecisions>[] = [
     decisions: { echoesNeeded: () => 2 },
   },
   {
-    name: 'hearsTooEarly',
+    name: 'deliversTooEarly',
     title: 'Delivers too early',
     description: 'A node delivers after a single READY instead of 2f + 1.',
     breaks: 'ready-quorum',
@@ -81,8 +81,8 @@ export default defineLab({
   scenarios,
   baseScenario: 'many-alarms',
   eventTexts: {
-    sounds: '{node} broadcasts the alarm “{reason}”.',
-    hears: '{node} delivers {source}’s alarm “{reason}”.',
+    broadcasts: '{node} broadcasts the alarm “{reason}”.',
+    delivers: '{node} delivers {source}’s alarm “{reason}”.',
   },
   diagram,
   names,
@@ -100,7 +100,7 @@ export default defineLab({
       [{ type: 'silent', message: null, to: null }],
       [{ type: 'claim', message: 'tell', to: null, field: 'reason', value: 'drill' }],
       [{ type: 'claim', message: 'tell', to: null, field: 'source', value: 'n1' }],
-      [{ type: 'claim', message: 'tell', to: null, field: 'phase', value: 'siren' }],
+      [{ type: 'claim', message: 'tell', to: null, field: 'phase', value: 'send' }],
       [{ type: 'claim', message: 'tell', to: null, field: 'phase', value: 'ready' }],
     ],
   },
@@ -109,16 +109,16 @@ export default defineLab({
     tell: 'alarm',
     tellReply: 'ACK',
     phase: 'phase',
-    sound: 'broadcast an alarm',
-    hears: 'delivers',
+    broadcast: 'broadcast an alarm',
+    delivers: 'delivers',
     // State of a node
     saved: 'on disk',
     laterNumbers: 'reported sequence numbers',
-    alarms: 'alarms',
-    siren: 'SEND value',
+    instances: 'alarms',
+    send: 'SEND value',
     echoes: 'ECHO votes',
     ready: 'READY votes',
-    heard: 'delivered',
+    delivered: 'delivered',
     // Options
     method: 'broadcast algorithm',
     'method.once': 'send once',
@@ -126,7 +126,7 @@ export default defineLab({
     'method.passedOn': 'eager relay',
     'method.agreed': 'Bracha',
     timeoutMs: 'retransmission timeout (ms)',
-    sounds: 'broadcasts',
+    broadcasts: 'broadcasts',
     number: 'sequence number',
     reason: 'alarm',
     'method.repeated': 'retransmit',

@@ -8,9 +8,9 @@ const reasons = ['flood', 'storm', 'fire']
 export const mainActions: readonly MainAction<BroadcastNode>[] = [
   {
     label: msg('Broadcast an alarm'),
-    request: 'sound',
+    request: 'broadcast',
     // Consecutive alarms differ, so that the diagram shows who has delivered the new one.
-    values: ({ id, node }) => ({ reason: reasons[(node.saved.alarms.get(id)?.number ?? 0) % reasons.length] }),
+    values: ({ id, node }) => ({ reason: reasons[(node.saved.instances.get(id)?.number ?? 0) % reasons.length] }),
     describeResponse: () => ({ sentence: msg('The broadcast has started. Watch which nodes deliver it.') }),
   },
   { label: msg('Drop a node’s messages'), fault: 'cut' },

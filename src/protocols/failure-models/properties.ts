@@ -20,14 +20,14 @@ export const properties = [
     description:
       'If one correct node delivers an alarm, every correct node eventually does, provided that fewer than a third of the nodes are faulty.',
     check(_memory, cluster) {
-      const nodes = workingNodes(cluster).map(peer => [peer, cluster.node(peer)!.saved.alarms] as const)
+      const nodes = workingNodes(cluster).map(peer => [peer, cluster.node(peer)!.saved.instances] as const)
       for (const [peer, instances] of nodes) {
-        for (const [source, { number, heard: delivered }] of instances) {
+        for (const [source, { number, delivered }] of instances) {
           // Nodes keep only each source's latest alarm, so a node that has a newer one no longer relays this one.
           const isReplaced = nodes.some(([, others]) => (others.get(source)?.number ?? 0) > number)
           if (delivered === null || isReplaced) continue
           const lacking = nodes.find(
-            ([, others]) => others.get(source)?.number !== number || others.get(source)!.heard === null,
+            ([, others]) => others.get(source)?.number !== number || others.get(source)!.delivered === null,
           )
           if (lacking !== undefined)
             return msg('{peer} delivered {source}’s alarm, but {lacking} did not', {
@@ -47,7 +47,7 @@ export const properties = [
     description: 'No two honest nodes deliver different values for the same broadcast.',
     memory: () => new Map<string, string>(),
     check(reasons, { peer, effects }) {
-      for (const { source, number, reason } of emitted(effects, 'hears')) {
+      for (const { source, number, reason } of emitted(effects, 'delivers')) {
         const first = reasons.get(`${source} ${number}`) ?? reason
         if (first !== reason)
           return msg('{peer} delivered “{reason}”, but another node delivered “{first}”', { peer, reason, first })
@@ -68,8 +68,8 @@ export const properties = [
       const step = completedStep(event, cluster)
       if (step === null) return true
       const { peer, effects } = step
-      for (const { number, reason } of emitted(effects, 'sounds')) broadcasts.add(`${peer} ${number} ${reason}`)
-      const wrong = emitted(effects, 'hears').find(
+      for (const { number, reason } of emitted(effects, 'broadcasts')) broadcasts.add(`${peer} ${number} ${reason}`)
+      const wrong = emitted(effects, 'delivers').find(
         ({ source, number, reason }) => !byzantine.has(source) && !broadcasts.has(`${source} ${number} ${reason}`),
       )
       return (
@@ -92,14 +92,14 @@ export const properties = [
     observe({ latest, byzantine }, event, cluster) {
       if (event.type === 'fault' && event.fault.type === 'byzantine') byzantine.add(event.fault.node)
       const step = completedStep(event, cluster)
-      if (step !== null) for (const { number } of emitted(step.effects, 'sounds')) latest.set(step.peer, number)
+      if (step !== null) for (const { number } of emitted(step.effects, 'broadcasts')) latest.set(step.peer, number)
     },
     check({ latest, byzantine }, cluster) {
       const working = workingNodes(cluster)
       for (const source of working.filter(peer => latest.has(peer) && !byzantine.has(peer))) {
         const lacking = working.find(peer => {
-          const instance = cluster.node(peer)!.saved.alarms.get(source)
-          return instance?.number !== latest.get(source) || instance?.heard === null
+          const instance = cluster.node(peer)!.saved.instances.get(source)
+          return instance?.number !== latest.get(source) || instance?.delivered === null
         })
         if (lacking !== undefined)
           return msg('{source} broadcast an alarm that {lacking} never delivered', { source, lacking })
@@ -117,12 +117,12 @@ export const properties = [
     memory: ({ method }) => ({ method, ready: new Map<string, Set<PeerId>>() }),
     check({ method, ready }, { peer, node, effects }, cluster) {
       if (method !== 'agreed') return true
-      for (const [source, instance] of node.saved.alarms) {
+      for (const [source, instance] of node.saved.instances) {
         const name = `${source} ${instance.number} ${instance.ready.get(peer)}`
         if (instance.ready.has(peer)) ready.set(name, (ready.get(name) ?? new Set()).add(peer))
       }
       evictOldest(ready)
-      const early = emitted(effects, 'hears').find(
+      const early = emitted(effects, 'delivers').find(
         ({ source, number, reason }) =>
           (ready.get(`${source} ${number} ${reason}`)?.size ?? 0) <= faultyMax(cluster.members.length),
       )

@@ -1,6 +1,5 @@
 // This file has five broadcast algorithms, each tolerating more failures than the last: send once, retransmit, lazy
-// reliable broadcast, eager reliable broadcast, and Bracha's Byzantine reliable broadcast. The `siren` phase is
-// Bracha's SEND, and to "hear" an alarm is to deliver it.
+// reliable broadcast, eager reliable broadcast, and Bracha's Byzantine reliable broadcast.
 
 import {
   type CallContext,
@@ -27,10 +26,10 @@ const number = intBetween(0, 1_000_000)
 const votes = mapOf(peer, reason)
 
 /** One source's latest broadcast: the value it sent us, the ECHO and READY votes, and the value we delivered. */
-const instance = record({ number, siren: nullable(reason), echoes: votes, ready: votes, heard: nullable(reason) })
+const instance = record({ number, send: nullable(reason), echoes: votes, ready: votes, delivered: nullable(reason) })
 type Instance = Infer<typeof instance>
 
-const phase = enumOf('siren', 'echo', 'ready')
+const phase = enumOf('send', 'echo', 'ready')
 export type Phase = Infer<typeof phase>
 
 const schema = {
@@ -42,13 +41,13 @@ const schema = {
   timers: {},
   requests: {
     /** Broadcasts an alarm and responds with its sequence number. */
-    sound: { request: { reason }, response: number },
+    broadcast: { request: { reason }, response: number },
   },
   events: {
-    sounds: { number, reason },
-    hears: { source: peer, number, reason },
+    broadcasts: { number, reason },
+    delivers: { source: peer, number, reason },
   },
-  durable: record({ alarms: mapOf(peer, instance, sourcesMax) }),
+  durable: record({ instances: mapOf(peer, instance, sourcesMax) }),
 } as const satisfies ProtocolSchema
 
 export type FailureModels = typeof schema
@@ -69,7 +68,7 @@ export type BroadcastOptions = typeof options.defaultOptions
 
 export const broadcastDecisions = {
   /** Any node can vote on a broadcast, but only its source can start it. */
-  isGenuine: (phase: Phase, from: PeerId, source: PeerId): boolean => phase !== 'siren' || from === source,
+  isGenuine: (phase: Phase, from: PeerId, source: PeerId): boolean => phase !== 'send' || from === source,
 
   /** More than (n + f)/2. Any two such quorums share an honest node, so they cannot back different values. */
   echoesNeeded: (memberCount: number): number => Math.ceil((memberCount + faultyMax(memberCount) + 1) / 2),
@@ -100,14 +99,14 @@ export const failureModels = defineProtocol({
   decisions: broadcastDecisions,
   callTimeoutMs: options => options.timeoutMs,
 
-  start(ctx, saved = { alarms: new Map() }): BroadcastNode {
+  start(ctx, saved = { instances: new Map() }): BroadcastNode {
     const node: BroadcastNode = { saved, laterNumbers: new Map() }
     // We sort because a map's order is not preserved on disk.
-    for (const source of [...saved.alarms.keys()].sort()) {
-      const instance = saved.alarms.get(source)!
-      const { number, siren: sendValue } = instance
+    for (const source of [...saved.instances.keys()].sort()) {
+      const instance = saved.instances.get(source)!
+      const { number, send: sendValue } = instance
       // We may have crashed after saving this but before sending it.
-      if (source === ctx.self && sendValue !== null) ctx.emit({ type: 'sounds', number, reason: sendValue })
+      if (source === ctx.self && sendValue !== null) ctx.emit({ type: 'broadcasts', number, reason: sendValue })
       for (const [phase, reason] of messagesSentFor(source, instance, ctx))
         sendToAll(phase, source, number, reason, ctx)
     }
@@ -117,16 +116,16 @@ export const failureModels = defineProtocol({
   /** In the fail-stop model, a failed node leaves the membership, and every node is notified. */
   onPeers(node, _peers, ctx) {
     if (ctx.options.method !== 'passedOnIfCrashed') return
-    for (const [source, { number, heard: delivered }] of node.saved.alarms)
-      if (delivered !== null && isPassedOn(source, ctx)) sendToAll('siren', source, number, delivered, ctx)
+    for (const [source, { number, delivered }] of node.saved.instances)
+      if (delivered !== null && isPassedOn(source, ctx)) sendToAll('send', source, number, delivered, ctx)
   },
 
   onRequest: {
-    sound(node, { reason }, requestId, ctx) {
-      const number = (node.saved.alarms.get(ctx.self)?.number ?? 0) + 1
-      ctx.emit({ type: 'sounds', number, reason })
-      receive(node, 'siren', ctx.self, number, reason, ctx.self, ctx)
-      sendToAll('siren', ctx.self, number, reason, ctx)
+    broadcast(node, { reason }, requestId, ctx) {
+      const number = (node.saved.instances.get(ctx.self)?.number ?? 0) + 1
+      ctx.emit({ type: 'broadcasts', number, reason })
+      receive(node, 'send', ctx.self, number, reason, ctx.self, ctx)
+      sendToAll('send', ctx.self, number, reason, ctx)
       ctx.respond(requestId, number)
     },
   },
@@ -134,9 +133,9 @@ export const failureModels = defineProtocol({
   onCall: {
     tell(node, { phase, source, number, reason }, caller, ctx) {
       const isGenuine = ctx.options.method !== 'agreed' || ctx.decisions.isGenuine(phase, caller.peer, source)
-      const isRelayed = ctx.options.method === 'agreed' && phase !== 'siren' && caller.peer !== source
+      const isRelayed = ctx.options.method === 'agreed' && phase !== 'send' && caller.peer !== source
       if (isRelayed && !isNumberAccepted(node, source, number, caller.peer, ctx)) return // The sender will retransmit.
-      const isInventedOwn = source === ctx.self && number > (node.saved.alarms.get(source)?.number ?? 0)
+      const isInventedOwn = source === ctx.self && number > (node.saved.instances.get(source)?.number ?? 0)
       if (isGenuine && !isInventedOwn) receive(node, phase, source, number, reason, caller.peer, ctx)
       ctx.reply(caller, undefined)
     },
@@ -160,21 +159,21 @@ function receive(
   from: PeerId,
   ctx: BroadcastContext,
 ): void {
-  if (!node.saved.alarms.has(source) && node.saved.alarms.size === sourcesMax) return
-  const known = node.saved.alarms.get(source) ?? emptyInstance(0)
+  if (!node.saved.instances.has(source) && node.saved.instances.size === sourcesMax) return
+  const known = node.saved.instances.get(source) ?? emptyInstance(0)
   if (number < known.number) return
   const before = number > known.number ? emptyInstance(number) : known
   let instance = withVote(before, phase, from, reason)
   if (ctx.options.method === 'agreed') instance = withOwnVotes(instance, source, ctx)
-  else if (instance.heard === null) {
-    instance = { ...instance, heard: reason }
-    if (isPassedOn(source, ctx)) sendToAll('siren', source, number, reason, ctx)
+  else if (instance.delivered === null) {
+    instance = { ...instance, delivered: reason }
+    if (isPassedOn(source, ctx)) sendToAll('send', source, number, reason, ctx)
   }
   if (instance === known) return
-  node.saved = { alarms: new Map(node.saved.alarms).set(source, instance) }
+  node.saved = { instances: new Map(node.saved.instances).set(source, instance) }
   ctx.save(node.saved)
-  if (instance.heard !== null && before.heard === null)
-    ctx.emit({ type: 'hears', source, number, reason: instance.heard })
+  if (instance.delivered !== null && before.delivered === null)
+    ctx.emit({ type: 'delivers', source, number, reason: instance.delivered })
 }
 
 /** Accepts a newer sequence number from nodes other than its source only once an honest node must be among them. */
@@ -185,7 +184,7 @@ function isNumberAccepted(
   from: PeerId,
   ctx: BroadcastContext,
 ): boolean {
-  if (number <= (node.saved.alarms.get(source)?.number ?? 0)) return true
+  if (number <= (node.saved.instances.get(source)?.number ?? 0)) return true
   if (!ctx.initialMembers.includes(source) && !ctx.peers.includes(source)) return false // Unknown source.
   if (source === ctx.self || !ctx.peers.includes(from)) return false
   const numbers = node.laterNumbers.get(source) ?? new Map<PeerId, number>()
@@ -213,21 +212,21 @@ function withOwnVotes(given: Instance, source: PeerId, ctx: BroadcastContext): I
     instance = withVote(instance, phase, ctx.self, reason)
     sendToAll(phase, source, instance.number, reason, ctx)
   }
-  vote('echo', instance.siren)
+  vote('echo', instance.send)
   vote('ready', reasonOf(instance.echoes, ctx.decisions.echoesNeeded(memberCount)))
   vote('ready', reasonOf(instance.ready, faultyMax(memberCount) + 1))
-  const delivered = instance.heard ?? reasonOf(instance.ready, ctx.decisions.readyNeeded(memberCount)) ?? null
-  return delivered === instance.heard ? instance : { ...instance, heard: delivered }
+  const delivered = instance.delivered ?? reasonOf(instance.ready, ctx.decisions.readyNeeded(memberCount)) ?? null
+  return delivered === instance.delivered ? instance : { ...instance, delivered }
 }
 
 /** The messages that we have broadcast for this instance. */
 function messagesSentFor(
   source: PeerId,
-  { siren: sendValue, echoes, ready, heard: delivered }: Instance,
+  { send: sendValue, echoes, ready, delivered }: Instance,
   ctx: BroadcastContext,
 ): readonly [Phase, string][] {
   const sent: readonly [Phase, string | null | undefined][] = [
-    ['siren', source === ctx.self ? sendValue : isPassedOn(source, ctx) ? delivered : null],
+    ['send', source === ctx.self ? sendValue : isPassedOn(source, ctx) ? delivered : null],
     ['echo', echoes.get(ctx.self)],
     ['ready', ready.get(ctx.self)],
   ]
@@ -236,17 +235,17 @@ function messagesSentFor(
 
 const emptyInstance = (number: number): Instance => ({
   number,
-  siren: null,
+  send: null,
   echoes: new Map(),
   ready: new Map(),
-  heard: null,
+  delivered: null,
 })
 
 const votesOf = ({ echoes, ready }: Instance, phase: 'echo' | 'ready') => (phase === 'echo' ? echoes : ready)
 
 /** Only each node's first vote counts. */
 function withVote(instance: Instance, phase: Phase, from: PeerId, reason: string): Instance {
-  if (phase === 'siren') return instance.siren === null ? { ...instance, siren: reason } : instance
+  if (phase === 'send') return instance.send === null ? { ...instance, send: reason } : instance
   const votes = votesOf(instance, phase)
   if (votes.has(from)) return instance
   return { ...instance, [phase === 'echo' ? 'echoes' : 'ready']: new Map(votes).set(from, reason) }

@@ -8,7 +8,7 @@ const town = { nodeCount: 4, network: networkLatency(50, 50), saveMs: [0, 0], du
 const broadcastAt = (atMs: number): ScriptLine<FailureModels> => ({
   atMs,
   node: n1,
-  request: { type: 'sound', reason: 'fire' },
+  request: { type: 'broadcast', reason: 'fire' },
 })
 
 /** n1 reaches only n2 at first. */
@@ -42,8 +42,10 @@ const alarms: Workload<FailureModels, { left: number }> = {
   attemptTimeoutMs: 1_000,
   initialMemory: () => ({ left: 8 }),
   nextOperation: (memory, random, { nowMs, endMs }) =>
-    memory.left-- > 0 && nowMs < endMs - 2_000 ? { f: 'sound', value: random.pick(['fire', 'flood', 'storm']) } : null,
-  requestFor: (_memory, { value }) => ({ type: 'sound', reason: value as string }),
+    memory.left-- > 0 && nowMs < endMs - 2_000
+      ? { f: 'broadcast', value: random.pick(['fire', 'flood', 'storm']) }
+      : null,
+  requestFor: (_memory, { value }) => ({ type: 'broadcast', reason: value as string }),
 }
 
 export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
@@ -62,7 +64,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Omission',
         caption:
           '{n2} delivers the alarm, but the messages to {n3} and {n4} are lost. This is an omission failure. {n1} never resends, so two correct nodes miss the broadcast.',
-        when: { node: n2, emits: 'hears' },
+        when: { node: n2, emits: 'delivers' },
         isOpening: true,
       },
     ],
@@ -81,7 +83,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Retransmission',
         caption:
           '{n1} resends after each timeout and gets through once the links recover. Retransmission turns an omission into a delay, as long as the sender stays up.',
-        when: { emits: 'hears' },
+        when: { emits: 'delivers' },
         count: 4,
         isOpening: true,
       },
@@ -120,7 +122,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Lazy relay',
         caption:
           '{n2} learns that {n1} has failed and relays the alarm. This is lazy reliable broadcast, which needs perfect failure detection, which an asynchronous network cannot provide.',
-        when: { emits: 'hears' },
+        when: { emits: 'delivers' },
         count: 4,
         isOpening: true,
       },
@@ -140,7 +142,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Eager relay',
         caption:
           '{n1} has crashed, but {n2} already relayed the alarm. This is eager reliable broadcast: if one correct node delivers, they all do, at the cost of O(n²) messages.',
-        when: { emits: 'hears' },
+        when: { emits: 'delivers' },
         count: 4,
         isOpening: true,
       },
@@ -163,7 +165,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Slow or crashed?',
         caption:
           'Three nodes have delivered the alarm. {n4} has not acknowledged it, and the others cannot tell whether {n4} is slow or has crashed.',
-        when: { emits: 'hears' },
+        when: { emits: 'delivers' },
         count: 3,
       },
       {
@@ -171,7 +173,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Late delivery',
         caption:
           '{n4} resumes and delivers the alarm almost two seconds late. This is a timing failure: agreement still holds, but any deadline would have been missed.',
-        when: { node: n4, emits: 'hears' },
+        when: { node: n4, emits: 'delivers' },
         isOpening: true,
       },
     ],
@@ -191,7 +193,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Equivocation',
         caption:
           '{n1} equivocates, so {n2} and {n3} deliver “fire” while {n4} delivers “drill”. Relaying tolerates crashes, but not a Byzantine source.',
-        when: { node: n4, emits: 'hears' },
+        when: { node: n4, emits: 'delivers' },
         isOpening: true,
       },
     ],
@@ -210,7 +212,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Quorum of votes',
         caption:
           'Only “fire” gathered the three ECHOs needed to send READY. After 2f + 1 = 3 READYs, {n4} delivers “fire” too, even though {n1} told it “drill”.',
-        when: { node: n4, emits: 'hears' },
+        when: { node: n4, emits: 'delivers' },
         isOpening: true,
       },
     ],
@@ -238,7 +240,7 @@ export const scenarios: readonly Scenario<FailureModels, BroadcastOptions>[] = [
         title: 'Claim ignored',
         caption:
           '{n4} votes on alarm 99, which does not exist. A newer sequence number needs f + 1 = 2 witnesses, so the correct nodes ignore it and deliver “fire”.',
-        when: { emits: 'hears' },
+        when: { emits: 'delivers' },
         count: 4,
         isOpening: true,
       },

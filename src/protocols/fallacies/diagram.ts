@@ -23,7 +23,7 @@ export const names: DisplayNames = {
   'fallacy.noCost': 'transport cost is zero',
   'fallacy.homogeneous': 'the network is homogeneous',
   believes: 'Assumption: “{fallacy}”',
-  wall: 'server',
+  server: 'server',
   taken: 'local photo',
   onTheWay: 'in transit',
   'photos.one': 'photo on the wall',
@@ -73,12 +73,12 @@ export const diagram: ProtocolDiagram<Fallacies, FallaciesNode, Memory> = {
     const { fallacy } = moment.options as FallaciesOptions
     const isHidden = fallacy === 'homogeneous' && !memory.isShown
     const state = nodes.find(({ id }) => id === server)?.state
-    const hanging = state?.role === 'wall' ? state : null
+    const hanging = state?.role === 'server' ? state : null
     const nameOf = (subject: Subject) => text(`subject.${subject}`)
     const labelOf = ({ subject, version }: { subject: Subject; version: number }) => `${nameOf(subject)} v${version}`
 
     return {
-      node: ({ id }) => (id === server ? { role: 'leader', caption: text('wall') } : {}),
+      node: ({ id }) => (id === server ? { role: 'leader', caption: text('server') } : {}),
 
       cluster: signs => ({
         type: 'column',
@@ -90,7 +90,7 @@ export const diagram: ProtocolDiagram<Fallacies, FallaciesNode, Memory> = {
           },
           {
             type: 'cells',
-            columns: [text('taken'), text('onTheWay'), signs.find(({ id }) => id === server) ?? text('wall')],
+            columns: [text('taken'), text('onTheWay'), signs.find(({ id }) => id === server) ?? text('server')],
             rows: nodes.flatMap(({ id, state }, index) =>
               id === server ? [] : { header: signs[index]!, cells: [takenBy(state), onTheWay(id), onWall(id, state)] },
             ),

@@ -73,7 +73,7 @@ const mutants: readonly Mutant<FallaciesOptions, FallaciesDecisions>[] = [
     decisions: fallacies.homogeneous,
   },
   {
-    name: 'hangsOlderPhotos',
+    name: 'cachesOlderPhotos',
     title: 'No version check',
     description: 'The server keeps the last photo to arrive, even if it is older.',
     breaks: 'monotonic-versions',
@@ -81,7 +81,7 @@ const mutants: readonly Mutant<FallaciesOptions, FallaciesDecisions>[] = [
     decisions: { isNewer: (version, cachedVersion) => version !== cachedVersion },
   },
   {
-    name: 'hangsPhotosAfterNo',
+    name: 'cachesForbiddenPhotos',
     title: 'Ignores refusal',
     description: 'The server shows a delayed photo that arrives after its owner’s FORBIDDEN.',
     breaks: 'refusal-respected',
@@ -126,7 +126,7 @@ export default defineLab({
   baseScenario: 'busy-wall',
   eventTexts: {
     shown: 'The server shows the wall to a viewer. Photos shown: {count}. Missing: {missing}.',
-    hung: 'The server puts {owner}’s photo on the wall: {subject}.',
+    cached: 'The server puts {owner}’s photo on the wall: {subject}.',
     refused: '{owner} denies access, so the server stops polling that laptop.',
   },
   diagram,
@@ -145,7 +145,7 @@ export default defineLab({
     takePhoto: 'take a photo',
     forbid: 'stop sharing',
     subject: 'subject',
-    hung: 'photo added',
+    cached: 'photo added',
     refused: 'access denied',
     count: 'photos',
     // Data and state

@@ -40,7 +40,7 @@ export const properties = [
     title: 'Retries',
     description: 'The server keeps polling every current laptop until it has that laptop’s photo or a refusal.',
     check(_options, { node, input, effects }, cluster) {
-      if (node.role !== 'wall' || !expiredTimer(input, 'poll')) return true
+      if (node.role !== 'server' || !expiredTimer(input, 'poll')) return true
       const asked = new Set([...sent(effects, 'getPhoto').map(({ to }) => to), ...node.unasked, ...node.forbidden])
       const forgotten = roles.in('owner', cluster.members).find(peer => !node.photos.has(peer) && !asked.has(peer))
       return (
@@ -57,7 +57,7 @@ export const properties = [
     /** When the current backlog of unpolled laptops began. */
     memory: () => ({ sinceMs: null as number | null }),
     check(memory, { node, input }, { nowMs }) {
-      if (node.role !== 'wall') return true
+      if (node.role !== 'server') return true
       const sinceMs = input.type === 'start' ? nowMs : (memory.sinceMs ?? nowMs)
       memory.sinceMs = node.unasked.length === 0 ? null : sinceMs
       return nowMs - sinceMs <= 100 || msg('the server polled the laptops one at a time')
@@ -95,7 +95,7 @@ export const properties = [
     description: 'The server never polls a laptop again after receiving its FORBIDDEN.',
     memory: () => new Set<PeerId>(),
     check(refused, step) {
-      if (step.node.role !== 'wall') return true
+      if (step.node.role !== 'server') return true
       const again = sent(step.effects, 'getPhoto').find(({ to }) => refused.has(to))
       updateRefusals(refused, step)
       return (
@@ -109,7 +109,7 @@ export const properties = [
     'No redundant transfers',
     'On a slow or metered link, the server never requests a version that it already has.',
     ({ node, effects }) => {
-      if (node.role !== 'wall') return true
+      if (node.role !== 'server') return true
       const again = sent(effects, 'getPhoto').find(
         ({ to, message }) => message.knownVersion < (node.photos.get(to)?.version ?? 0),
       )
@@ -125,7 +125,7 @@ export const properties = [
     title: 'Bounded wait',
     description: 'A viewer waits no longer than the timeout, even if a laptop is slow.',
     check(_options, { node, input, effects }) {
-      if (node.role !== 'wall' || input.type !== 'request' || node.pendingReads.size === 0) return true
+      if (node.role !== 'server' || input.type !== 'request' || node.pendingReads.size === 0) return true
       return effects.some(({ type }) => type === 'set') || msg('a viewer was left waiting with no timeout')
     },
   }),
@@ -145,7 +145,7 @@ export const properties = [
     /** The versions after the server's previous step. */
     memory: () => ({ versions: new Map<PeerId, number>() }),
     check(memory, { node }) {
-      if (node.role !== 'wall') return true
+      if (node.role !== 'server') return true
       const older = [...node.photos].find(([owner, { version }]) => version < (memory.versions.get(owner) ?? 0))
       memory.versions = new Map([...node.photos].map(([owner, { version }]) => [owner, version]))
       return older === undefined || msg('an older photo from {older} replaced a newer one', { older: older[0] })
@@ -159,7 +159,7 @@ export const properties = [
     memory: () => new Set<PeerId>(),
     check(refused, step) {
       const { node } = step
-      if (node.role !== 'wall') return true
+      if (node.role !== 'server') return true
       updateRefusals(refused, step)
       const shown = [...refused].find(owner => node.photos.has(owner))
       return shown === undefined || msg('the wall showed {shown}’s photo after that laptop had refused', { shown })

@@ -51,11 +51,11 @@ const schema = {
   },
   events: {
     shown: { count: uint, missing: uint },
-    hung: { owner: peer, subject },
+    cached: { owner: peer, subject },
     refused: { owner: peer },
   },
   durable: variantOf({
-    wall: { nothing: empty },
+    server: { nothing: empty },
     owner: { subject, version: uint, isPrivate: bool },
   }),
 } as const satisfies ProtocolSchema
@@ -109,7 +109,7 @@ type Fallacy = keyof typeof fallacies
 
 /** @public */
 export interface Server {
-  readonly role: 'wall'
+  readonly role: 'server'
   readonly photos: Map<PeerId, { readonly version: number; readonly subject: Subject }>
   /** The peers that have refused. */
   readonly forbidden: Set<PeerId>
@@ -129,7 +129,7 @@ interface Owner {
 export type FallaciesNode = Server | Owner
 
 export const server = peerId('n1')
-export const roles = assignRoles({ wall: 1, owner: 'rest' })
+export const roles = assignRoles({ server: 1, owner: 'rest' })
 
 const options = protocolOptions({
   fallacy: [enumOf('none', ...(Object.keys(fallacies) as Fallacy[])), 'none'],
@@ -151,11 +151,11 @@ export const fallaciesProtocol = defineProtocol({
   options,
   decisions: fallaciesDecisions,
   ...handlersByRole<Fallacies, FallaciesNode, FallaciesContext>(schema, roles, {
-    wall: {
+    server: {
       start(ctx) {
         ctx.setTimer({ type: 'poll' }, Math.ceil(ctx.options.askMs / 3))
         return {
-          role: 'wall',
+          role: 'server',
           photos: new Map(),
           forbidden: new Set(),
           firstPeers: [...ctx.peers],
@@ -187,7 +187,7 @@ export const fallaciesProtocol = defineProtocol({
           if (!ctx.decisions.isAllowed(owner, node.forbidden)) return
           if (ctx.decisions.isNewer(version, node.photos.get(owner)?.version ?? 0)) {
             node.photos.set(owner, { version, subject })
-            ctx.emit({ type: 'hung', owner, subject })
+            ctx.emit({ type: 'cached', owner, subject })
           }
           askNext(node, ctx)
           respondToReads(node, ctx)

@@ -10,7 +10,7 @@ import type { FileSync } from './schemas.ts'
 export const names: DisplayNames = {
   server: 'server',
   savedVersion: 'version {version}',
-  laptop: 'client',
+  client: 'client',
   lettersSent: 'of {count} bytes sent',
   noFile: 'no file',
   literal: 'new',
@@ -24,28 +24,28 @@ const cellsMin = 5
 
 /** The client that computed the latest delta. */
 interface Memory {
-  laptop: string | null
+  client: string | null
 }
 
 export const diagram: ProtocolDiagram<FileSync, FileSyncNode, Memory> = {
-  memory: () => ({ laptop: null }),
+  memory: () => ({ client: null }),
 
   observe(memory, event) {
     const hasCompared = ({ effects }: Extract<typeof event, { type: 'step' }>) =>
       effects.some(effect => effect.type === 'emit' && effect.event.type === 'compared')
-    if (event.type === 'step' && hasCompared(event)) memory.laptop = event.node
+    if (event.type === 'step' && hasCompared(event)) memory.client = event.node
   },
 
   draw({ nodes, messages, memory, text, ...moment }) {
     const { blockBytes } = moment.options as FileSyncOptions
     const stateOf = new Map(nodes.map(({ id, state }) => [id as string, state]))
-    const clients = nodes.filter(({ state }) => state?.role === 'laptop')
-    const client = (clients.find(({ id }) => id === memory.laptop) ?? clients[0])?.state
-    const sent = client?.role === 'laptop' ? latestUpload(client) : undefined
+    const clients = nodes.filter(({ state }) => state?.role === 'client')
+    const client = (clients.find(({ id }) => id === memory.client) ?? clients[0])?.state
+    const sent = client?.role === 'client' ? latestUpload(client) : undefined
 
     return {
       node: ({ id, state }) => ({
-        caption: text(id === server ? 'server' : 'laptop'),
+        caption: text(id === server ? 'server' : 'client'),
         ...(state?.role === 'server' && { detail: text('savedVersion', { version: state.saved.version }) }),
       }),
 

@@ -10,7 +10,7 @@ const bytesMax = 45
 
 const editAndSync = (label: Text, edit: (text: string, note: string) => string): MainAction<FileSyncNode> => ({
   label,
-  target: ({ role }) => role === 'laptop',
+  target: ({ role }) => role === 'client',
   request: 'save',
   values: ({ nodes }) => ({ text: edit(...textAndNextNote(nodes)) }),
   describeResponse: ({ sentBytes }) => ({

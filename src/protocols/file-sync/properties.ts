@@ -32,7 +32,7 @@ export const properties = [
     /** The file that each DELTA should produce, by client and call ID. */
     memory: () => new Map<string, Uint8Array>(),
     check(wanted, { peer, node, input, effects }) {
-      if (node.role === 'laptop') {
+      if (node.role === 'client') {
         for (const { message } of sent(effects, 'update')) {
           const upload = node.uploads.get(message.upload)
           if (upload !== undefined) wanted.set(`${peer} ${message.callId}`, upload.bytes)
@@ -110,7 +110,7 @@ export const properties = [
     /** `places` numbers all uploads in request order. `latest` is the place of each client's last applied upload. */
     memory: () => ({ places: new Map<string, number>(), latest: new Map<PeerId, number>() }),
     check({ places, latest }, { peer, node, input, effects }) {
-      if (node.role === 'laptop' && input.type === 'request')
+      if (node.role === 'client' && input.type === 'request')
         for (const [upload, { requestId }] of node.uploads) {
           if (requestId !== input.requestId) continue
           if (places.has(`${peer} ${upload}`)) return msg('two uploads from {peer} had the same ID', { peer })

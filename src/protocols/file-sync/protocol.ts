@@ -32,7 +32,7 @@ interface Upload {
 }
 
 export interface Client {
-  readonly role: 'laptop'
+  readonly role: 'client'
   nextId: number
   /** The unfinished uploads and the most recent finished one, whose `attempt` is 0. */
   readonly uploads: Map<number, Upload>
@@ -45,7 +45,7 @@ type Operations = { readonly getChecksums: number; readonly update: number }
 type FileSyncContext = CallContext<FileSync, FileSyncOptions, FileSyncDecisions, Operations>
 
 export const server = peerId('n1')
-const roles = assignRoles({ server: 1, laptop: 'rest' })
+const roles = assignRoles({ server: 1, client: 'rest' })
 
 const options = protocolOptions({
   search: [enumOf('none', 'samePlace', 'everyPlace'), 'everyPlace'],
@@ -114,8 +114,8 @@ export const fileSync = defineProtocol({
       },
     },
 
-    laptop: {
-      start: ctx => ({ role: 'laptop', nextId: ctx.random.between(1, 2 ** 40), uploads: new Map() }),
+    client: {
+      start: ctx => ({ role: 'client', nextId: ctx.random.between(1, 2 ** 40), uploads: new Map() }),
 
       onRequest: {
         save(node, { text }, requestId, ctx) {

@@ -52,7 +52,7 @@ export const schema = {
   durable: variantOf({
     /** `uploads` holds each client's latest upload ID. */
     server: { version: uint, bytes: bytesOf(fileBytesMax), uploads: mapOf(peer, uint) },
-    laptop: { nothing: empty },
+    client: { nothing: empty },
   }),
 } as const satisfies ProtocolSchema
 

@@ -117,7 +117,7 @@ export const chainScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOpt
         title: 'Broken chain',
         caption:
           '{n2} has crashed, so {Mia}’s and {Leo}’s writes cannot reach the tail. {n1} keeps track of both as unacknowledged.',
-        when: { node: n1, receives: 'handIn', fields: { author: 'Leo' } },
+        when: { node: n1, receives: 'write', fields: { author: 'Leo' } },
       },
       {
         name: 'sent-list-resent',

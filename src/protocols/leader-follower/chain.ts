@@ -28,7 +28,7 @@ export function startInChain(node: LeaderFollowerNode, ctx: LeaderFollowerContex
 // Servers ignore messages from any other configuration, so a removed server cannot affect those that have moved on.
 export const chainHandlers: ChainHandlers = {
   onMessage: {
-    forward(node, { number, start, essays: entries }, from, ctx) {
+    forward(node, { number, start, entries }, from, ctx) {
       const { chain, log: own, confirmedCount } = node.saved
       if (chain?.number !== number || from !== neighborOf(chain, -1, ctx)) return
       if (chain.joining === ctx.self && !node.hasCaughtUp) {
@@ -102,8 +102,7 @@ export function propagate(node: LeaderFollowerNode, chain: Chain, first: number,
   const isJoining = successor === chain.joining
   const start = isJoining ? 0 : first
   const entries = node.saved.log.slice(start)
-  if (isJoining || entries.length > 0)
-    ctx.send(successor, { type: 'forward', number: chain.number, start, essays: entries })
+  if (isJoining || entries.length > 0) ctx.send(successor, { type: 'forward', number: chain.number, start, entries })
   return entries.length
 }
 

@@ -77,7 +77,7 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
     if (input.type === 'request' && input.request.type !== 'promote') {
       const name = input.request.type === 'read' ? input.request.reader : input.request.author
       const others = people.asked.filter(other => other.name !== name).slice(1 - peopleMax)
-      if (input.request.type === 'handIn' && !people.authors.includes(name)) people.authors.push(name)
+      if (input.request.type === 'write' && !people.authors.includes(name)) people.authors.push(name)
       people.asked = [...others, { name, requestId: input.requestId, told: null }]
     }
     for (const effect of effects) {
@@ -105,10 +105,10 @@ export const diagram: ProtocolDiagram<LeaderFollower, LeaderFollowerNode, People
     const placeOf = (id: PeerId) => (chain?.servers.includes(id) ? chain.servers.indexOf(id) : nodes.length)
     const replicas = nodes.filter(({ id }) => id !== master).toSorted((a, b) => placeOf(a.id) - placeOf(b.id))
     const messages = moment.messages.flatMap(({ body, ...message }) => {
-      const hasEntries = 'essays' in body && body.essays.length > 0
+      const hasEntries = 'entries' in body && body.entries.length > 0
       // The author's hue sets a forwarded write apart from the chain's links.
       if (hasEntries && body.type === 'forward')
-        return [{ ...message, text: text(body.type), hue: hueOf(body.essays.at(-1)!.author) }]
+        return [{ ...message, text: text(body.type), hue: hueOf(body.entries.at(-1)!.author) }]
       return hasEntries || body.type === 'reachedTail' ? [{ ...message, text: text(body.type) }] : []
     })
     // A gray arrow leads from each server to its successor, unless the link is broken or carries a message.

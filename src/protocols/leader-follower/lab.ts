@@ -121,7 +121,7 @@ const serverAt =
     chain?.servers.at(index) === id && chain.number
 
 const write = {
-  request: 'handIn',
+  request: 'write',
   values: ({ user }) => ({ author: user, isImportant: true }),
 } satisfies Partial<MainAction<LeaderFollowerNode>>
 
@@ -257,7 +257,7 @@ export default defineLab({
         'The leader does not wait for every follower, so a follower that lacks an acknowledged write can serve reads or be promoted.',
     },
   ],
-  explorationBounds: { requests: [{ type: 'handIn', author: 'Mia', isImportant: true }] },
+  explorationBounds: { requests: [{ type: 'write', author: 'Mia', isImportant: true }] },
   displayNames: {
     // Messages and timers
     copied: 'ACK',
@@ -267,7 +267,7 @@ export default defineLab({
     leaderTimeout: 'leader timeout',
     start: 'start position',
     // Requests and events
-    handIn: 'write',
+    write: 'write',
     read: 'read',
     leads: 'became leader',
     leavesBehind: 'follower out of sync',
@@ -278,7 +278,7 @@ export default defineLab({
     // State of a node
     saved: 'on disk',
     number: 'number',
-    essays: 'log',
+    entries: 'log',
     log: 'log',
     confirmedCount: 'committed position',
     copiedCounts: 'follower positions',

@@ -14,7 +14,7 @@ export interface LeaderFollowerNode {
   /** On the leader: the followers that have dropped out of the in-sync set. */
   readonly leftBehind: Set<PeerId>
   /** The write requests that are waiting to commit, by log position. */
-  readonly writes: Map<number, RequestId<'handIn'>>
+  readonly writes: Map<number, RequestId<'write'>>
   readonly reads: { readonly requestId: RequestId<'read'>; readonly atLeast: number }[]
   /** Set while we poll the other nodes to find out whether we should take over. */
   failover: { missingResponses: number; isMostUpToDate: boolean } | null

@@ -190,7 +190,7 @@ export const properties = [
       const keyOf = (server: PeerId) => `${node.saved.epoch.number} ${node.saved.epoch.leader} ${server}`
       evictOldest(lists.set(keyOf(peer), node.saved.log))
       const lagging = updateLeftBehind(leftBehind, step)
-      if (input.type === 'request' && input.request.type === 'handIn')
+      if (input.type === 'request' && input.request.type === 'write')
         evictOldest(writes.set(input.requestId, input.request))
       for (const effect of effects) {
         const entry = effect.type === 'respond' ? writes.get(effect.requestId) : undefined
@@ -261,7 +261,7 @@ export function observeAcknowledgedWrites(
   { authors, saved }: AcknowledgedWrites,
   { input, effects }: CompletedStep<LeaderFollower, LeaderFollowerNode>,
 ): void {
-  if (input.type === 'request' && input.request.type === 'handIn') authors.set(input.requestId, input.request.author)
+  if (input.type === 'request' && input.request.type === 'write') authors.set(input.requestId, input.request.author)
   for (const effect of effects) {
     const author = effect.type === 'respond' ? authors.get(effect.requestId) : undefined
     if (effect.type === 'respond' && author !== undefined) saved.push({ number: effect.response as number, author })

@@ -45,7 +45,7 @@ export const leaderFollower = defineProtocol({
   onMessage: {
     ...chainHandlers.onMessage,
 
-    copy(node, { epoch, start, essays: entries, confirmedCount }, from, ctx) {
+    copy(node, { epoch, start, entries, confirmedCount }, from, ctx) {
       if (node.saved.chain !== null) return // A chain has no leader.
       const order = compareEpochs(epoch, node.saved.epoch)
       if (order < 0 || epoch.leader !== from || (order > 0 && start > 0)) return // The sender is deposed, or the batch is partial.
@@ -110,7 +110,7 @@ export const leaderFollower = defineProtocol({
   },
 
   onRequest: {
-    handIn(node, { author, isImportant }, requestId, ctx) {
+    write(node, { author, isImportant }, requestId, ctx) {
       const { chain } = node.saved
       if (chain === null && !isLeader(node, ctx)) return ctx.refuse(requestId, 'another server leads')
       if (chain !== null && !isHead(chain, ctx)) return ctx.refuse(requestId, 'this is not the head')
@@ -172,7 +172,7 @@ function sendCopies(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void 
   const { epoch, log, confirmedCount } = node.saved
   for (const peer of ctx.peers) {
     const start = node.copiedCounts.get(peer) ?? 0
-    ctx.send(peer, { type: 'copy', epoch, start, essays: log.slice(start), confirmedCount })
+    ctx.send(peer, { type: 'copy', epoch, start, entries: log.slice(start), confirmedCount })
   }
 }
 

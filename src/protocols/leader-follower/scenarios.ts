@@ -26,7 +26,7 @@ const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
         title: 'Acknowledged',
         caption:
           '{n1} acknowledges {Mia}’s write at log position 3. The followers will not receive it until the next batch, about half a second from now.',
-        when: { node: n1, receives: 'handIn', fields: { author: 'Mia' } },
+        when: { node: n1, receives: 'write', fields: { author: 'Mia' } },
       },
       {
         name: 'essay-not-shown',
@@ -153,7 +153,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
         title: 'Acknowledged',
         caption:
           '{n1} appends {Mia}’s write to its log and acknowledges the write immediately. With asynchronous replication, the followers get it later, so their replication lag is now one write.',
-        when: { node: n1, receives: 'handIn', fields: { author: 'Mia' } },
+        when: { node: n1, receives: 'write', fields: { author: 'Mia' } },
       },
       {
         name: 'only-copy-gone',
@@ -294,7 +294,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
         title: 'Two leaders',
         caption:
           '{n2} leads epoch 2 and accepts {Leo}’s write, while {n1} still leads epoch 1 and accepts {Mia}’s. This is split brain: both writes are acknowledged at position 3.',
-        when: { node: n1, receives: 'handIn', fields: { author: 'Mia' } },
+        when: { node: n1, receives: 'write', fields: { author: 'Mia' } },
       },
       {
         name: 'older-deletes',
@@ -325,7 +325,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
       ...earlier,
       writeAt(1_500, 'Mia'),
       { atMs: 1_600, fault: { type: 'partition', groups: [[n1], [n2, n3]] } },
-      { atMs: 1_700, node: n1, request: { type: 'handIn', author: 'Leo', isImportant: false } },
+      { atMs: 1_700, node: n1, request: { type: 'write', author: 'Leo', isImportant: false } },
       { atMs: 1_850, fault: { type: 'crash', node: n1, disk: 'synced' } },
       { atMs: 4_500, node: n2, request: { type: 'promote' } },
     ],
@@ -336,7 +336,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
         title: 'Asynchronous write',
         caption:
           '{Mia}’s write was marked important, so it waited for a follower. {Leo}’s is not, so {n1} acknowledges it immediately, even though no follower is reachable.',
-        when: { node: n1, receives: 'handIn', fields: { author: 'Leo' } },
+        when: { node: n1, receives: 'write', fields: { author: 'Leo' } },
       },
       {
         name: 'teacher-chooses',

@@ -1,5 +1,4 @@
 // The messages, requests, events and durable state of leader-follower replication.
-// Messages carry log entries in `essays`, and `handIn` is a write. Share links contain both names.
 
 import {
   bool,
@@ -40,11 +39,11 @@ export type Chain = Infer<typeof chain>
 export const schema = {
   messages: {
     /** The log from `start` on, and the leader's committed position. */
-    copy: { epoch, start: position, essays: list(entry, entriesMax), confirmedCount: position },
+    copy: { epoch, start: position, entries: list(entry, entriesMax), confirmedCount: position },
     /** The follower has `count` entries on disk. */
     copied: { epoch, count: position },
     /** Passes the log from `start` on to the successor. `number` is the sender's configuration. */
-    forward: { number: uint, start: position, essays: list(entry, entriesMax) },
+    forward: { number: uint, start: position, entries: list(entry, entriesMax) },
     /** Tells the predecessor that the tail has `count` entries. */
     reachedTail: { number: uint, count: position },
     /** The master's current configuration, which doubles as its heartbeat. */
@@ -64,7 +63,7 @@ export const schema = {
   },
   requests: {
     /** Appends a write, and returns its log position once it has committed. */
-    handIn: { request: { author, isImportant: bool }, response: position },
+    write: { request: { author, isImportant: bool }, response: position },
     /** Returns the authors in the committed log, once it has at least `atLeast` entries. */
     read: { request: { reader: author, atLeast: position }, response: list(author, entriesMax) },
     /** Makes this node the leader without consulting the others. */

@@ -10,7 +10,7 @@ export const baseScenario = { nodeCount: 3, network: networkLatency(20, 20) } as
 export const writeAt = (atMs: number, author: string, node = n1): ScriptLine<LeaderFollower> => ({
   atMs,
   node,
-  request: { type: 'handIn', author, isImportant: true },
+  request: { type: 'write', author, isImportant: true },
 })
 export const readAt = (atMs: number, reader: string, atLeast: number, node = n2): ScriptLine<LeaderFollower> => ({
   atMs,

@@ -38,10 +38,10 @@ export const clients: Workload<LeaderFollower, Client> = {
     if (client.left-- === 0 || nowMs > endMs - settleMs) return null
     client.isReading = client.isReadOnly || random.chance(0.5)
     client.isImportant = random.chance(0.5)
-    return { f: client.isReading ? 'read' : 'handIn', value: null }
+    return { f: client.isReading ? 'read' : 'write', value: null }
   },
   requestFor: ({ name, atLeast, isReading, isImportant }) =>
-    isReading ? { type: 'read', reader: name, atLeast } : { type: 'handIn', author: name, isImportant },
+    isReading ? { type: 'read', reader: name, atLeast } : { type: 'write', author: name, isImportant },
   chooseNode({ isReadOnly, isReading, leaderIndex }, members, _attempt, random) {
     if (isReadOnly) return members.at(-1)!
     return isReading ? random.pick(members) : members[leaderIndex % members.length]!
@@ -70,6 +70,6 @@ export const lightWorkload: Workload<LeaderFollower, Client> = {
   clientCount: 1,
   thinkTimeMs: [5_000, 8_000],
   attemptTimeoutMs: 4_000,
-  nextOperation: client => (client.left-- > 0 ? { f: 'handIn', value: null } : null),
-  requestFor: ({ left }) => ({ type: 'handIn', author: left % 2 === 0 ? 'Dan' : 'Gina', isImportant: true }),
+  nextOperation: client => (client.left-- > 0 ? { f: 'write', value: null } : null),
+  requestFor: ({ left }) => ({ type: 'write', author: left % 2 === 0 ? 'Dan' : 'Gina', isImportant: true }),
 }

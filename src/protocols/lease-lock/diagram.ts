@@ -86,7 +86,7 @@ export const diagram: ProtocolDiagram<LeaseLock, LeaseLockNode, Timeline> = {
       if (effect.type !== 'emit') continue
       const { event: emitted } = effect
       switch (emitted.type) {
-        case 'lent':
+        case 'granted':
           end(node, 'lease')
           begin('lease', node, emitted.peer, emitted.token)
           break

@@ -26,7 +26,7 @@ const mutants: readonly Mutant<LeaseLockOptions, LeaseLockDecisions>[] = [
     decisions: { highestAfterRead: highest => highest },
   },
   {
-    name: 'lendsTwice',
+    name: 'grantsTwice',
     title: 'Overlapping leases',
     description: 'The lock service grants a lease even while another client holds one.',
     breaks: 'increasing-tokens',
@@ -72,7 +72,7 @@ export default defineLab({
   scenarios,
   baseScenario: 'four-authors',
   eventTexts: {
-    lent: '{node} records a lease for {peer} with fencing token {token}.',
+    granted: '{node} records a lease for {peer} with fencing token {token}.',
     freed: '{node} frees the lock, because lease {token} was released or has expired.',
     leads: '{node} becomes the leader of the lock service.',
     saved: '{node} accepts {peer}’s write, and the deck now has {count, plural, one {# slide} other {# slides}}.',
@@ -138,7 +138,7 @@ export default defineLab({
     // Requests and events
     append: 'add slides',
     get: 'read the slides',
-    lent: 'lease granted',
+    granted: 'lease granted',
     freed: 'lock freed',
     refusedToken: 'stale token rejected',
     // State of a node

@@ -103,7 +103,7 @@ export function watchLease({ token, holder }: LockState, leaseMs: number, ctx: L
     ctx.emit({ type: 'freed', token })
   } else {
     ctx.setTimer({ type: 'leaseEnds', token }, leaseMs)
-    ctx.emit({ type: 'lent', peer: holder, token })
+    ctx.emit({ type: 'granted', peer: holder, token })
   }
 }
 

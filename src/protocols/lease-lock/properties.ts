@@ -59,7 +59,7 @@ export const properties = [
       if (step === null) return true
       const { holders, latest } = memory
       if (sent(step.effects, 'release').some(({ message }) => message.token === latest.token)) latest.peer = null
-      for (const { peer, token } of emitted(step.effects, 'lent')) {
+      for (const { peer, token } of emitted(step.effects, 'granted')) {
         const holder = holders.get(token) ?? peer
         if (holder !== peer)
           return msg('{peer} received token {token}, which had already been issued to {holder}', {

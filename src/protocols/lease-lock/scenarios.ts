@@ -162,7 +162,7 @@ export const scenarios: readonly Scenario<LeaseLock, LeaseLockOptions>[] = [
         title: 'Lease waited out',
         caption:
           '{n1} found {n3}’s lease on its disk and could not know that {n3} had finished. To be safe, it waited for a full lease period before granting the next one.',
-        when: { node: n1, emits: 'lent', fields: { token: 2 } },
+        when: { node: n1, emits: 'granted', fields: { token: 2 } },
         isOpening: true,
       },
     ],
@@ -180,7 +180,7 @@ export const scenarios: readonly Scenario<LeaseLock, LeaseLockOptions>[] = [
     script: [...longPause.script.slice(0, 2), { atMs: 21_000, fault: { type: 'resume', node: n3 } }],
     triggeredFaults: [
       ...longPause.triggeredFaults,
-      { when: { emits: 'lent' }, afterMs: 6_000, fault: node => ({ type: 'crash', node, disk: 'synced' }) },
+      { when: { emits: 'granted' }, afterMs: 6_000, fault: node => ({ type: 'crash', node, disk: 'synced' }) },
     ],
     keyMoments: [
       {
@@ -195,7 +195,7 @@ export const scenarios: readonly Scenario<LeaseLock, LeaseLockOptions>[] = [
         title: 'Next lease',
         caption:
           'The lease expires, and the new leader grants the next one to {n4} with token 2. Consensus keeps the tokens increasing across a failover.',
-        when: { emits: 'lent', fields: { token: 2 } },
+        when: { emits: 'granted', fields: { token: 2 } },
       },
       {
         name: 'agreement-is-not-enough',

@@ -38,7 +38,7 @@ export const schema = {
   },
   events: {
     /** A lock server records a new lease. */
-    lent: { peer, token: uint },
+    granted: { peer, token: uint },
     freed: { token: uint },
     /** A lock server becomes the Raft leader. */
     leads: {},

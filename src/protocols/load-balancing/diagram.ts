@@ -83,7 +83,7 @@ export const diagram: ProtocolDiagram<LoadBalancing, LoadBalancingNode, { longes
         const waitMs = waits[place]
         if (waitMs === undefined) return null
         return {
-          text: `${requests[place]!.guest}`,
+          text: `${requests[place]!.client}`,
           status: place === 0 && id !== balancer ? 'committed' : 'pending',
           hue: waitMs > timeoutMs ? 'vermillion' : 'blue',
         }

@@ -41,7 +41,7 @@ const mutants: readonly Mutant<LoadBalancingOptions, LoadBalancingDecisions>[] =
     decisions: { loadOf: requests => Math.max(0, requests.length - 1) },
   },
   {
-    name: 'hashesTheVisit',
+    name: 'hashesTheRequest',
     title: 'Wrong hash key',
     description: 'The balancer hashes the request ID instead of the client ID.',
     breaks: 'session-affinity',
@@ -99,8 +99,8 @@ export default defineLab({
   scenarios,
   baseScenario: 'busy-lunch',
   eventTexts: {
-    joined: 'The balancer sends client {guest}’s request to {server}.',
-    left: '{server} completes client {guest}’s request, with a latency of {spentMs} ms.',
+    joined: 'The balancer sends client {client}’s request to {server}.',
+    left: '{server} completes client {client}’s request, with a latency of {spentMs} ms.',
     moved: 'The balancer reassigns the requests that {server} can no longer serve ({count} in total).',
   },
   diagram,
@@ -121,7 +121,7 @@ export default defineLab({
       'random',
     ],
   },
-  explorationBounds: { requests: [{ type: 'eat', guest: 1 }] },
+  explorationBounds: { requests: [{ type: 'sendRequest', client: 1 }] },
   displayNames: {
     // Messages and timers
     enqueue: 'REQUEST',
@@ -131,8 +131,8 @@ export default defineLab({
     check: 'health check',
     served: 'request served',
     // Requests and events
-    eat: 'send a request',
-    guest: 'client',
+    sendRequest: 'send a request',
+    client: 'client',
     slowDown: 'slow down',
     factor: 'slowdown factor',
     slowness: 'slowdown factor',

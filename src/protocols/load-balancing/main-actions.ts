@@ -6,15 +6,15 @@ import { balancer, type LoadBalancing, type LoadBalancingNode } from './protocol
 const burstSize = 10
 const slowFactor = 5
 
-const requestOf = (client: number) => ({ node: balancer, request: { type: 'eat', guest: client } }) as const
+const requestOf = (client: number) => ({ node: balancer, request: { type: 'sendRequest', client } }) as const
 
 export const mainActions: readonly MainAction<LoadBalancingNode>[] = [
   {
     label: msg('Send 10 requests at once'),
     target: ({ role }) => role === 'balancer',
     precededBy: () => Array.from({ length: burstSize - 1 }, (_, index) => requestOf(index + 1)),
-    request: 'eat',
-    values: () => ({ guest: burstSize }),
+    request: 'sendRequest',
+    values: () => ({ client: burstSize }),
     describeResponse: ({ server, spentMs }) => ({
       sentence: msg('{server} served the last request, with a latency of {spentMs} ms.', { server, spentMs }),
     }),

@@ -43,9 +43,9 @@ export const properties = [
     check(requests, cluster) {
       const request = overdueRequest(requests, cluster)?.request
       return (
-        request?.type !== 'eat' ||
+        request?.type !== 'sendRequest' ||
         cluster.livenessCore.length === 1 ||
-        msg('client {forgotten}’s request was never served', { forgotten: request.guest })
+        msg('client {forgotten}’s request was never served', { forgotten: request.client })
       )
     },
   }),
@@ -126,11 +126,11 @@ export const properties = [
     memory: ({ strategy }: LoadBalancingOptions) => ({ strategy, choices: new Set<string>() }),
     check({ strategy, choices }, { node, effects }, cluster) {
       if (node.role !== 'balancer' || strategy !== 'consistentHashing') return true
-      for (const { guest: client, server } of emitted(effects, 'joined'))
+      for (const { client, server } of emitted(effects, 'joined'))
         for (const other of cluster.members) {
           if (other === balancer || other === server || node.silent.has(other)) continue
           if (choices.has(`${client} ${other} ${server}`))
-            return msg('client {guest} was sent to {server} instead of its usual server', { guest: client, server })
+            return msg('client {client} was sent to {server} instead of its usual server', { client, server })
           choices.add(`${client} ${server} ${other}`)
         }
       return true
@@ -223,7 +223,7 @@ export const properties = [
         if (pending === undefined || node.silent.has(server) || input.type === 'peers') continue
         const isUnknown = response?.from === server && !response.message.ids.includes(id)
         if (!isUnknown || clockMs - atMs < checkMs)
-          return msg('client {guest}’s request was needlessly moved from {server}', { guest: pending.guest, server })
+          return msg('client {client}’s request was needlessly moved from {server}', { client: pending.client, server })
       }
       for (const { to, message } of sentNow) sentTo.set(message.id, { server: to, atMs: clockMs })
       return true

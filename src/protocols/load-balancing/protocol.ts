@@ -1,5 +1,5 @@
 // A load balancer assigns each request to one of several servers, each with its own queue. Periodic health checks find
-// the requests that a server has lost or can no longer serve. In the schema, `guest` is a client's ID.
+// the requests that a server has lost or can no longer serve.
 
 import {
   anyServer,
@@ -52,13 +52,13 @@ const schema = {
   },
   requests: {
     /** A client request. The reply names the server and the latency. */
-    eat: { request: { guest: uint }, response: record({ server: peer, spentMs: uint }) },
+    sendRequest: { request: { client: uint }, response: record({ server: peer, spentMs: uint }) },
     /** Sets a server's slowdown factor, starting with its next request. */
     slowDown: { request: { factor: slowFactor }, response: empty },
   },
   events: {
-    joined: { guest: uint, server: peer },
-    left: { guest: uint, server: peer, spentMs: uint },
+    joined: { client: uint, server: peer },
+    left: { client: uint, server: peer, spentMs: uint },
     /** Requests were reassigned because their server is unresponsive or has lost them. */
     moved: { count: uint, server: peer },
   },
@@ -68,8 +68,8 @@ const schema = {
 export type LoadBalancing = typeof schema
 
 interface PendingRequest {
-  readonly guest: number
-  readonly requestId: RequestId<'eat'>
+  readonly client: number
+  readonly requestId: RequestId<'sendRequest'>
   readonly arrivedMs: number
   /** Null while the request waits in the shared queue. */
   readonly server: PeerId | null
@@ -173,9 +173,9 @@ export const loadBalancing = defineProtocol({
       },
 
       onRequest: {
-        eat(node, { guest: client }, requestId, ctx) {
+        sendRequest(node, { client }, requestId, ctx) {
           if (node.requests.size === requestsMax) return ctx.refuse(requestId, 'all queues are full')
-          send(node, node.nextId++, { guest: client, requestId, arrivedMs: ctx.nowMs }, ctx)
+          send(node, node.nextId++, { client, requestId, arrivedMs: ctx.nowMs }, ctx)
         },
       },
 
@@ -183,10 +183,10 @@ export const loadBalancing = defineProtocol({
         finished(node, { id }, from, ctx) {
           const found = node.requests.get(id)
           if (found === undefined) return // A reassigned request can be served twice.
-          const { guest: client, requestId, arrivedMs } = found
+          const { client, requestId, arrivedMs } = found
           const spentMs = ctx.nowMs - arrivedMs
           node.requests.delete(id)
-          ctx.emit({ type: 'left', guest: client, server: from, spentMs })
+          ctx.emit({ type: 'left', client, server: from, spentMs })
           ctx.respond(requestId, { server: from, spentMs })
           sendNextOfSharedQueue(node, ctx)
         },
@@ -265,10 +265,10 @@ function serveFirst(node: Server, ctx: BalancerContext): void {
 }
 
 function send(node: Balancer, id: number, who: Omit<PendingRequest, 'server' | 'sentMs'>, ctx: BalancerContext): void {
-  const server = chooseServer(node, ctx.decisions.hashedNumber(who.guest, id), ctx)
+  const server = chooseServer(node, ctx.decisions.hashedNumber(who.client, id), ctx)
   node.requests.set(id, { ...who, server, sentMs: ctx.nowMs })
   if (server === null) return
-  ctx.emit({ type: 'joined', guest: who.guest, server })
+  ctx.emit({ type: 'joined', client: who.client, server })
   ctx.send(server, { type: 'enqueue', id })
 }
 

@@ -14,12 +14,12 @@ const clientCount = 140
 const clients: readonly ScriptLine<LoadBalancing>[] = Array.from({ length: clientCount }, (_, index) => ({
   atMs: 325 * index,
   node: balancer,
-  request: { type: 'eat', guest: index + 1 },
+  request: { type: 'sendRequest', client: index + 1 },
 }))
 /** Long enough for the slow server to drain its queue under any strategy. */
 const lunch = { nodeCount: 5, durationMs: 180_000, script: clients } as const
 /** The request that arrives after 30 seconds. */
-const lateRequest = { receives: 'eat', fields: { guest: 93 } } as const
+const lateRequest = { receives: 'sendRequest', fields: { client: 93 } } as const
 
 /** Clients send requests, and occasionally change a server's speed. */
 const busyClients: Workload<LoadBalancing, { factor: number | null }> = {
@@ -30,10 +30,12 @@ const busyClients: Workload<LoadBalancing, { factor: number | null }> = {
   nextOperation(memory, random, { nowMs, endMs }) {
     if (nowMs > endMs - 2_000) return null
     memory.factor = random.chance(0.03) ? random.between(1, 4) : null
-    return memory.factor === null ? { f: 'eat', value: random.between(1, 40) } : { f: 'slowDown', value: memory.factor }
+    return memory.factor === null
+      ? { f: 'sendRequest', value: random.between(1, 40) }
+      : { f: 'slowDown', value: memory.factor }
   },
   requestFor: ({ factor }, { value }) =>
-    factor === null ? { type: 'eat', guest: value as number } : { type: 'slowDown', factor },
+    factor === null ? { type: 'sendRequest', client: value as number } : { type: 'slowDown', factor },
   chooseNode: ({ factor }, members, _attempt, random) =>
     factor === null ? balancer : pickMember(members, member => member !== balancer, random),
 }
@@ -52,7 +54,7 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
         title: 'Rotation',
         caption:
           'Round robin picks {n2}, {n3}, {n4}, {n5} and then {n2} again. Each row is a queue of requests, labeled by client number. The solid request is being served.',
-        when: { receives: 'eat' },
+        when: { receives: 'sendRequest' },
         count: 5,
       },
       {

@@ -57,7 +57,7 @@ const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions>[] = [
     decisions: { isOverdue: () => true },
   },
   {
-    name: 'forgetsTheLastLaptop',
+    name: 'forgetsTheLastWorker',
     title: 'Last worker skipped',
     description: 'The master partitions the tasks among all workers but the last.',
     breaks: 'work-conservation',

@@ -22,7 +22,7 @@ const mutants: readonly Mutant<MutualExclusionOptions, MutualExclusionDecisions>
     decisions: { isGranted: (grants, asked) => grants >= majority(asked) },
   },
   {
-    name: 'forgetsWhoHasTheKey',
+    name: 'forgetsTheHolder',
     title: 'Every request granted',
     description: 'The coordinator grants a request even while another node holds the lock.',
     breaks: 'mutual-exclusion',
@@ -143,7 +143,7 @@ export default defineLab({
     // State of a node
     saved: 'on disk',
     clock: 'Lamport clock',
-    lentTo: 'lock holder',
+    holder: 'lock holder',
     tokenNumber: 'token number',
     ownRequest: 'own request',
     grantedBy: 'permission from',

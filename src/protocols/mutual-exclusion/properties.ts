@@ -37,7 +37,7 @@ export const properties = [
       const other = cluster.members.find(other => other !== peer && cluster.node(other)?.ownRequest?.isInside)
       const isCoordinatorBack =
         input.type === 'start' && peer === coordinator && memory.algorithm === 'centralCoordinator'
-      if (isCoordinatorBack && other !== undefined && node.saved.lentTo?.peer !== other)
+      if (isCoordinatorBack && other !== undefined && node.saved.holder?.peer !== other)
         return msg('{peer} forgot that it had granted the lock to {other}', { peer, other })
       for (const { message } of sent(effects, 'token')) memory.passes = Math.max(memory.passes, message.number)
       if (node.saved.hasToken && node.saved.tokenNumber < memory.passes)

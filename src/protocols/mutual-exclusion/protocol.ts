@@ -51,8 +51,8 @@ const schema = {
     left: {},
     letsWait: { peer },
   },
-  /** `lentTo` is the request that currently holds the coordinator's lock. */
-  durable: record({ clock: uint, lentTo: nullable(timedRequest), tokenNumber: uint, hasToken: bool }),
+  /** `holder` is the request that currently holds the coordinator's lock. */
+  durable: record({ clock: uint, holder: nullable(timedRequest), tokenNumber: uint, hasToken: bool }),
 } as const satisfies ProtocolSchema
 
 export type MutualExclusion = typeof schema
@@ -115,10 +115,10 @@ export const mutualExclusion = defineProtocol({
 
   start(
     ctx,
-    saved = { clock: 0, lentTo: null, tokenNumber: 0, hasToken: ctx.self === coordinator },
+    saved = { clock: 0, holder: null, tokenNumber: 0, hasToken: ctx.self === coordinator },
   ): MutualExclusionNode {
     const node: MutualExclusionNode = { saved, ownRequest: null, waiting: new Map() }
-    if (saved.lentTo?.peer === ctx.self) save(node, { lentTo: null }, ctx) // The crash ended our own turn.
+    if (saved.holder?.peer === ctx.self) save(node, { holder: null }, ctx) // The crash ended our own turn.
     if (ctx.options.algorithm === 'tokenRing' && saved.hasToken)
       ctx.setTimer({ type: 'passToken' }, ctx.options.tokenPauseMs)
     ctx.setTimer({ type: 'retry' }, ctx.options.retryMs)
@@ -179,7 +179,7 @@ export const mutualExclusion = defineProtocol({
     },
 
     retry(node, _timer, ctx) {
-      const { lentTo: holder, hasToken, tokenNumber } = node.saved
+      const { holder, hasToken, tokenNumber } = node.saved
       ctx.setTimer({ type: 'retry' }, ctx.options.retryMs)
       if (node.ownRequest?.isInside === false) sendRequests(node, ctx)
       if (holder !== null && holder.peer !== ctx.self && node.waiting.size > 0)
@@ -202,7 +202,7 @@ export const mutualExclusion = defineProtocol({
   /** A node that leaves the cluster no longer needs to reply and loses the lock if it held it. */
   onPeers(node, peers, ctx) {
     for (const peer of node.waiting.keys()) if (peer !== ctx.self && !peers.includes(peer)) node.waiting.delete(peer)
-    const { lentTo: holder } = node.saved
+    const { holder } = node.saved
     if (holder !== null && holder.peer !== ctx.self && !peers.includes(holder.peer)) releaseLock(node, holder, ctx)
     enterIfGranted(node, ctx)
   },
@@ -248,29 +248,29 @@ function defer(node: MutualExclusionNode, { peer, timestamp }: TimedRequest, ctx
 }
 
 function grantOrDefer(node: MutualExclusionNode, request: TimedRequest, ctx: MutualExclusionContext): void {
-  const { lentTo: holder } = node.saved
+  const { holder } = node.saved
   if (ctx.self !== coordinator) return
   if (holder?.peer === request.peer) {
     if (request.timestamp < holder.timestamp) return // This request is stale.
     if (request.timestamp === holder.timestamp) return grantLock(node, request, ctx) // Our GRANT was lost.
     releaseLock(node, holder, ctx) // A new request implies that the holder has left.
   }
-  if (ctx.decisions.canGrant(node.saved.lentTo)) grantLock(node, request, ctx)
+  if (ctx.decisions.canGrant(node.saved.holder)) grantLock(node, request, ctx)
   else defer(node, request, ctx)
 }
 
 function grantLock(node: MutualExclusionNode, request: TimedRequest, ctx: MutualExclusionContext): void {
   const { peer, timestamp } = request
-  save(node, { lentTo: request }, ctx)
+  save(node, { holder: request }, ctx)
   if (peer !== ctx.self) return ctx.send(peer, { type: 'grant', timestamp })
   node.ownRequest?.grantedBy.add(peer)
   enterIfGranted(node, ctx)
 }
 
 function releaseLock(node: MutualExclusionNode, { peer, timestamp }: TimedRequest, ctx: MutualExclusionContext): void {
-  const { lentTo: holder } = node.saved
+  const { holder } = node.saved
   if (holder?.peer !== peer || holder.timestamp !== timestamp) return // The lock was already released.
-  save(node, { lentTo: null }, ctx)
+  save(node, { holder: null }, ctx)
   const next = ctx.decisions.nextInLine([...node.waiting.keys()])
   if (next === undefined) return
   const request = { peer: next, timestamp: node.waiting.get(next)! }

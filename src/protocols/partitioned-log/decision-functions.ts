@@ -18,7 +18,7 @@ export const partitionedLogDecisions = {
   /** An earlier commit may arrive after a later one. */
   isProgress: (offset: number, committedOffset: number): boolean => offset > committedOffset,
 
-  offsetToCommit: ({ offset }: { readonly offset: number; readonly notes: readonly unknown[] }): number => offset,
+  offsetToCommit: ({ offset }: { readonly offset: number; readonly records: readonly unknown[] }): number => offset,
 
   /** The high watermark is the end of the shortest log of an in-sync replica. */
   highWatermarkOf: (endOffsets: readonly number[]): number => Math.min(...endOffsets),

@@ -65,9 +65,9 @@ export const diagram: ProtocolDiagram<PartitionedLog, PartitionedLogNode, Memory
   observe(memory, event) {
     observeSenders(memory, event)
     for (const effect of event.type === 'step' ? event.effects : []) {
-      if (effect.type !== 'emit' || (effect.event.type !== 'did' && effect.event.type !== 'wrote')) continue
+      if (effect.type !== 'emit' || (effect.event.type !== 'processed' && effect.event.type !== 'wrote')) continue
       const { partition, offset } = effect.event
-      if (effect.event.type === 'did') {
+      if (effect.event.type === 'processed') {
         const place = `${partition} ${offset}`
         memory.readings.set(place, (memory.readings.get(place) ?? 0) + 1)
         continue
@@ -84,11 +84,11 @@ export const diagram: ProtocolDiagram<PartitionedLog, PartitionedLogNode, Memory
     if (brokers === 'replicated') return drawReplicas(moment, senders)
     const isReadByAll = readBy === 'everybody'
     const brokerState = nodes.find(({ id }) => id === broker)?.state as Broker | undefined
-    const readers = roles.in(
-      'reader',
+    const consumers = roles.in(
+      'consumer',
       nodes.map(({ id }) => id),
     )
-    const hueOf = (reader: PeerId): Hue => hues[readers.indexOf(reader) % hues.length]!
+    const hueOf = (consumer: PeerId): Hue => hues[consumers.indexOf(consumer) % hues.length]!
     const readerOf = (partition: number) =>
       isReadByAll
         ? undefined
@@ -109,16 +109,16 @@ export const diagram: ProtocolDiagram<PartitionedLog, PartitionedLogNode, Memory
               type: 'cells',
               columns: offsetHeaders(columnCount, text),
               rows: partitions.map(({ entries, committedOffset }, partition): CellRow => {
-                const reader = readerOf(partition)
+                const consumer = readerOf(partition)
                 const label = text('partitionNumber', { partition })
                 // A caption such as "paused" would widen the header and shift every cell.
-                const { caption: _, ...sign } = signs.find(({ id }) => id === reader) ?? { id: '' }
+                const { caption: _, ...sign } = signs.find(({ id }) => id === consumer) ?? { id: '' }
                 return {
                   header: sign.id === '' ? label : { ...sign, detail: label },
                   commitIndex: committedOffset,
                   cells: Array.from({ length: columnCount }, (_, offset) => {
                     const entry = entries[offset]
-                    return entry === undefined ? null : cellOf(entry, `${partition} ${offset}`, reader)
+                    return entry === undefined ? null : cellOf(entry, `${partition} ${offset}`, consumer)
                   }),
                 }
               }),
@@ -128,13 +128,17 @@ export const diagram: ProtocolDiagram<PartitionedLog, PartitionedLogNode, Memory
       },
     }
 
-    function cellOf({ name, address, effort, done }: LogEntry, place: string, reader: PeerId | undefined): DiagramCell {
+    function cellOf(
+      { name, address, effort, done }: LogEntry,
+      place: string,
+      consumer: PeerId | undefined,
+    ): DiagramCell {
       if (isReadByAll) {
         const count = readings.get(place) ?? 0
-        const status = count === readers.length ? 'committed' : 'pending'
+        const status = count === consumers.length ? 'committed' : 'pending'
         return { text: name, detail: text('readCount', { count }), status, ...(count > 0 && { hue: 'blue' }) }
       }
-      const hue = done === null ? reader && hueOf(reader) : hueOf(done.reader)
+      const hue = done === null ? consumer && hueOf(consumer) : hueOf(done.consumer)
       const to = effort > 1 ? text('slow', { address: translated(address) }) : translated(address)
       return {
         text: name,

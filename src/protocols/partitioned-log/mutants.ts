@@ -23,7 +23,7 @@ export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecis
     breaks: 'eventually-consumed',
     demonstration: { scenario: 'one-goes-home' },
     options: { workMs: 2_000 },
-    decisions: { offsetToCommit: ({ offset, notes: records }) => offset + records.length },
+    decisions: { offsetToCommit: ({ offset, records }) => offset + records.length },
   },
   {
     name: 'waitsForever',
@@ -42,7 +42,7 @@ export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecis
     decisions: { isNext: () => true },
   },
   {
-    name: 'believesOldReaders',
+    name: 'believesOldConsumers',
     title: 'No generation check',
     description: 'The broker accepts an offset commit from a consumer that has lost the partition.',
     breaks: 'consumer-fencing',

@@ -35,10 +35,10 @@ export const properties = [
       const isBrokerUp = node?.role === 'broker' && cluster.livenessCore.includes(broker)
       if (!isBrokerUp || cluster.livenessCore.length === 1) return true
       if (readBy === 'everybody') {
-        const slow = roles.in('reader', cluster.livenessCore).find(peer => {
-          const reader = cluster.node(peer)
+        const slow = roles.in('consumer', cluster.livenessCore).find(peer => {
+          const consumer = cluster.node(peer)
           const offsetOf = (partition: number) =>
-            (reader?.role === 'reader' && reader.partitions.get(partition)?.offset) || 0
+            (consumer?.role === 'consumer' && consumer.partitions.get(partition)?.offset) || 0
           return node.saved.partitions.some(({ entries }, partition) => offsetOf(partition) < entries.length)
         })
         return slow === undefined || msg('{slow} did not read every record', { slow })
@@ -60,7 +60,7 @@ export const properties = [
     memory: ({ delivery, readBy }: PartitionedLogOptions) => ({ delivery, readBy, seen: new Set<string>() }),
     check({ delivery, readBy, seen }, { peer, effects }) {
       if (delivery === 'atLeastOnce' || readBy === 'everybody') return true
-      const events = emitted(effects, delivery === 'exactlyOnce' ? 'wrote' : 'did')
+      const events = emitted(effects, delivery === 'exactlyOnce' ? 'wrote' : 'processed')
       const places = events.map(({ partition, offset }) => `${partition} ${offset}`)
       if (places.some(place => seen.has(place))) return msg('{peer} processed a record twice', { peer })
       for (const place of places) seen.add(place)
@@ -80,12 +80,12 @@ export const properties = [
       if (node.role === 'broker') memory.saved = node.saved
       const [written] = emitted(effects, 'wrote')
       if (written === undefined || before === null) return true
-      const { name, address, reader, partition, offset } = written
+      const { name, address, consumer, partition, offset } = written
       const { number, done } = before.partitions[partition]!.entries[offset]!
       const current = before.addressBook.get(name)
       if (done !== null || current === undefined || current.number < number) return true
-      return msg('{reader} overwrote {current} with the older value {address}', {
-        reader,
+      return msg('{consumer} overwrote {current} with the older value {address}', {
+        consumer,
         address,
         current: current.address,
       })
@@ -97,18 +97,18 @@ export const properties = [
     appliesTo: hasOneBroker,
     title: 'Consumer fencing',
     description: 'A committed offset never moves backward, and only a partition’s current consumer can commit it.',
-    /** This memory survives broker crashes. `readers` maps each partition to its consumer in the latest generation. */
-    memory: () => ({ offsets: [] as readonly number[], generation: 0, readers: new Map<number, PeerId>() }),
+    /** This memory survives broker crashes. `consumers` maps each partition to its consumer in the latest generation. */
+    memory: () => ({ offsets: [] as readonly number[], generation: 0, consumers: new Map<number, PeerId>() }),
     check(memory, { peer, node, input, effects }) {
       if (node.role !== 'broker') return true
       for (const { generation } of emitted(effects, 'rebalanced')) {
         if (generation <= memory.generation) return msg('two rebalances used generation {generation}', { generation })
-        const owners = [...node.assignment].flatMap(([reader, owned]) =>
-          owned.map(({ partition }) => [partition, reader] as const),
+        const owners = [...node.assignment].flatMap(([consumer, owned]) =>
+          owned.map(({ partition }) => [partition, consumer] as const),
         )
         memory.generation = generation
-        memory.readers = new Map(owners)
-        if (memory.readers.size < owners.length) return msg('two consumers were assigned the same partition')
+        memory.consumers = new Map(owners)
+        if (memory.consumers.size < owners.length) return msg('two consumers were assigned the same partition')
       }
       const before = memory.offsets
       memory.offsets = node.saved.partitions.map(({ committedOffset }) => committedOffset)
@@ -117,7 +117,7 @@ export const properties = [
       const commit = received(input, 'commit')
       if (commit === undefined) return true
       const { partition, generation } = commit.message
-      const isReader = generation === memory.generation && memory.readers.get(partition) === commit.from
+      const isReader = generation === memory.generation && memory.consumers.get(partition) === commit.from
       const isChanged = memory.offsets[partition] !== before[partition]
       return (
         isReader ||
@@ -142,7 +142,7 @@ export const properties = [
       doneCounts: new Map<string, number>(),
     }),
     check({ delivery, readBy, produceRequests, confirmed, doneCounts }, { peer, node, input, effects }) {
-      for (const { partition, offset } of emitted(effects, 'did')) {
+      for (const { partition, offset } of emitted(effects, 'processed')) {
         const key = `${readBy === 'everybody' ? peer : 'group'} ${partition}`
         const doneCount = doneCounts.get(key) ?? 0
         if (offset > doneCount && (delivery !== 'atMostOnce' || readBy === 'everybody'))

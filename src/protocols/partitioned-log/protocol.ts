@@ -1,5 +1,5 @@
 // A broker stores records in several partitions, which the consumers in a group divide among themselves (Kreps,
-// Narkhede & Rao, "Kafka", 2011). In the schema, records are `notes` and a consumer is a `reader`.
+// Narkhede & Rao, "Kafka", 2011).
 
 import { compareMembers } from '../../algorithms.ts'
 import { assignRoles, deepEqual, defineProtocol, handlersByRole, type PeerId, peerId } from '../../protocol.ts'
@@ -23,19 +23,19 @@ export interface Broker {
   readonly role: 'broker'
   saved: SavedByRole<'broker'>
   /** The time of each consumer's last poll. */
-  readonly readers: Map<PeerId, number>
+  readonly consumers: Map<PeerId, number>
   assignment: Assignment<PeerId>
 }
 
 interface ReadPartition {
   /** The offset of `notes[0]`, which is the next record to process. */
   offset: number
-  notes: readonly LogRecord[]
+  records: readonly LogRecord[]
   committedOffset: number
 }
 
 export interface Consumer {
-  readonly role: 'reader'
+  readonly role: 'consumer'
   generation: number
   readonly partitions: Map<number, ReadPartition>
   /** The record being processed. */
@@ -45,7 +45,7 @@ export interface Consumer {
 export type PartitionedLogNode = Broker | Consumer | Controller | Replica
 
 export const broker = peerId('n1')
-export const roles = assignRoles({ broker: 1, reader: 'rest' })
+export const roles = assignRoles({ broker: 1, consumer: 'rest' })
 
 const rolesOf = ({ brokers }: PartitionedLogOptions) => (brokers === 'single' ? roles : replicatedRoles)
 
@@ -61,7 +61,7 @@ export const partitionedLog = defineProtocol({
 
     broker: {
       start(ctx, durable) {
-        ctx.setTimer({ type: 'checkReaders' }, ctx.options.sessionMs)
+        ctx.setTimer({ type: 'checkConsumers' }, ctx.options.sessionMs)
         const partitions = Array.from({ length: ctx.options.partitionCount }, () => ({
           entries: [],
           committedOffset: 0,
@@ -69,7 +69,7 @@ export const partitionedLog = defineProtocol({
         return {
           role: 'broker',
           saved: durable ?? { type: 'broker', generation: 0, partitions, addressBook: new Map() },
-          readers: new Map(),
+          consumers: new Map(),
           assignment: new Map(),
         }
       },
@@ -91,14 +91,14 @@ export const partitionedLog = defineProtocol({
 
       onCall: {
         poll(node, { generation, places }, caller, ctx) {
-          node.readers.set(caller.peer, ctx.nowMs)
+          node.consumers.set(caller.peer, ctx.nowMs)
           const hasPlaces = ctx.decisions.isReader(generation, node.saved.generation)
           const partitions = (node.assignment.get(caller.peer) ?? []).map(({ partition }) => {
             const log = node.saved.partitions[partition]!
             const known = hasPlaces ? places.find(place => place.partition === partition) : undefined
             const offset = known?.offset ?? ctx.decisions.firstOffset(log)
             const records = log.entries.slice(offset, offset + recordsPerPollMax)
-            return { partition, offset, notes: records.map(({ number: _, done: __, ...record }) => record) }
+            return { partition, offset, records: records.map(({ number: _, done: __, ...record }) => record) }
           })
           ctx.reply(caller, { generation: node.saved.generation, partitions })
         },
@@ -107,7 +107,7 @@ export const partitionedLog = defineProtocol({
           const log = node.saved.partitions[partition]
           const entry = log?.entries[offset]
           if (log === undefined || entry === undefined) return
-          const done = { reader: caller.peer, generation }
+          const done = { consumer: caller.peer, generation }
           const isAccepted = {
             atMostOnce: ctx.decisions.isReader(generation, node.saved.generation), // A newer consumer may have moved on.
             atLeastOnce: true,
@@ -124,7 +124,7 @@ export const partitionedLog = defineProtocol({
               { entries: log.entries.with(offset, { ...entry, done }), committedOffset },
               ctx,
             )
-            ctx.emit({ type: 'wrote', name, address, reader: caller.peer, partition, offset })
+            ctx.emit({ type: 'wrote', name, address, consumer: caller.peer, partition, offset })
           }
           ctx.reply(caller, isAccepted)
         },
@@ -140,24 +140,24 @@ export const partitionedLog = defineProtocol({
       },
 
       onTimer: {
-        checkReaders(node, _timer, ctx) {
-          ctx.setTimer({ type: 'checkReaders' }, ctx.options.sessionMs)
-          for (const [reader, latestMs] of node.readers)
-            if (ctx.decisions.isSilent(ctx.nowMs - latestMs, ctx.options.sessionMs)) node.readers.delete(reader)
+        checkConsumers(node, _timer, ctx) {
+          ctx.setTimer({ type: 'checkConsumers' }, ctx.options.sessionMs)
+          for (const [consumer, latestMs] of node.consumers)
+            if (ctx.decisions.isSilent(ctx.nowMs - latestMs, ctx.options.sessionMs)) node.consumers.delete(consumer)
           const isSame =
-            node.readers.size === node.assignment.size &&
-            [...node.readers.keys()].every(reader => node.assignment.has(reader))
+            node.consumers.size === node.assignment.size &&
+            [...node.consumers.keys()].every(consumer => node.assignment.has(consumer))
           if (!isSame) rebalance(node, ctx)
         },
       },
     },
 
-    reader: {
+    consumer: {
       start(ctx) {
         ctx.setTimer({ type: 'poll' }, ctx.random.between(1, ctx.options.pollMs))
         if (ctx.options.readBy === 'group' && ctx.options.delivery === 'atLeastOnce')
           ctx.setTimer({ type: 'commit' }, ctx.options.commitMs)
-        return { role: 'reader', generation: 0, partitions: new Map(), current: null }
+        return { role: 'consumer', generation: 0, partitions: new Map(), current: null }
       },
 
       onTimer: {
@@ -176,7 +176,7 @@ export const partitionedLog = defineProtocol({
         },
 
         done(node, _timer, ctx) {
-          ctx.emit({ type: 'did', ...node.current! })
+          ctx.emit({ type: 'processed', ...node.current! })
           if (ctx.options.readBy === 'everybody') return finishRecord(node, node.current!, ctx)
           ctx.call(broker, { type: 'write', generation: node.generation, ...node.current! })
         },
@@ -187,10 +187,10 @@ export const partitionedLog = defineProtocol({
           if (response === null) return
           if (response.generation !== node.generation) node.partitions.clear()
           node.generation = response.generation
-          for (const { partition, offset, notes: records } of response.partitions) {
+          for (const { partition, offset, records } of response.partitions) {
             const read = node.partitions.get(partition)
-            if (read === undefined) node.partitions.set(partition, { offset, notes: records, committedOffset: offset })
-            else if (read.offset === offset) read.notes = records // Otherwise the reply is stale.
+            if (read === undefined) node.partitions.set(partition, { offset, records, committedOffset: offset })
+            else if (read.offset === offset) read.records = records // Otherwise the reply is stale.
           }
           beginNext(node, ctx)
         },
@@ -210,7 +210,7 @@ export const partitionedLog = defineProtocol({
             current.offset !== offset - 1
           )
             return
-          if (isReader && read?.offset === current.offset) return work(read.notes[0]!, ctx)
+          if (isReader && read?.offset === current.offset) return work(read.records[0]!, ctx)
           node.current = null // The commit may have succeeded, so we must not process the record.
           if (read?.offset === current.offset) node.partitions.delete(partition)
         },
@@ -231,20 +231,20 @@ function savePartition(
 }
 
 function rebalance(node: Broker, ctx: PartitionedLogContext): void {
-  const readers = [...node.readers.keys()].sort(compareMembers)
+  const consumers = [...node.consumers.keys()].sort(compareMembers)
   if (ctx.options.readBy === 'everybody') {
-    const all = node.saved.partitions.map((_, partition) => ({ topic: 'notes', partition }))
-    node.assignment = new Map(readers.map(reader => [reader, all]))
+    const all = node.saved.partitions.map((_, partition) => ({ topic: 'records', partition }))
+    node.assignment = new Map(consumers.map(consumer => [consumer, all]))
     return
   }
   const group = {
-    partitionCounts: new Map([['notes', ctx.options.partitionCount]]),
-    subscriptions: new Map(readers.map(reader => [reader, ['notes']])),
+    partitionCounts: new Map([['records', ctx.options.partitionCount]]),
+    subscriptions: new Map(consumers.map(consumer => [consumer, ['records']])),
   }
   node.assignment = assignors[ctx.options.assignor](group, node.assignment)
   node.saved = { ...node.saved, generation: node.saved.generation + 1 }
   ctx.save(node.saved)
-  ctx.emit({ type: 'rebalanced', generation: node.saved.generation, readerCount: readers.length })
+  ctx.emit({ type: 'rebalanced', generation: node.saved.generation, consumerCount: consumers.length })
 }
 
 /** `place` is null if the group has rebalanced in the meantime. */
@@ -252,7 +252,7 @@ function finishRecord(node: Consumer, place: Consumer['current'], ctx: Partition
   const read = place === null ? undefined : node.partitions.get(place.partition)
   if (read !== undefined && read.offset === place?.offset) {
     read.offset++
-    read.notes = read.notes.slice(1)
+    read.records = read.records.slice(1)
   }
   node.current = null
   beginNext(node, ctx)
@@ -262,10 +262,10 @@ function finishRecord(node: Consumer, place: Consumer['current'], ctx: Partition
 function beginNext(node: Consumer, ctx: PartitionedLogContext): void {
   if (node.current !== null) return
   const [next] = [...node.partitions]
-    .filter(([, { notes: records }]) => records.length > 0)
+    .filter(([, { records }]) => records.length > 0)
     .sort(([, left], [, right]) => left.offset - right.offset)
   if (next === undefined) return
-  const [partition, { offset, notes: records }] = next
+  const [partition, { offset, records }] = next
   node.current = { partition, offset }
   if (ctx.options.readBy === 'group' && ctx.options.delivery === 'atMostOnce')
     commit(node, { partition, offset: offset + 1 }, ctx)

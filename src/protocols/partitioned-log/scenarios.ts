@@ -181,7 +181,7 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
         title: 'Independent offsets',
         caption:
           'Reading a record does not remove it from the log. Each consumer tracks its own offset, so a slow one does not hold up the others.',
-        when: { emits: 'did' },
+        when: { emits: 'processed' },
         count: 13,
         isOpening: true,
       },

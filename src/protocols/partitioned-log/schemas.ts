@@ -33,7 +33,7 @@ const fetchedRecord = record(recordFields)
 export type LogRecord = Infer<typeof fetchedRecord>
 
 /** `number` orders records across all partitions. `done` names the last consumer to process it, and its generation. */
-const logEntry = record({ ...recordFields, number: uint, done: nullable(record({ reader: peer, generation: uint })) })
+const logEntry = record({ ...recordFields, number: uint, done: nullable(record({ consumer: peer, generation: uint })) })
 export type LogEntry = Infer<typeof logEntry>
 
 const partitionLog = record({ entries: list(logEntry, recordsMax), committedOffset: offset })
@@ -60,7 +60,7 @@ export const schema = {
       request: { generation: uint, places: list(record(place), partitionsMax) },
       response: record({
         generation: uint,
-        partitions: list(record({ ...place, notes: list(fetchedRecord, recordsPerPollMax) }), partitionsMax),
+        partitions: list(record({ ...place, records: list(fetchedRecord, recordsPerPollMax) }), partitionsMax),
       }),
     },
     /** Writes a record's result to the address table. */
@@ -88,7 +88,7 @@ export const schema = {
     /** The consumer has finished processing a record. */
     done: {},
     /** The broker rebalances if consumers have joined or timed out. */
-    checkReaders: {},
+    checkConsumers: {},
     /** The controller checks whether the leader has timed out. */
     checkLeader: {},
   },
@@ -101,10 +101,10 @@ export const schema = {
   },
   events: {
     /** A consumer has processed a record, but has not written the result yet. */
-    did: place,
-    wrote: { name: text, address: text, reader: peer, ...place },
+    processed: place,
+    wrote: { name: text, address: text, consumer: peer, ...place },
     /** The broker has reassigned the partitions. */
-    rebalanced: { generation: uint, readerCount: uint },
+    rebalanced: { generation: uint, consumerCount: uint },
     acknowledged: { name: text },
     /** Too few replicas are in sync. */
     rejected: { name: text },

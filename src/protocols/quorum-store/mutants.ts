@@ -95,7 +95,7 @@ export const mutants: readonly Mutant<QuorumStoreOptions, QuorumStoreDecisions>[
     decisions: { isHintExpired: ageMs => ageMs > 1_000 },
   },
   {
-    name: 'forgetsNeighbours',
+    name: 'forgetsNeighbors',
     title: 'Siblings expire with a tombstone',
     description: 'When a tombstone expires, the replica also deletes its live siblings.',
     breaks: 'durability',

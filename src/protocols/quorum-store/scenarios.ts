@@ -5,7 +5,7 @@ import { linkKey, networkLatency, type PeerId, peerId, type Scenario, type Scrip
 import type { QuorumStoreOptions } from './options.ts'
 import type { QuorumStore } from './schemas.ts'
 import { train } from './train.ts'
-import { travellers } from './workload.ts'
+import { travelers } from './workload.ts'
 
 export const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
 const n4 = peerId('n4')
@@ -408,6 +408,6 @@ export const scenarios: readonly Scenario<QuorumStore, QuorumStoreOptions>[] = [
       'Four clients read, write and delete the platforms of four trains. Each key is stored on three of the five nodes, and any node can coordinate a request.',
     nodeCount: 5,
     durationMs: 6_000,
-    workload: travellers,
+    workload: travelers,
   },
 ]

@@ -19,7 +19,7 @@ const departureEveryMs = 2_500
 /** Anti-entropy needs a few rounds after the last write. */
 const settleMs = 3_500
 
-export const travellers: Workload<QuorumStore, Client> = {
+export const travelers: Workload<QuorumStore, Client> = {
   clientCount: 4,
   thinkTimeMs: [10, 200],
   attemptTimeoutMs: 700,

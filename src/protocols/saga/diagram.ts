@@ -4,50 +4,50 @@ import { type DisplayNames, type Message, type PeerId, type ProtocolDiagram, wit
 import {
   drawJourney,
   journeyNames,
-  noTravellers,
-  observeTravellers,
-  type Travellers,
+  noTravelers,
+  observeTravelers,
+  type Travelers,
 } from '../shared/travel-booking/diagram.ts'
 import type { Saga, SagaNode, SagaOptions } from './protocol.ts'
 
 /** The diagram's text, including display names that other views share. */
 export const names: DisplayNames = {
   ...journeyNames,
-  agent: 'orchestrator',
+  orchestrator: 'orchestrator',
   initiator: 'initiator',
   logged: '{role}: {done} of {all} logged',
   isCompensating: '{role}: compensating',
   book: 'BOOK',
   yes: 'OK',
   no: 'FAILED',
-  giveBack: 'COMPENSATE',
+  compensate: 'COMPENSATE',
   partly: '{parts} of {all} booked',
   undoing: 'compensating',
-  returned: 'compensated',
+  compensated: 'compensated',
   givenBack: 'ACK',
   noRefund: 'REFUSED',
 }
 
-interface Memory extends Travellers {
+interface Memory extends Travelers {
   /** The services whose latest booking was compensated. */
   readonly compensated: Set<PeerId>
 }
 
 export const diagram: ProtocolDiagram<Saga, SagaNode, Memory> = {
-  memory: () => ({ ...noTravellers(), compensated: new Set() }),
+  memory: () => ({ ...noTravelers(), compensated: new Set() }),
   observe(memory, event) {
-    observeTravellers(memory, event)
+    observeTravelers(memory, event)
     if (event.type !== 'step') return
     for (const effect of event.effects) {
-      if (effect.type === 'emit' && effect.event.type === 'returned') memory.compensated.add(event.node)
+      if (effect.type === 'emit' && effect.event.type === 'compensated') memory.compensated.add(event.node)
       if (effect.type === 'emit' && effect.event.type === 'booked') memory.compensated.delete(event.node)
     }
   },
   draw(moment) {
     const { nodes, messages, memory, text } = moment
-    const orchestrator = nodes.find(({ state }) => state?.role === 'agent')
-    const sagas = orchestrator?.state?.role === 'agent' ? [...orchestrator.state.saved.journeys.values()] : []
-    const role = text((moment.options as SagaOptions).coordination === 'choreography' ? 'initiator' : 'agent')
+    const orchestrator = nodes.find(({ state }) => state?.role === 'orchestrator')
+    const sagas = orchestrator?.state?.role === 'orchestrator' ? [...orchestrator.state.saved.sagas.values()] : []
+    const role = text((moment.options as SagaOptions).coordination === 'choreography' ? 'initiator' : 'orchestrator')
     const latest = sagas.at(-1)
     const agentCaption =
       latest === undefined
@@ -60,19 +60,19 @@ export const diagram: ProtocolDiagram<Saga, SagaNode, Memory> = {
     const { signOf, cluster } = drawJourney<SagaNode>({
       moment,
       agentCaption,
-      statusOf: ({ id }) => (memory.compensated.has(id) ? text('returned') : null),
-      ownerOf: state => (state.role === 'company' ? (state.saved.owner?.traveller ?? null) : null),
-      progressOf(traveller, parts) {
-        const saga = sagas.find(saga => saga.traveller === traveller)
+      statusOf: ({ id }) => (memory.compensated.has(id) ? text('compensated') : null),
+      ownerOf: state => (state.role === 'service' ? (state.saved.owner?.traveler ?? null) : null),
+      progressOf(traveler, parts) {
+        const saga = sagas.find(saga => saga.traveler === traveler)
         if (saga?.isUndoing) return text('undoing')
-        const isIncomplete = saga === undefined ? isPartOfSaga(traveller) : saga.remaining.length > 0
+        const isIncomplete = saga === undefined ? isPartOfSaga(traveler) : saga.remaining.length > 0
         return isIncomplete ? text('partly', { parts, all: nodes.length - 1 }) : null
       },
     })
-    const isPartOfSaga = (traveller: string): boolean =>
+    const isPartOfSaga = (traveler: string): boolean =>
       nodes.some(({ state }) => {
-        const owner = state?.role === 'company' ? state.saved.owner : null
-        return owner?.traveller === traveller && owner.journey !== null
+        const owner = state?.role === 'service' ? state.saved.owner : null
+        return owner?.traveler === traveler && owner.sagaId !== null
       })
     const shown = withLastReceived<Saga>(messages, memory.received).map(({ body, ...message }) => ({
       ...message,
@@ -86,7 +86,7 @@ const nameOf = (body: Message<Saga>): string => {
   switch (body.type) {
     case 'bookReply':
       return body.response ? 'yes' : 'no'
-    case 'giveBackReply':
+    case 'compensateReply':
       return body.response ? 'givenBack' : 'noRefund'
     default:
       return body.type

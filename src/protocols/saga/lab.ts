@@ -8,12 +8,12 @@ import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<SagaOptions, SagaDecisions>[] = [
   {
-    name: 'forgetsJourneys',
+    name: 'forgetsSagas',
     title: 'No saga log',
     description: 'The orchestrator forgets its sagas when it restarts.',
     breaks: 'eventual-atomicity',
     demonstration: { scenario: 'many-travellers', seed: 3, hasRandomFaults: true },
-    afterRestart: saved => (saved.type === 'agent' ? { ...saved, journeys: new Map() } : saved),
+    afterRestart: saved => (saved.type === 'orchestrator' ? { ...saved, sagas: new Map() } : saved),
   },
   {
     name: 'takesSilenceForNo',
@@ -58,9 +58,9 @@ const mutants: readonly Mutant<SagaOptions, SagaDecisions>[] = [
 ]
 
 /** A saga is canceled at the orchestrator, and a single booking at the service that made it. */
-function travellerToCancel(node: SagaNode): string | undefined {
-  if (node.role === 'agent') return [...node.saved.journeys.values()].find(({ isUndoing }) => !isUndoing)?.traveller
-  return node.saved.owner?.journey === null ? node.saved.owner.traveller : undefined
+function travelerToCancel(node: SagaNode): string | undefined {
+  if (node.role === 'orchestrator') return [...node.saved.sagas.values()].find(({ isUndoing }) => !isUndoing)?.traveler
+  return node.saved.owner?.sagaId === null ? node.saved.owner.traveler : undefined
 }
 
 export default defineLab({
@@ -96,10 +96,10 @@ export default defineLab({
   scenarios,
   baseScenario: 'many-travellers',
   eventTexts: {
-    booked: '{node} commits a booking for {traveller}.',
-    returned: '{node} compensates by canceling {traveller}’s booking.',
-    completed: '{traveller}’s saga has completed every step.',
-    undone: '{traveller}’s saga has been aborted.',
+    booked: '{node} commits a booking for {traveler}.',
+    compensated: '{node} compensates by canceling {traveler}’s booking.',
+    completed: '{traveler}’s saga has completed every step.',
+    undone: '{traveler}’s saga has been aborted.',
   },
   diagram,
   names,
@@ -108,9 +108,9 @@ export default defineLab({
   mainActions: [
     {
       label: msg('Start a saga'),
-      target: ({ role }) => role === 'agent',
+      target: ({ role }) => role === 'orchestrator',
       request: 'book',
-      values: ({ user }) => ({ traveller: user }),
+      values: ({ user }) => ({ traveler: user }),
       describeResponse: (isBooked: boolean) =>
         isBooked
           ? { sentence: msg('The saga completed every step.') }
@@ -121,15 +121,15 @@ export default defineLab({
     },
     {
       label: msg('Cancel and compensate'),
-      target: node => travellerToCancel(node) !== undefined,
+      target: node => travelerToCancel(node) !== undefined,
       request: 'cancel',
       nodeCount: Infinity,
-      values: ({ node }) => ({ traveller: travellerToCancel(node) }),
+      values: ({ node }) => ({ traveler: travelerToCancel(node) }),
       describeResponse: () => ({ sentence: msg('The cancellation was accepted.') }),
     },
     {
       label: msg('Crash the last service'),
-      target: ({ role }, id) => role === 'company' && Number(id.slice(1)),
+      target: ({ role }, id) => role === 'service' && Number(id.slice(1)),
       fault: 'crash',
       isToggle: true,
     },
@@ -142,28 +142,29 @@ export default defineLab({
     coordination: ['orchestration', 'choreography'],
     finalPart: ['none', 'none', 'last'],
   },
-  explorationBounds: { requests: [{ type: 'book', traveller: 'Lena' }] },
+  explorationBounds: { requests: [{ type: 'book', traveler: 'Lena' }] },
   displayNames: {
     bookReply: 'BOOK reply',
-    giveBackReply: 'COMPENSATE reply',
+    compensateReply: 'COMPENSATE reply',
     cancel: 'cancel a booking',
-    journey: 'trip',
+    saga: 'trip',
+    sagaId: 'trip',
     part: 'single service',
-    traveller: 'traveler',
-    returned: 'compensated',
+    traveler: 'traveler',
+    compensated: 'compensated',
     completed: 'saga completed',
     undone: 'saga aborted',
-    company: 'service',
-    'role.agent': 'orchestrator',
-    'role.company': 'service',
+    service: 'service',
+    'role.orchestrator': 'orchestrator',
+    'role.service': 'service',
     saved: 'on disk',
     startCount: 'number of starts',
     sagaCount: 'sagas since startup',
-    journeys: 'saga log',
+    sagas: 'saga log',
     remaining: 'remaining steps',
     isUndoing: 'compensating',
     owner: 'booked by',
-    latestJourney: 'latest saga',
+    latestSagaId: 'latest saga',
     requestIds: 'waiting clients',
     'reason.there are no companies': 'there are no services',
     'reason.the flight is paid for good': 'the flight is nonrefundable',

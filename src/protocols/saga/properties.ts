@@ -17,11 +17,11 @@ import { roles, type Saga, type SagaNode, type SagaOptions } from './protocol.ts
 
 const { safety, safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<Saga, SagaNode, SagaOptions>()
 
-const ownerOf = (node: SagaNode | undefined) => (node?.role === 'company' ? node.saved.owner : null)
+const ownerOf = (node: SagaNode | undefined) => (node?.role === 'service' ? node.saved.owner : null)
 
 /** The services that hold a booking for this saga. */
 const servicesWith = (saga: number, peers: readonly PeerId[], cluster: ClusterView<SagaNode>) =>
-  peers.filter(peer => ownerOf(cluster.node(peer))?.journey === saga)
+  peers.filter(peer => ownerOf(cluster.node(peer))?.sagaId === saga)
 
 export const properties = [
   withNoClientWaiting(
@@ -34,26 +34,26 @@ export const properties = [
       observe: ({ bookings }, event, cluster) => observeBookings(bookings, event, cluster),
       check({ finalPart, bookings }, cluster) {
         const { livenessCore } = cluster
-        const orchestrator = livenessCore.map(peer => cluster.node(peer)!).find(node => node.role === 'agent')
+        const orchestrator = livenessCore.map(peer => cluster.node(peer)!).find(node => node.role === 'orchestrator')
         if (orchestrator === undefined) return true
         // Past the pivot, the orchestrator retries for as long as it takes.
         const mayWait = finalPart !== 'none' && !isFullyConnected(cluster)
         for (const peer of livenessCore) {
           const owner = ownerOf(cluster.node(peer))
           if (owner === null) continue
-          const isWanted = [...bookings.values()].some(({ traveller }) => traveller === owner.traveller)
-          const saga = owner.journey === null ? null : orchestrator.saved.journeys.get(owner.journey)
+          const isWanted = [...bookings.values()].some(({ traveler }) => traveler === owner.traveler)
+          const saga = owner.sagaId === null ? null : orchestrator.saved.sagas.get(owner.sagaId)
           const isUnfinished = saga === undefined || saga?.isUndoing || (saga?.remaining.length && !mayWait)
           if (!isWanted || isUnfinished)
-            return msg('{peer} kept a booking for {traveller}, whose trip was not completed', {
+            return msg('{peer} kept a booking for {traveler}, whose trip was not completed', {
               peer,
-              traveller: owner.traveller,
+              traveler: owner.traveler,
             })
         }
-        for (const [number, { traveller, booked, isUndoing }] of orchestrator.saved.journeys) {
+        for (const [number, { traveler, booked, isUndoing }] of orchestrator.saved.sagas) {
           const isPossible = booked.every(peer => livenessCore.includes(peer))
           if (isPossible && (isUndoing || servicesWith(number, booked, cluster).length < booked.length))
-            return msg('{traveller}’s saga was neither completed nor compensated', { traveller })
+            return msg('{traveler}’s saga was neither completed nor compensated', { traveler })
         }
         return true
       },
@@ -71,22 +71,22 @@ export const properties = [
       if (step === null) return true
       const promised = [...bookings.values()].filter(({ isPromised, isCancelling }) => isPromised && !isCancelling)
       // After a restart, the orchestrator also completes sagas that no client is waiting for.
-      const completed = emitted(step.effects, 'completed').map(({ traveller }) => ({
-        traveller,
+      const completed = emitted(step.effects, 'completed').map(({ traveler }) => ({
+        traveler,
         askedAt: step.peer,
-        services: roles.in('company', cluster.members),
+        services: roles.in('service', cluster.members),
       }))
-      for (const { traveller, askedAt, services } of [...promised, ...completed]) {
+      for (const { traveler, askedAt, services } of [...promised, ...completed]) {
         const missing = services.find(service => {
           const state = cluster.node(service)
-          return state !== undefined && ownerOf(state)?.traveller !== traveller
+          return state !== undefined && ownerOf(state)?.traveler !== traveler
         })
         if (missing === askedAt)
-          return msg('{askedAt} confirmed {traveller}’s booking but did not keep it', { askedAt, traveller })
+          return msg('{askedAt} confirmed {traveler}’s booking but did not keep it', { askedAt, traveler })
         if (missing !== undefined)
-          return msg('{askedAt} confirmed {traveller}’s trip without a booking at {missing}', {
+          return msg('{askedAt} confirmed {traveler}’s trip without a booking at {missing}', {
             askedAt,
-            traveller,
+            traveler,
             missing,
           })
       }
@@ -101,11 +101,11 @@ export const properties = [
     before: ownerOf,
     check(_memory, { peer, node }, _cluster, before = null) {
       const owner = ownerOf(node)
-      if (before === null || owner === null || owner.traveller === before.traveller) return true
-      return msg('{peer} gave {before}’s booking to {traveller}', {
+      if (before === null || owner === null || owner.traveler === before.traveler) return true
+      return msg('{peer} gave {before}’s booking to {traveler}', {
         peer,
-        before: before.traveller,
-        traveller: owner.traveller,
+        before: before.traveler,
+        traveler: owner.traveler,
       })
     },
   }),
@@ -114,16 +114,16 @@ export const properties = [
     id: 'compensation-is-final',
     title: 'Compensation is final',
     description: 'A step never takes effect after its compensation.',
-    memory: () => ({ returned: new Map<PeerId, number>() }),
-    check({ returned }, { peer, node, input }) {
+    memory: () => ({ compensated: new Map<PeerId, number>() }),
+    check({ compensated }, { peer, node, input }) {
       const owner = ownerOf(node)
-      if (owner?.journey != null && owner.journey === returned.get(peer))
-        return msg('{peer} booked for {traveller} after the step had been compensated', {
+      if (owner?.sagaId != null && owner.sagaId === compensated.get(peer))
+        return msg('{peer} booked for {traveler} after the step had been compensated', {
           peer,
-          traveller: owner.traveller,
+          traveler: owner.traveler,
         })
-      const cancelled = received(input, 'giveBack')?.message.journey
-      if (cancelled !== undefined && owner?.journey !== cancelled) returned.set(peer, cancelled)
+      const cancelled = received(input, 'compensate')?.message.sagaId
+      if (cancelled !== undefined && owner?.sagaId !== cancelled) compensated.set(peer, cancelled)
       return true
     },
   }),
@@ -136,8 +136,8 @@ export const properties = [
     check({ refused }, { peer, node, effects }) {
       const owner = ownerOf(node)
       const isRefused = effects.some(effect => effect.type === 'respond' && effect.response === false)
-      if (owner?.journey != null && isRefused) refused.set(peer, owner.traveller)
-      return emitted(effects, 'returned').some(({ traveller }) => refused.get(peer) === traveller)
+      if (owner?.sagaId != null && isRefused) refused.set(peer, owner.traveler)
+      return emitted(effects, 'compensated').some(({ traveler }) => refused.get(peer) === traveler)
     },
   }),
 
@@ -145,16 +145,16 @@ export const properties = [
     id: 'compensation-overtakes',
     title: 'Early compensation',
     description: 'A compensation arrives before the step that it undoes.',
-    before: node => (node.role === 'company' ? node.saved.latestJourney : 0),
+    before: node => (node.role === 'service' ? node.saved.latestSagaId : 0),
     check: (_memory, { node, input }, _cluster, latestSagaId = 0) =>
-      node.role === 'company' && (received(input, 'giveBack')?.message.journey ?? 0) > latestSagaId,
+      node.role === 'service' && (received(input, 'compensate')?.message.sagaId ?? 0) > latestSagaId,
   }),
 ]
 
 // The properties track each client's requests and replies themselves, instead of trusting the saga log.
 
 interface Booking {
-  readonly traveller: string
+  readonly traveler: string
   /** The orchestrator for a whole trip, or the service for a single booking. */
   readonly askedAt: PeerId
   readonly services: readonly PeerId[]
@@ -168,19 +168,19 @@ type ClientBookings = Map<RequestId, Booking>
 
 function observeBookings(bookings: ClientBookings, event: ObservedEvent<Saga>, cluster: ClusterView<SagaNode>): void {
   const ownAt = (peer: PeerId, name: string) =>
-    [...bookings].filter(([, { askedAt, traveller }]) => askedAt === peer && traveller === name)
+    [...bookings].filter(([, { askedAt, traveler }]) => askedAt === peer && traveler === name)
   if (event.type === 'step' && event.input.type === 'request') {
     const {
       node: askedAt,
       input: {
         requestId,
-        request: { type, traveller },
+        request: { type, traveler },
       },
     } = event
-    const services = roles.of(askedAt) === 'agent' ? roles.in('company', cluster.members) : [askedAt]
+    const services = roles.of(askedAt) === 'orchestrator' ? roles.in('service', cluster.members) : [askedAt]
     if (type === 'book')
-      bookings.set(requestId, { traveller, askedAt, services: services, isPromised: false, isCancelling: false })
-    else for (const [, booking] of ownAt(askedAt, traveller)) booking.isCancelling = true
+      bookings.set(requestId, { traveler, askedAt, services: services, isPromised: false, isCancelling: false })
+    else for (const [, booking] of ownAt(askedAt, traveler)) booking.isCancelling = true
   }
   const step = completedStep(event, cluster)
   if (step === null) return
@@ -192,6 +192,6 @@ function observeBookings(bookings: ClientBookings, event: ObservedEvent<Saga>, c
     if (booking !== undefined && effect.response === true) booking.isPromised = true
     else if (booking !== undefined) bookings.delete(effect.requestId)
     else if (input.type === 'request')
-      for (const [requestId] of ownAt(peer, input.request.traveller)) bookings.delete(requestId)
+      for (const [requestId] of ownAt(peer, input.request.traveler)) bookings.delete(requestId)
   }
 }

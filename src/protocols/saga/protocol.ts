@@ -1,5 +1,5 @@
 // A saga runs a long transaction as a series of local ones, each with a compensating transaction (Garcia-Molina &
-// Salem, "Sagas", 1987). The schema calls a saga a `journey`, the orchestrator the `agent`, and a service a `company`.
+// Salem, "Sagas", 1987).
 
 import {
   assignRoles,
@@ -27,7 +27,7 @@ import {
   variantOf,
 } from '../../protocol.ts'
 
-const traveller = textOf(100)
+const traveler = textOf(100)
 const services = list(peer, 1_000)
 
 const schema = {
@@ -37,33 +37,33 @@ const schema = {
      * One step. It is idempotent: the reply says whether this saga holds the booking. With choreography, `next` lists
      * the remaining services, and the reply covers them too.
      */
-    book: { request: { journey: uint, traveller, next: services }, response: bool },
+    book: { request: { sagaId: uint, traveler, next: services }, response: bool },
     /** The compensation for `book`. The reply is false if the booking is nonrefundable. */
-    giveBack: { request: { journey: uint }, response: bool },
+    compensate: { request: { sagaId: uint }, response: bool },
   },
   timers: {},
   requests: {
     /** Books a whole trip at the orchestrator, or one resource at a service. The reply says whether it succeeded. */
-    book: { request: { traveller }, response: bool },
-    cancel: { request: { traveller }, response: empty },
+    book: { request: { traveler }, response: bool },
+    cancel: { request: { traveler }, response: empty },
   },
   events: {
-    booked: { traveller },
-    returned: { traveller },
+    booked: { traveler },
+    compensated: { traveler },
     /** A saga ends with one of these two events. */
-    completed: { traveller },
-    undone: { traveller },
+    completed: { traveler },
+    undone: { traveler },
   },
   durable: variantOf({
-    agent: {
+    orchestrator: {
       startCount: uint,
       /** The saga log, keyed by saga ID. */
-      journeys: mapOf(uint, record({ traveller, remaining: services, booked: services, isUndoing: bool })),
+      sagas: mapOf(uint, record({ traveler, remaining: services, booked: services, isUndoing: bool })),
     },
-    company: {
+    service: {
       /** The current booking, or null if the resource is available. */
-      owner: nullable(record({ traveller, journey: nullable(uint) })),
-      latestJourney: uint,
+      owner: nullable(record({ traveler, sagaId: nullable(uint) })),
+      latestSagaId: uint,
     },
   }),
 } as const satisfies ProtocolSchema
@@ -71,19 +71,19 @@ const schema = {
 export type Saga = typeof schema
 
 type Saved<Role> = Extract<Durable<Saga>, { readonly type: Role }>
-type SagaRecord = Saved<'agent'>['journeys'] extends ReadonlyMap<number, infer J> ? J : never
+type SagaRecord = Saved<'orchestrator'>['sagas'] extends ReadonlyMap<number, infer J> ? J : never
 
 interface Orchestrator {
-  readonly role: 'agent'
-  saved: Saved<'agent'>
+  readonly role: 'orchestrator'
+  saved: Saved<'orchestrator'>
   sagaCount: number
   /** The waiting client of each saga. */
   readonly requestIds: Map<number, RequestId<'book'>>
 }
 
 interface Service {
-  readonly role: 'company'
-  saved: Saved<'company'>
+  readonly role: 'service'
+  saved: Saved<'service'>
 }
 
 export type SagaNode = Orchestrator | Service
@@ -93,7 +93,7 @@ export type SagaNode = Orchestrator | Service
 type Operations = { book: number | Caller<'book'> }
 type SagaContext = CallContext<Saga, SagaOptions, SagaDecisions, Operations>
 
-export const roles = assignRoles({ agent: 1, company: 'rest' })
+export const roles = assignRoles({ orchestrator: 1, service: 'rest' })
 /** The service that `finalPart` makes nonrefundable. */
 const flight = peerId('n2')
 
@@ -137,13 +137,13 @@ export const saga = defineProtocol({
   decisions: sagaDecisions,
   callTimeoutMs: options => options.timeoutMs,
   ...handlersByRole<Saga, SagaNode, SagaContext>(schema, roles, {
-    agent: {
-      start(ctx, durable = { type: 'agent', startCount: 0, journeys: new Map() }) {
+    orchestrator: {
+      start(ctx, durable = { type: 'orchestrator', startCount: 0, sagas: new Map() }) {
         const saved = { ...durable, startCount: durable.startCount + 1 }
         ctx.save(saved)
-        const node: Orchestrator = { role: 'agent', saved, sagaCount: 0, requestIds: new Map() }
+        const node: Orchestrator = { role: 'orchestrator', saved, sagaCount: 0, requestIds: new Map() }
         // Resume every unfinished saga. We sort them because a saved map does not keep its order.
-        for (const [number, { remaining, isUndoing }] of [...saved.journeys].sort(([left], [right]) => left - right)) {
+        for (const [number, { remaining, isUndoing }] of [...saved.sagas].sort(([left], [right]) => left - right)) {
           if (isUndoing) compensate(node, number, ctx)
           else if (remaining.length > 0) runNextStep(node, number, ctx)
         }
@@ -151,18 +151,18 @@ export const saga = defineProtocol({
       },
 
       onRequest: {
-        book(node, { traveller }, requestId, ctx) {
-          const services = inOrder(roles.in('company', ctx.peers), ctx)
+        book(node, { traveler }, requestId, ctx) {
+          const services = inOrder(roles.in('service', ctx.peers), ctx)
           if (services.length === 0) return ctx.refuse(requestId, 'there are no companies')
-          if (node.saved.journeys.size === sagasMax) return ctx.refuse(requestId, 'too many journeys')
+          if (node.saved.sagas.size === sagasMax) return ctx.refuse(requestId, 'too many journeys')
           const sagaId = node.saved.startCount * sagasPerStartMax + node.sagaCount++
           node.requestIds.set(sagaId, requestId)
-          save(node, sagaId, { traveller, remaining: services, booked: [], isUndoing: false }, ctx)
+          save(node, sagaId, { traveler, remaining: services, booked: [], isUndoing: false }, ctx)
           runNextStep(node, sagaId, ctx)
         },
 
-        cancel(node, { traveller }, requestId, ctx) {
-          const own = [...node.saved.journeys].filter(([, saga]) => saga.traveller === traveller && !saga.isUndoing)
+        cancel(node, { traveler }, requestId, ctx) {
+          const own = [...node.saved.sagas].filter(([, saga]) => saga.traveler === traveler && !saga.isUndoing)
           if (own.some(([, saga]) => isPastPivot(saga, ctx)))
             return ctx.refuse(requestId, 'the flight is paid for good')
           for (const [number, saga] of own) undo(node, number, saga, ctx)
@@ -173,82 +173,82 @@ export const saga = defineProtocol({
       onReply: {
         book(node, isBooked, { peer, request, operation }, ctx) {
           const attempt = operation as number
-          const saga = node.saved.journeys.get(request.journey)
+          const saga = node.saved.sagas.get(request.sagaId)
           if (saga === undefined || saga.isUndoing) return // The client has canceled the saga.
           const isLeft = !ctx.peers.includes(peer)
           if (isBooked === null && !isLeft && (attempt < ctx.options.attemptsMax || isPastPivot(saga, ctx)))
             return ctx.call(peer, { ...request, type: 'book' }, attempt + 1)
-          if (isBooked === null) return undo(node, request.journey, saga, ctx)
-          if (!isBooked) return undo(node, request.journey, { ...saga, remaining: [] }, ctx)
+          if (isBooked === null) return undo(node, request.sagaId, saga, ctx)
+          if (!isBooked) return undo(node, request.sagaId, { ...saga, remaining: [] }, ctx)
           const remaining = saga.remaining.slice(1 + request.next.length)
-          save(node, request.journey, { ...saga, remaining, booked: [...saga.booked, peer, ...request.next] }, ctx)
-          runNextStep(node, request.journey, ctx)
+          save(node, request.sagaId, { ...saga, remaining, booked: [...saga.booked, peer, ...request.next] }, ctx)
+          runNextStep(node, request.sagaId, ctx)
         },
 
-        giveBack(node, response, { peer, request }, ctx) {
-          const saga = node.saved.journeys.get(request.journey)
+        compensate(node, response, { peer, request }, ctx) {
+          const saga = node.saved.sagas.get(request.sagaId)
           if (saga === undefined) return
           if (ctx.decisions.mustRetry(response, ctx.peers.includes(peer)))
-            return ctx.call(peer, { ...request, type: 'giveBack' })
-          save(node, request.journey, { ...saga, booked: saga.booked.filter(other => other !== peer) }, ctx)
-          endIfUndone(node, request.journey, ctx)
+            return ctx.call(peer, { ...request, type: 'compensate' })
+          save(node, request.sagaId, { ...saga, booked: saga.booked.filter(other => other !== peer) }, ctx)
+          endIfUndone(node, request.sagaId, ctx)
         },
       },
     },
 
-    company: {
-      start: (_ctx, saved = { type: 'company', owner: null, latestJourney: 0 }) => ({ role: 'company', saved }),
+    service: {
+      start: (_ctx, saved = { type: 'service', owner: null, latestSagaId: 0 }) => ({ role: 'service', saved }),
 
       onCall: {
-        book(node, { journey: sagaId, traveller, next }, caller, ctx) {
-          if (ctx.decisions.isNew(sagaId, node.saved.latestJourney)) {
+        book(node, { sagaId, traveler, next }, caller, ctx) {
+          if (ctx.decisions.isNew(sagaId, node.saved.latestSagaId)) {
             const isFree = ctx.decisions.isFree(node.saved.owner)
-            change(node, { latestJourney: sagaId, ...(isFree && { owner: { traveller, journey: sagaId } }) }, ctx)
-            if (isFree) ctx.emit({ type: 'booked', traveller })
+            change(node, { latestSagaId: sagaId, ...(isFree && { owner: { traveler, sagaId } }) }, ctx)
+            if (isFree) ctx.emit({ type: 'booked', traveler })
           }
-          const isBooked = node.saved.owner?.journey === sagaId
+          const isBooked = node.saved.owner?.sagaId === sagaId
           const [service, ...others] = next
           if (!isBooked || service === undefined) ctx.reply(caller, isBooked)
-          else ctx.call(service, { type: 'book', journey: sagaId, traveller, next: others }, caller)
+          else ctx.call(service, { type: 'book', sagaId, traveler, next: others }, caller)
         },
 
-        giveBack(node, { journey: sagaId }, caller, ctx) {
-          const { owner, latestJourney: latestSagaId } = node.saved
-          const isOwner = owner?.journey === sagaId
+        compensate(node, { sagaId }, caller, ctx) {
+          const { owner, latestSagaId } = node.saved
+          const isOwner = owner?.sagaId === sagaId
           if (isOwner && isFinal(ctx.self, ctx)) return ctx.reply(caller, false)
-          change(node, { latestJourney: Math.max(latestSagaId, sagaId), ...(isOwner && { owner: null }) }, ctx)
-          if (isOwner) ctx.emit({ type: 'returned', traveller: owner.traveller })
+          change(node, { latestSagaId: Math.max(latestSagaId, sagaId), ...(isOwner && { owner: null }) }, ctx)
+          if (isOwner) ctx.emit({ type: 'compensated', traveler: owner.traveler })
           ctx.reply(caller, true)
         },
       },
 
       onReply: {
         /** Choreography: if a later step fails, we compensate for ours and then pass the failure back. */
-        book(node, isBooked, { request: { journey: sagaId }, operation: caller }, ctx) {
+        book(node, isBooked, { request: { sagaId }, operation: caller }, ctx) {
           if (isBooked === null) return // The initiator will retry, or compensate everywhere.
           const { owner } = node.saved
-          if (!isBooked && owner?.journey === sagaId) {
+          if (!isBooked && owner?.sagaId === sagaId) {
             change(node, { owner: null }, ctx)
-            ctx.emit({ type: 'returned', traveller: owner.traveller })
+            ctx.emit({ type: 'compensated', traveler: owner.traveler })
           }
           ctx.reply(caller as Caller<'book'>, isBooked)
         },
       },
 
       onRequest: {
-        book(node, { traveller }, requestId, ctx) {
+        book(node, { traveler }, requestId, ctx) {
           const isFree = ctx.decisions.isFree(node.saved.owner)
           if (isFree) {
-            change(node, { owner: { traveller, journey: null } }, ctx)
-            ctx.emit({ type: 'booked', traveller })
+            change(node, { owner: { traveler, sagaId: null } }, ctx)
+            ctx.emit({ type: 'booked', traveler })
           }
           ctx.respond(requestId, isFree)
         },
 
         /** Cancels a direct booking. A saga's booking must be canceled through the orchestrator. */
-        cancel(node, { traveller }, requestId, ctx) {
+        cancel(node, { traveler }, requestId, ctx) {
           const { owner } = node.saved
-          if (owner?.journey === null && owner.traveller === traveller) change(node, { owner: null }, ctx)
+          if (owner?.sagaId === null && owner.traveler === traveler) change(node, { owner: null }, ctx)
           ctx.respond(requestId, undefined)
         },
       },
@@ -268,13 +268,13 @@ const isPastPivot = (saga: SagaRecord, ctx: SagaContext): boolean =>
   [...saga.booked, ...askedFor(saga, ctx)].some(peer => isFinal(peer, ctx))
 
 function runNextStep(node: Orchestrator, number: number, ctx: SagaContext): void {
-  const { traveller, remaining } = node.saved.journeys.get(number)!
+  const { traveler, remaining } = node.saved.sagas.get(number)!
   if (!ctx.decisions.isComplete(remaining)) {
     const [service, ...others] = remaining
     const next = ctx.options.coordination === 'choreography' ? others : []
-    return ctx.call(service!, { type: 'book', journey: number, traveller, next }, 1)
+    return ctx.call(service!, { type: 'book', sagaId: number, traveler, next }, 1)
   }
-  ctx.emit({ type: 'completed', traveller })
+  ctx.emit({ type: 'completed', traveler })
   respond(node, number, true, ctx)
 }
 
@@ -288,15 +288,15 @@ function undo(node: Orchestrator, number: number, saga: SagaRecord, ctx: SagaCon
 
 /** The steps are independent, so we compensate in parallel and an unresponsive service cannot delay the others. */
 function compensate(node: Orchestrator, sagaId: number, ctx: SagaContext): void {
-  for (const peer of node.saved.journeys.get(sagaId)!.booked) ctx.call(peer, { type: 'giveBack', journey: sagaId })
+  for (const peer of node.saved.sagas.get(sagaId)!.booked) ctx.call(peer, { type: 'compensate', sagaId })
   endIfUndone(node, sagaId, ctx)
 }
 
 function endIfUndone(node: Orchestrator, number: number, ctx: SagaContext): void {
-  const { traveller, booked } = node.saved.journeys.get(number)!
+  const { traveler, booked } = node.saved.sagas.get(number)!
   if (booked.length > 0) return
   save(node, number, null, ctx)
-  ctx.emit({ type: 'undone', traveller })
+  ctx.emit({ type: 'undone', traveler })
 }
 
 function respond(node: Orchestrator, sagaId: number, isBooked: boolean, ctx: SagaContext): void {
@@ -307,14 +307,14 @@ function respond(node: Orchestrator, sagaId: number, isBooked: boolean, ctx: Sag
 }
 
 function save(node: Orchestrator, number: number, saga: SagaRecord | null, ctx: SagaContext): void {
-  const sagas = new Map(node.saved.journeys)
+  const sagas = new Map(node.saved.sagas)
   if (saga === null) sagas.delete(number)
   else sagas.set(number, saga)
-  node.saved = { ...node.saved, journeys: sagas }
+  node.saved = { ...node.saved, sagas }
   ctx.save(node.saved)
 }
 
-function change(node: Service, changes: Partial<Saved<'company'>>, ctx: SagaContext): void {
+function change(node: Service, changes: Partial<Saved<'service'>>, ctx: SagaContext): void {
   node.saved = { ...node.saved, ...changes }
   ctx.save(node.saved)
 }

@@ -5,11 +5,11 @@ import type { Saga, SagaOptions } from './protocol.ts'
 
 const [orchestrator, flight, hotel, car] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
 const saga = { nodeCount: 4, network: networkLatency(30, 50), saveMs: [5, 5] } as const
-const bookAt = (atMs: number, node: typeof orchestrator, traveller: string) =>
-  ({ atMs, node, request: { type: 'book', traveller } }) as const
+const bookAt = (atMs: number, node: typeof orchestrator, traveler: string) =>
+  ({ atMs, node, request: { type: 'book', traveler } }) as const
 
 /** Each client books a trip, or sometimes a single service, and then cancels it to make room for the next. */
-const travellers: Workload<Saga, { readonly client: string; count: number; nodeIndex: number }> = {
+const travelers: Workload<Saga, { readonly client: string; count: number; nodeIndex: number }> = {
   clientCount: 3,
   thinkTimeMs: [20, 200],
   attemptTimeoutMs: 1_500,
@@ -19,9 +19,9 @@ const travellers: Workload<Saga, { readonly client: string; count: number; nodeI
     const value = `${memory.client}-${memory.count >> 1}`
     if (memory.count++ % 2 === 1) return { f: 'cancel', value }
     memory.nodeIndex = random.chance(0.2) ? random.between(1, members.length - 1) : 0
-    return { f: memory.nodeIndex > 0 ? 'part' : 'journey', value }
+    return { f: memory.nodeIndex > 0 ? 'part' : 'saga', value }
   },
-  requestFor: (_memory, { f, value }) => ({ type: f === 'cancel' ? 'cancel' : 'book', traveller: value as string }),
+  requestFor: (_memory, { f, value }) => ({ type: f === 'cancel' ? 'cancel' : 'book', traveler: value as string }),
   chooseNode: ({ nodeIndex }, members) => members[nodeIndex]!,
   // A booking that is never canceled would make every later saga fail.
   completeOrRetry: (_memory, { f }, outcome) => (f === 'cancel' && outcome.type === 'unknown' ? 'again' : outcome),
@@ -106,7 +106,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         title: 'Compensation',
         caption:
           'The flight and hotel are already committed and cannot be rolled back. Instead, each service runs a compensating transaction that cancels its booking.',
-        when: { emits: 'returned' },
+        when: { emits: 'compensated' },
         count: 2,
       },
     ],
@@ -135,7 +135,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         title: 'Timeout',
         caption:
           'After three timeouts, the orchestrator aborts the saga. The hotel step may have committed, so it needs compensation too.',
-        when: { node: hotel, receives: 'giveBack' },
+        when: { node: hotel, receives: 'compensate' },
         isOpening: true,
       },
       {
@@ -172,7 +172,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         title: 'Early compensation',
         caption:
           'The car step times out, and its compensation reaches {n4} before the booking does. {n4} has nothing to undo but records that this saga was aborted.',
-        when: { node: car, receives: 'giveBack' },
+        when: { node: car, receives: 'compensate' },
       },
       {
         name: 'booking-late',
@@ -198,7 +198,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         title: 'Step fails',
         caption:
           '{n4} rejects the last step because Tom has the car. By now, Lena’s flight and hotel have already committed.',
-        when: { node: car, receives: 'book', fields: { traveller: 'Lena' } },
+        when: { node: car, receives: 'book', fields: { traveler: 'Lena' } },
       },
       {
         name: 'undone',
@@ -273,7 +273,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         title: 'Compensation',
         caption:
           'The car step fails, and the failure travels back along the chain, with each service compensating for its own step. No single node knows how far the saga has progressed.',
-        when: { node: flight, emits: 'returned' },
+        when: { node: flight, emits: 'compensated' },
         isOpening: true,
       },
     ],
@@ -286,6 +286,6 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
     network: { everywhere: { ...healthyNetwork.everywhere, lossPerMille: 50 } },
     durationMs: 5_000,
     options: { timeoutMs: 100 },
-    workload: travellers,
+    workload: travelers,
   },
 ]

@@ -41,7 +41,7 @@ const mutants: readonly Mutant<SearchOptions, SearchDecisions>[] = [
     decisions: { keysToAnnounce: () => [] },
   },
   {
-    name: 'keepsNeighbours',
+    name: 'keepsNeighbors',
     title: 'Stale neighbors',
     description: 'A peer keeps neighbors that have left the network.',
     breaks: 'dead-neighbors-removed',
@@ -115,7 +115,7 @@ export default defineLab({
     searchId: 'query ID',
     hopsLeft: 'TTL',
     // Timers, requests and events
-    askNeighbours: 'index timeout',
+    indexTimeout: 'index timeout',
     giveUp: 'search timeout',
     gaveUp: 'search failed',
     // State of a node
@@ -130,7 +130,7 @@ export default defineLab({
     'method.random-walks': 'random walks',
     'method.central-index': 'central index',
     walkerCount: 'walkers',
-    neighbourCount: 'minimum neighbors',
+    neighborCount: 'minimum neighbors',
     indexTimeoutMs: 'index timeout (ms)',
     searchMs: 'search timeout (ms)',
     hopLimit: 'hop limit (TTL)',

@@ -34,7 +34,7 @@ const schema = {
     /** Adds a neighbor if we have too few and announces our keys again. */
     refresh: {},
     /** The index has not produced a result, so fall back on flooding. */
-    askNeighbours: { searchId: uint },
+    indexTimeout: { searchId: uint },
     giveUp: { searchId: uint },
   },
   /** A value stays on the peer that received the `put`. */
@@ -64,7 +64,7 @@ const options = protocolOptions({
   /** The paper uses 16 to 64. */
   walkerCount: [intBetween(1, 64), 3],
   /** The minimum number of neighbors. Incoming connections can add more. */
-  neighbourCount: [intBetween(1, 16), 2],
+  neighborCount: [intBetween(1, 16), 2],
   refreshMs: [intBetween(1, 3_600_000), 500],
   searchMs: [intBetween(1, 60_000), 1_000],
   /** How long to wait for the index before flooding. */
@@ -158,7 +158,7 @@ export const search = defineProtocol({
   onTimer: {
     refresh,
 
-    askNeighbours(node, { searchId }, ctx) {
+    indexTimeout(node, { searchId }, ctx) {
       const search = node.searches.get(searchId)
       if (search !== undefined) askNeighbors(node, queryFor(search.key, searchId, ctx), ctx.self, ctx)
     },
@@ -191,7 +191,7 @@ export const search = defineProtocol({
       ctx.decisions.setDeadline(ctx, searchId, ctx.options.searchMs)
       const query = queryFor(key, searchId, ctx)
       if (ctx.options.method === 'central-index') {
-        ctx.setTimer({ type: 'askNeighbours', searchId }, ctx.options.indexTimeoutMs)
+        ctx.setTimer({ type: 'indexTimeout', searchId }, ctx.options.indexTimeoutMs)
         const server = indexServer([ctx.self, ...ctx.peers])
         if (server !== ctx.self) return ctx.send(server, { ...query, type: 'query' })
       }
@@ -203,7 +203,7 @@ export const search = defineProtocol({
 
 function refresh(node: SearchNode, _timer: object, ctx: SearchContext): void {
   ctx.setTimer({ type: 'refresh' }, ctx.options.refreshMs)
-  if (node.neighbors.size < Math.min(ctx.options.neighbourCount, ctx.peers.length)) {
+  if (node.neighbors.size < Math.min(ctx.options.neighborCount, ctx.peers.length)) {
     const peer = ctx.random.pick(ctx.peers)
     node.neighbors.add(peer)
     ctx.send(peer, { type: 'connect' })

@@ -22,13 +22,13 @@ import { drawTables, observeQuery, type Query, tableNames } from './table-diagra
 /** The diagram's text, including display names that other views share. */
 export const names: DisplayNames = {
   addServer: 'Add a server',
-  photos: 'keys',
+  keys: 'keys',
   onePhoto: '1 key',
   photoCount: '{count} keys',
   ofMove: 'of {count} move',
   onRing: 'keys move on the ring',
   byRemainder: 'would move with hash mod N',
-  photoVersion: '{photo}: version {version}',
+  photoVersion: '{key}: version {version}',
   outOfReach: 'unavailable',
   lost: 'lost',
   askedFor: 'shards queried',
@@ -82,23 +82,23 @@ export const diagram: ProtocolDiagram<Sharding, ShardingNode, Memory> = {
     memory.query = observeQuery(memory.query, event)
     memory.withoutDisk.delete(event.node)
     const { node, input, effects } = event
-    if (input.type === 'request' && input.request.type === 'browse') {
+    if (input.type === 'request' && input.request.type === 'rangeQuery') {
       memory.asked.clear()
       memory.browsed = [input.request.first, input.request.last]
     }
-    if (input.type === 'request' && input.request.type === 'upload' && memory.moved.has(input.request.photo))
-      memory.updated = input.request.photo
+    if (input.type === 'request' && input.request.type === 'upload' && memory.moved.has(input.request.key))
+      memory.updated = input.request.key
     for (const effect of effects) {
       if (effect.type !== 'send') continue
       const { message } = effect
       if (message.type === 'listPart') memory.asked.add(effect.to)
       if (input.type === 'peers' && message.type === 'store')
-        for (const photo of message.photos.keys()) memory.moved.add(photo)
-      if (input.type === 'message' && input.message.type === 'show' && message.type === 'showReply' && message.response)
-        count(memory, node, input.message.photo)
+        for (const key of message.keys.keys()) memory.moved.add(key)
+      if (input.type === 'message' && input.message.type === 'get' && message.type === 'getReply' && message.response)
+        count(memory, node, input.message.key)
     }
-    if (input.type === 'request' && input.request.type === 'look' && effects.some(({ type }) => type === 'respond'))
-      count(memory, node, input.request.photo)
+    if (input.type === 'request' && input.request.type === 'read' && effects.some(({ type }) => type === 'respond'))
+      count(memory, node, input.request.key)
   },
 
   draw(moment) {
@@ -110,12 +110,12 @@ export const diagram: ProtocolDiagram<Sharding, ShardingNode, Memory> = {
     /** There are only four hues, so the next four servers reuse them as outlines. */
     const fillOf = (member: PeerId) => (Math.floor(members.indexOf(member) / hues.length) % 2 === 0 ? 'full' : 'light')
     const photosOf = ({ id, state }: NodeMoment<ShardingNode>) =>
-      [...(state?.saved.photos.keys() ?? [])].map(photo => [photo, id] as const)
+      [...(state?.saved.keys.keys() ?? [])].map(key => [key, id] as const)
     const holders = new Map(nodes.flatMap(photosOf))
     const reachable = new Map(nodes.filter(({ status }) => status !== 'down').flatMap(photosOf))
     /** A migrating key is counted only once. */
     const photoCountOf = ({ id, state }: NodeMoment<ShardingNode>): number =>
-      copies === 1 ? [...holders.values()].filter(holder => holder === id).length : (state?.saved.photos.size ?? 0)
+      copies === 1 ? [...holders.values()].filter(holder => holder === id).length : (state?.saved.keys.size ?? 0)
     const latest = memory.joined.at(-1)
     const before = members.filter(member => member !== latest)
     // Servers learn of a join one by one within the same instant, so we also count the keys that are about to move.
@@ -123,17 +123,16 @@ export const diagram: ProtocolDiagram<Sharding, ShardingNode, Memory> = {
       ({ status, state }) => status === 'up' && latest && state?.members.includes(latest) === false,
     )
     const moved = new Set([...memory.moved, ...withNewOwner(new Map(unaware.flatMap(photosOf)).keys(), partitioning)])
-    const total = [...memory.shown.values()].flatMap(photos => [...photos.values()])
+    const total = [...memory.shown.values()].flatMap(keys => [...keys.values()])
     const isWorkShown = total.length > 0 && moved.size === 0
     const isCompared = partitioning === 'ring' && moved.size > 0 && memory.updated === null
 
     return {
       node(moment) {
-        const { updated: photo } = memory
-        const version = moment.state?.saved.photos.get(photo ?? '')
+        const { updated: key } = memory
+        const version = moment.state?.saved.keys.get(key ?? '')
         const look = { hue: hueOf(moment.id), fill: fillOf(moment.id) } as const
-        if (photo !== null && version !== undefined)
-          return { ...look, caption: text('photoVersion', { photo, version }) }
+        if (key !== null && version !== undefined) return { ...look, caption: text('photoVersion', { key, version }) }
         const count = photoCountOf(moment)
         return { ...look, caption: text(count === 1 ? 'onePhoto' : 'photoCount', { count }) }
       },
@@ -160,16 +159,14 @@ export const diagram: ProtocolDiagram<Sharding, ShardingNode, Memory> = {
       }
     }
 
-    function withNewOwner(photos: Iterable<string>, partitioning: ShardingOptions['partitioning']): readonly string[] {
+    function withNewOwner(keys: Iterable<string>, partitioning: ShardingOptions['partitioning']): readonly string[] {
       const ownersOf = partitionerOf({ partitioning, virtualNodes, copies })
-      return [...photos].filter(photo =>
-        ownersOf(photo, members).some(owner => !ownersOf(photo, before).includes(owner)),
-      )
+      return [...keys].filter(key => ownersOf(key, members).some(owner => !ownersOf(key, before).includes(owner)))
     }
 
-    function isBrowsed(photo: string): boolean {
+    function isBrowsed(key: string): boolean {
       const [first, last] = memory.browsed ?? ['', '']
-      return photo >= first && photo <= last
+      return key >= first && key <= last
     }
 
     function ring(signs: readonly DiagramNode[]): RingPart {
@@ -188,11 +185,11 @@ export const diagram: ProtocolDiagram<Sharding, ShardingNode, Memory> = {
         // Sorted independently of their holders, because the order determines each dot's distance from the ring.
         keys: [...holders]
           .sort(([left], [right]) => positionOf(left) - positionOf(right))
-          .map(([photo, holder]) => ({
-            position: positionOf(photo),
+          .map(([key, holder]) => ({
+            position: positionOf(key),
             holder,
-            ...(reachable.has(photo) && { hue: hueOf(holder), fill: fillOf(holder) }),
-            isChanged: moved.has(photo) || isBrowsed(photo),
+            ...(reachable.has(key) && { hue: hueOf(holder), fill: fillOf(holder) }),
+            isChanged: moved.has(key) || isBrowsed(key),
           })),
         metric: metric(),
       }
@@ -201,13 +198,13 @@ export const diagram: ProtocolDiagram<Sharding, ShardingNode, Memory> = {
     function metric(): NonNullable<RingPart['metric']> {
       const { asked, withoutDisk } = memory
       const kept = new Map(nodes.filter(({ id }) => !withoutDisk.has(id)).flatMap(photosOf))
-      const lost = [...new Set([...moved, ...holders.keys()])].filter(photo => !kept.has(photo))
+      const lost = [...new Set([...moved, ...holders.keys()])].filter(key => !kept.has(key))
       if (lost.length > 0) return { value: `${lost.length}`, text: text('lost') }
       if (reachable.size < holders.size) return { value: `${holders.size - reachable.size}`, text: text('outOfReach') }
       if (asked.size > 0) return { value: `${asked.size}`, text: text('askedFor') }
       if (moved.size > 0 && partitioning !== 'ring')
         return { value: `${moved.size}`, text: text('ofMove', { count: holders.size }) }
-      return { value: `${holders.size}`, text: text('photos') }
+      return { value: `${holders.size}`, text: text('keys') }
     }
 
     function work(): WeightedVotesPart {
@@ -226,9 +223,9 @@ export const diagram: ProtocolDiagram<Sharding, ShardingNode, Memory> = {
             header: member,
             votes: [
               { weight: others, text: `${others}`, hue: hueOf(member) },
-              ...popular.map(([photo, times]) => ({
+              ...popular.map(([key, times]) => ({
                 weight: times,
-                text: `${photo}: ${times}`,
+                text: `${key}: ${times}`,
                 hue: hueOf(member),
                 status: 'pending' as const,
               })),
@@ -245,7 +242,7 @@ function haveRoomForSigns(positions: readonly number[]): boolean {
   return inOrder.every((position, index) => (inOrder[index + 1] ?? inOrder[0]! + ringSize) - position >= signLength)
 }
 
-function count({ shown }: Memory, node: PeerId, photo: string): void {
-  const photos = shown.get(node) ?? new Map<string, number>()
-  shown.set(node, photos.set(photo, (photos.get(photo) ?? 0) + 1))
+function count({ shown }: Memory, node: PeerId, key: string): void {
+  const keys = shown.get(node) ?? new Map<string, number>()
+  shown.set(node, keys.set(key, (keys.get(key) ?? 0) + 1))
 }

@@ -15,7 +15,7 @@ const keys = ['', ' 2', ' 3', ' 4'].flatMap(suffix =>
 
 /** Keys that no shard has yet, for as long as there are any. */
 function nextBatch(nodes: ReadonlyMap<PeerId, ShardingNode>): readonly string[] {
-  const isNew = (key: string) => [...nodes.values()].every(({ saved }) => !saved.photos.has(key))
+  const isNew = (key: string) => [...nodes.values()].every(({ saved }) => !saved.keys.has(key))
   return [...keys.filter(isNew), ...keys].slice(0, batchSize)
 }
 
@@ -25,53 +25,53 @@ const keyValueActions: readonly MainAction<ShardingNode, ShardingOptions>[] = [
     precededBy: ({ id, nodes }) =>
       nextBatch(nodes)
         .slice(1)
-        .map(photo => ({ node: id, request: { type: 'upload', photo, version: 1 } })),
+        .map(key => ({ node: id, request: { type: 'upload', key, version: 1 } })),
     request: 'upload',
-    values: ({ nodes }) => ({ photo: nextBatch(nodes)[0], version: 1 }),
-    describeResponse: (_response, { photo }) => ({
-      sentence: msg('The last key, {photo}, has reached its shard.', { photo }),
+    values: ({ nodes }) => ({ key: nextBatch(nodes)[0], version: 1 }),
+    describeResponse: (_response, { key }) => ({
+      sentence: msg('The last key, {key}, has reached its shard.', { key }),
     }),
   },
   {
     label: msg('Run a range query'),
-    request: 'browse',
+    request: 'rangeQuery',
     values: () => ({ first: 'A', last: 'Cz' }),
-    describeResponse: ({ photos, askedCount }) => ({
+    describeResponse: ({ keys, askedCount }) => ({
       sentence: msg('Keys from A to C: {count}. Other shards queried: {askedCount}.', {
-        count: photos.length,
+        count: keys.length,
         askedCount,
       }),
     }),
   },
-  { label: msg('Crash a shard'), target: ({ saved }) => saved.photos.size, fault: 'crash', isToggle: true },
+  { label: msg('Crash a shard'), target: ({ saved }) => saved.keys.size, fault: 'crash', isToggle: true },
 ]
 
 const users = ['Ana', 'Lena', 'Mia']
 
 const latestVersionOf = (key: string, nodes: ReadonlyMap<PeerId, ShardingNode>): number =>
-  Math.max(0, ...[...nodes.values()].map(({ saved }) => saved.photos.get(key) ?? 0))
+  Math.max(0, ...[...nodes.values()].map(({ saved }) => saved.keys.get(key) ?? 0))
 
 /** The users take turns, and each new photo is dated one day later. */
-function nextPhoto(nodes: ReadonlyMap<PeerId, ShardingNode>): { readonly user: string; readonly photo: string } {
-  const { size } = new Set([...nodes.values()].flatMap(({ saved }) => [...saved.photos.keys()].filter(isPhotoRow)))
+function nextPhoto(nodes: ReadonlyMap<PeerId, ShardingNode>): { readonly user: string; readonly key: string } {
+  const { size } = new Set([...nodes.values()].flatMap(({ saved }) => [...saved.keys.keys()].filter(isPhotoRow)))
   const user = users[size % users.length]!
-  return { user, photo: `${user}/07-${String(1 + (size % 31)).padStart(2, '0')}` }
+  return { user, key: `${user}/07-${String(1 + (size % 31)).padStart(2, '0')}` }
 }
 
 const addPhoto = {
   label: msg('Add a photo'),
   request: 'upload',
-  values: ({ nodes }) => ({ photo: nextPhoto(nodes).photo, version: 1 }),
-  describeResponse: (_response, { photo }) => ({ sentence: msg('Photo {photo} has reached its shard.', { photo }) }),
+  values: ({ nodes }) => ({ key: nextPhoto(nodes).key, version: 1 }),
+  describeResponse: (_response, { key }) => ({ sentence: msg('Photo {key} has reached its shard.', { key }) }),
 } satisfies MainAction<ShardingNode, ShardingOptions>
 
 const rangeQuery = {
-  request: 'browse',
+  request: 'rangeQuery',
   // The emptiest shard is the least likely to answer from its own rows, which would hide the query's cost.
-  target: ({ saved }) => -saved.photos.size,
-  describeResponse: ({ photos, askedCount }) => ({
+  target: ({ saved }) => -saved.keys.size,
+  describeResponse: ({ keys, askedCount }) => ({
     sentence: msg('Photos found: {count}. Other shards queried: {askedCount}.', {
-      count: photos.filter(isPhotoRow).length,
+      count: keys.filter(isPhotoRow).length,
       askedCount,
     }),
   }),
@@ -88,9 +88,7 @@ const joinActions: readonly MainAction<ShardingNode, ShardingOptions>[] = [
     ...addPhoto,
     precededBy({ id, nodes }) {
       const { user } = nextPhoto(nodes)
-      return latestVersionOf(user, nodes) > 0
-        ? []
-        : [{ node: id, request: { type: 'upload', photo: user, version: 1 } }]
+      return latestVersionOf(user, nodes) > 0 ? [] : [{ node: id, request: { type: 'upload', key: user, version: 1 } }]
     },
   },
   {
@@ -104,9 +102,9 @@ const joinActions: readonly MainAction<ShardingNode, ShardingOptions>[] = [
   {
     label: msg('Update a profile'),
     request: 'upload',
-    values: ({ nodes }) => ({ photo: 'Lena', version: latestVersionOf('Lena', nodes) + 1 }),
-    describeResponse: (_response, { photo, version }) => ({
-      sentence: msg('{photo}’s profile is now at version {version}.', { photo, version }),
+    values: ({ nodes }) => ({ key: 'Lena', version: latestVersionOf('Lena', nodes) + 1 }),
+    describeResponse: (_response, { key, version }) => ({
+      sentence: msg('{key}’s profile is now at version {version}.', { key, version }),
     }),
   },
 ]

@@ -28,9 +28,9 @@ const { safetyAfterStep, liveness, reachability, reachabilityAfterStep } = prope
   ShardingOptions
 >()
 
-type ReadResponse = { readonly server?: PeerId | null; readonly version?: number; readonly photos?: readonly string[] }
+type ReadResponse = { readonly server?: PeerId | null; readonly version?: number; readonly keys?: readonly string[] }
 
-type Upload = { readonly photo: string; readonly version: number }
+type Upload = { readonly key: string; readonly version: number }
 
 interface Uploads {
   readonly open: Map<RequestId, Upload>
@@ -51,8 +51,8 @@ export const properties = [
       const { saved, expected } = memory
       if (input.type === 'request') {
         const { request, requestId } = input
-        if (request.type === 'look' && saved.has(request.photo)) expected.set(requestId, [request.photo])
-        if (request.type === 'browse')
+        if (request.type === 'read' && saved.has(request.key)) expected.set(requestId, [request.key])
+        if (request.type === 'rangeQuery')
           expected.set(
             requestId,
             [...saved.keys()].filter(key => isBetween(key, request)),
@@ -67,7 +67,7 @@ export const properties = [
         const response = effect.response as ReadResponse
         if (response.server === null)
           return msg('key {looked} was acknowledged, but a read did not find it', { looked: String(keys[0]) })
-        const missing = keys.find(key => response.photos?.includes(key) === false)
+        const missing = keys.find(key => response.keys?.includes(key) === false)
         if (missing !== undefined)
           return msg('key {missing} was acknowledged, but {peer}’s range query omitted it', { missing, peer })
       }
@@ -86,20 +86,19 @@ export const properties = [
         const members = cluster.members.toSorted(compareMembers)
         const ownersOf = partitionerOf(options)
         const running = cluster.livenessCore.map(peer => [peer, cluster.node(peer)!] as const)
-        const lost = [...uploaded.keys()].find(key => running.every(([, { saved }]) => !saved.photos.has(key)))
+        const lost = [...uploaded.keys()].find(key => running.every(([, { saved }]) => !saved.keys.has(key)))
         if (lost !== undefined && isFullyConnected(cluster))
           return msg('key {lost} was acknowledged and then lost', { lost })
         for (const [peer, { saved }] of running) {
-          for (const key of saved.photos.keys()) {
+          for (const key of saved.keys.keys()) {
             const owners = ownersOf(key, members)
-            const missing = running.find(([other, node]) => owners.includes(other) && !node.saved.photos.has(key))
-            if (missing !== undefined)
-              return msg('{missing} never received key {photo}', { missing: missing[0], photo: key })
+            const missing = running.find(([other, node]) => owners.includes(other) && !node.saved.keys.has(key))
+            if (missing !== undefined) return msg('{missing} never received key {key}', { missing: missing[0], key })
             const areAllRunning = owners.every(owner => cluster.livenessCore.includes(owner))
             if (areAllRunning && !owners.includes(peer))
-              return msg('{peer} kept key {photo}, which belongs to {owners}', {
+              return msg('{peer} kept key {key}, which belongs to {owners}', {
                 peer,
-                photo: key,
+                key,
                 owners: String(owners[0]),
               })
           }
@@ -152,19 +151,19 @@ export const properties = [
       const versionAt = (server: PeerId, key: string) => received.get(server)?.get(key) ?? 0
       if (!received.has(peer)) received.set(peer, new Map())
       if (input.type === 'start' || effects.some(({ type }) => type === 'save'))
-        for (const [key, version] of node.saved.photos)
+        for (const [key, version] of node.saved.keys)
           if (version > versionAt(peer, key)) received.get(peer)!.set(key, version)
       const acknowledged = observeUploads(memory, step)
       // A denormalized write also waits for its copies, so the row may have gained an owner since it was stored.
       noteRequest(memory.memberCounts, input, 'upload', () => node.members.length)
       const hasGrown = takeSettled(memory.memberCounts, effects).some(([count]) => count < node.members.length)
       if (options.layout === 'denormalized' && hasGrown) return true
-      for (const { photo: key, version } of acknowledged) {
+      for (const { key, version } of acknowledged) {
         const missing = partitionerOf(options)(key, node.members).find(owner => versionAt(owner, key) < version)
         if (missing !== undefined)
-          return msg('version {version} of key {photo} was acknowledged before it reached {missing}', {
+          return msg('version {version} of key {key} was acknowledged before it reached {missing}', {
             version,
-            photo: key,
+            key,
             missing,
           })
       }
@@ -181,17 +180,17 @@ export const properties = [
     check({ uploaded, open }, { peer, node, input, effects }) {
       const add = (key: string, version: number) => uploaded.set(key, [...(uploaded.get(key) ?? []), version])
       // A write can reach the disk even if the server crashes before finishing the step.
-      if (input.type === 'start') for (const [key, version] of node.saved.photos) add(key, version)
-      if (input.type === 'request' && input.request.type === 'upload') add(input.request.photo, input.request.version)
+      if (input.type === 'start') for (const [key, version] of node.saved.keys) add(key, version)
+      if (input.type === 'request' && input.request.type === 'upload') add(input.request.key, input.request.version)
       else if (input.type === 'request') open.set(input.requestId, input.request)
       for (const [request, outcome] of takeSettled(open, effects)) {
-        if (outcome.type !== 'respond') continue
-        const { server = null, version, photos: keys = [] } = outcome.response as ReadResponse
-        const shown = request.type === 'look' && server !== null ? [request.photo] : keys
+        if (outcome.type !== 'respond' || request.type === 'join') continue
+        const { server = null, version, keys = [] } = outcome.response as ReadResponse
+        const shown = request.type === 'read' && server !== null ? [request.key] : keys
         const invented = shown.find(key => !uploaded.get(key)?.some(one => one === (version ?? one)))
         if (invented !== undefined)
           return msg('{peer} returned a version of key {invented} that was never written', { peer, invented })
-        const unwanted = keys.find(key => request.type === 'browse' && !isBetween(key, request))
+        const unwanted = keys.find(key => request.type === 'rangeQuery' && !isBetween(key, request))
         if (unwanted !== undefined)
           return msg('{peer} returned key {unwanted}, which was outside the range', { peer, unwanted })
       }
@@ -209,12 +208,12 @@ export const properties = [
     check({ saved }, cluster) {
       if (!isFullyConnected(cluster)) return true // The update may be on an unreachable server.
       for (const peer of cluster.members)
-        for (const [key, version] of cluster.node(peer)!.saved.photos)
+        for (const [key, version] of cluster.node(peer)!.saved.keys)
           if (version < (saved.get(key) ?? 0))
-            return msg('{peer} kept version {version} of key {photo} after version {saved} was acknowledged', {
+            return msg('{peer} kept version {version} of key {key} after version {saved} was acknowledged', {
               peer,
               version,
-              photo: key,
+              key,
               saved: String(saved.get(key)),
             })
       return true
@@ -229,8 +228,8 @@ export const properties = [
       if (event.type !== 'fault' || event.fault.type !== 'crash') return false
       const { node: crashed } = event.fault
       const others = cluster.members.filter(peer => peer !== crashed).map(peer => cluster.node(peer))
-      const keys = [...(cluster.node(crashed)?.saved.photos.keys() ?? [])]
-      return keys.some(key => !others.some(node => node?.saved.photos.has(key)))
+      const keys = [...(cluster.node(crashed)?.saved.keys.keys() ?? [])]
+      return keys.some(key => !others.some(node => node?.saved.keys.has(key)))
     },
   }),
 ]
@@ -251,7 +250,7 @@ export function observeUploads(
 ): readonly Upload[] {
   noteRequest(open, input, 'upload', request => request)
   const confirmed = takeSettled(open, effects).flatMap(([upload, { type }]) => (type === 'respond' ? [upload] : []))
-  for (const { photo: key, version } of confirmed) saved.set(key, Math.max(version, saved.get(key) ?? 0))
+  for (const { key, version } of confirmed) saved.set(key, Math.max(version, saved.get(key) ?? 0))
   return confirmed
 }
 

@@ -44,13 +44,13 @@ interface RangeQuery {
   askedCount: number
   /** The number of outstanding replies. */
   left: number
-  photos: readonly string[]
+  keys: readonly string[]
   readonly joined: Map<string, number>
 }
 
 /** The client request that each call is serving. */
 interface Operations {
-  readonly show: {
+  readonly get: {
     readonly requestId: RequestId
     readonly others: readonly PeerId[]
     readonly isSilent: boolean
@@ -59,11 +59,11 @@ interface Operations {
 }
 /** One server's answer to a scan. */
 interface Part {
-  readonly photos: readonly string[]
+  readonly keys: readonly string[]
   readonly joined: ReadonlyMap<string, number>
   readonly isMoving: boolean
 }
-type Search = { readonly photo: string; readonly memberCount: number }
+type Search = { readonly key: string; readonly memberCount: number }
 type Range = { readonly first: string; readonly last: string; readonly isJoin: boolean; readonly memberCount: number }
 
 type ShardingContext = CallContext<
@@ -81,39 +81,39 @@ export const sharding = defineProtocol({
   internalOptions: options => ({ ownersOf: partitionerOf(options) }),
   callTimeoutMs: options => options.timeoutMs,
 
-  start(ctx: ShardingContext, saved = { photos: new Map() }): ShardingNode {
+  start(ctx: ShardingContext, saved = { keys: new Map() }): ShardingNode {
     const members = membersOf(ctx.self, ctx.peers)
     const requests = { uploads: new Map(), browsing: new Map(), operations: new Map() }
     const settledCount = ctx.initialMembers.length
     const node = { saved, members, missingCopies: new Map(), ...requests, settledCount, cache: new Map() }
-    copyToOwners(node, [...saved.photos.keys()], [], ctx)
+    copyToOwners(node, [...saved.keys.keys()], [], ctx)
     return node
   },
 
   onPeers(node, peers, ctx) {
     const before = node.members
     node.members = membersOf(ctx.self, peers)
-    copyToOwners(node, [...node.saved.photos.keys()], before, ctx)
+    copyToOwners(node, [...node.saved.keys.keys()], before, ctx)
   },
 
   onRequest: {
     upload(node, request, requestId, ctx) {
       if (ctx.options.layout === 'denormalized') begin(node, { ...request, type: 'upload' }, requestId, ctx)
-      else write(node, request.photo, request.version, requestId, ctx)
+      else write(node, request.key, request.version, requestId, ctx)
     },
-    look: (node, { photo: key }, requestId, ctx) => read(node, key, requestId, ctx),
-    browse: (node, { first, last }, requestId, ctx) => scan(node, { first, last, isJoin: false }, requestId, ctx),
+    read: (node, { key }, requestId, ctx) => read(node, key, requestId, ctx),
+    rangeQuery: (node, { first, last }, requestId, ctx) => scan(node, { first, last, isJoin: false }, requestId, ctx),
     join: (node, { first, last }, requestId, ctx) => begin(node, { type: 'join', first, last }, requestId, ctx),
   },
 
   onCall: {
-    store(node, { photos: keys, memberCount }, caller, ctx) {
+    store(node, { keys, memberCount }, caller, ctx) {
       const added = isCurrent(memberCount, node, ctx) ? keep(node, keys, ctx) : null
       if (ctx.decisions.isAcknowledged(added)) ctx.reply(caller, undefined)
       if (added !== null) copyToOwners(node, added, [], ctx) // We are now responsible for the other owners' copies.
     },
 
-    show(node, { photo: key, memberCount }, caller, ctx) {
+    get(node, { key, memberCount }, caller, ctx) {
       const version = versionOf(node, key)
       if (version > 0 || isCurrent(memberCount, node, ctx)) ctx.reply(caller, version)
     },
@@ -124,7 +124,7 @@ export const sharding = defineProtocol({
   },
 
   onReply: {
-    store(node, response, { peer, request: { photos: keys, memberCount } }, ctx) {
+    store(node, response, { peer, request: { keys, memberCount } }, ctx) {
       const isNeeded = (key: string) =>
         node.missingCopies.get(key)?.has(peer) === true && ctx.options.ownersOf(key, node.members).includes(peer)
       const isConfirmed = (key: string) =>
@@ -143,22 +143,17 @@ export const sharding = defineProtocol({
       finishCopies(node, arrived, ctx)
     },
 
-    show(node, version, { peer, request, operation }, ctx) {
-      const { photo: key } = request
+    get(node, version, { peer, request, operation }, ctx) {
+      const { key } = request
       if (ctx.decisions.isCacheable(version)) cache(node, key, version ?? 0, ctx)
       const localVersion = versionOf(node, key)
       if (!version && ctx.decisions.hasArrivedHere(localVersion))
-        return finish(
-          node,
-          operation.requestId,
-          { type: 'found', photo: key, server: ctx.self, version: localVersion },
-          ctx,
-        )
+        return finish(node, operation.requestId, { type: 'found', key, server: ctx.self, version: localVersion }, ctx)
       if (!version)
         return askNext(node, request, { ...operation, isSilent: operation.isSilent || version === null }, ctx)
       if (!ctx.options.ownersOf(key, node.members).includes(peer))
-        ctx.emit({ type: 'foundElsewhere', photo: key, server: peer })
-      finish(node, operation.requestId, { type: 'found', photo: key, server: peer, version }, ctx)
+        ctx.emit({ type: 'foundElsewhere', key, server: peer })
+      finish(node, operation.requestId, { type: 'found', key, server: peer, version }, ctx)
     },
 
     listPart(node, part, { request, operation: requestId }, ctx) {
@@ -187,12 +182,12 @@ function read(node: ShardingNode, key: string, requestId: RequestId, ctx: Shardi
   if (cached !== undefined) cache(node, key, cached, ctx)
   const version = cached ?? versionOf(node, key)
   if (cached !== undefined || version > 0)
-    return finish(node, requestId, { type: 'found', photo: key, server: ctx.self, version }, ctx)
+    return finish(node, requestId, { type: 'found', key, server: ctx.self, version }, ctx)
   const owners = ctx.random.shuffle(ctx.options.ownersOf(key, node.members).filter(owner => owner !== ctx.self))
   const others = node.members.filter(peer => peer !== ctx.self && !owners.includes(peer))
   askNext(
     node,
-    { photo: key, memberCount: node.members.length },
+    { key, memberCount: node.members.length },
     { requestId, others: ctx.decisions.serversToAsk(owners, others), isSilent: false },
     ctx,
   )
@@ -201,7 +196,7 @@ function read(node: ShardingNode, key: string, requestId: RequestId, ctx: Shardi
 function scan(node: ShardingNode, range: Omit<Range, 'memberCount'>, requestId: RequestId, ctx: ShardingContext): void {
   const memberCount = node.members.length
   const isLastRound = node.settledCount === memberCount
-  node.browsing.set(requestId, { isLastRound, isMoving: false, askedCount: 0, left: 0, photos: [], joined: new Map() })
+  node.browsing.set(requestId, { isLastRound, isMoving: false, askedCount: 0, left: 0, keys: [], joined: new Map() })
   requestNames(node, { ...range, memberCount }, requestId, ctx)
 }
 
@@ -216,8 +211,8 @@ function finish(node: ShardingNode, requestId: RequestId, result: StepResult, ct
   } else if (result.type === 'failed') ctx.refuse(requestId, result.reason)
   else if (result.type === 'written') ctx.respond(requestId as RequestId<'upload'>, undefined)
   else if (result.type === 'found')
-    ctx.respond(requestId as RequestId<'look'>, { server: result.server, version: result.version })
-  else ctx.respond(requestId as RequestId<'browse'>, { photos: result.photos, askedCount: result.askedCount })
+    ctx.respond(requestId as RequestId<'read'>, { server: result.server, version: result.version })
+  else ctx.respond(requestId as RequestId<'rangeQuery'>, { keys: result.keys, askedCount: result.askedCount })
 }
 
 function begin(node: ShardingNode, request: Operation['request'], requestId: RequestId, ctx: ShardingContext): void {
@@ -235,8 +230,8 @@ function startRound(node: ShardingNode, operation: Operation, requestId: Request
 }
 
 function startStep(node: ShardingNode, step: Step, requestId: RequestId, ctx: ShardingContext): void {
-  if (step.type === 'write') write(node, step.photo, step.version, requestId, ctx)
-  else if (step.type === 'read') read(node, step.photo, requestId, ctx)
+  if (step.type === 'write') write(node, step.key, step.version, requestId, ctx)
+  else if (step.type === 'read') read(node, step.key, requestId, ctx)
   else scan(node, step.range, requestId, ctx)
 }
 
@@ -246,10 +241,10 @@ const isCurrent = (memberCount: number, node: ShardingNode, ctx: ShardingContext
 /** Stores newer versions and returns their keys, or null if there is no room. */
 function keep(node: ShardingNode, keys: ReadonlyMap<string, number>, ctx: ShardingContext): string[] | null {
   const added = [...keys].filter(([key, version]) => ctx.decisions.isReplaced(versionOf(node, key), version))
-  const all = new Map([...node.saved.photos, ...added])
+  const all = new Map([...node.saved.keys, ...added])
   if (all.size > ctx.options.capacity) return null
   for (const [key, version] of keys)
-    if (all.get(key)! > version) ctx.emit({ type: 'keepsNewer', photo: key, version: all.get(key)! })
+    if (all.get(key)! > version) ctx.emit({ type: 'keepsNewer', key, version: all.get(key)! })
   if (added.length > 0) save(node, all, ctx)
   return added.map(([key]) => key)
 }
@@ -289,20 +284,20 @@ function finishCopies(node: ShardingNode, keys: readonly string[], ctx: Sharding
     written.push(...(node.uploads.get(key) ?? []))
     node.uploads.delete(key)
   }
-  if (deleted.length > 0) save(node, new Map([...node.saved.photos].filter(([key]) => !deleted.includes(key))), ctx)
+  if (deleted.length > 0) save(node, new Map([...node.saved.keys].filter(([key]) => !deleted.includes(key))), ctx)
   for (const requestId of written) finish(node, requestId, { type: 'written' }, ctx)
 }
 
 function askNext(
   node: ShardingNode,
   search: Search,
-  { requestId, others, isSilent }: Operations['show'],
+  { requestId, others, isSilent }: Operations['get'],
   ctx: ShardingContext,
 ): void {
   const [next, ...rest] = others
-  if (next !== undefined) ctx.call(next, { ...search, type: 'show' }, { requestId, others: rest, isSilent })
+  if (next !== undefined) ctx.call(next, { ...search, type: 'get' }, { requestId, others: rest, isSilent })
   else if (ctx.decisions.isKnownToBeAbsent(isSilent, isCurrent(search.memberCount, node, ctx)))
-    finish(node, requestId, { type: 'found', photo: search.photo, server: null, version: 0 }, ctx)
+    finish(node, requestId, { type: 'found', key: search.key, server: null, version: 0 }, ctx)
   else finish(node, requestId, noAnswer, ctx)
 }
 
@@ -327,8 +322,8 @@ function finishRound(node: ShardingNode, range: Range, requestId: RequestId, ctx
   const browsing = node.browsing.get(requestId)!
   if (browsing.isLastRound) {
     node.browsing.delete(requestId)
-    const { photos: keys, joined, askedCount } = browsing
-    return finish(node, requestId, { type: 'scanned', photos: keys, joined, askedCount }, ctx)
+    const { keys, joined, askedCount } = browsing
+    return finish(node, requestId, { type: 'scanned', keys, joined, askedCount }, ctx)
   }
   if (!browsing.isMoving) node.settledCount = range.memberCount
   browsing.isLastRound = true
@@ -344,22 +339,22 @@ function serversWith(first: string, last: string, members: readonly PeerId[], ct
   return members.slice(from, to! + 1)
 }
 
-const versionOf = (node: ShardingNode, key: string): number => node.saved.photos.get(key) ?? 0
+const versionOf = (node: ShardingNode, key: string): number => node.saved.keys.get(key) ?? 0
 
 function save(node: ShardingNode, keys: ReadonlyMap<string, number>, ctx: ShardingContext): void {
-  node.saved = { photos: keys }
+  node.saved = { keys }
   ctx.save(node.saved)
 }
 
 function sendKeys(node: ShardingNode, to: PeerId, names: readonly string[], ctx: ShardingContext): void {
-  const keys = new Map([...node.saved.photos].filter(([key]) => names.includes(key)))
-  ctx.call(to, { type: 'store', photos: keys, memberCount: node.members.length })
+  const keys = new Map([...node.saved.keys].filter(([key]) => names.includes(key)))
+  ctx.call(to, { type: 'store', keys, memberCount: node.members.length })
 }
 
 const membersOf = (self: PeerId, peers: Iterable<PeerId>): readonly PeerId[] => [self, ...peers].sort(compareMembers)
 
 function partOf(node: ShardingNode, { first, last, isJoin }: Range, ctx: ShardingContext): Part {
-  const inRange = namesBetween(node.saved.photos.keys(), first, last)
+  const inRange = namesBetween(node.saved.keys.keys(), first, last)
   const keys = ctx.options.layout === 'denormalized' ? inRange.filter(key => !isCopy(key)) : inRange
   const joined = new Map<string, number>()
   for (const key of isJoin ? keys.filter(isPhotoRow) : []) {
@@ -367,11 +362,11 @@ function partOf(node: ShardingNode, { first, last, isJoin }: Range, ctx: Shardin
     const version = versionOf(node, copyKeyOf(key)) || versionOf(node, userOf(key))
     if (version > 0) joined.set(key, version)
   }
-  return { photos: keys, joined, isMoving: node.missingCopies.size > 0 }
+  return { keys, joined, isMoving: node.missingCopies.size > 0 }
 }
 
-function addPart(browsing: RangeQuery, { photos: keys, joined, isMoving }: Part): void {
-  browsing.photos = [...new Set([...browsing.photos, ...keys])].sort().slice(0, keysMax)
+function addPart(browsing: RangeQuery, { keys, joined, isMoving }: Part): void {
+  browsing.keys = [...new Set([...browsing.keys, ...keys])].sort().slice(0, keysMax)
   for (const [key, version] of joined) browsing.joined.set(key, Math.max(version, browsing.joined.get(key) ?? 0))
   browsing.isMoving ||= isMoving
 }

@@ -24,7 +24,7 @@ const hotKeyScenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         title: 'Hot spot',
         caption:
           'Key {Mia} has a single hash, so {node} serves every read for that key and becomes a hot spot. Hashing balances the number of keys, but not their popularity.',
-        when: { receives: 'show', fields: { photo: 'Mia' } },
+        when: { receives: 'get', fields: { key: 'Mia' } },
         count: 150,
         isOpening: true,
       },
@@ -44,7 +44,7 @@ const hotKeyScenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         title: 'Shared load',
         caption:
           'Each replica serves about a quarter of the reads for {Mia}. The cost is four times the storage, and every write must reach all four servers.',
-        when: { receives: 'look', fields: { photo: 'Mia' } },
+        when: { receives: 'read', fields: { key: 'Mia' } },
         count: 200,
         isOpening: true,
       },
@@ -64,7 +64,7 @@ const hotKeyScenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         title: 'Salted keys',
         caption:
           'The four salted keys hash to different positions, so several shards can share the load. The split is not guaranteed to be even: here, three of them land on {n3}.',
-        when: { receives: 'look' },
+        when: { receives: 'read' },
         count: 400,
         isOpening: true,
       },
@@ -84,7 +84,7 @@ const hotKeyScenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         title: 'Cache hits',
         caption:
           'Every server now answers reads for {Mia} itself. A cache finds hot keys automatically, but it can return stale data.',
-        when: { receives: 'look', fields: { photo: 'Mia' } },
+        when: { receives: 'read', fields: { key: 'Mia' } },
         count: 200,
         isOpening: true,
       },
@@ -94,15 +94,15 @@ const hotKeyScenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
 
 const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
 
-const upload = (photo: string, index: number): ScriptLine<Sharding> => ({
+const upload = (key: string, index: number): ScriptLine<Sharding> => ({
   atMs: 10 + 10 * index,
   node: [n1, n2, n3][index % 3]!,
-  request: { type: 'upload', photo, version: 1 },
+  request: { type: 'upload', key, version: 1 },
 })
-const lookAt = (photo: string, index: number): ScriptLine<Sharding> => ({
+const lookAt = (key: string, index: number): ScriptLine<Sharding> => ({
   atMs: 2_200 + 10 * index,
   node: n2,
-  request: { type: 'look', photo },
+  request: { type: 'read', key },
 })
 const album = { nodeCount: 3, durationMs: 3_000 } as const
 const aFourthJoins: readonly ScriptLine<Sharding>[] = [
@@ -113,7 +113,10 @@ const aFourthJoins: readonly ScriptLine<Sharding>[] = [
 const lettersOfTheAlphabet = {
   nodeCount: 4,
   durationMs: 3_000,
-  script: [...photoNames.map(upload), { atMs: 1_500, node: n1, request: { type: 'browse', first: 'M', last: 'Mz' } }],
+  script: [
+    ...photoNames.map(upload),
+    { atMs: 1_500, node: n1, request: { type: 'rangeQuery', first: 'M', last: 'Mz' } },
+  ],
 } as const satisfies Partial<Scenario<Sharding>>
 
 export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
@@ -259,7 +262,7 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
     script: [
       ...aFourthJoins,
       { atMs: 1_400, fault: { type: 'cut', from: n1, to: null } },
-      { atMs: 1_550, node: n2, request: { type: 'upload', photo: 'Mia', version: 2 } },
+      { atMs: 1_550, node: n2, request: { type: 'upload', key: 'Mia', version: 2 } },
       { atMs: 1_800, fault: { type: 'heal' } },
       lookAt('Mia', 0),
     ],
@@ -289,14 +292,14 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
     ...album,
     network: networkLatency(10, 10),
     options: { partitioning: 'ring', virtualNodes: 12 },
-    script: [...aFourthJoins, { atMs: 1_505, node: n4, request: { type: 'look', photo: 'Mia' } }],
+    script: [...aFourthJoins, { atMs: 1_505, node: n4, request: { type: 'read', key: 'Mia' } }],
     keyMoments: [
       {
         name: 'not-here-yet',
         title: 'Local miss',
         caption:
           '{n4} owns key {Mia}, but the key has not arrived from {n3} yet. Instead of reporting that the key does not exist, {n4} asks the other servers in turn.',
-        when: { node: n4, receives: 'look' },
+        when: { node: n4, receives: 'read' },
         isOpening: true,
       },
       {
@@ -304,7 +307,7 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         title: 'Second look',
         caption:
           'The key arrived during the search, and {n3} has deleted its copy. {n4} finds the key only by rechecking its own disk after each miss.',
-        when: { node: n4, receives: 'showReply' },
+        when: { node: n4, receives: 'getReply' },
       },
     ],
   },

@@ -14,13 +14,13 @@ import {
   uint,
 } from '../../protocol.ts'
 
-export const photo = textOf(40)
+export const key = textOf(40)
 export const keysMax = 200
-const photos = list(photo, keysMax)
+const keys = list(key, keysMax)
 
 /** The client chooses the version, and the highest one wins. */
 const version = intBetween(1, 1_000)
-const versions = mapOf(photo, version, keysMax)
+const versions = mapOf(key, version, keysMax)
 /** Zero means that the key was not found. */
 const foundVersion = intBetween(0, 1_000)
 
@@ -31,42 +31,42 @@ export const schema = {
   messages: {},
   calls: {
     /** Acknowledged once the keys are on disk. */
-    store: { request: { photos: versions, memberCount }, response: empty },
+    store: { request: { keys: versions, memberCount }, response: empty },
     /** Returns the server's version of the key. */
-    show: { request: { photo, memberCount }, response: foundVersion },
+    get: { request: { key, memberCount }, response: foundVersion },
     /**
      * Returns the server's keys in this range, and whether it is still handing off any key. For a join, it also returns
      * the profile version of each photo that it can join locally.
      */
     listPart: {
-      request: { first: photo, last: photo, isJoin: bool, memberCount },
-      response: record({ photos, joined: versions, isMoving: bool }),
+      request: { first: key, last: key, isJoin: bool, memberCount },
+      response: record({ keys, joined: versions, isMoving: bool }),
     },
   },
   timers: {},
   requests: {
     /** A write. It is acknowledged once every owner has this version or a newer one. */
-    upload: { request: { photo, version }, response: empty },
+    upload: { request: { key, version }, response: empty },
     /** A read. It returns the server that had the key, or null if the key does not exist. */
-    look: { request: { photo }, response: record({ server: nullable(peer), version: foundVersion }) },
+    read: { request: { key }, response: record({ server: nullable(peer), version: foundVersion }) },
     /** A range query. It returns the matching keys and the number of other servers queried. */
-    browse: { request: { first: photo, last: photo }, response: record({ photos, askedCount: uint }) },
+    rangeQuery: { request: { first: key, last: key }, response: record({ keys, askedCount: uint }) },
     /** Returns each photo in the range with the version of its user's profile. */
-    join: { request: { first: photo, last: photo }, response: mapOf(photo, foundVersion, keysMax) },
+    join: { request: { first: key, last: key }, response: mapOf(key, foundVersion, keysMax) },
   },
   events: {
     /** The server is sending keys to their owner. */
     moves: { count: uint, to: peer },
     /** A read found a migrating key on its previous owner. */
-    foundElsewhere: { photo, server: peer },
+    foundElsewhere: { key, server: peer },
     /** An older version arrived after this one, and was ignored. */
-    keepsNewer: { photo, version },
+    keepsNewer: { key, version },
     /** A join has finished. It had to look up `count` profiles that were not stored with their photos. */
     joined: { count: uint },
     /** A write has finished, after also updating `count` denormalized copies. */
-    updatedCopies: { photo, count: uint },
+    updatedCopies: { key, count: uint },
   },
-  durable: record({ photos: versions }),
+  durable: record({ keys: versions }),
 } as const satisfies ProtocolSchema
 
 export type Sharding = typeof schema

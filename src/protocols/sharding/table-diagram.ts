@@ -69,7 +69,7 @@ export function observeQuery(
       : latest
   if (query?.coordinator !== node || query.endMs !== null) return query
   for (const { to } of sent(effects, 'listPart')) query.scanned.add(to)
-  query.lookupCount += sent(effects, 'show').length
+  query.lookupCount += sent(effects, 'get').length
   if (effects.some(effect => 'requestId' in effect && effect.requestId === query.requestId)) {
     query.endMs = atMs
     query.copyCount = emitted(effects, 'updatedCopies')[0]?.count ?? 0
@@ -83,7 +83,7 @@ export function drawTables(
 ): MomentDiagram<ShardingNode> {
   const { nodes, text } = moment
   const rowsOf = ({ state }: NodeMoment<ShardingNode>) =>
-    [...(state?.saved.photos.keys() ?? [])].filter(key => !isCopy(key)).sort()
+    [...(state?.saved.keys.keys() ?? [])].filter(key => !isCopy(key)).sort()
   /** A partition key such as "Mia 05" is one of Mia's time buckets, and shares her color. */
   const nameOf = (key: string) => userOf(key).split(' ', 1)[0]!
   const names = [...new Set(nodes.flatMap(rowsOf).map(nameOf))].sort()
@@ -109,7 +109,7 @@ export function drawTables(
     // Inserts only fill the tables, as in a scenario's setup.
     if (request.type === 'upload' && request.version === 1) return []
     const latency = metric(Math.round((endMs ?? moment.atMs) - startMs), 'latency')
-    if (request.type === 'browse') return [metric(scanned.size, 'scanned'), latency]
+    if (request.type === 'rangeQuery') return [metric(scanned.size, 'scanned'), latency]
     if (request.type === 'join') return [metric(lookupCount, 'lookups'), latency]
     return request.type === 'upload' && endMs !== null ? [metric(1 + copyCount, 'rowsWritten'), latency] : [latency]
   }
@@ -123,7 +123,7 @@ export function drawTables(
         { header: signs[place]!, cells: rowsOf(node).map(key => cellOf(node, key)) },
       ]),
       messages: moment.messages.flatMap(({ body, ...message }) =>
-        body.type === 'listPart' || body.type === 'show' || body.type === 'store'
+        body.type === 'listPart' || body.type === 'get' || body.type === 'store'
           ? [{ ...message, text: text(body.type) }]
           : [],
       ),
@@ -133,8 +133,8 @@ export function drawTables(
   function cellOf({ status, state }: NodeMoment<ShardingNode>, key: string): DiagramCell {
     const user = userOf(key)
     const isProfile = key === user
-    const version = state!.saved.photos.get(isProfile ? key : copyKeyOf(key))
-    const latest = Math.max(...nodes.map(node => node.state?.saved.photos.get(user) ?? 0))
+    const version = state!.saved.keys.get(isProfile ? key : copyKeyOf(key))
+    const latest = Math.max(...nodes.map(node => node.state?.saved.keys.get(user) ?? 0))
     const date = isProfile ? text('profile') : key.slice(user.length + 1)
     const { request } = query ?? {}
     return {
@@ -142,7 +142,7 @@ export function drawTables(
       detail: date,
       hue: hueOf(user),
       status: status === 'down' ? 'unavailable' : (version ?? latest) < latest ? 'pending' : 'committed',
-      isChanged: request?.type === 'browse' && namesBetween([key], request.first, request.last).length > 0,
+      isChanged: request?.type === 'rangeQuery' && namesBetween([key], request.first, request.last).length > 0,
     }
   }
 

@@ -2,12 +2,12 @@
 
 import { accepts, type Context, type PeerId, type Request, type RequestId } from '../../protocol.ts'
 import type { ShardingDecisions } from './decision-functions.ts'
-import { photo as keySchema, type Sharding } from './schemas.ts'
+import { key as keySchema, type Sharding } from './schemas.ts'
 import { copyKeyOf, isPhotoRow, userOf } from './tables.ts'
 
 export type Step =
-  | { readonly type: 'write'; readonly photo: string; readonly version: number }
-  | { readonly type: 'read'; readonly photo: string }
+  | { readonly type: 'write'; readonly key: string; readonly version: number }
+  | { readonly type: 'read'; readonly key: string }
   | {
       readonly type: 'scan'
       readonly range: { readonly first: string; readonly last: string; readonly isJoin: boolean }
@@ -15,10 +15,10 @@ export type Step =
 
 export type StepResult =
   | { readonly type: 'written' }
-  | { readonly type: 'found'; readonly photo: string; readonly server: PeerId | null; readonly version: number }
+  | { readonly type: 'found'; readonly key: string; readonly server: PeerId | null; readonly version: number }
   | {
       readonly type: 'scanned'
-      readonly photos: readonly string[]
+      readonly keys: readonly string[]
       readonly joined: ReadonlyMap<string, number>
       readonly askedCount: number
     }
@@ -34,7 +34,7 @@ export interface Operation {
   left: number
   failure: string | null
   /** The photos that the scan found. */
-  photos: readonly string[]
+  keys: readonly string[]
   /** The profile version of each photo that its own shard could join. */
   joined: ReadonlyMap<string, number>
   /** The profile versions that had to be read separately, by user. */
@@ -47,7 +47,7 @@ export const newOperation = (request: Operation['request']): Operation => ({
   round: 0,
   left: 0,
   failure: null,
-  photos: [],
+  keys: [],
   joined: new Map(),
   profiles: new Map(),
   writtenCount: 0,
@@ -66,13 +66,13 @@ export function nextRound(operation: Operation, decisions: ShardingDecisions): r
 
 /** Each shard first joins what it can. A second round fetches the profiles that are still missing. */
 function joinRound(
-  { round, photos, joined }: Operation,
+  { round, keys, joined }: Operation,
   { first, last }: Join,
   decisions: ShardingDecisions,
 ): readonly Step[] {
   if (round === 1) return [{ type: 'scan', range: { first, last, isJoin: true } }]
-  const users = round === 2 ? decisions.profilesToFetch(photos.filter(photo => !joined.has(photo))) : []
-  return users.map(user => ({ type: 'read', photo: user }))
+  const users = round === 2 ? decisions.profilesToFetch(keys.filter(photo => !joined.has(photo))) : []
+  return users.map(user => ({ type: 'read', key: user }))
 }
 
 /**
@@ -80,45 +80,45 @@ function joinRound(
  * the other table is read, at least one of a concurrent new photo and profile update notices the other.
  */
 function writeRound(
-  { round, photos, profiles }: Operation,
-  { photo: key, version }: Upload,
+  { round, keys, profiles }: Operation,
+  { key, version }: Upload,
   decisions: ShardingDecisions,
 ): readonly Step[] {
   const user = userOf(key)
-  if (round === 1) return [{ type: 'write', photo: key, version }]
-  if (round === 2 && isPhotoRow(key)) return [{ type: 'read', photo: user }]
+  if (round === 1) return [{ type: 'write', key, version }]
+  if (round === 2 && isPhotoRow(key)) return [{ type: 'read', key: user }]
   // "0" is the character after "/".
   if (round === 2 && key === user && accepts(keySchema, `${user}/`))
     return [{ type: 'scan', range: { first: `${user}/`, last: `${user}0`, isJoin: false } }]
   if (round !== 3) return []
-  return key === user ? copiesOf(decisions.photosToUpdate(photos, user), version) : copiesOf([key], profiles.get(user)!)
+  return key === user ? copiesOf(decisions.photosToUpdate(keys, user), version) : copiesOf([key], profiles.get(user)!)
 }
 
 /** A photo gets no copy if its user has no profile or its key is too long. Joins then look the profile up. */
 const copiesOf = (photos: readonly string[], version: number): readonly Step[] =>
   photos
     .map(copyKeyOf)
-    .flatMap(photo => (version > 0 && accepts(keySchema, photo) ? [{ type: 'write', photo, version }] : []))
+    .flatMap(key => (version > 0 && accepts(keySchema, key) ? [{ type: 'write', key, version }] : []))
 
 export function recordResult(operation: Operation, result: StepResult): void {
   operation.left--
   if (result.type === 'failed') operation.failure = result.reason
   else if (result.type === 'written') operation.writtenCount++
-  else if (result.type === 'found') operation.profiles.set(result.photo, result.version)
-  else Object.assign(operation, { photos: result.photos.filter(isPhotoRow), joined: result.joined })
+  else if (result.type === 'found') operation.profiles.set(result.key, result.version)
+  else Object.assign(operation, { keys: result.keys.filter(isPhotoRow), joined: result.joined })
 }
 
 export function respondTo(operation: Operation, requestId: RequestId, ctx: Context<Sharding>): void {
-  const { request, failure, photos, joined, profiles, writtenCount } = operation
+  const { request, failure, keys, joined, profiles, writtenCount } = operation
   if (failure !== null) {
     if (writtenCount > 0) ctx.abandon(requestId, failure)
     else ctx.refuse(requestId, failure)
   } else if (request.type === 'upload') {
-    ctx.emit({ type: 'updatedCopies', photo: request.photo, count: writtenCount - 1 })
+    ctx.emit({ type: 'updatedCopies', key: request.key, count: writtenCount - 1 })
     ctx.respond(requestId as RequestId<'upload'>, undefined)
   } else {
     ctx.emit({ type: 'joined', count: profiles.size })
-    const rows = photos.map(photo => [photo, joined.get(photo) ?? profiles.get(userOf(photo)) ?? 0] as const)
+    const rows = keys.map(photo => [photo, joined.get(photo) ?? profiles.get(userOf(photo)) ?? 0] as const)
     ctx.respond(requestId as RequestId<'join'>, new Map(rows))
   }
 }

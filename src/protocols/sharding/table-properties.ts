@@ -4,7 +4,7 @@ import { accepts, groupBy, msg, noteRequest, propertiesFor, type RequestId, take
 import { hasTables, type ShardingOptions } from './options.ts'
 import { isBetween, noUploads, observeUploads } from './properties.ts'
 import type { ShardingNode } from './protocol.ts'
-import { photo as keySchema, type Sharding } from './schemas.ts'
+import { key as keySchema, type Sharding } from './schemas.ts'
 import { copyKeyOf, isCopy, isPhotoRow, userOf } from './tables.ts'
 
 const { safetyAfterStep, reachabilityAfterStep } = propertiesFor<Sharding, ShardingNode, ShardingOptions>()
@@ -18,23 +18,21 @@ export const tableProperties = [
     description:
       'A join returns every acknowledged photo in its range, with its user’s profile if that was acknowledged too.',
     appliesTo: hasTables,
-    memory: () => ({ ...noUploads(), joins: new Map<RequestId, { photo: string; hasProfile: boolean }[]>() }),
+    memory: () => ({ ...noUploads(), joins: new Map<RequestId, { key: string; hasProfile: boolean }[]>() }),
     check(memory, step) {
       const { saved, joins } = memory
       noteRequest(joins, step.input, 'join', range =>
         [...saved.keys()]
           .filter(key => isPhotoRow(key) && isBetween(key, range))
-          .map(photo => ({ photo, hasProfile: saved.has(userOf(photo)) })),
+          .map(key => ({ key, hasProfile: saved.has(userOf(key)) })),
       )
       observeUploads(memory, step)
       for (const [expected, outcome] of takeSettled(joins, step.effects)) {
         if (outcome.type !== 'respond') continue
         const rows = outcome.response as JoinedRows
-        const missing = expected.find(
-          ({ photo, hasProfile }) => !rows.has(photo) || (hasProfile && rows.get(photo) === 0),
-        )
+        const missing = expected.find(({ key, hasProfile }) => !rows.has(key) || (hasProfile && rows.get(key) === 0))
         if (missing !== undefined)
-          return msg('{peer}’s join omitted photo {photo} or its profile', { peer: step.peer, photo: missing.photo })
+          return msg('{peer}’s join omitted photo {key} or its profile', { peer: step.peer, key: missing.key })
       }
       return true
     },
@@ -53,7 +51,7 @@ export const tableProperties = [
       noteRequest(
         queries,
         input,
-        'browse',
+        'rangeQuery',
         ({ first, last }) => isSettled && isPhotoRow(first) && isPhotoRow(last) && userOf(first) === userOf(last),
       )
       for (const [isWithinPartition, outcome] of takeSettled(queries, effects)) {
@@ -76,28 +74,28 @@ export const tableProperties = [
       layout,
       ...noUploads(),
       copies: new Map<string, number>(),
-      updates: new Map<RequestId, { version: number; photos: string[] }>(),
+      updates: new Map<RequestId, { version: number; keys: string[] }>(),
     }),
     check(memory, step) {
       const { layout, saved, copies, updates } = memory
       if (layout !== 'denormalized') return true
       const { node, input, effects } = step
       if (input.type === 'start' || effects.some(({ type }) => type === 'save'))
-        for (const [key, version] of node.saved.photos)
+        for (const [key, version] of node.saved.keys)
           if (isCopy(key)) copies.set(key, Math.max(version, copies.get(key) ?? 0))
-      noteRequest(updates, input, 'upload', ({ photo: user, version }) => ({
+      noteRequest(updates, input, 'upload', ({ key: user, version }) => ({
         version,
-        photos: [...saved.keys()].filter(
+        keys: [...saved.keys()].filter(
           key => isPhotoRow(key) && userOf(key) === user && accepts(keySchema, copyKeyOf(key)),
         ),
       }))
       observeUploads(memory, step)
-      for (const [{ version, photos }, { type }] of takeSettled(updates, effects)) {
-        const photo = photos.find(photo => (copies.get(copyKeyOf(photo)) ?? 0) < version)
-        if (type === 'respond' && photo !== undefined)
-          return msg('version {version} of a profile was acknowledged before it was copied into photo {photo}', {
+      for (const [{ version, keys }, { type }] of takeSettled(updates, effects)) {
+        const key = keys.find(photo => (copies.get(copyKeyOf(photo)) ?? 0) < version)
+        if (type === 'respond' && key !== undefined)
+          return msg('version {version} of a profile was acknowledged before it was copied into photo {key}', {
             version,
-            photo,
+            key,
           })
       }
       return true

@@ -9,15 +9,15 @@ const [n2, n3, n4] = [peerId('n2'), peerId('n3'), peerId('n4')]
 
 const fourShards = { nodeCount: 4, durationMs: 4_000, setupAtMs: 1_400, network: networkLatency(10, 10) } as const
 
-const writeAt = (atMs: number, photo: string, version = 1): ScriptLine<Sharding> => ({
+const writeAt = (atMs: number, key: string, version = 1): ScriptLine<Sharding> => ({
   atMs,
   node: n2,
-  request: { type: 'upload', photo, version },
+  request: { type: 'upload', key, version },
 })
 const queryAt = (
   atMs: number,
   node: PeerId,
-  type: 'browse' | 'join',
+  type: 'rangeQuery' | 'join',
   first: string,
   last: string,
 ): ScriptLine<Sharding> => ({
@@ -32,7 +32,7 @@ const photos = [...otherPhotos, 'Lena/04-28', 'Lena/05-02', 'Lena/05-14', 'Lena/
 
 // Compound keys
 
-const lenaInMay = [...writeAll(photos), queryAt(1_500, n4, 'browse', 'Lena/05-01', 'Lena/05-31')]
+const lenaInMay = [...writeAll(photos), queryAt(1_500, n4, 'rangeQuery', 'Lena/05-01', 'Lena/05-31')]
 
 /** Mia takes six photos a month for four months. */
 const busyUser = (keyOf: (month: string, day: string) => string) =>
@@ -69,7 +69,7 @@ const keyScenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
       'Photos have a compound key. The user is the partition key, whose hash chooses the shard, and the date is the sort key. A client will ask n4 for Lena’s photos from May.',
     ...fourShards,
     options: { layout: 'compound' },
-    script: [...lenaInMay, queryAt(2_500, n4, 'browse', 'A', 'Zz')],
+    script: [...lenaInMay, queryAt(2_500, n4, 'rangeQuery', 'A', 'Zz')],
     keyMoments: [
       {
         name: 'one-user-one-shard',
@@ -119,7 +119,7 @@ const keyScenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
     options: { layout: 'compound' },
     script: [
       ...busyUser((month, day) => `Mia ${month}/${day}`),
-      queryAt(2_000, n4, 'browse', 'Mia 03/01', 'Mia 06/30'),
+      queryAt(2_000, n4, 'rangeQuery', 'Mia 03/01', 'Mia 06/30'),
     ],
     keyMoments: [
       {

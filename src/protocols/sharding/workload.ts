@@ -24,7 +24,7 @@ export const visitorsOf = (
     if (upload !== undefined) return { f: 'upload', value: upload }
     if (memory.looksLeft-- === 0) return null
     return {
-      f: 'look',
+      f: 'read',
       value: random.chance(0.5) ? popular[memory.looksLeft % popular.length]! : random.pick(photoNames),
     }
   },
@@ -43,9 +43,9 @@ export const albumUsers: Workload<Sharding, { left: number; readonly uploaded: s
     if (memory.left-- === 0 || nowMs > endMs - 2_000) return null
     const { uploaded } = memory
     const anyName = () => random.pick(uploaded.length > 0 && random.chance(0.8) ? uploaded : photoNames)
-    const f = random.pick(['upload', 'look', 'look', 'browse'])
-    if (f === 'browse') return { f, value: [anyName(), anyName()].sort() }
-    if (f === 'look') return { f, value: anyName() }
+    const f = random.pick(['upload', 'read', 'read', 'rangeQuery'])
+    if (f === 'rangeQuery') return { f, value: [anyName(), anyName()].sort() }
+    if (f === 'read') return { f, value: anyName() }
     uploaded.push(random.chance(0.7) ? `${random.pick(photoNames)} ${memory.left}` : (uploaded.at(-1) ?? anyName()))
     return { f, value: uploaded.at(-1) }
   },
@@ -61,14 +61,14 @@ export const tableUsers: typeof albumUsers = {
   nextOperation(memory, random, { nowMs, endMs }) {
     if (memory.left-- === 0 || nowMs > endMs - 2_000) return null
     const user = random.pick(photoNames.slice(0, 4))
-    const f = random.pick(['upload', 'upload', 'browse', 'join'])
+    const f = random.pick(['upload', 'upload', 'rangeQuery', 'join'])
     if (f === 'upload') return { f, value: random.chance(0.3) ? user : `${user}/05-1${random.between(0, 7)}` }
     return { f, value: random.chance(0.5) ? [`${user}/05-12`, `${user}/05-16`] : ['A', 'B'] }
   },
 }
 
 function requestAbout({ f, value }: ClientOperation, version: number): Request<Sharding> {
-  if (Array.isArray(value)) return { type: f === 'join' ? 'join' : 'browse', first: value[0], last: value[1] }
-  const photo = value as string
-  return f === 'upload' ? { type: 'upload', photo, version } : { type: 'look', photo }
+  if (Array.isArray(value)) return { type: f === 'join' ? 'join' : 'rangeQuery', first: value[0], last: value[1] }
+  const key = value as string
+  return f === 'upload' ? { type: 'upload', key, version } : { type: 'read', key }
 }

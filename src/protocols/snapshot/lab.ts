@@ -135,7 +135,7 @@ export default defineLab({
     wentBack: 'rolled back',
     epoch: 'epoch',
     'epoch.0': '',
-    purses: 'restored balances',
+    balances: 'restored balances',
     requestCopies: 'checkpoint request',
     tellCopies: 'checkpoint list',
     // State of a node

@@ -53,7 +53,7 @@ export type Recovery = Durable<Snapshot>['recovery']
 /** The state at startup and after a rollback. */
 export const initialState = (
   coins: number,
-  recovery: Recovery = { epoch: 0, line: new Map(), purses: new Map() },
+  recovery: Recovery = { epoch: 0, line: new Map(), balances: new Map() },
 ): Durable<Snapshot> => ({ coins, round: 0, part: null, reports: new Map(), channels: new Map(), copies: [], recovery })
 
 const emptyChannel: Channel = {

@@ -75,10 +75,10 @@ export const snapshot = defineProtocol({
       if (node.search.copies.size < ctx.peers.length) return
       const all = new Map(node.search.copies).set(ctx.self, node.saved.copies)
       const line = recoveryLine(all, ctx.decisions.isOrphan)
-      const balances = balancesAt(line, all, peer => node.saved.recovery.purses.get(peer) ?? ctx.options.coins)
+      const balances = balancesAt(line, all, peer => node.saved.recovery.balances.get(peer) ?? ctx.options.coins)
       ctx.emit({ type: 'foundLine', line })
-      ctx.broadcast({ type: 'rollBack', epoch: epoch + 1, line, purses: balances })
-      rollBack(node, { epoch: epoch + 1, line, purses: balances }, ctx)
+      ctx.broadcast({ type: 'rollBack', epoch: epoch + 1, line, balances })
+      rollBack(node, { epoch: epoch + 1, line, balances }, ctx)
       ctx.respond(node.search.requestId, line)
       node.search = null
     },
@@ -142,7 +142,7 @@ export const snapshot = defineProtocol({
 
 /** Undoes everything since the checkpoint. A snapshot that clients are waiting for starts over. */
 function rollBack(node: SnapshotNode, recovery: Recovery, ctx: SnapshotContext): void {
-  const [copy, coins] = [recovery.line.get(ctx.self), recovery.purses.get(ctx.self)]
+  const [copy, coins] = [recovery.line.get(ctx.self), recovery.balances.get(ctx.self)]
   if (copy === undefined || coins === undefined) return // We joined after the recovery line was computed.
   ctx.emit({ type: 'wentBack', copy, coins, coinsBefore: node.saved.coins, epoch: recovery.epoch })
   node.saved = initialState(coins, recovery)

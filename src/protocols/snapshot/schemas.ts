@@ -71,7 +71,7 @@ export const copiesMax = 8
 const copies = list(copy, copiesMax)
 
 /** The checkpoint that each node rolls back to, and its resulting balance. */
-const recovery = { epoch, line: mapOf(peer, uint), purses: mapOf(peer, balance) }
+const recovery = { epoch, line: mapOf(peer, uint), balances: mapOf(peer, balance) }
 
 export const schema = {
   messages: {

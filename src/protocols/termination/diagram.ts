@@ -20,7 +20,7 @@ export const names: DisplayNames = {
   counted: 'last round’s sum (sent − received)',
   clean: 'the round ended white',
   stained: 'the round ended black',
-  call: 'work',
+  work: 'work',
   token: 'token',
   ring: 'token’s route',
   notBack: 'no round has ended yet',
@@ -36,7 +36,7 @@ interface Memory {
   /** The token's path in the latest round. */
   hops: readonly Hop[]
   /** The result of the last completed round. */
-  latest: { readonly balance: number; readonly isStained: boolean } | null
+  latest: { readonly balance: number; readonly isBlack: boolean } | null
 }
 
 export const diagram: ProtocolDiagram<Termination, TerminationNode, Memory> = {
@@ -52,22 +52,22 @@ export const diagram: ProtocolDiagram<Termination, TerminationNode, Memory> = {
     }
     for (const effect of effects)
       if (effect.type === 'emit' && (effect.event.type === 'ended' || effect.event.type === 'notYet')) {
-        const { balance, isStained } = effect.event
-        memory.latest = { balance, isStained }
+        const { balance, isBlack } = effect.event
+        memory.latest = { balance, isBlack }
       }
   },
 
   draw: ({ messages, memory, text, ...moment }) => ({
     node({ state }) {
       if (state === undefined) return {}
-      const { tasks, hasEnded, balance, isStained } = state.saved
+      const { tasks, hasEnded, balance, isBlack } = state.saved
       const works = state.token === null ? 'works' : 'worksWithToken'
       const caption = hasEnded ? text('ended') : tasks > 0 ? text(works, { tasks }) : text('sits')
       return {
         caption,
-        ...(countsCalls(moment.options) && { detail: text(isStained ? 'blackNode' : 'whiteNode', { balance }) }),
+        ...(countsCalls(moment.options) && { detail: text(isBlack ? 'blackNode' : 'whiteNode', { balance }) }),
         ...(tasks > 0 ? { hue: 'blue' } : hasEnded && { hue: 'green', fill: 'light' }),
-        ...(tasks === 0 && isStained && countsCalls(moment.options) && { hue: 'purple', fill: 'light' }),
+        ...(tasks === 0 && isBlack && countsCalls(moment.options) && { hue: 'purple', fill: 'light' }),
       }
     },
 
@@ -86,11 +86,11 @@ export const diagram: ProtocolDiagram<Termination, TerminationNode, Memory> = {
                 ...((index < messages.length || index === all.length - 1) && {
                   text:
                     body.type === 'token' && countsCalls(moment.options)
-                      ? text(body.isStained ? 'blackToken' : 'whiteToken', { balance: body.balance })
+                      ? text(body.isBlack ? 'blackToken' : 'whiteToken', { balance: body.balance })
                       : text(body.type),
                   shortText: text(body.type),
                 }),
-                hue: body.type === 'call' ? 'vermillion' : body.isStained ? 'purple' : 'green',
+                hue: body.type === 'work' ? 'vermillion' : body.isBlack ? 'purple' : 'green',
               }),
             ),
             ...routeBeforeFirstRound({ ...moment, messages, memory, text }),
@@ -122,18 +122,18 @@ function routeBeforeFirstRound({
 
 /** A work message's arrow starts at half length, since a shorter one has no room for its label. */
 const withRoomForText = (message: MessageMoment<Termination>): MessageMoment<Termination> =>
-  message.body.type === 'call' ? { ...message, progress: (1 + message.progress) / 2 } : message
+  message.body.type === 'work' ? { ...message, progress: (1 + message.progress) / 2 } : message
 
-const countsCalls = (options: unknown): boolean => (options as TerminationOptions).method === 'whoSitsAndCalls'
+const countsCalls = (options: unknown): boolean => (options as TerminationOptions).method === 'safra'
 
 function latestRound({ latest }: Memory, text: (name: string) => string): Diagram {
-  const { balance, isStained } = latest ?? { balance: 0, isStained: false }
+  const { balance, isBlack } = latest ?? { balance: 0, isBlack: false }
   return {
     type: 'row',
     parts: [
       { type: 'metric', value: latest ? balance : '?', text: text('counted') },
       latest
-        ? { type: 'metric', hue: isStained ? 'purple' : 'green', text: text(isStained ? 'stained' : 'clean') }
+        ? { type: 'metric', hue: isBlack ? 'purple' : 'green', text: text(isBlack ? 'stained' : 'clean') }
         : { type: 'metric', text: text('notBack') },
     ],
   }

@@ -15,7 +15,7 @@ import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<TerminationOptions, TerminationDecisions>[] = [
   {
-    name: 'countsNoCalls',
+    name: 'countsNoMessages',
     title: 'Ignores the count',
     description: 'The initiator announces termination without checking that the message count is zero.',
     breaks: 'no-false-detection',
@@ -23,12 +23,12 @@ const mutants: readonly Mutant<TerminationOptions, TerminationDecisions>[] = [
     decisions: { areCallsReceived: () => true },
   },
   {
-    name: 'leavesNoStain',
+    name: 'neverTurnsBlack',
     title: 'Never turns black',
     description: 'A node stays white when it receives work.',
     breaks: 'no-false-detection',
     scenario: 'behind-its-back',
-    decisions: { afterReceipt: balance => ({ balance: balance - 1, isStained: false }) },
+    decisions: { afterReceipt: balance => ({ balance: balance - 1, isBlack: false }) },
   },
   {
     name: 'goesRoundOnce',
@@ -68,17 +68,15 @@ export default defineLab({
     { name: 'method', label: msg('Algorithm') },
     { name: 'roundMs', label: msg('Round interval (ms)'), values: [30, 200, 500, 1_500, 3_000] },
   ],
-  fixes: [
-    { property: 'no-false-detection', label: msg('use Safra’s algorithm'), options: { method: 'whoSitsAndCalls' } },
-  ],
+  fixes: [{ property: 'no-false-detection', label: msg('use Safra’s algorithm'), options: { method: 'safra' } }],
   paper: { title: 'EWD 998 (1987)', url: 'https://www.cs.utexas.edu/~EWD/ewd09xx/EWD998.PDF' },
   terms: ['token', 'passive', 'in-transit', 'safra'],
   protocol: termination,
   scenarios,
   baseScenario: 'much-to-do',
   eventTexts: {
-    called: '{node} sends work to {peer}.',
-    sat: '{node} finishes its tasks and becomes passive.',
+    sentWork: '{node} sends work to {peer}.',
+    becamePassive: '{node} finishes its tasks and becomes passive.',
     ended: '{node} announces termination.',
     notYet: 'The token’s round was inconclusive, so {node} will start another.',
   },
@@ -89,7 +87,7 @@ export default defineLab({
   mainActions,
   isOneShot: true,
   onRealPeers: {
-    options: { firstTasks: 8, taskMs: 1_000, callPerMille: 400, roundMs: 1_500 },
+    options: { firstTasks: 8, taskMs: 1_000, sendPerMille: 400, roundMs: 1_500 },
     quorum: nodeCount => nodeCount,
     outcome: outcomeOf,
   },
@@ -119,29 +117,29 @@ export default defineLab({
   displayNames: {
     // Timers, requests and events
     nextRound: 'next token round',
-    called: 'work sent',
-    sat: 'became passive',
+    sentWork: 'work sent',
+    becamePassive: 'became passive',
     // Data and state
     id: 'message ID',
     balance: 'count (sent − received)',
-    isStained: 'black',
+    isBlack: 'black',
     saved: 'on disk',
     latestRound: 'latest round',
     finishedRound: 'last completed round',
-    receivedCalls: 'received message IDs',
+    receivedIds: 'received message IDs',
     hasEnded: 'termination announced',
     'reason.whoever sits calls nobody': 'a passive node cannot send work',
     'reason.there is nobody with this name': 'no such node',
     // Options
     method: 'algorithm',
-    'method.whoSitsAndCalls': 'Safra',
+    'method.safra': 'Safra',
     firstTasks: 'initial tasks per node',
     taskMs: 'task duration (ms)',
-    callPerMille: 'messages per 1,000 tasks',
+    sendPerMille: 'messages per 1,000 tasks',
     roundMs: 'round interval (ms)',
-    callForHelp: 'send work',
+    sendWork: 'send work',
     ended: 'termination announced',
     notYet: 'round inconclusive',
-    'method.whoSits': 'naive',
+    'method.naive': 'naive',
   },
 })

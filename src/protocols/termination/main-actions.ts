@@ -8,7 +8,7 @@ export const mainActions: readonly MainAction<TerminationNode>[] = [
     label: msg('Send work to another node'),
     // Only an active node may send work, and the busiest one is the least likely to turn passive first.
     target: ({ saved }, _id, { members }) => members.length > 1 && saved.tasks > 0 && saved.tasks,
-    request: 'callForHelp',
+    request: 'sendWork',
     values({ id, members, nodes }) {
       const [peer] = members
         .filter(other => other !== id)

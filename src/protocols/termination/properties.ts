@@ -42,12 +42,12 @@ export const properties = [
     check({ calls, working }, event, cluster) {
       if (event.type === 'step') {
         working[cluster.node(event.node)!.saved.tasks > 0 ? 'add' : 'delete'](event.node)
-        const call = received(event.input, 'call')
+        const call = received(event.input, 'work')
         if (call !== undefined) calls.delete(call.message.id)
       }
       const step = completedStep(event, cluster)
       if (step === null) return true
-      for (const { message } of sent(step.effects, 'call')) calls.add(message.id)
+      for (const { message } of sent(step.effects, 'work')) calls.add(message.id)
       if (emitted(step.effects, 'ended').length === 0) return true
       const worker = cluster.members.find(peer => working.has(peer))
       if (worker !== undefined)
@@ -64,11 +64,11 @@ export const properties = [
     /** Includes messages that a crash kept from being sent, since the saved count may include them. */
     memory: () => ({ calls: new Set<number>() }),
     observe({ calls }, event) {
-      if (event.type === 'step') for (const { message } of sent(event.effects, 'call')) calls.add(message.id)
+      if (event.type === 'step') for (const { message } of sent(event.effects, 'work')) calls.add(message.id)
     },
     check({ calls }, cluster) {
       if (!isFullyConnected(cluster) || whoWorks(cluster) !== undefined) return true
-      const arrived = new Set(statesOf(cluster).flatMap(([, { saved }]) => [...saved.receivedCalls]))
+      const arrived = new Set(statesOf(cluster).flatMap(([, { saved }]) => [...saved.receivedIds]))
       if ([...calls].some(id => !arrived.has(id))) return true
       return (
         cluster.node(first)?.saved.hasEnded === true ||
@@ -82,30 +82,28 @@ export const properties = [
     title: 'Work in transit',
     description: 'Every node is passive while a work message is still in transit.',
     check: (_options, { effects }, cluster) =>
-      emitted(effects, 'sat').length > 0 && whoWorks(cluster) === undefined && callsOnTheirWay(cluster) > 0,
+      emitted(effects, 'becamePassive').length > 0 && whoWorks(cluster) === undefined && callsOnTheirWay(cluster) > 0,
   }),
 
   safetyAfterStep({
     id: 'token-blackened',
-    appliesTo: ({ method }) => method === 'whoSitsAndCalls',
+    appliesTo: ({ method }) => method === 'safra',
     title: 'Black token',
     description: 'If a node receives work during a round before passing the token on, that round ends black.',
     source: 'EWD 998',
-    memory: () => ({ round: 0, passed: new Set<PeerId>(), called: null as PeerId | null }),
-    before: ({ saved }) => saved.receivedCalls.size,
+    memory: () => ({ round: 0, passed: new Set<PeerId>(), receiver: null as PeerId | null }),
+    before: ({ saved }) => saved.receivedIds.size,
     check(memory, { peer, node, input, effects }, _cluster, before = 0) {
       const round = sent(effects, 'token')[0]?.message.round
-      if (round !== undefined && peer === first) Object.assign(memory, { round, passed: new Set(), called: null })
+      if (round !== undefined && peer === first) Object.assign(memory, { round, passed: new Set(), receiver: null })
       else if (round === memory.round) memory.passed.add(peer)
-      const isCalled = received(input, 'call') !== undefined && node.saved.receivedCalls.size > before
-      if (isCalled && !memory.passed.has(peer)) memory.called = peer
-      const isClean = [...emitted(effects, 'ended'), ...emitted(effects, 'notYet')].some(
-        ({ isStained: isBlack }) => !isBlack,
-      )
+      const isCalled = received(input, 'work') !== undefined && node.saved.receivedIds.size > before
+      if (isCalled && !memory.passed.has(peer)) memory.receiver = peer
+      const isClean = [...emitted(effects, 'ended'), ...emitted(effects, 'notYet')].some(({ isBlack }) => !isBlack)
       return (
         !isClean ||
-        memory.called === null ||
-        msg('the round ended white, although {called} had received work', { called: memory.called })
+        memory.receiver === null ||
+        msg('the round ended white, although {receiver} had received work', { receiver: memory.receiver })
       )
     },
   }),

@@ -29,9 +29,9 @@ const callsMax = 500
 const schema = {
   messages: {
     /** A work message, which makes its receiver active. */
-    call: { id: uint, tasks },
-    /** `balance` sums the counts of the nodes visited so far. `isStained` means that the token is black. */
-    token: { round: uint, balance: int, isStained: bool },
+    work: { id: uint, tasks },
+    /** `balance` sums the counts of the nodes visited so far. */
+    token: { round: uint, balance: int, isBlack: bool },
   },
   timers: {
     taskDone: {},
@@ -40,24 +40,24 @@ const schema = {
   },
   requests: {
     /** Only an active node can send work. */
-    callForHelp: { request: { peer, tasks }, response: empty },
+    sendWork: { request: { peer, tasks }, response: empty },
   },
   events: {
-    called: { peer },
-    sat: {},
+    sentWork: { peer },
+    becamePassive: {},
     /** The initiator announces termination. */
-    ended: { balance: int, isStained: bool },
-    notYet: { balance: int, isStained: bool },
+    ended: { balance: int, isBlack: bool },
+    notYet: { balance: int, isBlack: bool },
   },
   durable: record({
     tasks: intBetween(0, 2 * tasksMax),
     balance: int,
-    isStained: bool,
+    isBlack: bool,
     /** The last round in which we passed the token on. */
     latestRound: uint,
     /** On the initiator, the last round whose token returned. */
     finishedRound: uint,
-    receivedCalls: setOf(uint, callsMax),
+    receivedIds: setOf(uint, callsMax),
     hasEnded: bool,
   }),
 } as const satisfies ProtocolSchema
@@ -77,13 +77,13 @@ type TerminationContext = Context<Termination, TerminationOptions, TerminationDe
 export const first = peerId('n1')
 
 const options = protocolOptions({
-  /** `whoSits` is the naive algorithm, which ignores counts and colors. `whoSitsAndCalls` is Safra's. */
-  method: [enumOf('whoSits', 'whoSitsAndCalls'), 'whoSitsAndCalls'],
+  /** The naive algorithm ignores counts and colors. */
+  method: [enumOf('naive', 'safra'), 'safra'],
   /** The number of tasks that each node starts with. */
   firstTasks: [intBetween(0, tasksMax), 1],
   taskMs: [intBetween(1, 60_000), 1_000],
   /** The probability that finishing a task sends work to another node. */
-  callPerMille: [intBetween(0, 1_000), 0],
+  sendPerMille: [intBetween(0, 1_000), 0],
   /** The pause between token rounds. */
   roundMs: [intBetween(1, 60_000), 1_500],
 })
@@ -94,10 +94,10 @@ const terminationDecisions = {
   areCallsReceived: (balance: number): boolean => balance === 0,
 
   /**
-   * A receiver decrements its count and turns black (`isStained`). The sender may have been reactivated behind the
+   * A receiver decrements its count and turns black. The sender may have been reactivated behind the
    * token, in which case this round's sum includes our receipt but not the send.
    */
-  afterReceipt: (balance: number) => ({ balance: balance - 1, isStained: true }),
+  afterReceipt: (balance: number) => ({ balance: balance - 1, isBlack: true }),
 
   /** A token that seems lost may still be whitening nodes, so its replacement starts out black. */
   isTrusted: (round: number, finishedRound: number): boolean => finishedRound === round - 1,
@@ -121,10 +121,10 @@ export const termination = defineProtocol({
     const saved = durable ?? {
       tasks: ctx.initialMembers.includes(ctx.self) ? ctx.options.firstTasks : 0, // Late joiners start out passive.
       balance: 0,
-      isStained: false,
+      isBlack: false,
       latestRound: 0,
       finishedRound: 0,
-      receivedCalls: new Set(),
+      receivedIds: new Set(),
       hasEnded: false,
     }
     if (durable === undefined) ctx.save(saved)
@@ -134,7 +134,7 @@ export const termination = defineProtocol({
   },
 
   onRequest: {
-    callForHelp(node, { peer, tasks }, requestId, ctx) {
+    sendWork(node, { peer, tasks }, requestId, ctx) {
       if (node.saved.tasks === 0) return ctx.refuse(requestId, 'whoever sits calls nobody')
       if (!ctx.peers.includes(peer)) return ctx.refuse(requestId, 'there is nobody with this name')
       call(node, peer, tasks, ctx)
@@ -143,15 +143,15 @@ export const termination = defineProtocol({
   },
 
   onMessage: {
-    call(node, { id, tasks }, _from, ctx) {
+    work(node, { id, tasks }, _from, ctx) {
       const { saved } = node
-      if (saved.receivedCalls.has(id) || saved.receivedCalls.size === callsMax) return
+      if (saved.receivedIds.has(id) || saved.receivedIds.size === callsMax) return
       change(
         node,
         {
           tasks: Math.min(2 * tasksMax, saved.tasks + tasks),
           ...ctx.decisions.afterReceipt(saved.balance),
-          receivedCalls: new Set([...saved.receivedCalls, id]),
+          receivedIds: new Set([...saved.receivedIds, id]),
         },
         ctx,
       )
@@ -170,13 +170,13 @@ export const termination = defineProtocol({
 
   onTimer: {
     taskDone(node, _timer, ctx) {
-      if (ctx.random.chance(ctx.options.callPerMille / 1_000)) {
+      if (ctx.random.chance(ctx.options.sendPerMille / 1_000)) {
         const peers = [...ctx.peers]
         if (peers.length > 0) call(node, ctx.random.pick(peers), 1, ctx)
       }
       change(node, { tasks: node.saved.tasks - 1 }, ctx)
       if (node.saved.tasks > 0) return ctx.setTimer({ type: 'taskDone' }, ctx.options.taskMs)
-      ctx.emit({ type: 'sat' })
+      ctx.emit({ type: 'becamePassive' })
       passOn(node, ctx)
     },
     nextRound: (node, _timer, ctx) => beginRound(node, ctx),
@@ -188,8 +188,8 @@ function beginRound(node: TerminationNode, ctx: TerminationContext): void {
   const round = node.saved.latestRound + 1
   node.token = null
   const isBlack = !ctx.decisions.isTrusted(round, node.saved.finishedRound)
-  change(node, { latestRound: round, isStained: false }, ctx)
-  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { type: 'token', round, balance: 0, isStained: isBlack })
+  change(node, { latestRound: round, isBlack: false }, ctx)
+  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { type: 'token', round, balance: 0, isBlack })
 }
 
 /** Once we are passive, we add our count and color to the token, forward it, and turn white. */
@@ -197,27 +197,27 @@ function passOn(node: TerminationNode, ctx: TerminationContext): void {
   const { token, saved } = node
   if (token === null || saved.tasks > 0) return
   const balance = token.balance + saved.balance
-  const isBlack = token.isStained || saved.isStained
+  const isBlack = token.isBlack || saved.isBlack
   if (ctx.self === first) return finishRound(node, balance, isBlack, ctx)
   node.token = null
-  change(node, { latestRound: token.round, isStained: false }, ctx)
-  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { ...token, balance, isStained: isBlack })
+  change(node, { latestRound: token.round, isBlack: false }, ctx)
+  ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { ...token, balance, isBlack })
 }
 
 function finishRound(node: TerminationNode, balance: number, isBlack: boolean, ctx: TerminationContext): void {
   const { latestRound } = node.saved
   node.token = null
-  const isOver = ctx.options.method === 'whoSits' || (ctx.decisions.areCallsReceived(balance) && !isBlack)
+  const isOver = ctx.options.method === 'naive' || (ctx.decisions.areCallsReceived(balance) && !isBlack)
   change(node, { finishedRound: latestRound, hasEnded: isOver }, ctx)
-  ctx.emit({ type: isOver ? 'ended' : 'notYet', balance, isStained: isBlack })
+  ctx.emit({ type: isOver ? 'ended' : 'notYet', balance, isBlack })
   if (isOver) ctx.cancelTimer({ type: 'nextRound' })
   else ctx.decisions.afterFailedRound(ctx)
 }
 
 function call(node: TerminationNode, peer: PeerId, tasks: number, ctx: TerminationContext): void {
   change(node, { balance: node.saved.balance + 1 }, ctx)
-  ctx.send(peer, { type: 'call', id: ctx.random.between(0, 2 ** 40), tasks })
-  ctx.emit({ type: 'called', peer })
+  ctx.send(peer, { type: 'work', id: ctx.random.between(0, 2 ** 40), tasks })
+  ctx.emit({ type: 'sentWork', peer })
 }
 
 function change(node: TerminationNode, changes: Partial<Durable<Termination>>, ctx: TerminationContext): void {

@@ -8,7 +8,7 @@ const [n2, n3, n4] = [peerId('n2'), peerId('n3'), peerId('n4')]
 const callAt = (atMs: number, node: PeerId, peer: PeerId, tasks: number): ScriptLine<Termination> => ({
   atMs,
   node,
-  request: { type: 'callForHelp', peer, tasks },
+  request: { type: 'sendWork', peer, tasks },
 })
 
 /** n3's work message reaches n2 long after every node has become passive. */
@@ -33,9 +33,9 @@ const callers: Workload<Termination, { node: PeerId; peer: PeerId }> = {
     if (nowMs > endMs / 3 || members.length < 2) return null
     const [node, peer] = random.shuffle([...members])
     Object.assign(memory, { node, peer })
-    return { f: 'callForHelp', value: random.between(1, 2) }
+    return { f: 'sendWork', value: random.between(1, 2) }
   },
-  requestFor: ({ peer }, { value }) => ({ type: 'callForHelp', peer, tasks: value as number }),
+  requestFor: ({ peer }, { value }) => ({ type: 'sendWork', peer, tasks: value as number }),
   chooseNode: ({ node }) => node,
 }
 
@@ -46,14 +46,14 @@ export const scenarios: readonly Scenario<Termination, TerminationOptions>[] = [
     description:
       'Four active nodes have one task each, and n3 is about to send work over a slow link. The token checks only that each node is passive.',
     ...slowCall,
-    options: { method: 'whoSits' },
+    options: { method: 'naive' },
     breaks: ['no-false-detection'],
     keyMoments: [
       {
         name: 'calls-for-help',
         title: 'Work sent',
         caption: '{n3} sends two tasks to {n2}. The message will be in transit for 3.5 seconds.',
-        when: { node: n3, emits: 'called' },
+        when: { node: n3, emits: 'sentWork' },
       },
       {
         name: 'all-sit',
@@ -68,7 +68,7 @@ export const scenarios: readonly Scenario<Termination, TerminationOptions>[] = [
         title: 'Reactivated',
         caption:
           'The message arrives, and {n2} becomes active after termination was announced. Safra’s algorithm prevents this by counting messages.',
-        when: { node: n2, receives: 'call' },
+        when: { node: n2, receives: 'work' },
       },
     ],
   },
@@ -111,7 +111,7 @@ export const scenarios: readonly Scenario<Termination, TerminationOptions>[] = [
         title: 'Reactivated',
         caption:
           'The token found {n2} passive and moved on to {n3}. Now work from {n4} reactivates {n2} behind the token.',
-        when: { node: n2, receives: 'call' },
+        when: { node: n2, receives: 'work' },
       },
       {
         name: 'calls-add-up',
@@ -172,7 +172,7 @@ export const scenarios: readonly Scenario<Termination, TerminationOptions>[] = [
     durationMs: 6_000,
     // Some work messages stay in transit for longer than a token round.
     network: { everywhere: { ...networkLatency(1, 20).everywhere, reorderPerMille: 150, reorderByMs: 200 } },
-    options: { firstTasks: 2, taskMs: 20, callPerMille: 850, roundMs: 30 },
+    options: { firstTasks: 2, taskMs: 20, sendPerMille: 850, roundMs: 30 },
     workload: callers,
   },
 ]

@@ -11,9 +11,9 @@ import {
 import {
   drawJourney,
   journeyNames,
-  noTravellers,
-  observeTravellers,
-  type Travellers,
+  noTravelers,
+  observeTravelers,
+  type Travelers,
 } from '../shared/travel-booking/diagram.ts'
 import type { TwoPhaseCommit, TwoPhaseCommitNode } from './protocol.ts'
 
@@ -23,7 +23,7 @@ export const names: DisplayNames = {
   coordinator: 'coordinator',
   hasCommitRecord: 'coordinator: COMMIT logged',
   voteCount: 'coordinator: {yes} of {all} votes',
-  keptFor: 'locked for {traveller}',
+  keptFor: 'locked for {traveler}',
   isInDoubt: 'in doubt',
   prepare: 'PREPARE',
   yes: 'YES',
@@ -33,19 +33,17 @@ export const names: DisplayNames = {
   getOutcome: 'DECISION-REQ',
 }
 
-export const diagram: ProtocolDiagram<TwoPhaseCommit, TwoPhaseCommitNode, Travellers> = {
-  memory: noTravellers,
-  observe(travellers, event) {
+export const diagram: ProtocolDiagram<TwoPhaseCommit, TwoPhaseCommitNode, Travelers> = {
+  memory: noTravelers,
+  observe(travelers, event) {
     // Ignoring acknowledgments keeps the decision's arrow on screen.
     if (event.type === 'step' && event.input.type === 'message' && isConfirmation(event.input.message)) return
-    observeTravellers(travellers, event)
+    observeTravelers(travelers, event)
   },
   draw,
 }
 
-function draw(
-  moment: ClusterMoment<TwoPhaseCommit, TwoPhaseCommitNode, Travellers>,
-): MomentDiagram<TwoPhaseCommitNode> {
+function draw(moment: ClusterMoment<TwoPhaseCommit, TwoPhaseCommitNode, Travelers>): MomentDiagram<TwoPhaseCommitNode> {
   const { nodes, messages, memory, text } = moment
   const inFlight = messages.filter(({ body }) => !isConfirmation(body))
   const { hueOf, signOf, cluster } = drawJourney<TwoPhaseCommitNode>({
@@ -53,7 +51,7 @@ function draw(
     agentCaption: coordinatorCaption(),
     statusOf: ({ state }) =>
       state?.role === 'participant' && state.saved.prepared !== null ? text('isInDoubt') : null,
-    ownerOf: state => (state.role === 'participant' ? state.saved.traveller : null),
+    ownerOf: state => (state.role === 'participant' ? state.saved.traveler : null),
   })
 
   return {
@@ -61,7 +59,7 @@ function draw(
       const { state } = node
       const prepared = state?.role === 'participant' ? state.saved.prepared : null
       if (prepared === null) return signOf(node)
-      const kept = { hue: hueOf(prepared.traveller), fill: 'light', badge: 'locked' } as const
+      const kept = { hue: hueOf(prepared.traveler), fill: 'light', badge: 'locked' } as const
       return { ...signOf(node), ...kept, caption: text('keptFor', prepared), isChanged: false }
     },
     cluster: signs => cluster(signs, withLastReceived(inFlight, memory.received).flatMap(messageOf)),

@@ -89,8 +89,8 @@ export default defineLab({
   scenarios,
   baseScenario: 'many-travellers',
   eventTexts: {
-    prepared: '{node} locks its resource for {traveller} and votes yes.',
-    committed: '{node} commits {traveller}’s transaction.',
+    prepared: '{node} locks its resource for {traveler} and votes yes.',
+    committed: '{node} commits {traveler}’s transaction.',
     aborted: '{node} aborts the transaction.',
   },
   diagram,
@@ -103,7 +103,7 @@ export default defineLab({
       label: msg('Start a transaction'),
       target: ({ role }) => role === 'coordinator',
       request: 'book',
-      values: ({ user }) => ({ traveller: user }),
+      values: ({ user }) => ({ traveler: user }),
       describeResponse: (isCommitted: boolean) =>
         isCommitted
           ? { sentence: msg('Committed: every participant voted yes.') }
@@ -122,7 +122,7 @@ export default defineLab({
   alternatives: { protocols: ['saga'], scenario: 'agent-crashes' },
   faultSchedule: quickRestartFaultSchedule,
   variedOptions: { inDoubtMs: [10, 100] },
-  explorationBounds: { requests: [{ type: 'book', traveller: 'Lena' }] },
+  explorationBounds: { requests: [{ type: 'book', traveler: 'Lena' }] },
   displayNames: {
     // Messages and timers
     prepareReply: 'VOTE',
@@ -136,7 +136,7 @@ export default defineLab({
     cancel: 'cancel a booking',
     journey: 'book a trip',
     part: 'book one service',
-    traveller: 'traveler',
+    traveler: 'traveler',
     isCommitted: 'committed',
     // Node state
     participant: 'participant',

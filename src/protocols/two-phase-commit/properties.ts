@@ -51,14 +51,14 @@ export const properties = [
       'A transaction commits only if every participant has prepared and the coordinator has logged the decision.',
     memory: () => ({ prepared: new Map<string, readonly PeerId[]>() }),
     check({ prepared }, { peer, node, effects }) {
-      for (const { transaction, traveller } of emitted(effects, 'prepared')) {
-        const key = `${transaction} ${traveller}`
+      for (const { transaction, traveler } of emitted(effects, 'prepared')) {
+        const key = `${transaction} ${traveler}`
         prepared.set(key, [...(prepared.get(key) ?? []), peer])
       }
       if (node.role === 'participant') return true
-      for (const { transaction, traveller } of emitted(effects, 'committed')) {
+      for (const { transaction, traveler } of emitted(effects, 'committed')) {
         const asked = [...node.saved.committed.get(transaction)!]
-        const missing = asked.find(other => !prepared.get(`${transaction} ${traveller}`)?.includes(other))
+        const missing = asked.find(other => !prepared.get(`${transaction} ${traveler}`)?.includes(other))
         if (missing !== undefined) return msg('{peer} committed before {missing} had prepared', { peer, missing })
         const saved = effects.flatMap(effect => (effect.type === 'save' ? [effect.durable] : [])).at(-1)
         if (saved?.type !== 'coordinator' || !saved.committed.has(transaction))
@@ -80,21 +80,21 @@ export const properties = [
       const step = completedStep(event, cluster)
       if (step?.node.role !== 'participant') return true
       const { peer, input, effects } = step
-      const { traveller } = step.node.saved
+      const { traveler } = step.node.saved
       const before = owners.get(peer) ?? null
-      owners.set(peer, traveller)
-      if (before !== null && traveller === null) return msg('{peer} lost {before}’s booking', { peer, before })
-      if (before !== null && traveller !== before)
-        return msg('{peer} gave {before}’s booking to {traveller}', {
+      owners.set(peer, traveler)
+      if (before !== null && traveler === null) return msg('{peer} lost {before}’s booking', { peer, before })
+      if (before !== null && traveler !== before)
+        return msg('{peer} gave {before}’s booking to {traveler}', {
           peer,
           before,
-          traveller: String(traveller),
+          traveler: String(traveler),
         })
-      if (input.type === 'request' && input.request.type === 'book') asked.set(input.requestId, input.request.traveller)
+      if (input.type === 'request' && input.request.type === 'book') asked.set(input.requestId, input.request.traveler)
       const told = effects.flatMap(effect =>
         effect.type === 'respond' && effect.response === true ? [effect.requestId] : [],
       )
-      const deceived = told.map(requestId => asked.get(requestId)).find(name => name !== traveller)
+      const deceived = told.map(requestId => asked.get(requestId)).find(name => name !== traveler)
       return (
         deceived === undefined || msg('{peer} confirmed a booking to {deceived} without making it', { peer, deceived })
       )
@@ -108,13 +108,13 @@ export const properties = [
     before: node => (node.role === 'participant' ? node.saved.prepared : null),
     check(_memory, { peer, node, input, effects }, _cluster, prepared) {
       if (node.role === 'coordinator') return true
-      const { traveller, latestCommit } = node.saved
+      const { traveler, latestCommit } = node.saved
       const decided = received(input, 'decide')?.message
       const isLost = decided?.isCommitted === true && latestCommit < decided.transaction
-      if (isLost || emitted(effects, 'committed').some(event => event.traveller !== traveller))
+      if (isLost || emitted(effects, 'committed').some(event => event.traveler !== traveler))
         return msg('{peer} did not apply a committed transaction', { peer })
       const isGiven = emitted(effects, 'aborted').some(({ transaction }) => transaction === prepared?.transaction)
-      return !isGiven || traveller !== prepared?.traveller || msg('{peer} applied an aborted transaction', { peer })
+      return !isGiven || traveler !== prepared?.traveler || msg('{peer} applied an aborted transaction', { peer })
     },
   }),
 
@@ -174,7 +174,7 @@ export const properties = [
       const isYes = sent(effects, 'prepareReply').some(({ message }) => message.response)
       return (
         !isYes ||
-        msg('{peer} voted yes on {traveller}’s transaction after aborting it', { peer, traveller: asked.traveller })
+        msg('{peer} voted yes on {traveler}’s transaction after aborting it', { peer, traveler: asked.traveler })
       )
     },
   }),

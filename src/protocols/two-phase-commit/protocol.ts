@@ -27,13 +27,13 @@ import {
   variantOf,
 } from '../../protocol.ts'
 
-const traveller = textOf(100)
+const traveler = textOf(100)
 
 const schema = {
   messages: {},
   calls: {
     /** Phase 1. The reply is the vote, and a yes vote promises to hold the lock until the outcome is known. */
-    prepare: { request: { transaction: uint, traveller }, response: bool },
+    prepare: { request: { transaction: uint, traveler }, response: bool },
     decide: { request: { transaction: uint, isCommitted: bool }, response: empty },
     /** Cooperative termination: an in-doubt participant asks every other node for the decision. */
     getOutcome: { request: { transaction: uint }, response: enumOf('committed', 'aborted', 'undecided') },
@@ -44,13 +44,13 @@ const schema = {
   },
   requests: {
     /** Books a whole trip at the coordinator, or one resource at a participant. The reply says whether it succeeded. */
-    book: { request: { traveller }, response: bool },
+    book: { request: { traveler }, response: bool },
     /** Cancels a participant's booking. */
     cancel: { request: {}, response: empty },
   },
   events: {
-    prepared: { transaction: uint, traveller },
-    committed: { transaction: uint, traveller },
+    prepared: { transaction: uint, traveler },
+    committed: { transaction: uint, traveler },
     aborted: { transaction: uint },
   },
   durable: variantOf({
@@ -61,9 +61,9 @@ const schema = {
     },
     participant: {
       /** The client that has booked this participant's resource, or null if it is available. */
-      traveller: nullable(traveller),
+      traveler: nullable(traveler),
       /** The prepare record. While it exists, we are in doubt and the resource is locked. */
-      prepared: nullable(record({ transaction: uint, traveller })),
+      prepared: nullable(record({ transaction: uint, traveler })),
       latestVote: uint,
       latestCommit: uint,
     },
@@ -83,7 +83,7 @@ interface Coordinator {
 }
 
 interface Voting {
-  readonly traveller: string
+  readonly traveler: string
   readonly requestId: RequestId<'book'>
   readonly participants: readonly PeerId[]
   readonly yesVotes: PeerId[]
@@ -93,7 +93,7 @@ export interface Participant {
   readonly role: 'participant'
   saved: Saved<'participant'>
   /** The clients that are waiting for the lock. */
-  readonly waiting: { readonly traveller: string; readonly requestId: RequestId<'book'> }[]
+  readonly waiting: { readonly traveler: string; readonly requestId: RequestId<'book'> }[]
 }
 
 export type TwoPhaseCommitNode = Coordinator | Participant
@@ -153,12 +153,12 @@ export const twoPhaseCommit = defineProtocol({
       },
 
       onRequest: {
-        book(node, { traveller }, requestId, ctx) {
+        book(node, { traveler }, requestId, ctx) {
           const participants = roles.in('participant', ctx.peers)
           if (participants.length === 0) return ctx.refuse(requestId, 'there are no participants')
           const transaction = node.saved.startCount * transactionsPerStartMax + node.transactionCount++
-          node.voting.set(transaction, { traveller, requestId, participants, yesVotes: [] })
-          for (const peer of participants) ctx.call(peer, { type: 'prepare', transaction, traveller })
+          node.voting.set(transaction, { traveler, requestId, participants, yesVotes: [] })
+          for (const peer of participants) ctx.call(peer, { type: 'prepare', transaction, traveler })
         },
       },
 
@@ -166,14 +166,14 @@ export const twoPhaseCommit = defineProtocol({
         prepare(node, vote, { peer, request: { transaction } }, ctx) {
           const voting = node.voting.get(transaction)
           if (voting === undefined) return // A no vote has already aborted the transaction.
-          const { traveller, requestId, participants, yesVotes } = voting
+          const { traveler, requestId, participants, yesVotes } = voting
           if (vote === true) yesVotes.push(peer)
           const isCommitted = vote === true && ctx.decisions.canCommit(yesVotes.length, participants.length)
           if (vote === true && !isCommitted) return
           node.voting.delete(transaction)
           // The commit point. Presumed abort logs nothing for an abort.
           if (isCommitted) saveUnconfirmed(node, transaction, new Set(participants), ctx)
-          ctx.emit(isCommitted ? { type: 'committed', transaction, traveller } : { type: 'aborted', transaction })
+          ctx.emit(isCommitted ? { type: 'committed', transaction, traveler } : { type: 'aborted', transaction })
           ctx.respond(requestId, isCommitted)
           for (const peer of participants) ctx.call(peer, { type: 'decide', transaction, isCommitted })
         },
@@ -199,7 +199,7 @@ export const twoPhaseCommit = defineProtocol({
       start(ctx, durable) {
         const saved = durable ?? {
           type: 'participant',
-          traveller: null,
+          traveler: null,
           prepared: null,
           latestVote: 0,
           latestCommit: 0,
@@ -210,13 +210,13 @@ export const twoPhaseCommit = defineProtocol({
       },
 
       onCall: {
-        prepare(node, { transaction, traveller }, caller, ctx) {
+        prepare(node, { transaction, traveler }, caller, ctx) {
           const { saved } = node
           if (transaction > saved.latestVote) {
-            const isFree = saved.traveller === null && saved.prepared === null
-            const prepared = isFree ? { transaction, traveller } : saved.prepared
+            const isFree = saved.traveler === null && saved.prepared === null
+            const prepared = isFree ? { transaction, traveler } : saved.prepared
             save(node, { latestVote: transaction, prepared }, ctx)
-            ctx.emit(isFree ? { type: 'prepared', transaction, traveller } : { type: 'aborted', transaction })
+            ctx.emit(isFree ? { type: 'prepared', transaction, traveler } : { type: 'aborted', transaction })
             if (isFree) ctx.setTimer({ type: 'inDoubt' }, ctx.options.inDoubtMs)
           }
           ctx.reply(caller, node.saved.prepared?.transaction === transaction)
@@ -255,14 +255,14 @@ export const twoPhaseCommit = defineProtocol({
       },
 
       onRequest: {
-        book(node, { traveller }, requestId, ctx) {
-          if (!ctx.decisions.mustWait(node.saved.prepared)) ctx.respond(requestId, bookPart(node, traveller, ctx))
-          else if (node.waiting.length < waitingMax) node.waiting.push({ traveller, requestId })
+        book(node, { traveler }, requestId, ctx) {
+          if (!ctx.decisions.mustWait(node.saved.prepared)) ctx.respond(requestId, bookPart(node, traveler, ctx))
+          else if (node.waiting.length < waitingMax) node.waiting.push({ traveler, requestId })
           else ctx.refuse(requestId, 'too many are waiting')
         },
 
         cancel(node, _request, requestId, ctx) {
-          save(node, { traveller: null }, ctx)
+          save(node, { traveler: null }, ctx)
           ctx.respond(requestId, undefined)
         },
       },
@@ -296,15 +296,15 @@ function save(node: Participant, changes: Partial<Saved<'participant'>>, ctx: Co
 function endTransaction(node: Participant, transaction: number, isCommitted: boolean, ctx: CommitContext): void {
   const { prepared } = node.saved
   if (prepared?.transaction !== transaction) return // We already know the outcome, or never voted yes.
-  const { traveller } = prepared
-  save(node, { prepared: null, ...(isCommitted && { traveller, latestCommit: transaction }) }, ctx)
+  const { traveler } = prepared
+  save(node, { prepared: null, ...(isCommitted && { traveler, latestCommit: transaction }) }, ctx)
   ctx.cancelTimer({ type: 'inDoubt' })
-  ctx.emit(isCommitted ? { type: 'committed', transaction, traveller } : { type: 'aborted', transaction })
-  for (const { traveller, requestId } of node.waiting.splice(0)) ctx.respond(requestId, bookPart(node, traveller, ctx))
+  ctx.emit(isCommitted ? { type: 'committed', transaction, traveler } : { type: 'aborted', transaction })
+  for (const { traveler, requestId } of node.waiting.splice(0)) ctx.respond(requestId, bookPart(node, traveler, ctx))
 }
 
-function bookPart(node: Participant, traveller: string, ctx: CommitContext): boolean {
-  const isFree = node.saved.traveller === null
-  if (isFree) save(node, { traveller }, ctx)
+function bookPart(node: Participant, traveler: string, ctx: CommitContext): boolean {
+  const isFree = node.saved.traveler === null
+  if (isFree) save(node, { traveler }, ctx)
   return isFree
 }

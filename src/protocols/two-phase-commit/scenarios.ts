@@ -7,13 +7,13 @@ const [agent, hotel, car] = [peerId('n1'), peerId('n3'), peerId('n4')]
 const journey = { nodeCount: 4, network: networkLatency(30, 50), saveMs: [5, 5] } as const
 /** The coordinator has logged its decision but has not sent it yet. */
 const decision = { node: agent, emits: 'committed' } as const
-const bookAt = (atMs: number, node: typeof agent, traveller: string) =>
-  ({ atMs, node, request: { type: 'book', traveller } }) as const
+const bookAt = (atMs: number, node: typeof agent, traveler: string) =>
+  ({ atMs, node, request: { type: 'book', traveler } }) as const
 
 /**
  * Each client books a trip, or sometimes a single service, and then cancels every booking to make room for the next.
  */
-const travellers: Workload<TwoPhaseCommit, { readonly client: string; count: number; nodeIndex: number }> = {
+const travelers: Workload<TwoPhaseCommit, { readonly client: string; count: number; nodeIndex: number }> = {
   clientCount: 3,
   thinkTimeMs: [20, 200],
   attemptTimeoutMs: 1_500,
@@ -27,7 +27,7 @@ const travellers: Workload<TwoPhaseCommit, { readonly client: string; count: num
     return { f: isPart ? 'part' : 'journey', value: `${memory.client}-${memory.count}` }
   },
   requestFor: (_memory, { f, value }) =>
-    f === 'cancel' ? { type: 'cancel' } : { type: 'book', traveller: value as string },
+    f === 'cancel' ? { type: 'cancel' } : { type: 'book', traveler: value as string },
   chooseNode: ({ nodeIndex }, members) => members[nodeIndex]!,
 }
 
@@ -200,6 +200,6 @@ export const scenarios: readonly Scenario<TwoPhaseCommit, TwoPhaseCommitOptions>
     network: { everywhere: { ...healthyNetwork.everywhere, lossPerMille: 50 } },
     durationMs: 5_000,
     options: { timeoutMs: 100, inDoubtMs: 50 },
-    workload: travellers,
+    workload: travelers,
   },
 ]

@@ -28,7 +28,7 @@ describe.each<[string, Lab, ExplorationOptions, object, string]>([
     mutualExclusion,
     { nodeCount: 3, options: { algorithm: 'centralCoordinator' } },
     complete,
-    'forgetsWhoHasTheKey',
+    'forgetsTheHolder',
   ],
   ['token ring', mutualExclusion, { nodeCount: 3, options: { algorithm: 'tokenRing' } }, complete, 'copiesTheToken'],
   ['Chandy and Lamport', snapshot, { nodeCount: 2 }, complete, 'letsCoinsOvertake'],

@@ -36,7 +36,7 @@ const runFields: Fields = { seed: uint, nodes: intBetween(1, simulatedNodesMax) 
 export function renderExperimentForm(options: ExperimentFormOptions): TemplateResult {
   const { session, labTexts, attributes, t, controls, changeAttributes } = options
   const { lab, run, members } = session
-  const property = lab.mutants.find(({ name }) => name === attributes.mutant)?.breaks
+  const property = lab.mutants.find(({ name }) => name === run.header.mutant)?.breaks
   const optionFields = optionFieldsOf(session)
   const values = protocolOptionsOf(lab, run.header) as Readonly<Record<string, unknown>>
   const changedCount = Object.keys(run.header.options).length
@@ -65,9 +65,8 @@ export function renderExperimentForm(options: ExperimentFormOptions): TemplateRe
 
 /** If the lab groups its properties, the reader first picks a group, and then one of its mutants. */
 function renderMutantChoice({
-  session: { lab },
+  session: { lab, run },
   labTexts,
-  attributes,
   t,
   controls,
   changeAttributes,
@@ -77,7 +76,7 @@ function renderMutantChoice({
     title: controls.formatter.name(`propertyGroup.${name}`),
     mutants: mutants.filter(({ breaks }) => properties.some(({ id }) => id === breaks)),
   }))
-  const chosenGroup = groups.find(group => group.mutants.some(({ name }) => name === attributes.mutant))
+  const chosenGroup = groups.find(group => group.mutants.some(({ name }) => name === run.header.mutant))
   const choose = (event: Event) => {
     const mutant = mutants.find(({ name }) => name === (event.target as HTMLSelectElement).value)
     changeAttributes(mutant === undefined ? { mutant: null } : attributesForMutant(lab, mutant))
@@ -86,10 +85,10 @@ function renderMutantChoice({
   const option = (name: string, title: string, isChosen: boolean) =>
     html`<option value=${name} .selected=${isChosen}>${title}</option>`
   const mutantOptions = (shown: typeof mutants) =>
-    shown.map(({ name }) => option(name, labTexts.mutants[name]!, name === attributes.mutant))
+    shown.map(({ name }) => option(name, labTexts.mutants[name]!, name === run.header.mutant))
   return html`<label class="wide">${t('Mutant (a deliberate bug)')}
       <select @change=${choose}>
-        ${option('', t('none'), !attributes.mutant)}
+        ${option('', t('none'), run.header.mutant === null)}
         ${groups.length === 0 ? mutantOptions(mutants) : groups.map(group => option(group.mutants[0]!.name, group.title, group === chosenGroup))}
       </select></label>
     ${chosenGroup === undefined ? nothing : html`<select class="wide" aria-label=${t('Mutant (a deliberate bug)')} @change=${choose}>${mutantOptions(chosenGroup.mutants)}</select>`}`

@@ -13,6 +13,7 @@ import {
   worstFaultScheduleOf,
 } from '../../../lab/define-lab.ts'
 import type { Experiment } from '../../../lab/experiment.ts'
+import { withCurrentNames } from '../../../lab/former-names.ts'
 import type { Challenge } from '../../../lab/interactive/challenge.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { planOf } from '../../../lab/planned-moments.ts'
@@ -61,7 +62,7 @@ export function findPlannedMoments({ lab, scenario }: Experiment): void {
 
 /** Throws `InvalidAttributeError`. */
 export function experimentFromAttributes(lab: Lab, attributes: LabAttributes): Experiment {
-  const mutant = findNamed('mutant', lab.mutants, attributes.mutant)
+  const mutant = findNamed('mutant', lab.mutants, withCurrentNames(lab.name, { mutant: attributes.mutant }).mutant)
   if (mutant !== null && !attributes.scenario) {
     const demonstration = attributesForMutant(lab, mutant)
     const { seed, nodes = null, options = null, hasRandomFaults } = attributes
@@ -121,7 +122,8 @@ function parseOptions(lab: Lab, text: string | null | undefined): Readonly<Recor
     throw new InvalidAttributeError('options', `expected at most ${optionsLengthMax} characters`)
   const typed = parseJson(text)
   if (!isRecord(typed)) throw new InvalidAttributeError('options', 'expected a record of options in JSON')
-  return Object.fromEntries(Object.entries(typed).map(([name, value]) => [name, parseOption(lab, name, value)]))
+  const { options } = withCurrentNames(lab.name, { options: typed })
+  return Object.fromEntries(Object.entries(options).map(([name, value]) => [name, parseOption(lab, name, value)]))
 }
 
 /** Validates one option against its schema. Throws `InvalidAttributeError`. */

@@ -20,7 +20,7 @@ import {
 
 export const journeyNames: DisplayNames = {
   free: 'available',
-  has: 'booked for {traveller}',
+  has: 'booked for {traveler}',
   travels: 'booked',
   waits: 'waiting',
   refused: 'rejected',
@@ -28,40 +28,40 @@ export const journeyNames: DisplayNames = {
 
 const agent = peerId('n1')
 /** The most clients that fit in one row. */
-const travellersMax = 4
+const travelersMax = 4
 const partIcons: readonly IconName[] = ['plane', 'bed', 'car', 'bicycle']
 
 /** The most recent clients. Their bookings are read from the nodes' state. */
-export interface Travellers {
+export interface Travelers {
   asked: readonly { readonly name: string; readonly hue: Hue; readonly requestId: RequestId; isRefused: boolean }[]
   readonly received: LastReceived
 }
 
-export const noTravellers = (): Travellers => ({ asked: [], received: new Map() })
+export const noTravelers = (): Travelers => ({ asked: [], received: new Map() })
 
-export function observeTravellers(travellers: Travellers, event: TraceEvent): void {
-  observeLastReceived(travellers.received, event)
+export function observeTravelers(travelers: Travelers, event: TraceEvent): void {
+  observeLastReceived(travelers.received, event)
   if (event.type !== 'step') return
   const { input, effects } = event
   if (input.type === 'request' && input.request.type === 'book') {
-    const name = input.request.traveller as string
-    const others = travellers.asked.filter(other => other.name !== name).slice(1 - travellersMax)
+    const name = input.request.traveler as string
+    const others = travelers.asked.filter(other => other.name !== name).slice(1 - travelersMax)
     const hue = hues.find(hue => others.every(other => other.hue !== hue))!
-    travellers.asked = [...others, { name, hue, requestId: input.requestId, isRefused: false }]
+    travelers.asked = [...others, { name, hue, requestId: input.requestId, isRefused: false }]
   }
   for (const effect of effects)
     if (effect.type === 'respond' && effect.response === false)
-      for (const traveller of travellers.asked) traveller.isRefused ||= traveller.requestId === effect.requestId
+      for (const traveler of travelers.asked) traveler.isRefused ||= traveler.requestId === effect.requestId
 }
 
 interface JourneyOptions<Node> {
-  readonly moment: ClusterMoment<any, Node, Travellers>
+  readonly moment: ClusterMoment<any, Node, Travelers>
   /** Shown even while the agent is down, because it describes the agent's log. */
   readonly agentCaption: string
   /** The client that holds a service's committed booking. */
   ownerOf(state: Node): string | null
   /** The caption for a client with this many bookings, or null unless its trip is partly booked. */
-  progressOf?(traveller: string, parts: number): string | null
+  progressOf?(traveler: string, parts: number): string | null
   /** A service's protocol state, shown next to its name. */
   statusOf(node: NodeMoment<Node>): string | null
 }
@@ -76,7 +76,7 @@ export function drawJourney<Node>({
 }: JourneyOptions<Node>) {
   const { nodes, memory, text } = moment
   const companies = nodes.filter(({ id }) => id !== agent).map(({ id }) => id)
-  const hueOf = (name: string) => memory.asked.find(traveller => traveller.name === name)?.hue
+  const hueOf = (name: string) => memory.asked.find(traveler => traveler.name === name)?.hue
 
   return {
     hueOf,
@@ -85,17 +85,17 @@ export function drawJourney<Node>({
     signOf({ id, state, previousState }: NodeMoment<Node>): Omit<DiagramNode, 'id'> {
       if (id === agent) return { role: 'leader', caption: agentCaption }
       const icon = partIcons[companies.indexOf(id)]
-      const traveller = state === undefined ? null : ownerOf(state)
-      const isChanged = previousState !== undefined && ownerOf(previousState) !== traveller
-      if (traveller === null) return { icon, caption: text('free'), isChanged }
-      return { icon, hue: hueOf(traveller), fill: 'full', caption: text('has', { traveller }), isChanged }
+      const traveler = state === undefined ? null : ownerOf(state)
+      const isChanged = previousState !== undefined && ownerOf(previousState) !== traveler
+      if (traveler === null) return { icon, caption: text('free'), isChanged }
+      return { icon, hue: hueOf(traveler), fill: 'full', caption: text('has', { traveler }), isChanged }
     },
 
     cluster: (signs: readonly DiagramNode[], messages: readonly DiagramMessage[]): Diagram => ({
       type: 'column',
       parts: [
         { type: 'network', nodes: signs.map(placeOf), messages },
-        { type: 'nodes', nodes: memory.asked.map(({ name, isRefused }) => travellerOf(name, isRefused)) },
+        { type: 'nodes', nodes: memory.asked.map(({ name, isRefused }) => travelerOf(name, isRefused)) },
       ],
     }),
   }
@@ -113,7 +113,7 @@ export function drawJourney<Node>({
     }
   }
 
-  function travellerOf(name: string, isRefused: boolean): DiagramNode {
+  function travelerOf(name: string, isRefused: boolean): DiagramNode {
     const parts = nodes.filter(({ state }) => state !== undefined && ownerOf(state) === name).length
     const progress = progressOf(name, parts)
     const person = { id: name, role: 'client', hue: hueOf(name) } as const

@@ -154,7 +154,7 @@ describe('conditions on an emitted event', () => {
     const challenge = { name: '', description: '', scenario: '', goal, actionsMax: Infinity, timeLimitMs: Infinity }
     return challengeProgress(challenge, session).status === 'reached'
   }
-  const bookCar = { type: 'request', node: n4, request: { type: 'book', traveller: 'Tom' } } as const
+  const bookCar = { type: 'request', node: n4, request: { type: 'book', traveler: 'Tom' } } as const
   const cutOffCar = { type: 'fault', fault: { type: 'cut', from: n1, to: n4 } } as const
   const crashCoordinator = { type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' } } as const
 

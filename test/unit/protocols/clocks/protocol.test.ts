@@ -28,7 +28,7 @@ const noteOf = (
   vector: new Map(vector),
 })
 const telling = (stamped: StampedMessage) =>
-  ({ type: 'notes', notes: [stamped], timestamp: stamped.timestamp, vector: stamped.vector }) as const
+  ({ type: 'messages', messages: [stamped], timestamp: stamped.timestamp, vector: stamped.vector }) as const
 const write = { type: 'write', text: 'me' } as const
 
 testGroundTruth('hybrid logical clocks under backward jumps', hybridClocks)
@@ -51,7 +51,7 @@ test('vector clocks: a note counts all events in its past, and two notes are con
   ])
   node.receiveMessage(n2, telling(heard))
   node.request(write)
-  const own = node.state.saved.notes.at(-1)!
+  const own = node.state.saved.messages.at(-1)!
   expect([...own.vector].sort()).toEqual([
     [n1, 2],
     [n2, 2],
@@ -64,7 +64,7 @@ test('hybrid: a clock that is too far ahead is not followed, and its note waits'
   const node = nodeWith({ clock: 'hybrid', offsetMaxMs: 500 })
   node.nowMs = 1_000
   node.receiveMessage(n2, telling(noteOf(n2, 1_501, 0, [[n2, 1]])))
-  expect([node.events, node.state.saved.notes]).toEqual([[{ type: 'refusedTime', peer: n2 }], []])
+  expect([node.events, node.state.saved.messages]).toEqual([[{ type: 'refusedTime', peer: n2 }], []])
   node.nowMs = 1_001
   node.receiveMessage(n2, telling(noteOf(n2, 1_501, 0, [[n2, 1]])))
   expect(node.state.saved.timestamp).toEqual({ time: 1_501, count: 1 })
@@ -95,7 +95,7 @@ test('TrueTime: a note has the latest time that it can be, and is shown once tha
   node.nowMs = 1_009
   node.reachTimer({ type: 'publish', number: 1 })
   expect([node.calls.map(({ to }) => to), node.outcome]).toEqual([[n2, n3], { response: undefined }])
-  expect(node.state.saved.notes).toMatchObject([{ timestamp: { time: 1_004 } }])
+  expect(node.state.saved.messages).toMatchObject([{ timestamp: { time: 1_004 } }])
 })
 
 test('Cristian: a node adds half of the way to the time of the server, and knows how wrong that may be', () => {

@@ -18,11 +18,11 @@ const nodeOf = (self: PeerId, options: Partial<ElectionOptions>) =>
 const elect = { type: 'elect' } as const
 const callsOf = ({ calls }: ReturnType<typeof nodeOf>) => calls.map(({ to, message }) => `${to} ${message.type}`)
 const ringMessage = (candidate: PeerId, isElected = false, epoch = 0) => ({
-  type: 'passNote',
+  type: 'ringMessage',
   candidate,
   epoch,
   isElected,
-  noteId: 1,
+  messageId: 1,
   hops: 0,
 })
 
@@ -83,10 +83,10 @@ test('Ring: whoever gets its own name back leads, and skips a neighbor that does
 test('Ring: a note whose candidate has crashed does not go round for ever', () => {
   const node = nodeOf(n1, { algorithm: 'ring' })
   node.receiveCall(n4, ringMessage(n3))
-  expect(callsOf(node)).toEqual(['n2 passNote'])
+  expect(callsOf(node)).toEqual(['n2 ringMessage'])
   node.receiveCall(n4, ringMessage(n3))
   expect(node.calls).toEqual([])
-  node.receiveCall(n4, { ...ringMessage(n3), noteId: 2, hops: 4 })
+  node.receiveCall(n4, { ...ringMessage(n3), messageId: 2, hops: 4 })
   expect(node.calls).toEqual([])
 })
 

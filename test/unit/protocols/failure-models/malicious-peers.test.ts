@@ -11,14 +11,14 @@ const eve = peerId('eve')
 test.each(methods)('a node remembers no more sources than its disk holds: %s', method => {
   const node = new SingleNode<any, any>(failureModels({ method }), [eve])
   for (let callId = 0; callId <= sourcesMax; callId++)
-    node.receive(eve, { type: 'tell', callId, phase: 'siren', source: `source ${callId}`, number: 1, reason: 'fire' })
-  expect(node.state.saved.alarms.size).toBe(method === 'agreed' ? 0 : sourcesMax)
+    node.receive(eve, { type: 'tell', callId, phase: 'send', source: `source ${callId}`, number: 1, reason: 'fire' })
+  expect(node.state.saved.instances.size).toBe(method === 'agreed' ? 0 : sourcesMax)
 })
 
 test.each(methods)('nobody else chooses the number from which a node counts its alarms: %s', method => {
   const node = new SingleNode<any, any>(failureModels({ method }), [eve])
-  node.receive(eve, { type: 'tell', callId: 0, phase: 'siren', source: 'n1', number: 1_000_000, reason: 'fire' })
-  expect(node.state.saved.alarms.size).toBe(0)
+  node.receive(eve, { type: 'tell', callId: 0, phase: 'send', source: 'n1', number: 1_000_000, reason: 'fire' })
+  expect(node.state.saved.instances.size).toBe(0)
 })
 
 test('a disk holds the votes of the largest live cluster', () => {
@@ -26,5 +26,5 @@ test('a disk holds the votes of the largest live cluster', () => {
   const node = new SingleNode<any, any>(failureModels(), others)
   const alarm = { type: 'tell', callId: 0, source: others[0], number: 1, reason: 'fire' }
   for (const voter of others) node.receive(voter, { ...alarm, phase: 'echo' })
-  expect(node.state.saved.alarms.get(others[0]).echoes.size).toBe(others.length)
+  expect(node.state.saved.instances.get(others[0]).echoes.size).toBe(others.length)
 })

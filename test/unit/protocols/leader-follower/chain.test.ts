@@ -36,7 +36,7 @@ test.each([
 test('a former head discards the write that never left it when it rejoins', () => {
   const { simulator } = prepareExperiment({ lab, seed: 1, scenario: 'chain-head-fails' })
   simulator.runTo(3_600)
-  simulator.request(n2, { type: 'handIn', author: 'Leo', isImportant: true })
+  simulator.request(n2, { type: 'write', author: 'Leo', isImportant: true })
   simulator.injectFault({ type: 'heal' })
   simulator.injectFault({ type: 'restart', node: n1 })
   simulator.runTo(6_000)

@@ -9,7 +9,7 @@ const [n2, n3] = [peerId('n2'), peerId('n3')]
 
 test('[eventually-served] requests are reassigned when their server leaves', () => {
   const node = new SteppedNode(loadBalancing({ strategy: 'roundRobin' }), balancer, [n2, n3])
-  node.request({ type: 'eat', guest: 1 })
+  node.request({ type: 'sendRequest', client: 1 })
   expect(node.calls).toMatchObject([{ to: n2 }])
   node.changePeers([n3])
   expect(node.calls).toMatchObject([{ to: n3, message: { type: 'enqueue' } }])

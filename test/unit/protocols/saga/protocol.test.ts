@@ -13,9 +13,9 @@ const nodeOf = (self: PeerId, options: Partial<SagaOptions> = {}) =>
     self,
     members.filter(peer => peer !== self),
   )
-const book = (journey: number, traveller = 'Lena') => ({ type: 'book', journey, traveller, next: [] })
-const giveBack = (journey: number) => ({ type: 'giveBack', journey })
-const requestJourney = (node: ReturnType<typeof nodeOf>) => node.request({ type: 'book', traveller: 'Lena' })
+const book = (sagaId: number, traveler = 'Lena') => ({ type: 'book', sagaId, traveler, next: [] })
+const compensate = (sagaId: number) => ({ type: 'compensate', sagaId })
+const requestJourney = (node: ReturnType<typeof nodeOf>) => node.request({ type: 'book', traveler: 'Lena' })
 const callsOf = (node: ReturnType<typeof nodeOf>) => node.calls.map(({ to, message }) => `${message.type} ${to}`)
 
 test('a service books immediately or fails, and a repeated step gets the same reply', () => {
@@ -23,13 +23,13 @@ test('a service books immediately or fails, and a repeated step gets the same re
   expect(node.receiveCall(agent, book(1))).toBe(true)
   expect(node.receiveCall(agent, book(2, 'Tom'))).toBe(false)
   expect(node.receiveCall(agent, book(1))).toBe(true)
-  node.receiveCall(agent, giveBack(1))
+  node.receiveCall(agent, compensate(1))
   expect(node.receiveCall(agent, book(3, 'Tom'))).toBe(true)
 })
 
 test('a service rejects a step that was already compensated, even after a restart', () => {
   const node = nodeOf(car)
-  expect([node.receiveCall(agent, giveBack(1)), node.isSaving]).toEqual([true, true])
+  expect([node.receiveCall(agent, compensate(1)), node.isSaving]).toEqual([true, true])
   node.restart()
   expect(node.receiveCall(agent, book(1))).toBe(false)
   expect(node.saved).toMatchObject({ owner: null })
@@ -49,9 +49,9 @@ test('after a failed step, the orchestrator tells the client and compensates', (
   requestJourney(node)
   node.respond(node.calls[0]!, true)
   node.respond(node.calls[0]!, false)
-  expect([node.outcome, callsOf(node)]).toEqual([{ response: false }, ['giveBack n2']])
+  expect([node.outcome, callsOf(node)]).toEqual([{ response: false }, ['compensate n2']])
   node.respond(node.calls[0]!, true)
-  expect(node.saved).toMatchObject({ journeys: new Map() })
+  expect(node.saved).toMatchObject({ sagas: new Map() })
 })
 
 test('a step that timed out is compensated too, with retries until the service replies', () => {
@@ -61,9 +61,9 @@ test('a step that timed out is compensated too, with retries until the service r
   node.timeOut(node.calls[0]!)
   expect(callsOf(node)).toEqual(['book n3'])
   node.timeOut(node.calls[0]!)
-  expect(callsOf(node)).toEqual(['giveBack n2', 'giveBack n3'])
+  expect(callsOf(node)).toEqual(['compensate n2', 'compensate n3'])
   node.timeOut(node.calls.find(({ to }) => to === hotel)!)
-  expect(callsOf(node)).toEqual(['giveBack n3'])
+  expect(callsOf(node)).toEqual(['compensate n3'])
 })
 
 test('a nonrefundable flight is booked last and retried indefinitely', () => {

@@ -68,7 +68,7 @@ test('a node whose central index does not help asks its neighbors, and so do the
   searcher.request({ type: 'get', key: 'Rosa' })
   expect(receivers(searcher)).toEqual([n1])
   const { searchId } = searcher.calls[0]!.message
-  searcher.reachTimer({ type: 'askNeighbours', searchId })
+  searcher.reachTimer({ type: 'indexTimeout', searchId })
   expect(receivers(searcher)).toContain(n3)
 })
 

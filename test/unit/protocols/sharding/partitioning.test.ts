@@ -6,7 +6,7 @@ import { partitionerOf, partitionings } from '../../../../src/protocols/sharding
 import { jumpHashes, ketamaRing, maglevTables, redisSlots } from '../../../conformance/partitionings.ts'
 import { testGroundTruth } from '../../../support/ground-truth.ts'
 
-const photos = Array.from({ length: 2_000 }, (_, index) => `photo ${index}`)
+const keys = Array.from({ length: 2_000 }, (_, index) => `photo ${index}`)
 const members = Array.from({ length: 10 }, (_, index) => `n${index + 1}`) as PeerId[]
 
 test.each(['ring', 'slots'] as const)(
@@ -14,17 +14,17 @@ test.each(['ring', 'slots'] as const)(
   partitioning => {
     const ownersOf = partitionerOf({ partitioning, virtualNodes: 64, copies: 1 })
     const more = [...members, 'n11' as PeerId]
-    const owners = photos.map(photo => [ownersOf(photo, members)[0], ownersOf(photo, more)[0]] as const)
+    const owners = keys.map(key => [ownersOf(key, members)[0], ownersOf(key, more)[0]] as const)
     const moved = owners.filter(([before, after]) => before !== after)
     expect(new Set(moved.map(([, after]) => after))).toEqual(new Set(['n11']))
-    expect(moved.length).toBeGreaterThan(photos.length / 22)
-    expect(moved.length).toBeLessThan(photos.length / 5.5)
+    expect(moved.length).toBeGreaterThan(keys.length / 22)
+    expect(moved.length).toBeLessThan(keys.length / 5.5)
   },
 )
 
 test.each(partitionings)('by %s, copies are on different members', partitioning => {
   const ownersOf = partitionerOf({ partitioning, virtualNodes: 12, copies: 3 })
-  for (const photo of photos.slice(0, 100)) expect(new Set(ownersOf(photo, members)).size).toBe(3)
+  for (const key of keys.slice(0, 100)) expect(new Set(ownersOf(key, members)).size).toBe(3)
   expect(ownersOf('Mia', members.slice(0, 2))).toHaveLength(2)
 })
 

@@ -7,16 +7,16 @@ import { SteppedNode } from '../stepped-node.ts'
 
 test('[no-lost-updates] the acknowledgment of a migrated version does not count for a newer one', () => {
   const node = new SteppedNode(sharding({ virtualNodes: 1 }), peerId('n1'), ['n2', 'n3'].map(peerId))
-  node.request({ type: 'upload', photo: 'Mia', version: 1 })
+  node.request({ type: 'upload', key: 'Mia', version: 1 })
   node.changePeers(['n2', 'n3', 'n4'].map(peerId))
   const [move] = node.calls
-  node.request({ type: 'upload', photo: 'Mia', version: 2 })
+  node.request({ type: 'upload', key: 'Mia', version: 2 })
   const [update] = node.calls
 
   node.respond(move!, undefined)
   expect(node.outcome).toBeUndefined()
-  expect(node.saved?.photos.get('Mia')).toBe(2)
+  expect(node.saved?.keys.get('Mia')).toBe(2)
   node.respond(update!, undefined)
   expect(node.outcome).toEqual({ response: undefined })
-  expect(node.saved?.photos.size).toBe(0)
+  expect(node.saved?.keys.size).toBe(0)
 })

@@ -8,7 +8,7 @@ import { drawKeyMoment } from '../../elements/lab/diagram/draw-session.ts'
 function drawnAt(scenario: string, moment: string) {
   const { parts } = drawKeyMoment(lab, scenario, moment, 1).diagram as ColumnPart
   const [sum, balances] = parts as [MetricPart, LanesPart]
-  return { sum: `${sum.value} ${sum.text}`, purses: balances }
+  return { sum: `${sum.value} ${sum.text}`, balances }
 }
 
 test.each([
@@ -21,20 +21,20 @@ test.each([
 })
 
 test('a payment that overtakes the marker is labeled', () => {
-  const { purses: balances } = drawnAt('coins-overtake-the-call', 'counted-twice')
+  const { balances } = drawnAt('coins-overtake-the-call', 'counted-twice')
   const toN1 = balances.messages!.filter(({ to }) => balances.lanes[0]!.events!.some(({ id }) => id === to))
   expect(toN1.map(({ from, text }) => `${from.slice(0, 2)}: ${text}`)).toEqual(['n2: 4, crosses the cut', 'n2: marker'])
 })
 
 test('markers in flight point to where they will arrive', () => {
-  const { purses: balances } = drawnAt('coins-overtake-the-call', 'call-to-count')
+  const { balances } = drawnAt('coins-overtake-the-call', 'call-to-count')
   const arrivals = balances.lanes.flatMap(({ events }) => events!)
   const calls = balances.messages!.filter(({ text }) => text === 'marker')
   expect(calls.map(({ to }) => arrivals.find(({ id }) => id === to)!.time)).toEqual([7_200, 5_000])
 })
 
 test('in a narrow diagram, each message has a text of one character, which covers no other arrow', () => {
-  const { purses: balances } = drawnAt('coins-overtake-the-call', 'counted-twice')
+  const { balances } = drawnAt('coins-overtake-the-call', 'counted-twice')
   expect(balances.messages!.map(({ text, shortText = text }) => shortText).sort()).toEqual(['3', '4', 'M', 'M'])
 })
 
@@ -50,7 +50,7 @@ test('what a rollback has undone stays crossed out while the nodes go on', () =>
 })
 
 test('a balance changes color at the cut, and a payment has its sender’s color', () => {
-  const { purses: balances } = drawnAt('call-goes-the-way-of-coins', 'thirty')
+  const { balances } = drawnAt('call-goes-the-way-of-coins', 'thirty')
   expect(balances.lanes[1]!.spans!.map(({ text, hue }) => `${text} ${hue}`)).toEqual([
     '10 blue',
     ' vermillion',

@@ -12,24 +12,24 @@ const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: 'agent
 function drawnAt(moment: string) {
   session.goToKeyMoment(moment)
   const { nodes, diagram } = drawSession(session)
-  const [network, travellers] = (diagram as Extract<Diagram, { type: 'column' }>).parts
+  const [network, travelers] = (diagram as Extract<Diagram, { type: 'column' }>).parts
   return {
     parts: nodes.slice(1).map(({ caption }) => caption),
     messages: network!.messages!.map(({ text }) => text),
-    travellers: (travellers as Extract<Diagram, { type: 'nodes' }>).nodes.map(({ id, caption }) => `${id} ${caption}`),
+    travelers: (travelers as Extract<Diagram, { type: 'nodes' }>).nodes.map(({ id, caption }) => `${id} ${caption}`),
   }
 }
 const [kept, given] = [Array(3).fill('locked for Lena'), Array(3).fill('booked for Lena')]
 
 test('participants stay locked for as long as the coordinator is down', () => {
-  expect(drawnAt('all-say-yes')).toEqual({ parts: kept, messages: ['YES', 'YES', 'YES'], travellers: ['Lena waiting'] })
-  expect(drawnAt('all-locked')).toMatchObject({ parts: kept, travellers: ['Lena waiting', 'Tom waiting'] })
+  expect(drawnAt('all-say-yes')).toEqual({ parts: kept, messages: ['YES', 'YES', 'YES'], travelers: ['Lena waiting'] })
+  expect(drawnAt('all-locked')).toMatchObject({ parts: kept, travelers: ['Lena waiting', 'Tom waiting'] })
 })
 
 test('the recovered coordinator commits on every participant', () => {
   expect(drawnAt('agent-is-back')).toEqual({
     parts: given,
     messages: ['COMMIT', 'COMMIT', 'COMMIT'],
-    travellers: ['Lena booked', 'Tom rejected'],
+    travelers: ['Lena booked', 'Tom rejected'],
   })
 })

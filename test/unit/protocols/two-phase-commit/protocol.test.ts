@@ -13,8 +13,8 @@ const nodeOf = (self: PeerId) =>
     self,
     members.filter(peer => peer !== self),
   )
-const book = (traveller: string) => ({ type: 'book', traveller }) as const
-const prepare = (transaction: number, traveller = 'Lena') => ({ type: 'prepare', transaction, traveller })
+const book = (traveler: string) => ({ type: 'book', traveler }) as const
+const prepare = (transaction: number, traveler = 'Lena') => ({ type: 'prepare', transaction, traveler })
 const decide = (transaction: number, isCommitted: boolean) => ({ type: 'decide', transaction, isCommitted })
 const getOutcome = (transaction: number) => ({ type: 'getOutcome', transaction })
 
@@ -38,7 +38,7 @@ test('a participant that has voted yes is still locked after a restart, and asks
   expect(node.outcome).toBeUndefined()
   node.receiveCall(agent, decide(1, true))
   expect(node.outcome).toEqual({ response: false })
-  expect(node.saved).toMatchObject({ traveller: 'Lena' })
+  expect(node.saved).toMatchObject({ traveler: 'Lena' })
 })
 
 test('a participant stays in doubt after a timeout or an undecided reply, until it learns the outcome', () => {
@@ -50,7 +50,7 @@ test('a participant stays in doubt after a timeout or an undecided reply, until 
   node.respond(toFlight!, 'undecided')
   expect(node.saved).toMatchObject({ prepared: { transaction: 1 } })
   node.respond(toHotel!, 'committed')
-  expect(node.saved).toMatchObject({ prepared: null, traveller: 'Lena' })
+  expect(node.saved).toMatchObject({ prepared: null, traveler: 'Lena' })
 })
 
 test('a participant that has not voted can abort for all, and never votes yes afterwards (cooperative termination)', () => {
@@ -73,7 +73,7 @@ test('a duplicate decision is applied once', () => {
   node.receiveCall(agent, decide(1, true))
   node.request({ type: 'cancel' })
   node.receiveCall(agent, decide(1, true))
-  expect([node.isSaving, node.saved]).toMatchObject([false, { traveller: null }])
+  expect([node.isSaving, node.saved]).toMatchObject([false, { traveler: null }])
 })
 
 test('the coordinator logs a commit before announcing it, and keeps the record until it is fully acknowledged', () => {
