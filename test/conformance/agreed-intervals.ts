@@ -1,4 +1,4 @@
-// Marzullo's algorithm, by which a node tells good time servers from wrong ones, against worked examples.
+// Checks Marzullo's algorithm, which separates accurate time servers from faulty ones, against worked examples.
 
 import { agreedInterval } from '../../src/protocols/clocks/marzullo.ts'
 import { count, listOf, number, objectOf, parseJson } from './format.ts'

@@ -1,4 +1,4 @@
-// Availability: the usual table of downtimes, and services that need some of their machines.
+// Checks availability against the standard downtime table, and for services that need k of their n machines.
 
 import { atLeastWorking, hoursPerYear } from '../../src/elements/calculators/availability/availability.ts'
 import { count, listOf, mapOf, matching, number, objectOf, parseJson } from './format.ts'

@@ -1,5 +1,6 @@
-// What backup tasks save in MapReduce, against the sort of the paper. It does not say how slow its stragglers were, so its
-// figures are lower bounds for the lab, whose straggler is ten times slower than the other workers.
+// Compares the time that backup tasks save with the sort benchmark in the MapReduce paper. The paper does not say how
+// slow its stragglers were, so its figures are lower bounds for the lab, whose straggler is ten times slower than the
+// other workers.
 
 import { emitted } from '../../src/engine/checkers/properties/completed-step.ts'
 import type { TraceEvent } from '../../src/engine/trace/event.ts'

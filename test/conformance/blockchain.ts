@@ -1,4 +1,4 @@
-// Block headers, chains of headers and changes of the difficulty against those of Bitcoin.
+// Checks block headers, header chains and difficulty adjustments against Bitcoin's.
 
 import {
   decodeHeader,

@@ -1,5 +1,5 @@
-// Goal: the report on a folder of external facts says what is right, wrong, malformed and not covered, and why. Method:
-// small folders, one of each kind.
+// Uses small data folders to check that the conformance report says what is right, wrong, malformed or not covered, and
+// why.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -29,7 +29,7 @@ const sha256OfAbc = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20
 const hashes = 'crypto/SHA256ShortMsg.rsp'
 const vector = (digest: string) => `Len = 24\nMsg = 616263\nMD = ${digest}\n`
 
-test('facts that agree are right, and others are wrong, each with its difference', async () => {
+test('reports matching data as right, and each mismatch as wrong with its difference', async () => {
   const wrongDigest = sha256OfAbc.replace('b', 'c')
   const name = (index: number) => `vector ${index}, 3 bytes`
   expect(await reportOn(hashes, vector(sha256OfAbc) + vector(wrongDigest))).toEqual({
@@ -42,11 +42,11 @@ test('facts that agree are right, and others are wrong, each with its difference
   })
 })
 
-test('facts that no topic reads are not covered', async () => {
+test('reports data that no topic reads as not covered', async () => {
   expect(await reportOn('weather/rain.json', {})).toEqual({ path: 'weather/rain.json', type: 'not covered' })
 })
 
-test('texts about the facts are no facts', async () => {
+test('ignores README and license files', async () => {
   expect(await reportOn('crypto/README.txt', 'Vectors.')).toBeUndefined()
   expect(await reportOn('shiviz/LICENSE.txt', 'MIT')).toBeUndefined()
 })
@@ -76,7 +76,7 @@ test.each([
   expect(report).toMatchObject({ type: 'malformed', error: expect.stringContaining(error) })
 })
 
-test('a wrong claim about transactions, quorums, clocks or documents is noticed', async () => {
+test('detects a wrong claim about transactions, quorums, clocks or documents', async () => {
   const wrongFacts: readonly (readonly [path: string, contents: unknown])[] = [
     ['elle/cases.json', { cases: [{ ...transaction, anomalies: ['G0'] }] }],
     [quorumScript, 'vote cfg=(1) votes=(y)\n----\nVoteLost\n'],
@@ -188,6 +188,6 @@ test.each([
   expect(await findings('editing-traces/a.json', trace)).toEqual([])
 })
 
-testGroundTruth('the order and the merge of version vectors', versionVectors)
+testGroundTruth('version vector ordering and merging', versionVectors)
 testGroundTruth('siblings and dotted version vectors', dottedVersionVectors)
 testGroundTruth('Cristian’s algorithm', clockSynchronization)

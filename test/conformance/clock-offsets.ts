@@ -1,4 +1,4 @@
-// Offset and delay between two clocks, by which a node sets its own, against worked examples of NTP.
+// Checks the clock offset and delay calculations against worked NTP examples.
 
 import { clocksDecisions } from '../../src/protocols/clocks/node-state.ts'
 import { count, listOf, number, objectOf, parseJson } from './format.ts'

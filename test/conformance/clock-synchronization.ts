@@ -1,4 +1,4 @@
-// Cristian's algorithm, by which a page that joins a run sets its clock, against worked examples.
+// Checks Cristian's algorithm, which sets a page's clock when it joins a run, against worked examples.
 
 import { clocksDecisions } from '../../src/protocols/clocks/node-state.ts'
 import { synchronizeClock } from '../../src/services/cluster/clock.ts'

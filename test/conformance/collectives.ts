@@ -1,4 +1,4 @@
-// What each laptop sends in one all-reduce on a ring, against published factors.
+// Checks how much each worker sends in a ring all-reduce against published factors.
 
 import type { TraceEvent } from '../../src/engine/trace/event.ts'
 import { runExperiment } from '../../src/lab/experiment.ts'

@@ -1,5 +1,4 @@
-// The uncertainty of a clock that is set now and then, and how long a note must wait before it may be seen, against the figures
-// of Spanner.
+// Checks clock uncertainty between synchronizations, and the resulting commit wait, against Spanner's figures.
 
 import { networkLatency } from '../../src/engine/faults/network-conditions.ts'
 import { Simulator } from '../../src/engine/simulator/simulator.ts'

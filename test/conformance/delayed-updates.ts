@@ -1,5 +1,5 @@
-// Delays the updates of a shared document until their receiver is to see them. Meanwhile requests for missing updates are
-// lost.
+// Holds back a shared document's updates until the receiver should see them, and drops requests for missing updates in
+// the meantime.
 
 import { decodeOrNull } from '../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../src/network/messaging/messages.ts'

@@ -1,4 +1,4 @@
-// The rolling checksum of rsync, and the parity of Reed and Solomon.
+// Checks rsync's rolling checksum and Reed-Solomon parity.
 
 import { checksumOf, rollChecksum } from '../../src/algorithms/rolling-checksum.ts'
 import { decode, encode } from '../../src/protocols/block-store/reed-solomon.ts'

@@ -1,4 +1,4 @@
-// Hybrid logical clocks: readings after local events and messages, while the physical clock also jumps back.
+// Checks hybrid logical clock readings after local events and messages, including when the physical clock jumps back.
 
 import { peerId } from '../../src/engine/core/ids.ts'
 import { clocks } from '../../src/protocols/clocks/protocol.ts'

@@ -1,4 +1,4 @@
-// The example calls and answers of the specification of JSON-RPC 2.0.
+// Checks the example requests and responses in the JSON-RPC 2.0 specification.
 
 import { type JsonRpcRequest, respondToRequests } from '../../src/algorithms/json-rpc.ts'
 import { type Format, listOf, objectOf, parseJson, text } from './format.ts'

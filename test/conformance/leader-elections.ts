@@ -1,4 +1,5 @@
-// Leader elections: how many messages they take, against the papers, and whose vote wins in ZooKeeper, against its own tests.
+// Checks the message counts of leader elections against the papers, and ZooKeeper's vote ordering against its own
+// tests.
 
 import { memberIds, type PeerId, peerId } from '../../src/engine/core/ids.ts'
 import { Simulator } from '../../src/engine/simulator/simulator.ts'

@@ -1,4 +1,4 @@
-// Chord in the simulator against its paper: the nodes that a lookup asks while a part of all nodes has failed.
+// Checks simulated Chord against its paper: how many nodes a lookup contacts when a fraction of the nodes has failed.
 
 import { pathLengths } from '../../src/protocols/chord/paper-reproductions.ts'
 import { mapOf, number, objectOf, parseJson } from './format.ts'

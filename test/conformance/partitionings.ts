@@ -1,4 +1,4 @@
-// Sharding against other programs: the ring of Ketama, the slots of Redis Cluster, jump consistent hash, and Maglev.
+// Checks sharding against other implementations: the Ketama ring, Redis Cluster slots, jump consistent hash and Maglev.
 
 import { membersAfter, pointsOf, positionOf, type RingPoint, ringSize } from '../../src/algorithms/hash-ring.ts'
 import { jumpHash, maglevTable, slotOf } from '../../src/protocols/sharding/partitioning.ts'

@@ -1,4 +1,4 @@
-// Proof of stake against the tests of Ethereum: shuffling, finality, fork choice, and votes that may not be signed together.
+// Checks proof of stake against Ethereum's tests for shuffling, finality, fork choice and slashable votes.
 
 import { fromHex } from '../../src/engine/core/bytes.ts'
 import { failCheck } from '../../src/engine/core/failed-check.ts'

@@ -1,4 +1,5 @@
-// Queues against their formulas: waiting times with one queue for all, or with the shorter of several, and balls into bins.
+// Checks queues against the formulas for a shared queue, for joining the shortest of several queues, and for balls into
+// bins.
 
 import {
   type ChooseServer,

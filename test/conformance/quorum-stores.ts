@@ -1,4 +1,5 @@
-// The quorum store against the staleness of partial quorums, as published and by formula, and its version vectors.
+// Checks the quorum store's version vectors, and compares its staleness under partial quorums with published figures
+// and formulas.
 
 import { emptyVersionVector, type VersionVector } from '../../src/algorithms/crdt/version-vector.ts'
 import { MemberList } from '../../src/engine/core/cluster-members.ts'

@@ -1,4 +1,5 @@
-// Global snapshots: the worked example of Chandy and Lamport, in which two processes pass on what our nodes call coins.
+// Checks global snapshots against Chandy and Lamport's two-process example. Our nodes represent what the processes
+// exchange as coins.
 
 import { type PeerId, peerId } from '../../src/engine/core/ids.ts'
 import { snapshot } from '../../src/protocols/snapshot/protocol.ts'

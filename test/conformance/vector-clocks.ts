@@ -1,4 +1,4 @@
-// Vector clocks: the order and the merge of version vectors, and logs of other programs in the format of ShiViz.
+// Checks version vector ordering and merging, and vector clocks in other programs' ShiViz logs.
 
 import type { VersionVector } from '../../src/algorithms/crdt/version-vector.ts'
 import { dominates, mergeVersionVectors } from '../../src/algorithms/crdt/version-vector.ts'

@@ -1,4 +1,4 @@
-// Virtual time for code that reads the clock and sets timers: it passes only when told to.
+// Provides virtual time for code that reads the clock and sets timers. Time advances only on request.
 
 interface VirtualTimer {
   readonly callback: () => void

@@ -7,7 +7,7 @@ import { writers } from './frozen-writer.ts'
 /** So many that most of them are still waiting when the data is cleared. */
 const saveCount = 2000
 
-it('saves that are in progress fail when the data of the site is cleared', async () => {
+it('pending saves fail when the site data is cleared', async () => {
   const savers = await Promise.all(Object.values(writers).map(open => open()))
   for (const save of savers) await save() // by then, the transactions that opened the stores have ended
   const outcomes = savers.map(save => Promise.allSettled(Array.from({ length: saveCount }, () => save())))

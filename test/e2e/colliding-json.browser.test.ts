@@ -1,4 +1,4 @@
-// Strings that collide in the string table of Chromium do not block the parser for the JSON of peers.
+// Strings that collide in Chromium's string table must not stall the parser for untrusted JSON.
 
 import { expect, it } from 'vitest'
 import { parseUntrustedJson } from '../../src/network/encoding/untrusted-json.ts'

@@ -1,4 +1,5 @@
-// Goal: a run repeats itself in every engine. Method: Node and Chromium do the same pure work and compare the answers.
+// Runs must be deterministic across engines, so these tests run the same pure code in Node and Chromium and compare the
+// results.
 
 import { describe, expect, inject, test } from 'vitest'
 import { deterministicComputations } from './cross-engine-determinism.ts'

@@ -1,4 +1,4 @@
-// Before the tests in Chromium: Node gives its answers, for the browser to compare with its own.
+// Computes the expected results in Node before the Chromium tests start.
 
 import type { TestProject } from 'vitest/node'
 import { isInSample } from '../support/tiers.ts'

@@ -1,4 +1,4 @@
-// What must come out equal in Node and in Chromium: pure code, each piece run at length and boiled down to one hash.
+// These pure computations must give the same results in Node and Chromium. Each long run is reduced to a hash.
 
 import { publicKeyOf, sign } from '../../src/algorithms/crypto/ed25519.ts'
 import { hkdfSha256, hmacSha256, sha256, sha256Hex } from '../../src/algorithms/crypto/hash.ts'

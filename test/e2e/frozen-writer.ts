@@ -1,4 +1,4 @@
-// A worker that stands for a tab which is frozen, or stopped in the debugger, just after it has begun to save.
+// This worker simulates a tab that freezes, or pauses in the debugger, just after it starts saving.
 
 import { peerId } from '../../src/engine/core/ids.ts'
 import { browserClusterStore } from '../../src/services/cluster/hosting/durable-store.ts'

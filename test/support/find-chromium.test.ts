@@ -1,21 +1,21 @@
-// Goal: a fresh machine gets its Chromium, or a sentence that helps. Method: machines made of plain data.
+// Uses fake machines to check that setup either finds or installs Chromium, or fails with a helpful message.
 
 import { describe, expect, test } from 'vitest'
 import { type BrowserSearchHost, ChromiumError, findChromium, findHeadlessShell } from './find-chromium.ts'
 import { type BrowserInstallHost, findOrInstallChromium, type InstallCommand } from './install-chromium.ts'
 
-describe('the search for a Chromium', () => {
-  test('takes the one that the developer named, before all others', () => {
+describe('finding Chromium', () => {
+  test('prefers the executable that the developer configured', () => {
     const machine = machineWith(['/opt/mine', '/own/chrome', '/usr/bin/chromium'], { TABSWARM_CHROMIUM: '/opt/mine' })
     expect(findChromium(machine)).toBe('/opt/mine')
   })
 
-  test('refuses to take another when the named one cannot be started', () => {
+  test('does not fall back if the configured executable cannot start', () => {
     const machine = machineWith(['/usr/bin/chromium'], { TABSWARM_CHROMIUM: '/opt/gone' })
     expect(() => findChromium(machine)).toThrow('TABSWARM_CHROMIUM: expected a program, got /opt/gone')
   })
 
-  test('prefers the browser that Playwright was made for', () => {
+  test("prefers Playwright's own browser", () => {
     expect(findChromium(machineWith(['/usr/bin/chromium', '/own/chrome']))).toBe('/own/chrome')
   })
 
@@ -23,7 +23,7 @@ describe('the search for a Chromium', () => {
     expect(findChromium(machineWith([`/snap/bin/${name}`]))).toBe(`/snap/bin/${name}`)
   })
 
-  test('finds none where there is none', () => {
+  test('finds nothing if no browser is installed', () => {
     expect(findChromium(machineWith([]))).toBeNull()
     expect(findHeadlessShell(machineWith([]))).toBeNull()
   })
@@ -36,26 +36,26 @@ describe('the search for a Chromium', () => {
 })
 
 describe('a machine', () => {
-  test('that has a Chromium needs no installing', () => {
+  test('that has Chromium installs nothing', () => {
     const { machine, ran } = changeable({ present: ['/usr/bin/chromium'] })
     expect(findOrInstallChromium(machine)).toBe('/usr/bin/chromium')
     expect(ran).toEqual([])
   })
 
-  test('without one gets Playwright’s own where its download works', () => {
+  test("without Chromium downloads Playwright's build", () => {
     const { machine, ran } = changeable({ brings: { 'install chromium': '/own/chrome' } })
     expect(findOrInstallChromium(machine)).toBe('/own/chrome')
     expect(ran).toEqual(['node cli.js install chromium'])
   })
 
-  test('without one gets the system’s package where the download does not work', () => {
+  test('without Chromium falls back to the system package if the download fails', () => {
     const { machine, ran } = changeable({ brings: { 'apt-get install': '/usr/bin/chromium' }, fails: ['cli.js'] })
     expect(findOrInstallChromium(machine)).toBe('/usr/bin/chromium')
     const install = 'apt-get install --yes --no-install-recommends'
     expect(ran.slice(1)).toEqual(['apt-get update', `${install} chromium`, `${install} chromium-headless-shell`])
   })
 
-  test('whose system has no headless shell goes on without it', () => {
+  test('with no headless shell package continues without it', () => {
     const { machine } = changeable({
       brings: { 'recommends chromium': '/usr/bin/chromium' },
       fails: ['cli.js', 'shell'],
@@ -63,13 +63,13 @@ describe('a machine', () => {
     expect(findOrInstallChromium(machine)).toBe('/usr/bin/chromium')
   })
 
-  test('whose sudo wants a password is asked once and left alone', () => {
+  test('whose sudo needs a password is tried only once', () => {
     const { machine, ran } = changeable({ isRoot: false, fails: ['cli.js', 'sudo'] })
     expect(() => findOrInstallChromium(machine)).toThrow(ChromiumError)
     expect(ran.slice(1)).toEqual(['sudo -n apt-get update'])
   })
 
-  test('that can get none hears what was looked for, what was tried, and what to do', () => {
+  test('that cannot install Chromium reports where it looked, what it tried and what to do', () => {
     const { machine } = changeable({ fails: ['cli.js', 'apt-get'] })
     const message = messageOf(() => findOrInstallChromium(machine))
     expect(message).toContain('TABSWARM_CHROMIUM=/path/to/chromium npm test')
@@ -77,7 +77,7 @@ describe('a machine', () => {
     expect(message).toContain('tried: apt-get update')
   })
 
-  test('is never waited for without a limit', () => {
+  test('runs every command with a timeout', () => {
     const limits: number[] = []
     const { machine } = changeable({ onRun: command => limits.push(command.limitMs) })
     expect(() => findOrInstallChromium(machine)).toThrow(ChromiumError)

@@ -1,4 +1,4 @@
-// Where the browsers are on this machine, and with which flags every test here starts them.
+// Locates Chromium and defines the flags that all tests launch it with.
 
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'

@@ -1,4 +1,4 @@
-// Where a Firefox is on this machine, if there is one. Playwright drives Debian's own by WebDriver BiDi.
+// Locates Firefox, if it is installed. Playwright drives Debian's build over WebDriver BiDi.
 
 import { join } from 'node:path'
 import { type Browser, firefox } from 'playwright'

@@ -1,5 +1,5 @@
-// Checks of the code against external facts, which lie beside the checkout. Where they are absent, the tests skip and say
-// so.
+// Checks the code against the conformance data next to the checkout. The tests are reported as skipped if the data is
+// missing.
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

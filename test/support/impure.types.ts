@@ -1,4 +1,5 @@
-// Proves that a pure room has the language alone: whatever needs a clock, a network, a disk or a page does not compile.
+// Checks that pure code has no platform APIs: anything that needs a clock, the network, a disk or the DOM must fail to
+// compile.
 
 // @ts-expect-error Time is an input.
 setTimeout(() => {}, 0)

@@ -1,4 +1,5 @@
-// What to do on a machine without a Chromium: Playwright's download, then the system's packages, then a clear no.
+// Installs Chromium if it is missing. It tries Playwright's download, then the system's packages, and otherwise fails
+// with a clear error.
 
 import { spawnSync } from 'node:child_process'
 import { type BrowserSearchHost, ChromiumError, chromiumCommandNames, findChromium, thisHost } from './find-chromium.ts'

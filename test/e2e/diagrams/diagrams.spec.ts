@@ -1,4 +1,4 @@
-// Diagrams in a real browser: text with room at every width, one node marked everywhere, messages and nodes that move.
+// Tests diagrams in a real browser: text layout at every width, node highlighting and animation.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import type { Diagram } from '../../../src/diagrams/model/parts.ts'
@@ -37,7 +37,7 @@ for (const [width, scale] of [
   [1200, 1],
   [1920, 2],
 ] as const) {
-  test(`at ${width} px, ${scale} times as large, no text is covered, outside or cut off, and no node is outside of its block`, async ({
+  test(`at ${width} px and scale ${scale}, no text overlaps or is clipped, and nodes stay inside their blocks`, async ({
     page,
   }) => {
     await open(page, width)
@@ -60,7 +60,7 @@ const namesOutside = (blocks: readonly Element[]): readonly string[] =>
     })
   })
 
-test('axe finds nothing in any part, light and dark', async ({ page }) => {
+test('every part passes axe in light and dark mode', async ({ page }) => {
   await open(page)
   await page.evaluate(keepOneOfEachPart)
   for (const colorScheme of ['light', 'dark'] as const) {
@@ -86,7 +86,7 @@ function keepOneOfEachPart(): void {
     if (!section.querySelector('swarm-diagram')) section.remove()
 }
 
-test('a node that has the focus is marked in all parts, and Enter selects it', async ({ page }) => {
+test('a focused node is highlighted in every part, and Enter selects it', async ({ page }) => {
   await open(page)
   const diagram = diagramIn(page, 'votes')
   const selected = await diagram.evaluateHandle(element => {
@@ -103,9 +103,7 @@ test('a node that has the focus is marked in all parts, and Enter selects it', a
   await expect(diagram.locator('.node.selected')).toHaveAttribute('data-node', 'n3')
 })
 
-test('the nodes of a swarm have names on demand, by pointer and by keyboard, and each has its place', async ({
-  page,
-}) => {
+test('a swarm diagram locates its nodes, and shows their names on hover and by keyboard', async ({ page }) => {
   await open(page)
   const diagram = diagramIn(page, 'gossip')
   const slider = diagram.getByRole('slider')
@@ -141,7 +139,7 @@ const two = (progress: number, x: number): Diagram => ({
 const tipOf = (diagram: Locator) =>
   diagram.locator('.message-layer .tip').evaluate(tip => Number(tip.getAttribute('transform')!.match(/[\d.]+/)![0]))
 
-test('a message travels on from where it was, and a node glides to its new place', async ({ page }) => {
+test('messages and nodes animate from their previous positions', async ({ page }) => {
   await open(page)
   const diagram = diagramIn(page, 'network')
   await page.clock.install()
@@ -175,9 +173,7 @@ test('the focus stays on a node that moves to another row', async ({ page }) => 
   }
 })
 
-test('a table keeps its height when the network is cut once more, and when nodes have a second value', async ({
-  page,
-}) => {
+test('a table keeps its height when partitions or second values are added', async ({ page }) => {
   await open(page)
   const diagram = diagramIn(page, 'network')
   const heightWith = async (lines: readonly (string | null)[], values: number) => {
@@ -206,7 +202,7 @@ test('a blockchain keeps its height when a fork begins', async ({ page }) => {
   expect(await heightWith('a', 'b', 'c', 'd')).toBeGreaterThan(height) // more forks are rare
 })
 
-test('where motion is reduced, everything is in its new place at once', async ({ page }) => {
+test('reduced motion moves everything into place without animation', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await open(page)
   const diagram = diagramIn(page, 'network')
@@ -218,7 +214,7 @@ test('where motion is reduced, everything is in its new place at once', async ({
   expect(await show(diagram, two(0.9, 60))).toBe(0)
 })
 
-test('text from a peer stays text, however long it is', async ({ page }) => {
+test('text from a peer is never rendered as markup, however long it is', async ({ page }) => {
   await open(page)
   const diagram = diagramIn(page, 'network')
   const text = `<img src=x onerror=alert(1)>${'W'.repeat(5000)}`
@@ -238,7 +234,7 @@ test('text from a peer stays text, however long it is', async ({ page }) => {
   expect(widths[0]).toBeLessThanOrEqual(widths[1]!)
 })
 
-test('5,000 nodes are drawn in less than a frame while a rumour spreads', async ({ page }) => {
+test('5,000 nodes are drawn in less than a frame while a rumor spreads', async ({ page }) => {
   await open(page)
   const fastest = await diagramIn(page, 'gossip').evaluate(async element => {
     const shown = element as SwarmDiagram

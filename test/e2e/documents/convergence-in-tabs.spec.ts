@@ -30,7 +30,7 @@ const synced = (tabs: readonly Page[]) =>
     .poll(() => Promise.all(tabs.map(tab => tab.evaluate(() => window.shared.status.peerCount))))
     .toEqual(tabs.map(() => tabs.length - 1))
 
-test('six tabs type at once; one crashes, one reloads, one leaves and comes back: equal bytes, no acknowledged edit lost', async ({
+test('six typing tabs converge and lose no acknowledged edit, despite a crash, a reload and a rejoin', async ({
   context,
 }) => {
   const acknowledged = new Set<string>()
@@ -127,7 +127,7 @@ test('a full disk is reported, and edits are saved once there is space again', a
   expect(await textsIn([tab])()).toEqual(['too much'])
 })
 
-test('CodeMirror is bound to a document unchanged: text and the others’ cursors', async ({ context }) => {
+test('the stock CodeMirror binding syncs text and remote cursors', async ({ context }) => {
   const tabs = [await openTab(context, 'codemirror'), await openTab(context, 'codemirror')] as const
   await synced(tabs)
   for (const [index, tab] of tabs.entries()) {
@@ -146,7 +146,7 @@ test('CodeMirror is bound to a document unchanged: text and the others’ cursor
   await expect.poll(textsIn(tabs)).toEqual(Array(2).fill('and the right: hello from the left'))
 })
 
-test('Quill is bound to a document unchanged: text and its formats', async ({ context }) => {
+test('the stock Quill binding syncs text and formatting', async ({ context }) => {
   const tabs = [await openTab(context, 'quill'), await openTab(context, 'quill')] as const
   await synced(tabs)
   for (const tab of tabs) await tab.evaluate(() => void window.mountQuill())
@@ -159,7 +159,7 @@ test('Quill is bound to a document unchanged: text and its formats', async ({ co
   await expect(tabs[1].locator('.ql-editor')).toHaveText('bold and plain')
 })
 
-test('ProseMirror is bound to a document unchanged: paragraphs, and the others’ cursors', async ({ context }) => {
+test('the stock ProseMirror binding syncs paragraphs and remote cursors', async ({ context }) => {
   const tabs = [await openTab(context, 'prosemirror'), await openTab(context, 'prosemirror')] as const
   await synced(tabs)
   const [left, right] = tabs.map(tab => tab.locator('.ProseMirror')) as [Locator, Locator]

@@ -1,4 +1,4 @@
-// An edit that was acknowledged as saved survives the death of the browser: killed in the middle, with no time for a word.
+// An edit that was acknowledged as saved must survive even if the browser is killed without warning.
 
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
@@ -80,7 +80,7 @@ async function databaseLogs(): Promise<string> {
   return (await Promise.all(logs.map(async log => `${log}:\n${await readFile(join(folder, log), 'utf8')}`))).join('\n')
 }
 
-test('every edit that was acknowledged is there after the browser was killed', async () => {
+test('every acknowledged edit survives killing the browser', async () => {
   const acknowledged: string[] = []
   for (const life of ['first', 'second', 'third']) {
     const { page, kill } = await launch()

@@ -1,4 +1,4 @@
-// Pages as they are looked at, and what axe must not find there.
+// Provides the accessibility checks that browser tests run with axe.
 
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'

@@ -58,7 +58,9 @@ async function expectSameVerdictsAsNode(page: Page, source: string, extension: E
   }
 }
 
-test('from the home page to a counterexample, a solution in TypeScript and the saved progress', async ({ page }) => {
+test('a student finds a counterexample, solves the assignment in TypeScript and keeps their progress', async ({
+  page,
+}) => {
   await page.goto(site.origin)
   await page.getByRole('link', { name: 'Solve an assignment' }).click()
   await expect(page.locator('.contents > li')).toHaveCount(6)
@@ -167,7 +169,7 @@ test('the editor checks types, and errors are reported and marked at their line'
   await expect(page.locator('.logs li')).toHaveText([/asked n\d/])
 })
 
-test('stuck code can be canceled, and is otherwise stopped', async ({ page }) => {
+test('stuck code can be canceled, or else times out', async ({ page }) => {
   const stuck = solutionWith("void /(a+)+$/.test('a'.repeat(99) + '!')")
   await page.clock.install()
   await page.goto(urlIn('en'))
@@ -189,7 +191,7 @@ test('stuck code can be canceled, and is otherwise stopped', async ({ page }) =>
   await expect(statusOf(page)).toHaveText('Stages passed: 1 of 1', grading)
 })
 
-test('work survives another language, a reload, a second tab and a reset, and can be exported', async ({
+test('work survives a language switch, a reload, a second tab and a reset, and can be exported', async ({
   page,
   context,
 }) => {

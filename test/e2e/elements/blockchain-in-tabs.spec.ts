@@ -1,5 +1,5 @@
-// A blockchain whose miners are tabs: they find blocks with real workers, write two histories while they are partitioned,
-// agree again, pay each other, and lose nothing when the browser ends.
+// Tabs mine a blockchain with real workers. They fork during a partition, converge again, pay each other, and lose
+// nothing when they close.
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import type { SwarmWallet } from '../../../src/elements/activities/wallet/swarm-wallet.ts'
@@ -91,7 +91,7 @@ const injectFault = (page: Page, fault: object) =>
     cluster.injectFault(fault as Parameters<typeof cluster.injectFault>[0])
   }, fault)
 
-test('three miners agree, write two histories while they are partitioned, and agree again; nothing is lost when all tabs close', async ({
+test('three miners fork during a partition, converge afterward, and lose nothing when all tabs close', async ({
   context,
 }) => {
   test.setTimeout(900_000)
@@ -128,9 +128,7 @@ test('three miners agree, write two histories while they are partitioned, and ag
   }
 })
 
-test('the payee stays selected while other nodes come and go, and nobody takes the place of one who leaves', async ({
-  context,
-}) => {
+test('the payee stays selected as other nodes come and go, and is cleared when it leaves', async ({ context }) => {
   const page = (await joinAll(context))[0]!
   const payee = page.locator('swarm-wallet').getByLabel('Pay to')
   const change = async (type: 'join' | 'leave', node: string) => {
@@ -146,7 +144,7 @@ test('the payee stays selected while other nodes come and go, and nobody takes t
   await expect(payee.and(page.locator(':invalid'))).toHaveValue('')
 })
 
-test('the wallet is accessible, also translated', async ({ context }) => {
+test('the wallet is accessible, including in translation', async ({ context }) => {
   const page = await joinAs('Ann', context)
   const title = { en: 'Miner and wallet', es: 'Minero y cartera', pt: 'Minerador e carteira' }
   await expectAccessible(page, {

@@ -1,4 +1,4 @@
-// The element <swarm-board> in real tabs under a strict policy: by pointer, by finger and by key, and with several at once.
+// Tests <swarm-board> with mouse, touch, keyboard and concurrent users, under a strict Content Security Policy.
 
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { LitElement } from 'lit'
@@ -40,7 +40,7 @@ async function expectBoard(page: Page, board: Readonly<Record<string, readonly s
     .toEqual(board)
 }
 
-test('a card is dragged to another column, and every tab sees it there and who is at it', async ({ context }) => {
+test('dragging a card to another column syncs the move and shows who is working on it', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await add(ann, 'todo', 'milk', 'bread')
   await add(ann, 'doing', 'tea')
@@ -59,7 +59,7 @@ test('a card is dragged to another column, and every tab sees it there and who i
   await expect(boardIn(bob).locator('.card', { hasText: 'milk' }).locator('.faces')).toContainText('Ann')
 })
 
-test('Escape puts a card that is carried back, and the button that goes up later does nothing', async ({ context }) => {
+test('Escape cancels a drag, and releasing the button afterward does nothing', async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
   await add(page, 'todo', 'milk')
   const from = (await cardIn(page, 'milk').boundingBox())!
@@ -77,7 +77,7 @@ test('Escape puts a card that is carried back, and the button that goes up later
   await expect(page.getByLabel('Card text')).toHaveValue('milk')
 })
 
-test('a finger drags a card by its grip, and elsewhere on it scrolls the page', async ({ browser }) => {
+test('touch drags a card by its handle, and scrolls the page elsewhere on the card', async ({ browser }) => {
   const context = await browser.newContext({ hasTouch: true, viewport: { width: 390, height: 800 } })
   const page = await openAs(context, 'Ann', '')
   await add(page, 'todo', 'milk', 'bread')
@@ -103,7 +103,7 @@ test('a finger drags a card by its grip, and elsewhere on it scrolls the page', 
   await context.close()
 })
 
-test('by keyboard alone: add, move every way, edit, delete, undo, and each is said', async ({ context }) => {
+test('adding, moving, editing, deleting and undoing work by keyboard, and are announced', async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
   await columnIn(page, 'todo').getByRole('button', { name: 'Add a card' }).focus()
   await page.keyboard.press('Enter')
@@ -137,7 +137,7 @@ test('by keyboard alone: add, move every way, edit, delete, undo, and each is sa
   await expect(cardIn(page, 'four')).toBeVisible()
 })
 
-test('who cannot drag opens the menu of a card, and finds every way there', async ({ context }) => {
+test("a card's menu offers every move without dragging", async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
   await add(page, 'todo', 'one', 'two')
   await boardIn(page).getByRole('button', { name: 'Actions for “two”' }).click()
@@ -149,7 +149,7 @@ test('who cannot drag opens the menu of a card, and finds every way there', asyn
   await expect(cardIn(page, 'two')).toBeFocused()
 })
 
-test("a card that two tabs move at once is in one place, and undo takes back only one's own move", async ({
+test('a card moved by two tabs at once ends up in one place, and undo reverts only the local move', async ({
   context,
 }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
@@ -200,7 +200,7 @@ test('a draft keeps its text, caret and focus while another tab edits and moves,
   await expect(columnIn(bob, 'done').locator('.column-title')).toHaveText('Well Done today')
 })
 
-test('columns are added, named and removed, and a version brings all of it back', async ({ context }) => {
+test('columns can be added, renamed, deleted and restored from a version', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const columns = (page: Page) => boardIn(page).locator('.columns .column-title')
   await boardIn(ann).getByRole('button', { name: 'Add a column' }).click()
@@ -221,7 +221,7 @@ test('columns are added, named and removed, and a version brings all of it back'
   await expect(columns(bob)).toHaveText(['Ideas', 'Doing', 'Done', 'Later'])
 })
 
-test('what peers write on cards and columns is text, and a reader can change none of it', async ({ context }) => {
+test('peers cannot inject markup into cards or columns, and a reader cannot edit them', async ({ context }) => {
   const markup = '<img src=x onerror="window.hit=1">'
   const [eve, ann] = [await openAs(context, markup), await openAs(context, 'Ann')]
   await add(eve, 'todo', markup)
@@ -241,7 +241,7 @@ test('what peers write on cards and columns is text, and a reader can change non
   await expect(boardIn(ann).locator('.board').getByRole('button')).toHaveCount(0)
 })
 
-test('a flood of changes of presence renders the board at most once for each frame, and shows the last', async ({
+test('a flood of presence updates renders the board at most once per frame, and shows the latest', async ({
   context,
 }) => {
   const ann = await openAs(context, 'Ann')
@@ -264,7 +264,7 @@ test('a flood of changes of presence renders the board at most once for each fra
   expect(renderCount).toBeLessThanOrEqual(2 * frameCount) // A change in visibility also renders the board.
 })
 
-test('axe finds nothing, light and dark, also translated, with a menu and a form open', async ({ context }) => {
+test('passes axe in both color schemes and in translation, with a menu and a form open', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await add(ann, 'todo', 'milk', 'bread')
   await cardIn(bob, 'bread').focus()

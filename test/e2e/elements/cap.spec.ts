@@ -1,4 +1,4 @@
-// The page of the CAP lab: both stores, and the way to real databases.
+// Tests the CAP lab's side-by-side stores and its link to real databases.
 
 import { expect, test } from '@playwright/test'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -9,7 +9,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('opens with both stores, and other scenarios with their own comparison or none', async ({ page }) => {
+test('opens with both stores, and switches the comparison with the scenario', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=cap`)
   const titles = page.locator('.compared-title')
   await expect(titles).toHaveText(['Consistency first (CP)', 'Availability first (AP)'])
@@ -23,7 +23,7 @@ test('opens with both stores, and other scenarios with their own comparison or n
   await expect(titles).toHaveCount(0)
 })
 
-test('keeps the comparison that a link asks for, and leads to real databases in its language', async ({ page }) => {
+test('keeps the comparison given in the URL, and links to real databases in the same language', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=cap&beside=one-in-both&lang=es`)
   await expect(page.locator('.compared-title')).toHaveText([
     'Prioridad a la consistencia (CP)',

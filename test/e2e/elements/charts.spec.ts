@@ -1,4 +1,4 @@
-// What is counted of a run, in the built pages: lines, the table that says the same, and the way from both into the run.
+// Tests a run's charts and their data table in the built site, including seeking from either one.
 
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
@@ -17,16 +17,14 @@ async function openCharts(page: Page, query: string): Promise<void> {
   await expect(page.locator('swarm-charts figure')).not.toHaveCount(0)
 }
 
-test('the run goes to its end although its properties arrive on the way, and is counted as far as that', async ({
-  page,
-}) => {
+test('charts the whole run even if its properties load midway', async ({ page }) => {
   await openCharts(page, 'protocol=raft&scenario=stale-leader&seed=12')
   const panel = page.locator('swarm-charts')
   await panel.getByText('Table', { exact: true }).click()
   await expect(panel.getByRole('row').last().getByRole('button')).toHaveText('10,000')
 })
 
-test('a number that nodes hold is chosen, drawn for each node and told in the table', async ({ page }) => {
+test('plots a chosen state field for each node, and lists it in the table', async ({ page }) => {
   await openCharts(page, 'protocol=raft&scenario=calm&seed=3')
   const panel = page.locator('swarm-charts')
   await panel.getByLabel('State field to plot').selectOption('commitIndex')
@@ -36,7 +34,7 @@ test('a number that nodes hold is chosen, drawn for each node and told in the ta
   await expect(panel.getByRole('columnheader').last()).toHaveText('n3: commitIndex')
 })
 
-test('a row of the table and a place on a line lead there', async ({ page }) => {
+test('clicking a table row or a point on a line seeks to that time', async ({ page }) => {
   await openCharts(page, 'protocol=ping&seed=3')
   const panel = page.locator('swarm-charts')
   const clock = page.locator('swarm-lab .clock')
@@ -52,7 +50,7 @@ test('a row of the table and a place on a line lead there', async ({ page }) => 
   await expect(clock).not.toHaveText(`${(Number(ms) / 1_000).toFixed(2)} s`)
 })
 
-test('axe finds nothing, with the table open, light and dark, also translated', async ({ page }) => {
+test('passes axe in both color schemes and in translation, with the table open', async ({ page }) => {
   test.setTimeout(180_000)
   await openCharts(page, 'protocol=ping&seed=3')
   await page.locator('swarm-charts details summary').click()

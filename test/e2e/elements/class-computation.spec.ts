@@ -14,7 +14,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => site.close())
 
-test('a text is counted right, although a tab is closed meanwhile', async ({ context }) => {
+test('counts words correctly even if a tab closes midway', async ({ context }) => {
   const [ann, bob, cleo] = await joinAll('map-reduce', context)
   await formOf(bob).getByRole('textbox').fill('To be, or not to be: that is it. To sleep! '.repeat(12))
   await send(bob)
@@ -27,7 +27,7 @@ test('a text is counted right, although a tab is closed meanwhile', async ({ con
   }
 })
 
-test('all tabs draw tiles of a fractal, and the next one is complete without a closed tab', async ({ context }) => {
+test('all tabs render fractal tiles, and the next fractal completes after a tab closes', async ({ context }) => {
   const [ann, bob, cleo] = await joinAll('master-worker', context)
   await send(bob)
   await expect(diagramOf(bob)).toContainText(/48\s*of 48 tasks done/)
@@ -44,9 +44,7 @@ test('all tabs draw tiles of a fractal, and the next one is complete without a c
   }
 })
 
-test('a tab recognises digits that others have drawn, and learning goes on without a closed tab', async ({
-  context,
-}) => {
+test('a tab recognizes digits drawn by others, and training continues after a tab closes', async ({ context }) => {
   const [ann, bob, cleo] = await joinAll('all-reduce', context)
   const one = ['  #  ', '  #  ', '  #  ', '  #  ', '  #  ']
   const seven = ['#####', '    #', '    #', '    #', '    #']

@@ -44,7 +44,7 @@ const shownBy = (page: Page) =>
 /** Changes whenever the student's own node sends or receives a message. */
 const ownNodeOn = (page: Page) => page.locator('.own-node').textContent()
 
-test('students follow the instructor, predict and host a run, which outlives the page of the instructor', async ({
+test("students follow the instructor, make predictions and host a run that outlives the instructor's page", async ({
   context,
 }) => {
   const instructor = await openWindow(context)
@@ -199,7 +199,7 @@ test('the audience follows the instructor to a second tab and back', async ({ co
   await expect(first.getByText('1 of 1 ')).toBeVisible()
 })
 
-test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {
+test('a share link from a class opens its run for someone outside the class', async ({ context }) => {
   const instructor = await open(context, '?protocol=ping')
   await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
   await instructor.getByRole('button', { name: 'Share' }).press('Enter')
@@ -210,7 +210,7 @@ test('a share link from a class shows its run to somebody who is in none', async
   expect(await shownBy(reader)).toEqual(await shownBy(instructor))
 })
 
-test('the tab of an instructor keeps its class and records over a visit to another class', async ({ context }) => {
+test("an instructor's tab keeps its class and records after visiting another class", async ({ context }) => {
   const { instructor, student } = await startClass(context)
   const url = instructor.url()
   const code = (await instructor.locator('.class-code').textContent())!
@@ -252,7 +252,7 @@ test('the tab of an instructor keeps its class and records over a visit to anoth
   expect(await stored()).toBeNull()
 })
 
-test('a restart needs a confirmation, and the recording before it can still be saved', async ({ context }) => {
+test('a restart needs confirmation, and the previous recording can still be saved', async ({ context }) => {
   const { instructor, student } = await startClass(context, '?protocol=ping')
   const nodes = instructor.locator('#run').getByLabel('Nodes')
   await expect(instructor.locator('swarm-lab .player')).toBeVisible()
@@ -299,7 +299,7 @@ test('a latecomer gets a node in the next run, and a run without a quorum offers
   await expect(nodesOf(latecomer)).toContainText('n1, n2 (bot), n3 (bot)')
 })
 
-test('a link in the URL changes the lesson only after a click of the instructor', async ({ context }) => {
+test('a link in the URL changes the lesson only after the instructor confirms', async ({ context }) => {
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
   const { instructor, student } = await startClass(context, hash)
   const offer = instructor.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
@@ -362,7 +362,7 @@ test('a frame resumes only a class that was started under the same embedding ori
   }
 })
 
-test('an instructor who reloads after all have left saves the predictions, and waits for no run', async ({
+test('an instructor who reloads after everyone has left can save predictions, and does not wait for a run', async ({
   context,
 }) => {
   const { instructor, student } = await startClass(context, '?protocol=ping')
@@ -385,7 +385,7 @@ test('an instructor who reloads after all have left saves the predictions, and w
   await expect(instructor.locator('swarm-lab')).toHaveAttribute('protocol', 'raft')
 })
 
-test('an element that is removed and moved keeps the records of its instructor, and joins once', async ({
+test("an element that is detached and moved keeps the instructor's records, and joins only once", async ({
   context,
 }) => {
   const { instructor, student } = await startClass(context)
@@ -405,7 +405,7 @@ test('an element that is removed and moved keeps the records of its instructor, 
   await expect(seats).toHaveCount(seatCount)
 })
 
-test('a page that has only followed the link to a class mines after a click', async ({ context }) => {
+test('a page that joined by a class link mines only after a click', async ({ context }) => {
   const { instructor, student } = await startClass(context, '?protocol=proof-of-work')
   const miningWorkers = () => student.workers().filter(worker => worker.url().includes('mining-worker'))
   await expect(instructor.locator('swarm-lab .player')).toBeVisible()
@@ -418,7 +418,7 @@ test('a page that has only followed the link to a class mines after a click', as
   await expect.poll(miningWorkers).not.toEqual([])
 })
 
-test('a lab with a node for each student asks for no number of nodes', async ({ context }) => {
+test('a lab with one node per student hides the node count field', async ({ context }) => {
   const instructor = await open(context, '?protocol=ping')
   await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
   const nodes = instructor.locator('#run').getByLabel('Nodes')

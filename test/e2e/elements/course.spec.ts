@@ -11,7 +11,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('a late read is forbidden until it overlaps the write, or returns what was written', async ({ page }) => {
+test('a stale read is forbidden until it overlaps the write or returns the written value', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/consistency.html`)
   // The lab above the editor must not change its height during the drag.
   await page.locator('#chat').scrollIntoViewIfNeeded()
@@ -46,9 +46,7 @@ test('a late read is forbidden until it overlaps the write, or returns what was 
   await expectAccessible(page, { part: 'swarm-consistency' })
 })
 
-test('a half-seen transaction is linearizable while it overlaps the reader, and no longer once it has ended before', async ({
-  page,
-}) => {
+test('a partially observed transaction is linearizable only while it overlaps the reader', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/consistency.html`)
   const transactions = page.locator('swarm-transactions')
   await transactions.scrollIntoViewIfNeeded()
@@ -62,7 +60,7 @@ test('a half-seen transaction is linearizable while it overlaps the reader, and 
   await expectAccessible(page, { part: 'swarm-transactions' })
 })
 
-test('a second machine for the weakest part opens the shop for days', async ({ page }) => {
+test('replicating the least available component saves days of downtime a year', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/failures.html`)
   const element = page.locator('swarm-availability')
   await element.scrollIntoViewIfNeeded()
@@ -84,7 +82,7 @@ test('orders that are sharded by product are spread evenly only without a bestse
   await expectAccessible(page, { part: 'swarm-shard-keys' })
 })
 
-test('at busy tills, a guest who looks at two queues is done much sooner', async ({ page }) => {
+test('under high load, choosing the shorter of two queues greatly reduces latency', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/sharding.html`)
   const element = page.locator('swarm-queues')
   await element.scrollIntoViewIfNeeded()
@@ -94,9 +92,7 @@ test('at busy tills, a guest who looks at two queues is done much sooner', async
   await expectAccessible(page, { part: 'swarm-queues' })
 })
 
-test('the course opens in the language of the reader, and a chapter has a link to its translations', async ({
-  page,
-}) => {
+test("the course opens in the reader's language, and a chapter links to its translations", async ({ page }) => {
   await page.goto(`${pages.origin}demo/course.html?lang=es`)
   await expect(page).toHaveURL(/\/demo\/course\/es\/index\.html$/)
   await page.getByRole('link', { name: 'Consenso' }).click()
@@ -109,9 +105,7 @@ test('the course opens in the language of the reader, and a chapter has a link t
 test.describe('opened by a course platform', () => {
   test.use({ bypassCSP: true }) // the policy of these pages allows no other servers
 
-  test('an answer shows what happens, an exercise says when it is solved, and the course platform hears of both', async ({
-    page,
-  }) => {
+  test('answers and solved exercises get feedback, and are reported to the course platform', async ({ page }) => {
     const statements: object[] = []
     await page.route('https://platform.example/xapi/statements', async route => {
       expect(await route.request().headerValue('authorization')).toBe('Basic YW5u')

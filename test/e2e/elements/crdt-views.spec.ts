@@ -90,7 +90,7 @@ test('replicas are synchronized by dragging on a touch screen', async ({ browser
   await context.close()
 })
 
-test('a replica that is dropped on itself and foreign content have no effect', async ({ page }) => {
+test('dropping a replica on itself, or dropping unrelated content, has no effect', async ({ page }) => {
   await openUnsynchronized(page)
   const besideButton = { x: 6, y: 6 }
   await replica(page, 'n2').dragTo(replica(page, 'n2'), {

@@ -1,4 +1,4 @@
-// A document with an owner, as an element shows it: who may write, who may not and why, and what its page hears.
+// Tests how elements show and report write permission for a document with an owner.
 
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type {} from '../../../src/elements/documents/events.ts'
@@ -40,9 +40,7 @@ async function openAs(context: BrowserContext, name: string, permit: WritePermit
   return page
 }
 
-test('of a document with an owner each sees who may write; a reader is told why not, and keeps its edits to itself', async ({
-  context,
-}) => {
+test('everyone sees who may write, and a reader is told why their edits stay local', async ({ context }) => {
   const ann = await openAs(context, 'Ann', { secretKey: owner.secretKey })
   const bob = await openAs(context, 'Bob', { secretKey: writer.secretKey, grant })
   const eve = await openAs(context, 'Eve', null)
@@ -72,7 +70,7 @@ test('of a document with an owner each sees who may write; a reader is told why 
   await expect(textIn(ann)).not.toContainText('script')
 })
 
-test('readers, who do not pass a document on, are told that they wait for a writer', async ({ context }) => {
+test('readers do not forward a document, and are told to wait for a writer', async ({ context }) => {
   await openAs(context, 'Bob', null)
   const cleo = await openAs(context, 'Cleo', null)
   await expect(badgeIn(cleo)).toContainText('Only readers are here: this copy may be out of date')
@@ -80,9 +78,7 @@ test('readers, who do not pass a document on, are told that they wait for a writ
   await expect(badgeIn(cleo)).toContainText('Synchronized with 2 others')
 })
 
-test('an owner that is no key, and a permit that the owner never gave, are refused by name, until they are right', async ({
-  context,
-}) => {
+test('an invalid owner key or a forged permit shows a specific error until it is corrected', async ({ context }) => {
   const page = await openAs(context, 'Eve', { secretKey: writer.secretKey })
   const alert = editorIn(page).getByRole('alert')
   await expect(alert).toContainText('permit: the write permission is not valid for this document')
@@ -104,7 +100,7 @@ test('an owner that is no key, and a permit that the owner never gave, are refus
   await expect(people(page).getByRole('img', { name: 'can write' })).toHaveCount(1)
 })
 
-test('a document opens in the previous language when the texts of a new one cannot be loaded', async ({ context }) => {
+test('a document opens in the previous language if the new translation fails to load', async ({ context }) => {
   const page = await openAs(context, 'Eve', null)
   await expect(textIn(page)).toHaveAttribute('contenteditable', 'false')
   await context.route('**/ui-*.js', route => route.abort())
@@ -118,7 +114,7 @@ test('a document opens in the previous language when the texts of a new one cann
   expect(new Set(errors)).toEqual(new Set(['Failed to load resource', 'Failed to fetch dynamically imported module']))
 })
 
-test('a permit counts while another element shows the document, and edits stay even without a store', async ({
+test('a permit applies while a second element shows the document, and edits are kept without a store', async ({
   context,
 }) => {
   await context.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }))
@@ -149,7 +145,7 @@ test('a permit counts while another element shows the document, and edits stay e
   await expect(textIn(ann)).toHaveText('kept')
 })
 
-test('the undo history outlasts the loss of a permit, and cannot be used without one', async ({ context }) => {
+test('the undo history survives losing a permit, but cannot be used without one', async ({ context }) => {
   const permit = { secretKey: owner.secretKey }
   const [eve, ann] = [await openAs(context, 'Eve', null), await openAs(context, 'Ann', permit)]
   const setPermit = async (permit: WritePermit | null) => {
@@ -166,7 +162,7 @@ test('the undo history outlasts the loss of a permit, and cannot be used without
   await expect(textIn(eve)).toHaveText('')
 })
 
-test('the page of documents makes whoever asks the owner of a text, with a link for readers and one for a writer', async ({
+test('the Documents page creates an owned document, with separate links for reading and writing', async ({
   context,
 }) => {
   const ann = await documents.open(context, 'Ann', '')

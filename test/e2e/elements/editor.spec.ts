@@ -1,4 +1,5 @@
-// The element <swarm-editor> in real tabs under a strict policy: they converge, see each other, undo their own, and take nobody's markup.
+// Tests <swarm-editor> in real tabs under a strict Content Security Policy: convergence, presence, local undo and
+// markup injection.
 
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
 import { startRelay } from '../../../src/server/server.ts'
@@ -38,9 +39,7 @@ async function type(page: Page, text: string): Promise<void> {
 
 const lettersOf = (text: string) => [...text.replace(/\s/g, '')].sort().join('')
 
-test('three tabs that type at once end with the same text, and each sees the cursors of the others by name', async ({
-  context,
-}) => {
+test("three tabs typing at once converge, and show each other's named cursors", async ({ context }) => {
   const [ann, bob, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Bob'), await openAs(context, 'Eve')]
   const three = [ann, bob, eve]
   for (const page of three) await expect(editorIn(page).locator('.badge')).toContainText('Synchronized with 2 others')
@@ -57,7 +56,7 @@ test('three tabs that type at once end with the same text, and each sees the cur
   await expect(editorIn(ann).locator('.unseen[aria-live]')).toHaveText('Eve has left.')
 })
 
-test('undo takes back what was typed here and nothing that another typed, by key and by tool', async ({ context }) => {
+test('undo reverts only local edits, from the keyboard or the toolbar', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(ann, 'from Ann.\n')
   await expect.poll(() => written(bob)).toBe('from Ann.\n')
@@ -73,7 +72,7 @@ test('undo takes back what was typed here and nothing that another typed, by key
   await expect.poll(() => written(ann)).toBe('from Ann.\n')
 })
 
-test('alone in one tab with no room, what is written is there again after a reload', async ({ context }) => {
+test('text survives a reload without a room', async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
   await expect(editorIn(page).locator('.badge')).toContainText('Only in this browser')
   await type(page, 'kept')
@@ -82,9 +81,7 @@ test('alone in one tab with no room, what is written is there again after a relo
   await expect.poll(() => written(page)).toBe('kept')
 })
 
-test('a name that is given once is the name on every document of the page, and the others hear it', async ({
-  context,
-}) => {
+test("a user's name applies to every document on the page, and reaches other peers", async ({ context }) => {
   const [ann, bob] = [await openAs(context, ''), await openAs(context, 'Bob')]
   await scrollToBoard(ann, '.badge')
   await editorIn(ann)
@@ -97,9 +94,7 @@ test('a name that is given once is the name on every document of the page, and t
   await expect(editorIn(bob).getByRole('list', { name: 'People in this document' })).toContainText('Ann')
 })
 
-test('the badge tells who is alone, who is offline and who is in step again, to those who do not see it too', async ({
-  context,
-}) => {
+test('the badge shows and announces the alone, offline and synchronized states', async ({ context }) => {
   const ann = await openAs(context, 'Ann')
   const badge = editorIn(ann).locator('.badge')
   await expect(badge).toContainText('No one else is here')
@@ -116,10 +111,7 @@ test('the badge tells who is alone, who is offline and who is in step again, to 
   await expect(badge).toContainText('No one else is here')
 })
 
-test('two browsers that a relay helps to meet write one text, and what one wrote alone comes to the other', async ({
-  browser,
-  pages,
-}) => {
+test('syncs offline edits through a relay', async ({ browser, pages }) => {
   const relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder: pages.folder })
   const other = await chromium.launch()
   const contexts = await Promise.all([browser, other].map(one => one.newContext()))
@@ -143,7 +135,7 @@ test('two browsers that a relay helps to meet write one text, and what one wrote
   await relay.stop()
 })
 
-test('two browsers with no server between them meet over a document by what is handed over', async ({ context }) => {
+test('two browsers share a document by invitation, without a server', async ({ context }) => {
   const other = await chromium.launch()
   const elsewhere = await other.newContext()
   const ann = await openAs(context, 'Ann')
@@ -169,7 +161,7 @@ test('two browsers with no server between them meet over a document by what is h
   await other.close()
 })
 
-test('an editor that moves to another room no longer shows its invitation to the former one', async ({ context }) => {
+test('moving to another room hides the invitation to the previous one', async ({ context }) => {
   const ann = await openAs(context, 'Ann')
   const openDialog = async () => {
     await tool(ann, 'Invite').click()
@@ -185,7 +177,7 @@ test('an editor that moves to another room no longer shows its invitation to the
   await expect(ann.getByLabel('Invitation', { exact: true })).toHaveCount(0)
 })
 
-test('where the browser keeps nothing, the editor says so and goes on', async ({ context }) => {
+test('the editor warns and keeps working when storage is unavailable', async ({ context }) => {
   await context.addInitScript(() => {
     indexedDB.open = () => {
       throw new DOMException('not here', 'SecurityError')
@@ -198,9 +190,7 @@ test('where the browser keeps nothing, the editor says so and goes on', async ({
   await expect.poll(() => written(page)).toBe('all the same')
 })
 
-test('nothing that peers say becomes markup: not names, not text, not Markdown, not the name of a document', async ({
-  context,
-}) => {
+test('peers cannot inject markup through user names, text, Markdown or document names', async ({ context }) => {
   const markup = '<img src=x onerror="window.hit=1">'
   const eve = await openAs(context, markup)
   const ann = await openAs(context, 'Ann')
@@ -229,7 +219,7 @@ test('nothing that peers say becomes markup: not names, not text, not Markdown, 
   }
 })
 
-test('presence that lies about places and things that are no text leave the editor whole', async ({ context }) => {
+test('invalid cursor positions and non-text content do not break the editor', async ({ context }) => {
   const [ann, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Eve')]
   await type(ann, 'steady')
   await expect.poll(() => written(eve)).toBe('steady')
@@ -263,7 +253,7 @@ test('presence that lies about places and things that are no text leave the edit
   await expect(ann).not.toHaveTitle('padding was read')
 })
 
-test('the selection of another does not end within a character', async ({ context }) => {
+test('a remote selection never splits a character', async ({ context }) => {
   const [ann, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Eve')]
   const shared = await documentOf(eve)
   await shared.evaluate(({ doc, awareness }) => {
@@ -274,7 +264,7 @@ test('the selection of another does not end within a character', async ({ contex
   await expect(editorIn(ann).locator('.peer-selection')).toHaveText('ab')
 })
 
-test('an attribute that cannot be is refused by name, and told to the page', async ({ page, pages }) => {
+test('an invalid attribute is named in an error and reported to the page', async ({ page, pages }) => {
   await page.goto(`${pages.origin}demo/documents.html`)
   await expect(textIn(page)).toBeVisible()
   const alert = editorIn(page).getByRole('alert')
@@ -292,7 +282,7 @@ test('an attribute that cannot be is refused by name, and told to the page', asy
   await expect(textIn(page)).toBeVisible()
 })
 
-test('a version is kept, looked at beside what is now, and brought back as one more edit', async ({ context }) => {
+test('a version can be saved, compared with the current text, and restored as a new edit', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(ann, 'first\nsecond')
   await tool(ann, 'Versions').click()
@@ -311,7 +301,7 @@ test('a version is kept, looked at beside what is now, and brought back as one m
   await expect.poll(() => written(bob)).toBe('first\nsecond')
 })
 
-test('a version is compared again when it, the text or the language changes, but not for presence', async ({
+test('a version diff is recomputed when the version, text or language changes, but not on presence updates', async ({
   context,
 }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
@@ -349,7 +339,7 @@ test('a version is compared again when it, the text or the language changes, but
   await expect(older).toHaveAttribute('title', spanish('Deleted since this version'))
 })
 
-test('on a slow computer the names of the others do not get into the text', async ({ context }) => {
+test('remote cursor labels do not leak into the text on a slow computer', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const devTools = await context.newCDPSession(bob)
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: 8 })
@@ -362,7 +352,7 @@ test('on a slow computer the names of the others do not get into the text', asyn
   await expect.poll(() => written(ann)).toBe('third')
 })
 
-test('a preview that was changed piece by piece is the one that is drawn anew', async ({ context }) => {
+test('an incrementally updated preview matches a fresh render', async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
   const preview = editorIn(page).locator('.preview-page')
   const blocks = [
@@ -405,7 +395,7 @@ test('a preview that was changed piece by piece is the one that is drawn anew', 
   await expect(preview).toBeEmpty()
 })
 
-test('two editors of one page share a document, and the room is left with the last of them', async ({ context }) => {
+test('two editors on a page share a document, and removing the last one leaves the room', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await ann.evaluate(() => {
     const editor = document.querySelector('swarm-editor')!
@@ -423,16 +413,14 @@ test('two editors of one page share a document, and the room is left with the la
   await expect(editorIn(bob).locator('.badge')).toContainText('No one else is here')
 })
 
-test('what cannot be seen in a text is told by its number', async ({ context }) => {
+test('invisible characters are shown as code points', async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
   await textIn(page).focus()
   await page.keyboard.insertText('pay \u202e100 to\u200b Eve')
   await expect(textIn(page).locator('.code-point')).toHaveText(['U+202E', 'U+200B'])
 })
 
-test('by keyboard alone: tools by arrow keys, Tab indents, Escape and Tab leave, read only still has its place', async ({
-  context,
-}) => {
+test('the toolbar, indentation, leaving the editor and read-only mode work by keyboard', async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
   await textIn(page).focus()
   await page.keyboard.type('a')
@@ -462,7 +450,7 @@ test('by keyboard alone: tools by arrow keys, Tab indents, Escape and Tab leave,
   await expect(tool(page, 'Bold')).toHaveCount(0)
 })
 
-test('axe finds nothing, light and dark, also translated, with everything open', async ({ context }) => {
+test('passes axe in both color schemes and in translation, with every panel open', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(bob, '# Title\n\n[a link](https://example.org) and `code`\n\n> quoted')
   await expect(editorIn(ann).locator('.peer-name')).toHaveCount(1)
@@ -476,7 +464,7 @@ test('axe finds nothing, light and dark, also translated, with everything open',
   await expectAccessible(ann, { inEachLanguage: language => expect(tool(ann, undo[language])).toBeVisible() })
 })
 
-test('an editor out of sight loads neither itself nor the network, and one without a room never the network', async ({
+test('an offscreen editor loads lazily, and one without a room never loads the network code', async ({
   page,
   pages,
 }) => {

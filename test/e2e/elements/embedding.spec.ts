@@ -1,5 +1,5 @@
-// What the page on embedding tells its reader to write, run as it is written: in a page on another host, in a project with a
-// bundler, in React and Lit, and in a frame that may keep nothing.
+// Runs the embedding guide's snippets verbatim: on another host, with a bundler, in React and Lit, and in an iframe
+// without storage.
 
 import { cp, mkdir, mkdtemp, readdir, rm, symlink, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
@@ -39,7 +39,7 @@ async function openElsewhere(page: Page, body: string): Promise<void> {
   await page.goto('https://school.example/')
 }
 
-test('one script tag in a page of another host is a lab, with the words of that page in it', async ({ page }) => {
+test("one script tag embeds a lab on another host, with that page's own content", async ({ page }) => {
   await openElsewhere(page, embeddingSnippet('One script tag'))
   const lab = page.locator('swarm-lab')
   await expect(lab.locator('.player')).toBeVisible()
@@ -53,9 +53,7 @@ test('one script tag in a page of another host is a lab, with the words of that 
   )
 })
 
-test('a view shows the run of the lab that it names, or stands in, whichever of them is loaded first', async ({
-  page,
-}) => {
+test('a view attaches to the lab that it names or is nested in, whichever loads first', async ({ page }) => {
   await openElsewhere(page, embeddingSnippet('Additional views'))
   await expect(page.locator('swarm-charts figure')).not.toHaveCount(0)
   await expect(page.locator('swarm-lab > swarm-event-log .now p').first()).toBeVisible()
@@ -65,7 +63,7 @@ test('a view shows the run of the lab that it names, or stands in, whichever of 
   await expect(page.locator('swarm-lab > swarm-event-log .now')).not.toHaveText(before!)
 })
 
-test('a module of the page shares yjs with the editor: it can undo what is written there', async ({ page }) => {
+test("a page's module shares yjs with the editor, and can undo its edits", async ({ page }) => {
   await openElsewhere(page, embeddingSnippet('Yjs without a bundler'))
   const text = page.locator('swarm-editor .cm-content')
   await expect(text).toHaveText('Hello')
@@ -73,7 +71,7 @@ test('a module of the page shares yjs with the editor: it can undo what is writt
   await expect(text).not.toContainText('Hello')
 })
 
-test('an iframe is a lab, and its page hears how high it is', async ({ page }) => {
+test('an iframe embeds a lab and reports its height to the parent page', async ({ page }) => {
   await page.addInitScript(() => {
     const heard: unknown[] = []
     Object.assign(window, { heard })
@@ -91,7 +89,7 @@ test('an iframe is a lab, and its page hears how high it is', async ({ page }) =
   expect((await heard())[1]).toEqual({ type: 'tabswarm-height', height })
 })
 
-test('a frame that may keep nothing works all the same: stepped, violated, rewound', async ({ page }) => {
+test('a lab works in a sandboxed iframe without storage', async ({ page }) => {
   const frame = embeddingSnippet('An iframe').replace('<iframe', '<iframe sandbox="allow-scripts"')
   await openElsewhere(page, frame)
   const inside = page.frameLocator('iframe')
@@ -149,7 +147,7 @@ test.describe('in a project with a bundler', () => {
     }
   }
 
-  test('an npm import makes the tags known, and has rooms', async ({ page }) => {
+  test('an npm import registers the elements and provides rooms', async ({ page }) => {
     test.setTimeout(90_000)
     const source = `${embeddingSnippet('An npm import')}\nwindow.joinRoom = joinRoom`
     const site = await open(page, source, '<swarm-lab protocol="ping"></swarm-lab>')
@@ -159,7 +157,7 @@ test.describe('in a project with a bundler', () => {
     await site.close()
   })
 
-  test('in React attributes go in, also numbers, and what the page wrote; events come out', async ({ page }) => {
+  test('React passes attributes, numbers and children to a lab, and receives its events', async ({ page }) => {
     test.setTimeout(90_000)
     const site = await open(page, embeddingSnippet('In React'), '<main id="lesson"></main>')
     const lab = page.locator('swarm-lab')
@@ -197,7 +195,7 @@ test.describe('in a project with a bundler', () => {
     await site.close()
   })
 
-  test('in a shadow tree, too', async ({ page }) => {
+  test('a lab works inside a shadow tree', async ({ page }) => {
     test.setTimeout(90_000)
     const site = await open(page, embeddingSnippet('In a shadow tree'), '<my-lesson></my-lesson>')
     const lab = page.locator('swarm-lab')

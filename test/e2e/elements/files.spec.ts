@@ -19,9 +19,7 @@ test.afterAll(() => pages.close())
 const joinAs = (context: BrowserContext, name: string): Promise<Page> =>
   joinRoomsPage(context, { origin: pages.origin, room: 'files', name })
 
-test('a dropped file reaches the other member, who saves it by keyboard, and a chosen one as well', async ({
-  context,
-}) => {
+test('a dropped or selected file reaches another member, who saves it by keyboard', async ({ context }) => {
   const [ann, eve] = [await joinAs(context, 'Ann'), await joinAs(context, 'Eve')]
   const [sent, received] = [ann.locator('swarm-files'), eve.locator('swarm-files')]
   await expect(sent).toContainText('Nobody has shared a file yet.')
@@ -90,7 +88,7 @@ async function expectForgerNamed(ann: Page, eve: Page): Promise<void> {
   await expect(warning).toContainText('They came from Ben.')
 }
 
-test('the element gets the room that is joined beside it in a closed shadow root', async ({ context }) => {
+test("the element finds its sibling's room inside a closed shadow root", async ({ context }) => {
   const ann = await joinAs(context, 'Ann')
   const root = await ann.evaluateHandle(() => {
     const root = document.body.appendChild(document.createElement('aside')).attachShadow({ mode: 'closed' })
@@ -132,7 +130,7 @@ test('the element stays with its room while the page joins and leaves others', a
   await expect.poll(nameInRoom).toBe('Annie')
 })
 
-test('a resumed download counts towards the limit of downloads without a click', async ({ context }) => {
+test('a resumed download counts toward the automatic download limit', async ({ context }) => {
   const element = (await joinAs(context, 'Ann')).locator('swarm-files')
   await expect(element).toContainText('Nobody has shared a file yet.')
   const downloaded = await element.evaluate(async (element: SwarmFiles, size) => {
@@ -157,7 +155,7 @@ test('a resumed download counts towards the limit of downloads without a click',
   expect(downloaded).toEqual(['small'])
 })
 
-test('each file of a drop that cannot be shared is named until files are chosen again', async ({ context }) => {
+test('dropped files that cannot be shared are listed until the next selection', async ({ context }) => {
   const element = (await joinAs(context, 'Ann')).locator('swarm-files')
   await element.locator('section').evaluate((section, size) => {
     const files = [
@@ -191,7 +189,7 @@ test('a file that is overwritten on the disk is withdrawn, and its owner is told
   await expect(received).toContainText('everybody has it')
 })
 
-test('files that are still being read are not shared after Cancel, nor in the next room', async ({ context }) => {
+test('files still being read are not shared after Cancel or in the next room', async ({ context }) => {
   const page = await joinAs(context, 'Ann')
   const files = page.locator('swarm-files')
   const choose = (...names: string[]) =>

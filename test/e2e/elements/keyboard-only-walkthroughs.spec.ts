@@ -1,5 +1,5 @@
-// Goal: what a lab is there to show can be reached without a hand on a mouse. Method: one script of keys for each lab, read
-// off its page as everyone reads it; and a lab without such a script fails.
+// Every lab's main insight must be reachable without a mouse. Each lab needs a keyboard script that relies only on what
+// its page shows.
 
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -55,7 +55,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   gossip: {
-    insight: 'a rumor may die before all have heard it, and with pull it does not',
+    insight: 'a rumor can die before reaching every node, unless nodes pull',
     query: 'scenario=residue',
     async follow(page, lab) {
       await page.keyboard.press('End')
@@ -67,7 +67,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   'byzantine-generals': {
-    insight: 'one traitor among three divides the loyal, and among four does not',
+    insight: 'one traitor breaks agreement among three generals, but not among four',
     query: 'scenario=three-generals',
     async follow(page, lab) {
       await page.keyboard.press('End')
@@ -79,7 +79,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   pbft: {
-    insight: 'one liar among four cannot sell a seat twice, and two can',
+    insight: 'selling a seat twice takes two Byzantine replicas out of four',
     query: 'scenario=two-traitors',
     async follow(page, lab) {
       await page.keyboard.press('End')
@@ -90,7 +90,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   hotstuff: {
-    insight: 'if all talk only to the leader, a seat takes 55 messages, and not 91',
+    insight: 'routing votes through the leader takes 55 messages instead of 91',
     query: 'scenario=one-seat',
     async follow(page, lab) {
       await page.keyboard.press('End')
@@ -99,7 +99,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   zab: {
-    insight: 'a new leader makes the lists equal before it takes orders',
+    insight: 'a new leader synchronizes the logs before it accepts requests',
     query: 'scenario=leader-faints',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram')).toContainText('queued')
@@ -108,7 +108,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   'lost-writes': {
-    insight: 'the latest write wins, and one that was acknowledged is gone',
+    insight: 'last writer wins loses an acknowledged write',
     query: 'scenario=last-writer-wins',
     async follow(page, lab) {
       await onUntilTold(page, lab, 'discards a write that it had acknowledged')
@@ -116,12 +116,12 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   crdt: {
-    insight: 'a clock that is behind makes the later assignment lose',
+    insight: 'a slow clock makes the later write lose',
     query: 'scenario=clock-behind',
     follow: (page, lab) => onUntilTold(page, lab, 'has a later timestamp and wins'),
   },
   chord: {
-    insight: 'with a few far nodes, a lookup asks three others and not seven',
+    insight: 'finger tables cut a lookup from seven hops to three',
     query: 'scenario=ask-the-next',
     async follow(page, lab) {
       await onUntilTold(page, lab, 'n5 reaches the successor of Lara in 7 hops.')
@@ -129,12 +129,12 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   kademlia: {
-    insight: 'a value stays although those who had it first have left',
+    insight: 'a value survives after its original holders leave',
     query: 'scenario=newcomer',
     follow: (page, lab) => onUntilTold(page, lab, 'n1 finds Ana = '),
   },
   search: {
-    insight: 'three messages are enough with an index, and without it nearly everybody is asked',
+    insight: 'an index needs three messages, while flooding queries nearly every peer',
     query: 'scenario=central-index',
     async follow(page, lab) {
       const metric = lab.locator('swarm-diagram .metric')
@@ -148,7 +148,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   files: {
-    insight: 'with the rarest piece first, a file survives the one who had it first',
+    insight: 'with rarest first, a file outlives its original seeder',
     query: 'scenario=rarest-first',
     async follow(page, lab) {
       await onUntilTold(page, lab, 'n5 has every piece')
@@ -213,7 +213,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   'quorum-store': {
-    insight: 'who asks one server may be told old news, and who asks two of three is not',
+    insight: 'reading one replica can return stale data, but reading two of three cannot',
     query: 'scenario=tell-one-ask-one',
     async follow(page, lab) {
       await expect(lab.getByText('n3 returned 4 for key 8:44 instead of 9').first()).toBeVisible()
@@ -331,7 +331,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   paxos: {
-    insight: 'whoever comes later carries on what may be decided already',
+    insight: 'a later proposer adopts a value that may already be chosen',
     query: 'scenario=insists-on-the-museum',
     async follow(page, lab) {
       await expect(lab.getByText('beach was chosen, and then museum').first()).toBeVisible()
@@ -341,7 +341,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   election: {
-    insight: 'a cut network has two leaders, unless more than half must agree',
+    insight: 'a partition produces two leaders unless a majority is required',
     query: 'scenario=two-captains',
     async follow(page, lab) {
       await expect(lab.getByText('were both elected in epoch 1').first()).toBeVisible()
@@ -350,7 +350,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   'mutual-exclusion': {
-    insight: 'nobody gets in while one of those who must say yes is asleep',
+    insight: 'one unresponsive node keeps everyone out of the critical section',
     query: 'scenario=one-sleeps',
     async follow(page, lab) {
       await expect(lab.locator('swarm-diagram .tally .vote')).toHaveText(['n2', 'n4'])
@@ -384,7 +384,7 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   'lease-lock': {
-    insight: 'whoever slept with the lock overwrites ten slides, unless the storage checks its number',
+    insight: 'a paused lock holder overwrites newer data unless storage checks fencing tokens',
     query: 'scenario=lock-alone',
     async follow(page, lab) {
       const diagram = lab.locator('swarm-diagram')
@@ -435,12 +435,12 @@ const scripts: Readonly<Record<string, Script>> = {
     follow: (page, lab) => onUntilTold(page, lab, 'Lena’s saga has been aborted.'),
   },
   'proof-of-work': {
-    insight: 'a payment that was in a block no longer counts',
+    insight: 'a double spend reverses a confirmed payment',
     query: 'scenario=spent-twice',
     follow: (page, lab) => onUntilTold(page, lab, 'n3 switches to a branch with more work'),
   },
   'proof-of-stake': {
-    insight: 'whoever votes for two histories loses all that it has put at stake',
+    insight: 'a validator that votes for two forks loses its entire stake',
     query: 'scenario=two-histories',
     follow: (page, lab) => onUntilTold(page, lab, 'n3 is slashed, leaving a stake of 0.'),
   },

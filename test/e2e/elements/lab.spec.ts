@@ -1,5 +1,5 @@
-// A lab in the built pages, under a strict policy and a path prefix: what it shows, how it is steered by keyboard alone,
-// what it makes of hostile attributes, and what a frame of it tells the page around it.
+// Tests a lab in the built site, under a strict Content Security Policy and a path prefix: rendering, keyboard control,
+// malicious attributes and iframe messages.
 
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -24,7 +24,7 @@ async function openLab(page: Page, query: string): Promise<void> {
 /** What can be read off the run, with nothing but what the element shows to everyone. */
 const placeOf = (page: Page) => page.locator('swarm-lab .place .number').textContent()
 
-test('a page that only simulates loads nothing of the network', async ({ page }) => {
+test('a page that only simulates loads no network code', async ({ page }) => {
   const asked: string[] = []
   page.on('request', request => asked.push(request.url()))
   await openLab(page, 'protocol=raft')
@@ -105,7 +105,7 @@ test('the footer leads to the next lab in the same language', async ({ page }) =
   await expect(page).toHaveURL(`${pages.origin}demo/lab.html?protocol=paxos&lang=es`)
 })
 
-test('by keyboard alone: from the start to the split vote, back, and into a branch of the past', async ({ page }) => {
+test('a keyboard user can step to the split vote, rewind and branch the run', async ({ page }) => {
   await openLab(page, 'protocol=raft&scenario=split-vote&seed=7')
   const lab = page.locator('swarm-lab')
   const caption = lab.locator('swarm-event-log .now p').first()
@@ -131,7 +131,7 @@ test('by keyboard alone: from the start to the split vote, back, and into a bran
   await expect(lab.getByRole('dialog')).toBeHidden()
 })
 
-test('after a click on a moment of the track the arrow keys go on from there', async ({ page }) => {
+test('the arrow keys continue from the moment clicked on the track', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=lost-writes`)
   const lab = page.locator('swarm-lab')
   const [clock, current] = [lab.locator('.clock'), lab.locator('[aria-current=step]')]
@@ -148,7 +148,7 @@ test('after a click on a moment of the track the arrow keys go on from there', a
   await expect(current).toContainText('Lost write')
 })
 
-test('keys can be switched off, by the page or by the reader, and on again', async ({ page }) => {
+test('the page or the reader can turn keyboard shortcuts off and on', async ({ page }) => {
   await openLab(page, 'protocol=raft')
   const lab = page.locator('swarm-lab')
   const place = lab.locator('.place .number')
@@ -196,7 +196,7 @@ test('the footer stays in place while panels load and open', async ({ page }) =>
   expect(Math.max(...heights) - Math.min(...heights)).toBeLessThan(1) // browsers place elements at parts of a pixel
 })
 
-test('the bar shows where leaders came, where faults struck, and where a property fell', async ({ page }) => {
+test('the seek bar marks elections, faults and violations', async ({ page }) => {
   await openLab(page, 'protocol=ping&mutant=takesOldAnswers&scenario=slow-answers')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Go to the end of the scenario' }).click()
@@ -204,7 +204,7 @@ test('the bar shows where leaders came, where faults struck, and where a propert
   await expect(lab.locator('.ticks .decision')).not.toHaveCount(0)
 })
 
-test('a thousand nodes that all speak to all do not bring the page down: it says what is kept, and what is drawn', async ({
+test('a thousand all-to-all nodes leave the page usable, and it reports its recording and drawing limits', async ({
   page,
 }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&nodes=1000`)
@@ -218,7 +218,7 @@ test('a thousand nodes that all speak to all do not bring the page down: it says
   await expect(lab.locator('swarm-event-log .now')).toBeVisible()
 })
 
-test('plays on command only, and stops when asked', async ({ page }) => {
+test('plays and pauses only on request', async ({ page }) => {
   await openLab(page, 'protocol=ping&scenario=calm')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Go to the start' }).click()
@@ -235,9 +235,7 @@ test('plays on command only, and stops when asked', async ({ page }) => {
   expect(await clock.textContent()).toBe(paused)
 })
 
-test('a mutant leads to the property that it breaks, the page hears of it, and the reader finds back', async ({
-  page,
-}) => {
+test('selecting a mutant jumps to its violation, notifies the page, and offers a way back', async ({ page }) => {
   await openLab(page, 'protocol=ping')
   const lab = page.locator('swarm-lab')
   const caption = lab.locator('.sentences > p').first()
@@ -283,7 +281,7 @@ test('a server is added from the diagram, and the player can be used while fault
   expect(await lab.locator('.play').evaluate(isOnTop)).toBe(true)
 })
 
-test('each violated property is named, and leads to where it broke', async ({ page }) => {
+test('each violated property is named, and links to the violation', async ({ page }) => {
   await openLab(page, 'protocol=raft&mutant=commitsOnAppend')
   const lab = page.locator('swarm-lab')
   await lab.locator('.lab').focus()
@@ -302,7 +300,7 @@ test('each violated property is named, and leads to where it broke', async ({ pa
   )
 })
 
-test('a link in the text leads to its moment, again and again, and a bad one is named', async ({ page }) => {
+test('a link in the text seeks to its moment on every click, and an invalid one is reported', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/failures.html`)
   const lab = page.locator('#ping')
   const link = page.locator('a[href="#ping?moment=silence"]')
@@ -319,7 +317,7 @@ test('a link in the text leads to its moment, again and again, and a bad one is 
   await expect(current).toContainText('Timeout')
 })
 
-test('runs beside each other show the same time, with one player', async ({ page }) => {
+test('side-by-side runs share one clock and one player', async ({ page }) => {
   await openLab(page, 'protocol=lost-writes&scenario=last-writer-wins&beside=siblings+observed-remove-set')
   const lab = page.locator('swarm-lab')
   await expect(lab.locator('.compared-title')).toHaveText(['Last writer wins', 'Siblings', 'Observed-remove set'])
@@ -345,7 +343,7 @@ test('a name that a reader types is stored on the nodes closest to it', async ({
   await expect(lab.locator('swarm-diagram .metric').first()).toHaveText(/2\s*replicas/)
 })
 
-test('the form asks the leader, and tells that a sale waits, and that its seat is taken, which the diagram shows too', async ({
+test('the request form targets the leader, and shows a pending sale and a taken seat, as does the diagram', async ({
   page,
 }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft&moment=two-leaders`)
@@ -365,9 +363,7 @@ test('the form asks the leader, and tells that a sale waits, and that its seat i
   await expect(lab.locator('swarm-diagram .cell.lost').first()).toContainText(/Pia\s*Emil has seat C/)
 })
 
-test('another protocol for the same problem stands beside the lab, in the scenario that both have', async ({
-  page,
-}) => {
+test('compares the lab with an alternative protocol in a shared scenario', async ({ page }) => {
   await openLab(page, 'protocol=chord')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'More faults' }).click()
@@ -380,7 +376,7 @@ test('another protocol for the same problem stands beside the lab, in the scenar
   expect(left).toBe(right)
 })
 
-test('the same attributes give the same run in two pages, and another language leaves it as it is', async ({
+test('the same attributes give the same run on two pages, and switching language does not change it', async ({
   context,
 }) => {
   const query = 'protocol=raft&scenario=busy&seed=11'
@@ -404,11 +400,11 @@ test('the same attributes give the same run in two pages, and another language l
   expect(stories[1]).toBe(stories[0])
 })
 
-test.describe('what a link says is text', () => {
+test.describe('untrusted link parameters', () => {
   const markup = '<img src=x onerror="window.hit=1">'
 
   for (const attribute of ['protocol', 'scenario', 'seed', 'nodes', 'mutant', 'options']) {
-    test(`${attribute}: a bad one is named, and never becomes an element`, async ({ page }) => {
+    test(`${attribute}: an invalid value is reported, and never rendered as markup`, async ({ page }) => {
       const query = new URLSearchParams({ protocol: 'ping', [attribute]: markup })
       await page.goto(`${pages.origin}demo/lab.html?${query}`)
       const error = page.locator('swarm-lab .error')
@@ -418,7 +414,7 @@ test.describe('what a link says is text', () => {
     })
   }
 
-  test('a bad attribute leaves the run that is shown untouched', async ({ page }) => {
+  test('an invalid attribute leaves the current run unchanged', async ({ page }) => {
     await openLab(page, 'protocol=ping')
     const lab = page.locator('swarm-lab')
     const before = await placeOf(page)
@@ -431,7 +427,7 @@ test.describe('what a link says is text', () => {
   })
 })
 
-test('a frame tells its height to the page around it', async ({ page }) => {
+test('an iframe reports its height to the parent page', async ({ page }) => {
   const frame = `${pages.origin}demo/embed.html?lab=raft&nodes=5&scenario=split-vote`
   const host = createServer((_request, response) => {
     response.setHeader('content-type', 'text/html')
@@ -463,9 +459,9 @@ test('a frame tells its height to the page around it', async ({ page }) => {
   await new Promise(resolve => host.close(resolve))
 })
 
-test.describe('accessible', () => {
+test.describe('accessibility', () => {
   for (const [language, colorScheme] of languagesAndColorSchemes) {
-    test(`axe finds nothing on any page: ${language}, ${colorScheme}`, async ({ page }) => {
+    test(`every page passes axe: ${language}, ${colorScheme}`, async ({ page }) => {
       test.setTimeout(90_000)
       await page.emulateMedia({ colorScheme })
       for (const path of ['', 'demo/lab.html', 'demo/docs/pages/swarm-lab.html', 'demo/embed.html']) {
@@ -478,7 +474,7 @@ test.describe('accessible', () => {
   }
 
   for (const colorScheme of ['light', 'dark'] as const)
-    test(`what a button says can be read under the pointer, too: ${colorScheme}`, async ({ page }) => {
+    test(`button labels stay readable on hover: ${colorScheme}`, async ({ page }) => {
       await page.emulateMedia({ colorScheme })
       await openLab(page, 'protocol=ping')
       for (const [section, name] of [
@@ -493,7 +489,7 @@ test.describe('accessible', () => {
       }
     })
 
-  test('axe finds nothing in any section of a lab', async ({ page }) => {
+  test('every section of a lab passes axe', async ({ page }) => {
     await openLab(page, 'protocol=raft&scenario=busy')
     const lab = page.locator('swarm-lab')
     for (const section of ['Messages', 'State', 'Timeline', 'More faults'] as const) {

@@ -19,7 +19,7 @@ const restartWith = (cluster: Locator, attributes: LabAttributes) =>
     attributes,
   )
 
-test('a failure to join or restart is a translated sentence, and its details are in the console', async ({ page }) => {
+test('a failure to join or restart shows a translated message and logs the details', async ({ page }) => {
   const warnings: string[] = []
   page.on('console', message => warnings.push(message.text()))
   await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=errors&nodes=129&lang=es`)
@@ -101,7 +101,7 @@ test('a link to a protected room asks for its password', async ({ page }) => {
   await expect(page.locator('.hosts .node')).toHaveCount(2)
 })
 
-test('a failure to open the run of a class is a translated sentence', async ({ page }) => {
+test("a failure to open a class's run shows a translated message", async ({ page }) => {
   await page.goto(`${site.origin}demo/classroom.html?protocol=ping&lang=pt`)
   await page.getByRole('button', { name: portuguese('Start a class') }).click()
   await page.getByRole('button', { name: portuguese('Hide the class code') }).click()

@@ -50,9 +50,7 @@ const statusOf = (page: Page, node: string) =>
       node,
     )
 
-test('tabs become the nodes; a fault of one strikes on all; what was recorded goes on in the simulator', async ({
-  context,
-}) => {
+test('tabs become nodes, share injected faults, and continue their recording in the simulator', async ({ context }) => {
   const errors: string[] = []
   const [ann, bob] = [await openLab(context, 'protocol=raft'), await openLab(context, 'protocol=raft')]
   for (const page of [ann, bob]) {
@@ -109,7 +107,7 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
   expect(errors).toEqual([])
 })
 
-test('a closed tab is a crash', async ({ context }) => {
+test('closing a tab crashes its node', async ({ context }) => {
   const [ann, bob] = [await joinAs('Ann', context, '&nodes=3'), await joinAs('Bob', context, '&nodes=3')]
   await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob n2'])
   const hasStarted = ({ session }: SwarmLab) =>
@@ -120,7 +118,7 @@ test('a closed tab is a crash', async ({ context }) => {
   await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
 })
 
-test('loyal Byzantine generals in two tabs are not reported as violated, even if messages miss their round', async ({
+test('loyal Byzantine generals in two tabs report no violation, even if messages miss their round', async ({
   context,
 }) => {
   const open = async (name: string) => {
@@ -152,7 +150,7 @@ test('loyal Byzantine generals in two tabs are not reported as violated, even if
   await expect(ann.locator('swarm-properties')).toContainText('synchronous rounds of 1000 ms, but a message from n1')
 })
 
-test('a restart is for everyone, with another set-up, and each page keeps the recording of the previous run', async ({
+test('a restart with new settings applies to everyone, and each page keeps the previous recording', async ({
   context,
 }) => {
   const [ann, bob] = [await joinAs('Ann', context), await joinAs('Bob', context)]
@@ -186,9 +184,7 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
 })
 
-test('a violated property is shown, but after a gap in the recording the lab says that it is undecided', async ({
-  page,
-}) => {
+test('a violated property is shown, but becomes undecided after a gap in the recording', async ({ page }) => {
   const verdictAfterRestartOfNode = () =>
     page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
       lab.session!.perform({ type: 'fault', fault: { type: 'crash', node: lab.session!.members[0]!, disk: 'synced' } })
@@ -206,7 +202,7 @@ test('a violated property is shown, but after a gap in the recording the lab say
   ).toContainText('earlier steps are missing')
 })
 
-test('all options that were changed before the confirmation apply, but no cancelled ones', async ({ context }) => {
+test('confirming applies every changed option except canceled ones', async ({ context }) => {
   await joinAs('Ann', context)
   const bob = await joinAs('Bob', context)
   await openSection(bob, 'More faults')
@@ -231,7 +227,7 @@ test('all options that were changed before the confirmation apply, but no cancel
   expect(await options()).not.toContain(second)
 })
 
-test('a problem of the cluster is shown as a translated sentence, without its technical text', async ({ page }) => {
+test('a cluster error is shown as a translated message without technical details', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&room=problem&lang=es`)
   await enterName(page, 'Ann')
   await page.locator('swarm-lab').evaluate((lab: SwarmLab) => {

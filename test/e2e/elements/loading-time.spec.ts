@@ -1,4 +1,4 @@
-// What a lab costs the page it stands in: time until it can be used, and work while nobody looks at it.
+// Measures what a lab costs its host page: time to interactive, and work while offscreen.
 
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -74,13 +74,13 @@ for (const protocol of ['ping', 'raft']) {
   })
 }
 
-test('a page with the elements and the library has the modules of documents once', async () => {
+test('a page that uses both the elements and the library loads the document modules once', async () => {
   const names = (await readdir(pages.folder, { recursive: true })).filter(name => name.endsWith('.js'))
   const scripts = await Promise.all(names.map(name => readFile(join(pages.folder, name), 'utf8')))
   expect(scripts.filter(script => script.includes('tabswarm document mux'))).toHaveLength(1)
 })
 
-test('an editor loads no code of the labs', async () => {
+test('an editor loads no lab code', async () => {
   const assets = join(pages.folder, 'assets')
   const scripts = new Set((await readdir(assets)).filter(name => /^swarm-(editor|board)-.*\.js$/.test(name)))
   expect(scripts.size).toBe(2)
@@ -91,7 +91,7 @@ test('an editor loads no code of the labs', async () => {
   }
 })
 
-test('a lab needs less than 600 ms of the main thread until it can be used', async ({ browser }) => {
+test('a lab becomes interactive within 600 ms of main-thread time', async ({ browser }) => {
   const times: number[] = []
   while (times.length < triesMax && Math.min(...times) >= mainThreadMsMax) {
     const context = await browser.newContext()
@@ -113,7 +113,7 @@ test('a lab needs less than 600 ms of the main thread until it can be used', asy
   expect(Math.min(...times)).toBeLessThan(mainThreadMsMax)
 })
 
-test('twelve labs on one page load their code once, and none that is out of sight asks for frames', async ({
+test('twelve labs on one page load their code once, and offscreen labs request no animation frames', async ({
   page,
 }) => {
   const asked: string[] = []
@@ -174,7 +174,7 @@ function countRunning(): number {
   return running.length
 }
 
-test('the network stack is marked to be compiled while it comes, and what every page loads is not', async () => {
+test('the network stack has an eager compile hint, and the common code does not', async () => {
   const assets = await readdir(join(pages.folder, 'assets'))
   const isMarked = async (file: string) =>
     (await readFile(join(pages.folder, file), 'utf8')).startsWith(compileHintComment)
@@ -183,7 +183,7 @@ test('the network stack is marked to be compiled while it comes, and what every 
   expect(await isMarked('elements.js')).toBe(false)
 })
 
-test('the compile hint precedes the list of files to preload in pages that are built like the benchmarks', async () => {
+test('the compile hint precedes the preload list in benchmark-style builds', async () => {
   const folder = join(builtTestPagesFolder(), 'assets')
   const files = await Promise.all((await readdir(folder)).map(name => readFile(join(folder, name), 'utf8')))
   const starts = files

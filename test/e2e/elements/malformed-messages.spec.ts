@@ -1,4 +1,4 @@
-// Goal: the views of a lab show the messages of a Byzantine node that do not fit the protocol. Method: a simulated node sends them.
+// A lab's views must handle malformed messages, which a simulated Byzantine node sends here.
 
 import { expect, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'

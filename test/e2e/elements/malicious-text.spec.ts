@@ -1,4 +1,4 @@
-// The element <swarm-editor> with the text and presence of a malicious peer: the page of another stays usable.
+// <swarm-editor> must stay usable when a peer sends malicious text or presence.
 
 import { expect, type Page } from '@playwright/test'
 import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/documents/editor/split-long-text.ts'
@@ -16,10 +16,7 @@ async function write(page: Page, markdown: string): Promise<void> {
 
 const emphasis = (depth: number) => `${'*'.repeat(2 * depth)}deep${'*'.repeat(2 * depth)}\n\n`
 
-test('emphasis within thousands of others, and a paragraph of a megabyte, leave the page usable', async ({
-  context,
-  documents,
-}) => {
+test('deeply nested emphasis and a one-megabyte paragraph leave the page usable', async ({ context, documents }) => {
   const ann = await documents.open(context, 'Ann', '?room=cs101')
   const eve = await documents.open(context, 'Eve', '?room=cs101')
   await write(eve, `${emphasis(1200)}${emphasis(20_000)}# Title\n\n${'a* '.repeat(330_000)}`)
@@ -33,7 +30,7 @@ test('emphasis within thousands of others, and a paragraph of a megabyte, leave 
   expect(await textIn(ann).locator('.md-strong').count()).toBeLessThan(200)
 })
 
-test('a very long word can be broken in the preview, also if it spans elements, and keeps its characters', async ({
+test('a very long word wraps in the preview without losing characters, even if it spans elements', async ({
   context,
   documents,
 }) => {
@@ -75,13 +72,13 @@ test('a very long paragraph or code block is laid out in parts, in the preview a
   }
 })
 
-test('the cells of a table within many quotes do not merge into one long paragraph', async ({ context, documents }) => {
+test('table cells inside deeply nested quotes do not merge into one long paragraph', async ({ context, documents }) => {
   const ann = await documents.open(context, 'Ann', '')
   await write(ann, ['a', '-', 'b', 'c'].map(cell => `${'>'.repeat(99)}|${cell}|\n`).join(''))
   await expect(ann.getByRole('region', { name: 'Preview' }).locator('td')).toHaveText(['b', 'c'])
 })
 
-test('presence that changes in each frame takes little of the time of an element that is slow to render', async ({
+test('presence updates on every frame take little time, even in an element that renders slowly', async ({
   context,
   documents,
 }) => {

@@ -1,4 +1,5 @@
-// You are the network, in the built pages: held, carried by button and by key alone, counted, judged, and restored by a link.
+// Tests manual message delivery in the built site, where the reader holds, delivers and drops messages by mouse or
+// keyboard.
 
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessible } from './accessibility-checks.ts'
@@ -21,7 +22,7 @@ async function openHand(page: Page, query: string): Promise<void> {
 const tally = (page: Page, name: string) =>
   page.locator('swarm-manual-delivery dl div').filter({ hasText: name }).locator('dd')
 
-test('by keyboard alone: a leader is elected, message by message, and the price is told', async ({ page }) => {
+test('delivering messages by keyboard elects a leader and reports the cost', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft&scenario=calm&seed=1`)
   const delivery = page.locator('swarm-manual-delivery')
   await sectionButton(page, 'Messages').focus()
@@ -41,7 +42,7 @@ test('by keyboard alone: a leader is elected, message by message, and the price 
   await expect(delivery.locator('.safety')).toContainText('No safety property is violated')
 })
 
-test('what is dropped never arrives, and the focus stays in the list', async ({ page }) => {
+test('a dropped message never arrives, and the focus stays in the list', async ({ page }) => {
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
   const delivery = page.locator('swarm-manual-delivery')
   await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
@@ -57,7 +58,7 @@ test('what is dropped never arrives, and the focus stays in the list', async ({ 
   await expect(rows.nth(1).getByRole('button').first()).toBeFocused()
 })
 
-test('a mistake lets the reader break a property, and it is named', async ({ page }) => {
+test('manual delivery exposes a mutant, and the violation is reported', async ({ page }) => {
   await openHand(page, 'protocol=raft&scenario=calm&seed=1&mutant=votesTwice')
   const delivery = page.locator('swarm-manual-delivery')
   for (let round = 0; round < 20 && (await delivery.locator('.safety.violated').count()) === 0; round++) {
@@ -67,7 +68,7 @@ test('a mistake lets the reader break a property, and it is named', async ({ pag
   await expect(delivery.locator('.safety.violated').first()).toContainText('is violated')
 })
 
-test('of many messages only those of one node are shown, and a diagram has them all', async ({ page }) => {
+test('the list can be filtered by node, while the diagram still shows messages', async ({ page }) => {
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
   const delivery = page.locator('swarm-manual-delivery')
   await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
@@ -77,7 +78,7 @@ test('of many messages only those of one node are shown, and a diagram has them 
   await expect(page.locator('swarm-network .message').first()).toBeVisible()
 })
 
-test('let go, the network does its work', async ({ page }) => {
+test('releasing the messages resumes automatic delivery', async ({ page }) => {
   await openHand(page, 'protocol=raft&scenario=calm&seed=1')
   await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Continue to the next message' }).click()
   await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Stop manual delivery' }).click()
@@ -86,7 +87,7 @@ test('let go, the network does its work', async ({ page }) => {
   await expect(page.locator('swarm-diagram .node.leader')).toHaveCount(1)
 })
 
-test('axe finds nothing, light and dark, also translated', async ({ page }) => {
+test('passes axe in both color schemes and in translation', async ({ page }) => {
   test.setTimeout(180_000)
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
   await page.locator('swarm-manual-delivery .on').click()

@@ -44,9 +44,7 @@ async function visit(browser: Browser, elements: string, moreOptions = ''): Prom
 const shown = (page: Page, text: string) => page.getByText(text).filter({ visible: true })
 const editor = '<swarm-editor room="cs101" document="notes" meet="anywhere"></swarm-editor>'
 
-test('two computers share a text through the servers that their page names, and through no others', async ({
-  browser,
-}) => {
+test('two computers share a document using only the servers that their page lists', async ({ browser }) => {
   const [ann, bob] = await Promise.all([visit(browser, editor), visit(browser, editor)])
   await ann.locator('.cm-content').fill('Hello from afar')
   await expect(bob.locator('.cm-content')).toContainText('Hello from afar')
@@ -63,7 +61,9 @@ test('two computers share a text through the servers that their page names, and 
   ).toHaveCount(1)
 })
 
-test('each element says once that it contacts third parties, and why a device is not reached', async ({ browser }) => {
+test('each element discloses third-party servers once, and explains why a device is unreachable', async ({
+  browser,
+}) => {
   const room = 'room="cs101" name="Ann" password="secret" meet="anywhere"'
   const ann = await visit(
     browser,
@@ -107,7 +107,7 @@ test('a lab contacts public servers only after each device has agreed', async ({
   expect([...socketHosts]).toEqual([new URL(relay.url).host])
 })
 
-test('with an invalid option or attribute an element names it, and contacts no server', async ({ browser }) => {
+test('an element reports an invalid option or attribute by name, and contacts no server', async ({ browser }) => {
   const page = await visit(browser, editor, `iceTransportPolicy: 'turn'`)
   await expect(page.getByRole('alert')).toContainText(
     english('the setting “{option}” of this page is invalid. Tell its author.', { option: 'iceTransportPolicy' }),
@@ -158,15 +158,15 @@ test('each element explains a failed join in its current language, and logs the 
   ).toHaveCount(2)
 })
 
-test('the browser of the tests resolves no other host names, not even those that need no DNS', async ({ page }) => {
+test('the test browser resolves no other hostnames, even those that need no DNS', async ({ page }) => {
   await expect(page.goto(site.origin.replace('127.0.0.1', 'other.localhost'))).rejects.toThrow('ERR_NAME_NOT_RESOLVED')
 })
 
-test.describe('the page of classes', () => {
+test.describe('the Classroom page', () => {
   const classLink = 'demo/classroom.html?class=ABCDEFGH&meet=anywhere'
   test.beforeEach(({ page }) => page.routeWebSocket(/^wss:/, socket => void socketHosts.add(socket.url())))
 
-  test('contacts the public servers of a link only after the visitor has agreed, once per tab', async ({ page }) => {
+  test("contacts a link's public servers only with consent, which it requests once per tab", async ({ page }) => {
     await page.goto(`${site.origin}/${classLink}&lang=es`)
     await expect(shown(page, 'servidores públicos de terceros')).toHaveCount(1)
     await page.getByRole('link', { name: 'Continuar sin ellos' }).click()

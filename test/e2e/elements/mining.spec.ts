@@ -36,7 +36,7 @@ test('a harder block takes more hashes, and one that takes too long is stopped',
   await expect(mining.getByRole('status')).toHaveText('Stopped.')
 })
 
-test('another amount in the first block makes all later ones invalid, too', async ({ page }) => {
+test('changing an amount in the first block invalidates all later blocks', async ({ page }) => {
   const mining = await openMining(page)
   await expect(mining.getByRole('listitem').nth(2)).toContainText('Valid')
   await mining.getByLabel('Payment').first().fill('Ana → Ben: 9')
@@ -49,7 +49,7 @@ test('another amount in the first block makes all later ones invalid, too', asyn
   await expectAccessible(page, { part: { fromShadowDom: ['swarm-lab', 'swarm-mining'] } })
 })
 
-test('the longer a payee waits, and the weaker the attacker is, the fewer payments are undone', async ({ page }) => {
+test('more confirmations and a weaker attacker mean fewer reversed payments', async ({ page }) => {
   await openMining(page)
   const element = page.locator('swarm-double-spend')
   const undone = async () => Number((await element.getByRole('status').textContent())!.match(/^\d+/)![0])

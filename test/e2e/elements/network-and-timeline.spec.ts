@@ -1,5 +1,5 @@
-// The diagrams <swarm-network> and <swarm-timeline> in a real page, under a strict policy: all that is drawn can be read, reached and
-// acted upon, by pointer and by keyboard, and nothing moves that should not.
+// Tests <swarm-network> and <swarm-timeline> under a strict Content Security Policy. Everything they draw must be
+// readable and operable by pointer and keyboard, without unwanted motion.
 
 import { expect, type Page, test } from '@playwright/test'
 import { serveTestPages, type TestPageServer } from '../network/test-page-server.ts'
@@ -31,14 +31,16 @@ const menu = (page: Page) => page.getByRole('dialog')
 const events = (page: Page) => page.locator('swarm-timeline .event')
 const position = (page: Page) => page.evaluate(() => window.session.position)
 
-test('a node tells its role, its term and how it stands, by shape, letter and name', async ({ page }) => {
+test('a node shows its role as a letter, and has its role, term and status in its accessible name', async ({
+  page,
+}) => {
   await open(page, 'lab=raft&scenario=stale-leader&ms=1900')
   await expect(node(page, 'n1')).toHaveAccessibleName('n1, leader, term 2, up')
   await expect(node(page, 'n1').locator('.letter')).toHaveText('L')
   await expect(page.locator('swarm-network .legend')).toContainText('leader 1')
 })
 
-test('by keyboard alone: to the third node, its menu, a crash, and back to where one was', async ({ page }) => {
+test('a keyboard user can crash a node from its menu, and the focus returns afterward', async ({ page }) => {
   await open(page, 'lab=raft&scenario=calm&ms=900')
   await node(page, 'n1').focus()
   await page.keyboard.press('ArrowRight')
@@ -52,7 +54,7 @@ test('by keyboard alone: to the third node, its menu, a crash, and back to where
   await expect(node(page, 'n3')).toBeFocused()
 })
 
-test('a message on its way can be dropped: it falls off its link, and the diagram shows where', async ({ page }) => {
+test('an in-flight message can be dropped, and the diagram shows where', async ({ page }) => {
   await open(page, 'lab=ping&ms=0')
   const message = page.locator('swarm-network .message').first()
   await page.evaluate(() => {
@@ -67,7 +69,7 @@ test('a message on its way can be dropped: it falls off its link, and the diagra
   await expect(page.locator('swarm-timeline .arrow .lost')).toHaveCount(1)
 })
 
-test('what a message says can be changed, and a field that does not fit is named', async ({ page }) => {
+test('a message can be edited, and an invalid field is named', async ({ page }) => {
   await open(page, 'lab=ping&ms=0')
   await page.evaluate(() => {
     while (window.session.history.messagesInFlightAt(window.session.position).length === 0) window.session.step()
@@ -98,7 +100,7 @@ test('a link is cut one way from its own menu', async ({ page }) => {
   expect(await cutEnds()).toEqual([['n3', 'n1']])
 })
 
-test('a partition by the list, and the same drawn around the nodes', async ({ page }) => {
+test('a partition can be created from the list or by drawing around nodes', async ({ page }) => {
   await open(page, 'lab=ping&nodes=5&ms=100')
   const groups = () =>
     page.evaluate(() => [
@@ -141,7 +143,7 @@ const firstEventInSight = (page: Page) =>
     throw new Error('no happening is in sight')
   })
 
-test('a click on a happening goes there, dims what is to come, and shows its causal past', async ({ page }) => {
+test('clicking an event seeks to it, dims later events, and shows its causal past', async ({ page }) => {
   await open(page, 'lab=raft&scenario=split-vote&ms=1200')
   const end = await position(page)
   await page.locator('swarm-timeline .scroll').scrollIntoViewIfNeeded()
@@ -154,7 +156,7 @@ test('a click on a happening goes there, dims what is to come, and shows its cau
   await expect(page.locator('swarm-timeline .event.itself')).toHaveCount(0)
 })
 
-test('the diagram is steered by keys, and says what it is at', async ({ page }) => {
+test('the timeline supports keyboard navigation, and announces the current event', async ({ page }) => {
   await open(page, 'lab=raft&scenario=split-vote&ms=1200')
   const scroll = page.locator('swarm-timeline .scroll')
   await scroll.focus()
@@ -168,7 +170,7 @@ test('the diagram is steered by keys, and says what it is at', async ({ page }) 
   expect(await page.evaluate(() => window.session.isAtEnd)).toBe(false)
 })
 
-test('the list says the same without a diagram, and goes there too', async ({ page }) => {
+test('the list is a text alternative to the timeline, and can also seek', async ({ page }) => {
   await open(page, 'lab=raft&scenario=split-vote&ms=1200')
   await page.getByRole('button', { name: 'List', exact: true }).click()
   const lines = page.locator('swarm-timeline ol button')
@@ -178,7 +180,7 @@ test('the list says the same without a diagram, and goes there too', async ({ pa
   expect(await position(page)).toBeLessThan(await page.evaluate(() => window.session.history.length - 40))
 })
 
-test('a long run is a few elements: only what is in sight is drawn', async ({ page }) => {
+test('a long run renders only its visible events', async ({ page }) => {
   await open(page, 'lab=raft&scenario=busy&ms=6000')
   expect(await page.evaluate(() => window.session.history.length)).toBeGreaterThan(5_000)
   expect(await events(page).count()).toBeLessThan(150)
@@ -186,9 +188,7 @@ test('a long run is a few elements: only what is in sight is drawn', async ({ pa
   await expect(page.locator('swarm-timeline .time').first()).toHaveText('0.0')
 })
 
-test('where motion is reduced, a message stands at quarters of a whole arrow, and nothing is animated', async ({
-  page,
-}) => {
+test('with reduced motion, messages move in discrete steps and nothing is animated', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await open(page, 'lab=ping&ms=0')
   await page.evaluate(() => {
@@ -227,7 +227,7 @@ test('nothing moves while the run is paused', async ({ page }) => {
   await expect.poll(() => changesInFrames(30)).toBe(0)
 })
 
-test('a crowd is painted, and a dot can be picked', async ({ page }) => {
+test('a large cluster is drawn on a canvas, with selectable nodes', async ({ page }) => {
   await page.goto(`${pages.origin}/diagrams.html?lab=gossip&nodes=300&ms=20`)
   await expect(page.locator('swarm-network canvas')).toBeVisible()
   await expect(page.locator('swarm-network .node')).toHaveCount(0)
@@ -236,7 +236,7 @@ test('a crowd is painted, and a dot can be picked', async ({ page }) => {
   await expect(menu(page)).toHaveAccessibleName(/^n\d+$/)
 })
 
-test('axe finds nothing, light and dark, also translated, with a menu open and the list too', async ({ page }) => {
+test('passes axe in both color schemes and in translation, with a menu and the list open', async ({ page }) => {
   await open(page, 'lab=raft&scenario=stale-leader&ms=2100')
   const list = { en: 'List', es: 'Lista', pt: 'Lista' }
   await expectAccessible(page, {

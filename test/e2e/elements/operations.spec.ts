@@ -1,4 +1,5 @@
-// What clients saw, in the built pages: bars, the verdict at the reader's place, its evidence, and the list that says the same.
+// Tests the client operations panel in the built site: the chart, the current verdict, its evidence and the equivalent
+// list.
 
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
@@ -19,7 +20,7 @@ async function openOperations(page: Page, query: string): Promise<void> {
   await openSection(page, 'State')
 }
 
-test('[linearizability] a stale read: its verdict, the way to it, and before it nothing is wrong', async ({ page }) => {
+test('[linearizability] a stale read is reported and linked, with no violation before it', async ({ page }) => {
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')
   await expect(panel.getByRole('status')).toHaveText(
@@ -35,7 +36,7 @@ test('[linearizability] a stale read: its verdict, the way to it, and before it 
   await expect(panel.locator('.bar.unexplained')).toHaveCount(0)
 })
 
-test('the list is the twin of the bars, is accessible, and leads to the same places', async ({ page }) => {
+test('the list mirrors the chart, is accessible, and seeks to the same positions', async ({ page }) => {
   test.setTimeout(180_000)
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')
@@ -47,7 +48,7 @@ test('the list is the twin of the bars, is accessible, and leads to the same pla
   await expect(page.locator('swarm-lab .place .number')).not.toHaveText(before!)
 })
 
-test('while it is judged the page answers, and the search can be stopped and taken up again', async ({ page }) => {
+test('the page stays responsive during a check, which can be stopped and resumed', async ({ page }) => {
   await openLabAtEnd(page, `${pages.origin}demo/lab.html?protocol=raft&scenario=busy&seed=1`)
   const panel = page.locator('swarm-operations')
   const stop = panel.getByRole('button', { name: 'Stop' })
@@ -66,7 +67,7 @@ test('while it is judged the page answers, and the search can be stopped and tak
   await expect(stop).toHaveCount(0)
 })
 
-test('a lab without clients has no such panel', async ({ page }) => {
+test('a lab without clients has no operations panel', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping`)
   await openSection(page, 'State')
   await expect(page.locator('swarm-properties')).toBeVisible()

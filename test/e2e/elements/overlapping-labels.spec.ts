@@ -1,5 +1,5 @@
-// Goal: at every width a diagram can be read: no word of it is cut off, and none lies over another. Places are compared, and
-// not pixels, so that it holds on a machine with other fonts, too.
+// Diagram labels must not overlap or be clipped at any width. These tests compare bounding boxes rather than pixels, so
+// they work with any fonts.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { openSection } from './lab-sections.ts'
@@ -51,7 +51,7 @@ async function openLab(page: Page, width: number, query: string): Promise<void> 
 }
 
 for (const width of [360, 700, 1400])
-  test(`${width} pixels: every node has its name beside it, and what was emitted is not cut off`, async ({ page }) => {
+  test(`at ${width} pixels, node labels do not overlap and event labels are not clipped`, async ({ page }) => {
     await openLab(page, width, 'protocol=raft&scenario=split-vote&seed=7')
     const emitted = page.locator('swarm-timeline .said')
     await page.getByRole('button', { name: 'Next key event' }).click()
@@ -66,7 +66,7 @@ for (const width of [360, 700, 1400])
     expect(await beyond(page.locator('swarm-timeline .sheet'), await boxesOf(emitted))).toEqual([])
   })
 
-test('on a phone twelve nodes are a ring still, and each has its name', async ({ page }) => {
+test('twelve nodes still form a labeled ring on a phone', async ({ page }) => {
   await openLab(page, 360, 'protocol=raft&scenario=calm&nodes=12')
   const name = page.locator('swarm-network .node .name')
   await expect(name).toHaveCount(12)

@@ -35,7 +35,7 @@ async function runFromLink(page: Page, code: string): Promise<void> {
   await expect(statusOf(page)).toContainText('The protocol is running', compiling)
 }
 
-test('a protocol is written, violated and shared by its link', async ({ page, browser }) => {
+test('a reader writes a protocol, breaks it and shares it by link', async ({ page, browser }) => {
   await page.goto(`${pages.origin}demo/playground.html`)
   await expect(statusOf(page)).toContainText('The protocol is running', compiling)
   await expect(labOf(page).locator('p.verdict')).toHaveText('All properties hold')

@@ -1,4 +1,4 @@
-// The page of rooms and <swarm-room> in real tabs: loaded only on joining, true about who is here, and deaf to markup.
+// Tests the Rooms page and <swarm-room> in real tabs: lazy loading, the member list and markup injection.
 
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
 import { chatMessagesMax } from '../../../src/elements/room/chat-history.ts'
@@ -39,9 +39,7 @@ async function countQrCodes(page: Page): Promise<() => Promise<number>> {
   return () => page.evaluate('qrCodeCount')
 }
 
-test('two tabs of one browser see each other with no server, talk, and the one that leaves is gone', async ({
-  context,
-}) => {
+test('two tabs meet and chat without a server, and one disappears when it leaves', async ({ context }) => {
   const [ann, bob] = [await joinAs(context, origin, 'Ann'), await joinAs(context, origin, 'Bob')]
   await expect(peersIn(ann).filter({ hasText: 'Bob' })).toContainText(/direct · .* ms/)
   await expect(peersIn(bob).filter({ hasText: 'Ann' })).toContainText(/direct · .* ms/)
@@ -61,7 +59,7 @@ test('two tabs of one browser see each other with no server, talk, and the one t
   expect(await qrCodeCount()).toBe(1)
 })
 
-test('a line that displaces the oldest of a full chat leaves the others as they are', async ({ context }) => {
+test('a new message in a full chat evicts the oldest and leaves the rest untouched', async ({ context }) => {
   const page = await joinAs(context, origin, 'Ann')
   const send = (texts: readonly string[]) =>
     page.locator('.talk input').evaluate((input: HTMLInputElement, texts) => {
@@ -75,7 +73,7 @@ test('a line that displaces the oldest of a full chat leaves the others as they 
   expect(await second!.textContent()).toContain('line 1')
 })
 
-test('two tabs with different passwords are told why they do not meet, and what to do', async ({ context }) => {
+test('two tabs with different passwords are told why they cannot connect, and what to do', async ({ context }) => {
   const tabs = [await openWindow(context), await openWindow(context)]
   for (const [index, page] of tabs.entries()) {
     await page.goto(`${origin}?room=passwords`)
@@ -88,9 +86,7 @@ test('two tabs with different passwords are told why they do not meet, and what 
     )
 })
 
-test('neither joining again nor an invitation link leads from a room with a password into the open one', async ({
-  page,
-}) => {
+test('neither rejoining nor an invitation link downgrades a protected room to an open one', async ({ page }) => {
   const [password, join] = [page.getByLabel('Password'), page.getByRole('button', { name: 'Join' })]
   const [header, link] = [page.locator('swarm-room .card > header'), page.locator('.invite a')]
   await page.goto(`${origin}?room=cs`)
@@ -113,7 +109,7 @@ test('neither joining again nor an invitation link leads from a room with a pass
   await expect(link).toHaveText(`${origin}?room=other`)
 })
 
-test('nothing of the network is asked for before somebody joins', async ({ page }) => {
+test('no network code loads before the user joins', async ({ page }) => {
   const asked: string[] = []
   page.on('request', request => asked.push(request.url()))
   await page.goto(origin)
@@ -125,7 +121,7 @@ test('nothing of the network is asked for before somebody joins', async ({ page 
   expect(asked.filter(url => url.includes('join-room'))).not.toEqual([])
 })
 
-test('what peers and links say is text: no name, line or room becomes an element', async ({ context }) => {
+test('peers and links cannot inject markup through names, messages or room names', async ({ context }) => {
   const markup = '<img src=x onerror="window.hit=1">'
   const ann = await joinAs(context, origin, 'Ann')
   const eve = await joinAs(context, origin, markup.slice(0, 40))
@@ -143,7 +139,7 @@ test('what peers and links say is text: no name, line or room becomes an element
   }
 })
 
-test('axe finds nothing, light and dark, also translated, outside and inside', async ({ context }) => {
+test('passes axe in both color schemes and in translation, before and after joining', async ({ context }) => {
   const page = await joinAs(context, origin, 'Ann')
   const door = await openWindow(context)
   await door.goto(origin)
@@ -169,7 +165,7 @@ async function invitationOf(page: Page): Promise<string> {
   return await page.getByLabel('Invitation', { exact: true }).inputValue()
 }
 
-test('two browsers with no server between them meet through the dialog, by keyboard, and axe finds nothing in it', async ({
+test('two browsers connect without a server through the invitation dialog, which works by keyboard and passes axe', async ({
   context,
 }) => {
   const other = await chromium.launch()
@@ -200,9 +196,7 @@ test('two browsers with no server between them meet through the dialog, by keybo
   await other.close()
 })
 
-test('a link that holds an invitation fills in the room, and gives the answer once it is accepted', async ({
-  context,
-}) => {
+test('an invitation link fills in the room, and produces an answer once accepted', async ({ context }) => {
   const ann = await joinAs(context, origin, 'Ann')
   const invitation = await invitationOf(ann)
   const bob = await joinAs(context, origin, 'Bob', `#invitation=${invitation}`)
@@ -211,7 +205,7 @@ test('a link that holds an invitation fills in the room, and gives the answer on
   await expect(bob.getByLabel('Answer', { exact: true })).toHaveValue(/^swarm1\./)
 })
 
-test('who closes the invitation of a link without accepting it can create one', async ({ context }) => {
+test('a user who dismisses an invitation link can create their own invitation', async ({ context }) => {
   const page = await joinAs(context, origin, 'Bob', '#invitation=swarm1.unwanted')
   await expect(page.getByLabel('Received invitation or answer')).toHaveValue('swarm1.unwanted')
   await page.keyboard.press('Escape')
@@ -219,7 +213,7 @@ test('who closes the invitation of a link without accepting it can create one', 
   await expect(page.getByLabel('Received invitation or answer')).toHaveValue('')
 })
 
-test('the page hears who joined, came and left, and what went wrong', async ({ context }) => {
+test('the page receives events for joining, arrivals, departures and errors', async ({ context }) => {
   const page = await openWindow(context)
   await page.goto(origin)
   await page.evaluate(() => {
@@ -254,7 +248,7 @@ test.describe('through a relay', () => {
     await relay.stop()
   })
 
-  test('two browsers meet at the relay that served the page under a prefix, and the ladder says so', async () => {
+  test('two browsers meet at the relay that serves the page under a prefix, and the status shows it', async () => {
     const url = `http://127.0.0.1:${relay.port}/lab/demo/room.html`
     const contexts = await Promise.all(browsers.map(browser => browser.newContext()))
     const [ann, bob] = [await joinAs(contexts[0]!, url, 'Ann'), await joinAs(contexts[1]!, url, 'Bob')]
@@ -265,7 +259,7 @@ test.describe('through a relay', () => {
   })
 })
 
-test('an element whose page names another room leaves the one that it has joined', async ({ context }) => {
+test('the element leaves its room when the page sets a different one', async ({ context }) => {
   const [ann, bob] = [await joinAs(context, origin, 'Ann'), await joinAs(context, origin, 'Bob')]
   await expect(peersIn(bob)).toHaveCount(2)
   await ann.locator('swarm-room').evaluate(element => element.setAttribute('room', 'staff'))

@@ -1,5 +1,5 @@
-// The main views as they were when somebody last looked at them and found them good. Letters are drawn otherwise with other
-// fonts or another Chromium: there the diagrams cannot be compared, and the test says so. `--update-snapshots` takes new ones.
+// Compares the main views with approved screenshots. Text rendering depends on the fonts and the Chromium version, so
+// the tests are skipped if those differ. Run with `--update-snapshots` to take new screenshots.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -32,7 +32,7 @@ const lettersOf = (page: Page): Promise<Record<string, string | number>> =>
 
 for (const colorScheme of ['light', 'dark'] as const)
   for (const width of [360, 1200])
-    test(`a lab looks as it did: ${colorScheme}, ${width} pixels`, async ({ page }, { config }) => {
+    test(`a lab matches its screenshot: ${colorScheme}, ${width} pixels`, async ({ page }, { config }) => {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
       await page.setViewportSize({ width, height: 2_800 })
       await page.goto(`${pages.origin}demo/lab.html?protocol=raft&scenario=split-vote&seed=7`)

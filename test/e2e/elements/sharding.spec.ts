@@ -1,4 +1,4 @@
-// The page of the sharding lab: a fifth server, and the way to the shard key.
+// Tests adding a fifth server in the sharding lab, and its link to the section on shard keys.
 
 import { expect, test } from '@playwright/test'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -9,7 +9,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('a fifth server has an arc of its own kind, which is emphasised when it is selected', async ({ page }) => {
+test('a fifth server gets a distinct arc style, which is highlighted on selection', async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 900 }) // the buttons above the caption take two lines
   await page.goto(`${pages.origin}demo/lab.html?protocol=sharding`)
   await page.locator('.player-track li button').last().click()

@@ -60,7 +60,7 @@ async function offer(page: Page, text: string): Promise<void> {
     .setInputFiles({ name: 'a.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) })
 }
 
-test('a link opened cold restores the step of a run that was changed by hand', async ({ page, browser }) => {
+test('a link opened in a fresh page restores the step of a manually edited run', async ({ page, browser }) => {
   await openLab(page, 'protocol=raft&scenario=split-vote&seed=7')
   const lab = page.locator('swarm-lab')
   await move(page, 'Next key event')
@@ -83,7 +83,7 @@ test('a link opened cold restores the step of a run that was changed by hand', a
   await elsewhere.context().close()
 })
 
-test('on a page with many labs a link is that of its lab, also when it is opened later', async ({ page }) => {
+test('a link targets only its own lab on a page with several, even after the page has loaded', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/consensus.html`)
   const sixth = page.locator('swarm-lab').nth(5)
   await sixth.evaluate(lab => lab.removeAttribute('id')) // it then goes by its number
@@ -103,7 +103,7 @@ test('on a page with many labs a link is that of its lab, also when it is opened
   await expect(first.locator('.clock')).toHaveText(before!)
 })
 
-test('a bad link is named, never becomes an element, and leaves the page its own run', async ({ page }) => {
+test('an invalid link is reported as plain text, and the page keeps its own run', async ({ page }) => {
   for (const [link, problem] of [
     ['v=2&step=1', 'link.v: expected 1'],
     ['v=1&protocol=ping&step=lots', 'link.step: expected a whole number'],
@@ -121,7 +121,7 @@ test('a bad link is named, never becomes an element, and leaves the page its own
   }
 })
 
-test('a trace is saved, opened again as a recording, and done again in the simulator', async ({ page }) => {
+test('a trace can be saved, reopened as a recording, and rerun in the simulator', async ({ page }) => {
   await openLab(page, 'protocol=ping&scenario=closed-lid&seed=3')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Go to the end of the scenario' }).click()
@@ -144,7 +144,7 @@ test('a trace is saved, opened again as a recording, and done again in the simul
   await expect(lab).toHaveAttribute('seed', '3')
 })
 
-test('a bad trace is refused by line and field, and the run that is shown stays', async ({ page }) => {
+test('an invalid trace is rejected with its line and field, and the current run is kept', async ({ page }) => {
   await openLab(page, 'protocol=ping')
   const lab = page.locator('swarm-lab')
   await move(page, 'Step forward')
@@ -200,7 +200,7 @@ for (const [diagram, name] of [
   ['Main diagram', 'raft-split-vote-7'],
   ['Space-time diagram', 'raft-split-vote-7-space-time'],
 ] as const)
-  test(`${diagram}: its SVG and PNG files stand alone`, async ({ page }, testInfo) => {
+  test(`${diagram}: exports self-contained SVG and PNG files`, async ({ page }, testInfo) => {
     await openLab(page, 'protocol=raft&scenario=split-vote&seed=7')
     await move(page, 'Next key event')
     await openShareDialog(page)
@@ -215,7 +215,7 @@ for (const [diagram, name] of [
     expect(await page.evaluate(() => document.documentElement.textContent)).toMatch(/n1.*n2/s)
   })
 
-test('a reader is asked before something decisive, answers, and is told', async ({ page }) => {
+test('the quiz asks for a prediction before a key event, and then reveals the outcome', async ({ page }) => {
   await openLab(page, 'protocol=raft&scenario=split-vote&seed=7')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Predict the next event' }).click()
@@ -233,7 +233,7 @@ test('a reader is asked before something decisive, answers, and is told', async 
   await expect(lab.locator('.guess')).toContainText(`${leader === 'n1' ? 1 : 0} of 1`)
 })
 
-test('a challenge is begun, is open, and is missed when its time is over; the past is open still', async ({ page }) => {
+test('a challenge fails when time runs out, and is in progress again after rewinding', async ({ page }) => {
   await openLab(page, 'protocol=raft&scenario=busy')
   const lab = page.locator('swarm-lab')
   await openSection(lab, 'More faults')
@@ -261,7 +261,7 @@ async function beginChallengeOfThrift(page: Page): Promise<Locator> {
   return lab
 }
 
-test('in a challenge, a wrong option is refused by name, and the run begins anew with the others', async ({ page }) => {
+test('a challenge rejects an invalid option by name, and restarts with the valid ones', async ({ page }) => {
   const lab = await beginChallengeOfThrift(page)
   await lab.getByLabel('Read mode').selectOption('lease')
   const interval = lab.getByLabel('Heartbeat interval')
@@ -276,7 +276,7 @@ test('in a challenge, a wrong option is refused by name, and the run begins anew
   await expect(lab.locator('.challenge')).toContainText('in progress')
 })
 
-test('two options that are changed before the next run has loaded both count', async ({ page }) => {
+test('two option changes both apply if they are made before the next run loads', async ({ page }) => {
   const lab = await beginChallengeOfThrift(page)
   const interval = await lab.getByLabel('Heartbeat interval').elementHandle()
   await lab.getByLabel('Read mode').evaluate((select: HTMLSelectElement, input) => {
@@ -287,7 +287,7 @@ test('two options that are changed before the next run has loaded both count', a
   await expect(lab).toHaveAttribute('options', '{"readMode":"lease","heartbeatIntervalMs":100}')
 })
 
-test('a challenge of thrift is missed, and then met by options', async ({ page }) => {
+test('a message budget challenge fails by default, and passes with tuned options', async ({ page }) => {
   test.setTimeout(150_000) // ten simulated seconds, twice, which take long on a busy machine
   const lab = await beginChallengeOfThrift(page)
   const challenge = lab.locator('.challenge')
@@ -304,7 +304,7 @@ test('a challenge of thrift is missed, and then met by options', async ({ page }
 })
 
 for (const [language, colorScheme] of languagesAndColorSchemes) {
-  test(`a phone has room for all of it, and axe finds nothing: ${language}, ${colorScheme}`, async ({ page }) => {
+  test(`everything fits on a phone and passes axe: ${language}, ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' }) // a section that scrolls into view moves the next button
     await page.setViewportSize({ width: 360, height: 740 })
     await page.goto(`${pages.origin}demo/lab.html?protocol=raft&lang=${language}`)

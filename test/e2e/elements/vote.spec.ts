@@ -60,7 +60,7 @@ async function check(page: Page, text: string, answer: string): Promise<void> {
   await expect(voteOn(page).locator('.file').getByRole('status')).toContainText(answer)
 }
 
-test('seven tabs agree although one lies, one is closed and one is reloaded; then four of them vote again', async ({
+test('seven tabs agree despite a traitor, a closed tab and a reload, and four of them vote again', async ({
   context,
 }) => {
   const tabs = await joinAll(context, 'trip', ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gina'])
@@ -122,7 +122,9 @@ test('four tabs agree although one is closed, and save the result', async ({ con
   })
 })
 
-test('an element with a room and a question keeps secret ballots closed until all have voted', async ({ context }) => {
+test('an element with a room and a question keeps secret ballots sealed until everyone has voted', async ({
+  context,
+}) => {
   const [ann, ben] = [await openWindow(context), await openWindow(context)]
   for (const page of [ann, ben]) {
     await page.goto(`${pages.origin}demo/room.html`)
@@ -172,7 +174,7 @@ test('a member that the chair has left out is still left out after joining again
   await expect(checkbox).not.toBeChecked()
 })
 
-test('a question that is being typed is still there after the vote of another member', async ({ context }) => {
+test('a draft question survives a vote started by another member', async ({ context }) => {
   const [ann, eve] = (await joinAll(context, 'draft', ['Ann', 'Eve'])) as [Page, Page]
   await openDraft(ann)
   await questionOn(ann).fill('Tea or')
@@ -183,7 +185,7 @@ test('a question that is being typed is still there after the vote of another me
   await expect(questionOn(eve)).toHaveValue('')
 })
 
-test('the button that admits a latecomer moves no other, and does not get the focus from that for another', async ({
+test("a latecomer's admit button neither shifts other buttons nor inherits the focus from another one", async ({
   context,
 }) => {
   const [ann] = (await joinAll(context, 'late', ['Ann', 'Ben'])) as [Page, Page]

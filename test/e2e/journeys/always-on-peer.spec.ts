@@ -8,7 +8,7 @@ import { test } from './visitor.ts'
 const editorOn = (page: Page) => page.locator('swarm-editor')
 const textOn = (page: Page) => editorOn(page).getByRole('textbox', { name: 'Text', exact: true })
 
-test('a text outlives the only browser that had it', async ({ newDevice }, testInfo) => {
+test('a document outlives the only browser that had it', async ({ newDevice }, testInfo) => {
   test.slow()
   const ann = await newDevice('Documents')
   await ann.getByRole('textbox', { name: 'Room', exact: true }).fill(`always on ${testInfo.repeatEachIndex}`)

@@ -1,5 +1,5 @@
-// Goal: the lesson plan on Raft works for a class, from the command of the README to the saved files. Method: an instructor and five
-// students, each with a browser of their own, use the pages of `tabswarm relay`; one of them loses the network in between.
+// Follows the Raft lesson plan from the README's command to the saved files. An instructor and five students use the
+// site served by `tabswarm relay`, each in their own browser, and one student is disconnected along the way.
 
 import { spawnSync } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
@@ -32,12 +32,12 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => network.close())
 
-test('an instructor and five students hold the lesson on Raft', async () => {
+test('an instructor and five students complete the Raft lesson', async () => {
   await test.step(`the class meets, ${network.hasNamespaces ? 'in network namespaces' : 'on loopback'}`, meet)
-  await test.step('it predicts, and then sees the outcome', predict)
+  await test.step('the class makes predictions, and then sees the outcome', predict)
   await test.step('each device runs a server', runOnDevices)
   await test.step('a student is disconnected, and catches up', disconnectStudent)
-  await test.step('a line through the seats cuts the network', cutClass)
+  await test.step('a line through the seats partitions the network', cutClass)
   await test.step('the instructor saves predictions, report and recording', saveFiles)
   await test.step('two groups run Raft, and each loses a node', workInGroups)
   await test.step('in a blockchain, only the miner mines', assignMiner)

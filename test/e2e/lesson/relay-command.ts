@@ -1,4 +1,4 @@
-// The command `tabswarm relay` as a process of its own, as `npm start` runs it.
+// Runs `tabswarm relay` in a separate process, as `npm start` does.
 
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'

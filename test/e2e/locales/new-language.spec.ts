@@ -78,13 +78,13 @@ test('the home page offers the new language and switches to it', async ({ page }
   await expectTranslated(page)
 })
 
-test('the catalog', async ({ page }) => {
+test('the catalog is translated', async ({ page }) => {
   await open(page, 'demo/labs.html')
   await expect(page.locator('.card[data-lab="raft"] p')).not.toBeEmpty()
   await expectTranslated(page)
 })
 
-test('a lab and its panels', async ({ page }) => {
+test('a lab and its panels are translated', async ({ page }) => {
   await open(page, 'demo/lab.html', '&protocol=raft')
   for (const label of ['More faults', 'State', 'Timeline', 'Messages']) {
     await button(page, label).click()
@@ -98,7 +98,7 @@ test('a lab and its panels', async ({ page }) => {
   await expectTranslated(page)
 })
 
-test('the course', async ({ page }) => {
+test('the course is translated', async ({ page }) => {
   await open(page, 'demo/course.html')
   await expect(page.getByRole('heading', { name: pseudo('Lesson plans') })).toBeVisible()
   await expectTranslated(page)
@@ -114,7 +114,7 @@ test('the course', async ({ page }) => {
   await expectTranslated(page)
 })
 
-test('the classroom, for the instructor and for a student', async ({ page, context }) => {
+test('the classroom is translated for the instructor and for a student', async ({ page, context }) => {
   await open(page, 'demo/classroom.html')
   await expect(button(page, 'Start a class')).toBeVisible()
   await expectTranslated(page)
@@ -128,13 +128,13 @@ test('the classroom, for the instructor and for a student', async ({ page, conte
   await expectTranslated(page)
 })
 
-test('the playground and the lab in its sandbox', async ({ page }) => {
+test('the playground and its sandboxed lab are translated', async ({ page }) => {
   await open(page, 'demo/playground.html')
   await expect(button(page, 'Find a counterexample')).toBeVisible()
   await expect(page.frameLocator('iframe').getByText(pseudo('More faults'))).toBeVisible({ timeout: 60_000 })
 })
 
-test('the assignments, with their test results', async ({ page }) => {
+test('the assignments and their test results are translated', async ({ page }) => {
   await open(page, 'demo/assignments.html')
   await expect(page.locator('.contents')).toBeVisible()
   await expectTranslated(page)

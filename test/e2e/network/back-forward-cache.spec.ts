@@ -23,7 +23,7 @@ async function join(tab: DevToolsTab): Promise<string> {
   return await tab.evaluate(`window.join({ room: 'back' })`)
 }
 
-test('leaving a page leaves its room, and the page that Back returns to is a member again, without a reload', async () => {
+test('navigating away leaves the room, and Back rejoins it without a reload', async () => {
   const [stays, goes] = [
     await browser.openTab(`${pages.origin}/room.html`),
     await browser.openTab(`${pages.origin}/room.html`),

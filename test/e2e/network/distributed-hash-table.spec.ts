@@ -1,4 +1,4 @@
-// Distributed hash table between two tabs, and that its implementation is loaded only when it is used.
+// Tests the distributed hash table between two tabs, and checks that it loads only on first use.
 
 import { expect, type Page, test } from '@playwright/test'
 import { expectPeers, openRoomTab } from './room-tabs.ts'
@@ -10,7 +10,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('a tab finds a value that another one stored, and neither loads Kademlia before', async ({ context }) => {
+test('a tab finds a value that another stored, and both load Kademlia on demand', async ({ context }) => {
   const [left, right] = [
     await openRoomTab(context, url(), { room: 'lookup' }),
     await openRoomTab(context, url(), { room: 'lookup' }),

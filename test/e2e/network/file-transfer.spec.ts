@@ -27,9 +27,7 @@ const digestOfFile = ({ page }: RoomTab): Promise<string> =>
     return new Uint8Array(digest).join()
   }, size)
 
-test('a large file reaches four tabs, although the one that shared them leaves and another reloads', async ({
-  context,
-}) => {
+test('a large file reaches four tabs even though its seeder leaves and another tab reloads', async ({ context }) => {
   test.setTimeout(240_000)
   const options = { room: 'file' }
   const tabs = await Promise.all(Array.from({ length: 5 }, () => openRoomTab(context, url, options)))

@@ -107,7 +107,7 @@ test('Firefox and Chromium connect directly through a relay, and run one Raft cl
   await contexts[0]!.close()
 })
 
-test('Firefox and Chromium play the media of each other', async () => {
+test("Firefox and Chromium play each other's media", async () => {
   const chrome = await chromium.launch()
   const contexts = [await fox.newContext(), await chrome.newContext({ permissions: [...loopbackPermissions] })]
   const options = { room: 'media', relays: [`ws://127.0.0.1:${relay.port}/relay`] }

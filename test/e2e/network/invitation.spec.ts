@@ -55,7 +55,7 @@ test('two browsers connect directly by an invitation, and detect when the other 
   await closeAll([left, right])
 })
 
-test('a page that has lost its server can still invite, though joining has not waited for that code', async () => {
+test('prefetched code lets a page create an invitation after its server becomes unreachable', async () => {
   const context = await browsers[0]!.newContext()
   const prefetched = context.waitForEvent('requestfinished', request => request.url().includes('invited-connections'))
   const host = await openRoomTab(context, `${pages.origin}/room.html`, { room: 'island' })
@@ -73,7 +73,7 @@ test('an answer accepted after twenty seconds, when all connectivity checks have
   await closeAll([left, right])
 })
 
-test('a guest connects although a bystander has accepted the same invitation before', async () => {
+test('a guest connects even if a bystander accepted the same invitation first', async () => {
   const [host, guest, bystander] = (await openLaptops(3)) as [RoomTab, RoomTab, RoomTab]
   const connections = await bystander.page.evaluateHandle(() => {
     const described: RTCPeerConnection[] = []
@@ -105,7 +105,7 @@ test('two guests of one host connect with each other, and stay connected when th
   await closeAll([host, ann, bob])
 })
 
-test('a host closes the invited connection of a guest that it has banned', async () => {
+test('a host disconnects an invited guest when it bans them', async () => {
   const [host, eve] = (await openLaptops(2)) as [RoomTab, RoomTab]
   const channels = await host.page.evaluateHandle(() => {
     const created: RTCDataChannel[] = []

@@ -1,4 +1,4 @@
-// Media that members share: a moving image and a tone of one tab are played in the others, until it stops.
+// One tab shares video and audio, which the other tabs play until it stops.
 
 import { expect, test } from '@playwright/test'
 import { openRoomTab } from './room-tabs.ts'
@@ -11,7 +11,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('members see what one shares, also those that join or look later, until it stops', async ({ context }) => {
+test('shared media plays until it stops, even for members that join or subscribe later', async ({ context }) => {
   test.setTimeout(90_000)
   const open = () => openRoomTab(context, `${pages.origin}/room.html`, { room: 'media' })
   const [ann, bob] = [await open(), await open()]

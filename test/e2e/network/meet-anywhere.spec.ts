@@ -46,7 +46,7 @@ test('two computers connect directly, and meet again after a reload', async ({ b
   await leave([left, again])
 })
 
-test('a password keeps out those who only know the name of the room', async ({ browser }) => {
+test('a password keeps out peers that know only the room name', async ({ browser }) => {
   const [left, right, stranger] = [
     await visit(browser, 'closed', 'correct horse'),
     await visit(browser, 'closed', 'correct horse'),
@@ -58,7 +58,7 @@ test('a password keeps out those who only know the name of the room', async ({ b
   await leave([left, right, stranger])
 })
 
-test('a newcomer reaches all members, of which only three stay on the relays', async ({ browser }) => {
+test('a newcomer reaches all members, although only three stay on the relays', async ({ browser }) => {
   test.setTimeout(180_000)
   const tabs = await Promise.all(Array.from({ length: 5 }, () => visit(browser, 'mesh')))
   for (const tab of tabs) {

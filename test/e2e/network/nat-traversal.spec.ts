@@ -38,7 +38,7 @@ test('without a STUN server the relay tunnels the data between two home networks
       .toMatch(/warning .* (unreachable|noCandidates|declined)/)
 })
 
-test('with a STUN server two home networks connect directly, also by an invitation without a relay', async () => {
+test('with a STUN server, two home networks connect directly, even by invitation without a relay', async () => {
   test.setTimeout(90_000)
   const iceServers = [{ urls: school.stunServer }]
   const [left, right] = await open({ room: 'two homes with stun', iceServers })

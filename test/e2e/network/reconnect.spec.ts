@@ -56,7 +56,7 @@ test('two tabs reconnect after their connection breaks, whichever side notices i
   expect(Math.min(...counts)).toBeGreaterThanOrEqual(3) // the first connection, and one after each break
 })
 
-test('a connection on which the peer opens a further data channel is closed', async ({ context }) => {
+test('a connection is closed if the peer opens an extra data channel', async ({ context }) => {
   const [ann, eve] = await openConnectedTabs(context)
   await eve.page.evaluate(() => void window.connections.at(-1)!.createDataChannel('further'))
   await expect.poll(() => ann.page.evaluate(() => window.connections[0]!.connectionState)).toBe('closed')

@@ -119,7 +119,7 @@ test('direct connections survive a restart of the relay, and new members are fou
   await closeAll([left, right, newcomer])
 })
 
-test('after each of many reloads the room is complete again', async () => {
+test('the room regains all its members after every reload', async () => {
   test.setTimeout(120_000)
   const [left, right] = await openLaptops('reloads')
   await expectPeers(left, [right], 'direct')

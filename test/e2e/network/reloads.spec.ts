@@ -11,7 +11,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('a tab that reloads again and again is present after each, once and with the same id', async ({ context }) => {
+test('a tab that reloads repeatedly is always listed once, with the same ID', async ({ context }) => {
   test.setTimeout(90_000)
   const url = `${pages.origin}/room.html`
   const [left, right] = [

@@ -42,7 +42,7 @@ test('a crashed tab is detected within ten seconds', async ({ context }) => {
   await expectPeers(left, [], 'direct', 10_000)
 })
 
-test('a tab that joins again while it still waits for a stopped member to read keeps its id', async ({ context }) => {
+test('a tab keeps its ID if it rejoins while still waiting for a frozen member to read', async ({ context }) => {
   const options = { room: 'again' }
   const [left, right] = [await openRoomTab(context, url, options), await openRoomTab(context, url, options)]
   await expectPeers(left, [right], 'direct')

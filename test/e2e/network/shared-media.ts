@@ -1,4 +1,4 @@
-// Media in room tabs: one shares a moving image with a tone, and others tell what they get.
+// These helpers share video and audio from one tab, and report what the other tabs receive.
 
 import type { RoomTab } from './room-tabs.ts'
 

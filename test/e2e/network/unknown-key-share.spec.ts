@@ -1,5 +1,6 @@
-// Goal: a member cannot connect two pages with each other under its own id, which would stay in the room after it has left.
-// Method: a client of the relay, without WebRTC, signs the session descriptions of each page as its own (RFC 8844).
+// A member must not be able to connect two pages to each other under its own ID, which would then stay in the room
+// after it left. The attacker is a relay client without WebRTC that signs each page's session description as its own
+// (RFC 8844).
 
 import type { PrivateKey } from '@libp2p/interface'
 import { expect, type Page, test } from '@playwright/test'
@@ -19,9 +20,7 @@ import { eventsSeenBy, expectPeers, type RoomTab } from './room-tabs.ts'
 
 const place = { site: 'school', room: 'cs101' }
 
-test('a member that passes the offer and answer of two pages on as its own is listed by neither', async ({
-  browser,
-}) => {
+test("a member that passes off two pages' offer and answer as its own is listed by neither", async ({ browser }) => {
   // The lower id dials: so one page sends an offer to Eve, and the other one accepts an offer from her.
   const identities = await Promise.all([newIdentity(), newIdentity(), newIdentity()])
   const [lowest, eve, highest] = identities.sort((left, right) => (left.id < right.id ? -1 : 1))

@@ -21,7 +21,7 @@ describe('installed from a package', () => {
     symlinkSync(join(root, 'node_modules'), join(elsewhere, 'package/node_modules'))
   })
 
-  test('a project of somebody else imports rooms, protocols and what runs them, and nothing happens until it asks', async () => {
+  test('an external project imports rooms, protocols and their runtimes without side effects', async () => {
     const project = files.path('project')
     mkdirSync(join(project, 'node_modules'), { recursive: true })
     symlinkSync(join(elsewhere, 'package'), join(project, 'node_modules/tabswarm'))
@@ -53,7 +53,7 @@ describe('installed from a package', () => {
     expect(checked).toMatchObject({ code: 0, out: '' })
   })
 
-  test('the bin of the package runs without a compiler, alone and with many processes', async () => {
+  test('the CLI runs without a compiler, in one process or several', async () => {
     const { bin } = JSON.parse(readFileSync(join(elsewhere, 'package/package.json'), 'utf8'))
     expect(join(elsewhere, 'package', bin.tabswarm)).toBe(main)
     expect(readFileSync(main, 'utf8')).toMatch(/^#!\/usr\/bin\/env node\n/)
@@ -118,7 +118,7 @@ describe('installed from a package', () => {
     expect(code).toBe(1)
   })
 
-  test('a new protocol gets a project of its own there', async () => {
+  test('a new protocol is scaffolded as a standalone project', async () => {
     expect(await call(process.execPath, [main, 'new', 'hello'], elsewhere)).toMatchObject({ code: 0, err: '' })
     const { name } = JSON.parse(readFileSync(join(elsewhere, 'hello/package.json'), 'utf8'))
     expect(name).toBe('hello')

@@ -1,5 +1,5 @@
-// The npm package as its readers find it: packed, installed into new projects, and used as the documents say. Needs the npm
-// registry: `npm run test:full package`.
+// Packs the npm package, installs it into new projects, and uses it as the docs describe. This needs the npm registry:
+// `npm run test:full package`.
 
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
@@ -81,7 +81,7 @@ test('without its optional packages, `tabswarm grade` says what to install', asy
   })
 })
 
-test('an installation has no warning, and few packages', async () => {
+test('installs without warnings, and with few dependencies', async () => {
   await inProject({}, async project => {
     expect(await project.install(tarball)).not.toMatch(/warn/i)
     const lock = JSON.parse(readFileSync(join(project.folder, 'package-lock.json'), 'utf8'))
@@ -89,7 +89,7 @@ test('an installation has no warning, and few packages', async () => {
   })
 })
 
-test('the links of its README, and those between its documents, lead to files that it contains', async () => {
+test('links in the packed README and docs point to files in the package', async () => {
   await inProject({}, async project => {
     const folder = join(project.folder, 'node_modules/tabswarm')
     const linksIn = (document: string) =>
@@ -177,12 +177,12 @@ describe('the TypeScript snippets in the docs', () => {
     expect((await compiled).match(/^(?!node_modules\/(?!tabswarm\/)).*error TS.*/gm) ?? []).toEqual([])
   })
 
-  test.each(inBrowser)('$file runs to its end in a page', { timeout: 90_000 }, async ({ file, code }) => {
+  test.each(inBrowser)('$file runs to completion in a page', { timeout: 90_000 }, async ({ file, code }) => {
     expect(code, 'This would contact public servers, so mark it no-run.').not.toContain("'anywhere'")
     await withPage(join(project.folder, 'dist'), '', page => page.evaluate(`runSnippet('${file}')`))
   })
 
-  test.each(inNode)('$file runs to its end in Node', async ({ file }) => {
+  test.each(inNode)('$file runs to completion in Node', async ({ file }) => {
     await compiled
     await project.run('node', [`compiled/${file.replace(/\.ts$/, '.js')}`])
   })
@@ -272,7 +272,7 @@ test('two Node processes exchange messages through a relay', async () => {
   })
 })
 
-test('a page with a chat loads no more than its budget', async () => {
+test('a chat page stays within its size budget', async () => {
   const files = {
     'index.html': '<!doctype html><script type="module" src="./chat.js"></script>',
     'chat.js': `import { joinRoom } from 'tabswarm'\njoinRoom({ room: 'chat' }).then(room => (document.title = room.self))`,

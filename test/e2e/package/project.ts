@@ -1,4 +1,4 @@
-// Projects outside of the repository in which the packed package is installed, as a stranger would.
+// Creates projects outside the repository and installs the packed package into them, as a user would.
 
 import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

@@ -38,7 +38,7 @@ it('a Byzantine node falls silent for the rest of a step that has copied too man
   expect(broadcastWith(copying(fields, 'n1')).length).toBeLessThan(10 * repeatTimesMax)
 })
 
-it('the names of fields count, too', () => {
+it('field names count toward the copy limit', () => {
   const select = { type: 'select', ...everyMessage, field: 'total', indexes: Array(64).fill(0) } as const
   expect(broadcastWith([...copying([{ ['x'.repeat(4096)]: 0 }], '0'), select]).length).toBeLessThan(10 * repeatTimesMax)
 })

@@ -26,7 +26,7 @@ it.each(['meet=or-open-evil.example', 'meet=no&meet=anywhere'])('%s is not passe
   expect(classLink('CODE')).toBe('https://school.example/?class=CODE')
 })
 
-it('a link has only a supported language, and so fits in a QR code', () => {
+it('a link carries only a supported language code, so it fits in a QR code', () => {
   visit(`lang=es-${'x'.repeat(5000)}&meet=anywhere`)
   expect(typedAddress()).toBe('school.example/?meet=anywhere')
   expect(classLink('CODE')).toBe('https://school.example/?meet=anywhere&lang=es&class=CODE')

@@ -33,14 +33,14 @@ it('an invisible question, option or name is rejected', () => {
     expect(isPossibleElection({ ...election, ...part })).toBe(false)
 })
 
-it('a chair offers such options once, and keeps the joiners that emoji and Persian need', async () => {
+it('a chair deduplicates look-alike options, but keeps the joiners that emoji and Persian need', async () => {
   const { session } = openPage(new InMemoryNetwork(), 'ann')
   const options = ['Zoo', '👩\u200d🔬', 'می\u200cروم', 'x²', 'x2']
   await session.start({ ...zooOrSea, options: [...options, 'Zoo\u200b', '\u200b'] }, [])
   expect(session.vote?.election.options).toEqual(options)
 })
 
-it('members whose names look the same, or are invisible, add a part of their ids', async () => {
+it('members with look-alike or invisible names get an ID suffix', async () => {
   const network = new InMemoryNetwork()
   const { room, session } = openPage(network, 'ann')
   openPage(network, 'eve').room.setName('a\u200bnn')

@@ -133,7 +133,7 @@ describe('with simulated time', () => {
       expect(banned).toEqual([])
     })
 
-    it('does not hold what a neighbor forwards to lowered limits', async () => {
+    it('does not apply lowered limits to messages that a neighbor forwards', async () => {
       const { connect, banned } = await openRoom({ byteBurstMax: 5000, bytesPerSecondMax: 100 })
       const { send } = await connect(eve)
       await send(...times(20, (): RoomMessage => ({ type: 'gossip', isFirst: false, rpcs: [new Uint8Array(6000)] })))
@@ -333,7 +333,7 @@ describe('with simulated time', () => {
       expect(await ask()).toBe(600_000)
     })
 
-    it('count a cancelled request while its handler is still running', async () => {
+    it('count a canceled request while its handler is still running', async () => {
       const { channel, connect } = await openRoom()
       const handler = vi.fn(() => new Promise(() => {}))
       channel.onRequest(handler)

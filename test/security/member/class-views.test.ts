@@ -33,14 +33,14 @@ function diagramAtEnd(session: LabSession): unknown {
   return new LabOverview().renderMoment(options).values[0]
 }
 
-it('a command that the diagram of a lab does not expect leaves a diagram of the network', async () => {
+it("a lab's diagram falls back to the network diagram on an unexpected command", async () => {
   const { cluster, session } = await open(pbft)
   void cluster.request(cluster.members[0]!, { type: 'execute', command: 3 })
   await vi.advanceTimersByTimeAsync(500)
   expect(diagramAtEnd(session)).toMatchObject({ type: 'network', nodes: cluster.members.map(id => ({ id })) })
 })
 
-it('so does an event that the diagram cannot remember', async () => {
+it("a lab's diagram falls back to the network diagram on an event that it cannot process", async () => {
   const observe = () => {
     throw new Error('unexpected')
   }
@@ -48,7 +48,7 @@ it('so does an event that the diagram cannot remember', async () => {
   expect(diagramAtEnd(session)).toMatchObject({ type: 'network' })
 })
 
-it('the page of a class offers its roles while the first node is down', async () => {
+it('the class page offers its roles while the first node is down', async () => {
   const { cluster, session } = await open(kademlia)
   cluster.injectFault({ type: 'crash', node: cluster.members[0]!, disk: 'synced' })
   await vi.advanceTimersByTimeAsync(500)

@@ -41,7 +41,7 @@ it.each([
   ['a JSON-RPC response', () => sendJsonRpc('response')],
   ['a result file', () => checkResultFile(text)],
   ['the presence in a document', sendPresence],
-])('many strings in %s reach JSON.parse only padded', async (_, receive) => {
+])('numerous strings in %s are padded before they reach JSON.parse', async (_, receive) => {
   const parse = vi.spyOn(JSON, 'parse')
   onTestFinished(() => parse.mockRestore())
   await receive()
@@ -65,7 +65,7 @@ it('presence with slow keys is dropped without a ban, as another member may have
   expect(member.document.awareness.getStates().has(7)).toBe(true)
 })
 
-it('plain data has no fields with names outside of ASCII, in any form of a message', () => {
+it('plain data cannot have non-ASCII field names in any message form', () => {
   const value = { list: [{ '\u4b93\u8bb8 1 \uacc9\u962e': null }] }
   expect(() => wireValue.check(value, 'command')).toThrow('command.list.0 field: expected ASCII')
   expect(() => decode(wireValue, encode(wireValue, value), 'command')).toThrow('field: expected ASCII')

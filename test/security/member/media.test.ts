@@ -69,7 +69,7 @@ function shareWithMember() {
   }
 }
 
-it('a page that leaves stops sending before the handlers of its application have ended', async () => {
+it("a page that leaves stops sending without waiting for the application's handlers", async () => {
   const [ann, eve] = await joinPair()
   eve.media.subscribe(() => {})
   await ann.media.share({ getTracks: () => [] } as never)
@@ -81,7 +81,7 @@ it('a page that leaves stops sending before the handlers of its application have
   expect(wasOpen).toEqual([true, false])
 })
 
-it('a member that leaves, returns and refuses its earlier offer keeps no connection', async () => {
+it('a member that rejoins and then rejects an earlier offer leaks no connection', async () => {
   const { stop, offers, acceptInvitations, leaveAndReturn } = shareWithMember()
   await acceptInvitations()
   leaveAndReturn()
@@ -139,17 +139,17 @@ it.each<{ name: string; changes: Partial<MediaOffer> }>([
   expect(parsed).toEqual([])
 })
 
-it('lines in a candidate do not reach the browser', async () => {
+it('lines injected into a candidate do not reach the browser', async () => {
   await offer({ candidates: [`${candidate}\r\na=fmtp:96 a`, candidate] })
   expect(parsed).toEqual([expect.stringContaining('a=rtpmap:96 VP8/90000'), candidate])
 })
 
-it('a page that shares is told that its viewer only receives, whatever that answers', () => {
+it('a sharing page treats its viewer as receive-only, whatever the viewer answers', () => {
   const sdp = expandAnswer({ session, candidates: [] }, { session, candidates: [], tracks: [video] })
   expect(sdp.match(/^a=(send|recv|ssrc).*/gm)).toEqual(['a=recvonly'])
 })
 
-it('the offer of a member that has left meanwhile opens no connection, which nothing would close', async () => {
+it('an offer from a member that has since left does not leak a connection', async () => {
   await expect(offer({}, { isMember: false })).rejects.toThrow('has left')
 })
 

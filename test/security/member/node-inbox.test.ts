@@ -41,7 +41,7 @@ function startReplica() {
   return { environment, host: environment.hosts.get(ann)!, ann, eve }
 }
 
-it('large messages wait up to a limit of bytes, leave room for small ones, and count only until they are handled', async () => {
+it('large messages queue up to a byte limit, leave room for small ones, and count only until handled', async () => {
   const { environment, host, ann, eve } = startReplica()
   const stable = { checkpoint: { sequenceNumber: 0, digest: '' }, endorsements: [] }
   const large = { type: 'state', stable, offset: 0, bytes: new Uint8Array(stateChunkBytesMax), isLast: false } as const
@@ -59,7 +59,7 @@ it('large messages wait up to a limit of bytes, leave room for small ones, and c
   }
 })
 
-it('large requests wait up to the same limit, and further ones are refused', async () => {
+it('large requests queue up to the same limit, and further ones are refused', async () => {
   const { environment, host, ann } = startReplica()
   environment.applyFault({ type: 'pause', node: ann }, 0)
   const command = new Uint8Array(inboxBytesMax / 64)

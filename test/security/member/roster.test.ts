@@ -167,7 +167,7 @@ it('a removed member cannot undo its removal with an old backup of the roster', 
   expect([laptop.roster.removed, peersOf(laptop)]).toEqual([['eve'], ['bob']])
 })
 
-it('records of a removed member, and those it planted under invented authors, go with it', async () => {
+it('removing a member drops its records, including those it planted under fake authors', async () => {
   const [host, ann] = await room.start('ann')
   const adapter = room.network.adapter(peerId('eve'))
   const owned = await parseOwner(key.id).open({ adapter, roomId: 'room' })
@@ -210,7 +210,7 @@ it('a key that matches only the short ID is not accepted by a peer that has the 
   expect([ann.roster.owner, peersOf(ann)]).toEqual([null, []])
 })
 
-it('a record is kept only with the signature of its author, for its topic, version, value and room', async () => {
+it("a record needs its author's signature over its topic, version, value and room", async () => {
   vi.useRealTimers()
   const privateKey = await generateKeyPair()
   const [author, other] = [peerIdOfKey(privateKey), peerIdOfKey(await generateKeyPair())]

@@ -21,7 +21,7 @@ async function isKept(reference: WeakRef<object>): Promise<boolean> {
   return reference.deref() !== undefined
 }
 
-it.each([1, 100])('the last of %i requests is freed if it is cancelled while its response is waiting', async count => {
+it.each([1, 100])('the last of %i requests is freed if it is canceled while its response is waiting', async count => {
   let question!: WeakRef<object>
   const handler = async (_: Uint8Array, signal: AbortSignal) => {
     question = new WeakRef(signal) // the bytes of a question are kept together with its signal

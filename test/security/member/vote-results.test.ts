@@ -106,7 +106,7 @@ it.each([true, false])('a state that is too large to be compared is not accepted
   expect(current.phase).toBe('closed')
 })
 
-it('a page opens its ballot only when it has saved the end of the voting', async () => {
+it('a page reveals its ballot only after saving that voting has ended', async () => {
   const execute = vi.fn(async () => {})
   voteAfter([certify(ended)], { ownVoter: ann, execute, save: () => new Promise(saved => setTimeout(saved, 100)) })
   await vi.advanceTimersByTimeAsync(99)
@@ -115,7 +115,7 @@ it('a page opens its ballot only when it has saved the end of the voting', async
   expect(execute).toHaveBeenCalledExactlyOnceWith(open(ann))
 })
 
-it('a chair that refuses a latecomer after it has admitted it does not take its key', async () => {
+it('a latecomer keeps its key if the chair admits it and then refuses it', async () => {
   const current = voteAfter([certify(voted)])
   await current.becomeLatecomer(ann, Promise.reject(new Error('refused')))
   expect(current.ownChoice).toBe(0)
@@ -193,7 +193,7 @@ it('a page that asks to be admitted keeps the state that it has saved', async ()
   expect(warningOn(await reload(pages[0], network, store, () => publish(certify([], 99))))).toEqual(['eve'])
 })
 
-it('latecomers notice that each has its own result, although neither is on the roll of the other', async () => {
+it("latecomers detect conflicting results even though neither is on the other's roll", async () => {
   const { pages, takePart } = await openRoom()
   for (const [choice, page] of pages.entries()) await takePart(page, choice)
   expect(pages.map(warningOn)).toEqual([[], []])
@@ -201,7 +201,7 @@ it('latecomers notice that each has its own result, although neither is on the r
   expect(pages.map(warningOn)).toEqual([['eve'], ['eve']])
 })
 
-it('the next vote prevents neither the comparison of a result nor its warning', async () => {
+it('a result is still checked for conflicts after the next vote starts', async () => {
   const { pages, takePart, beginNextVote } = await openRoom()
   const [annsPage, bensPage] = pages
   await bensPage.session.join() // keeps Ben in this vote
@@ -215,7 +215,7 @@ it('the next vote prevents neither the comparison of a result nor its warning', 
   )
 })
 
-it('the result before the current vote survives a reload, and its vote is not entered again', async () => {
+it('the previous result survives a reload, and its vote is not rejoined', async () => {
   const { network, store, pages, publish, takePart, beginNextVote } = await openRoom()
   await takePart(pages[0], 1)
   pages[1].session.close() // or Ben would announce the next vote to Ann again
@@ -226,7 +226,7 @@ it('the result before the current vote survives a reload, and its vote is not en
   expect([session.previousVote!.result.counts, session.previousVote!.provenTraitors]).toEqual([[0, 1], ['eve']])
 })
 
-it('the next vote takes no second storage entry, which would evict the key of another tab', async () => {
+it("the next vote reuses its storage entry, so it does not evict another tab's key", async () => {
   const { store, pages, takePart, beginNextVote } = await openRoom()
   const reset = vi.spyOn(store, 'reset')
   await takePart(pages[0], 1)
@@ -234,7 +234,7 @@ it('the next vote takes no second storage entry, which would evict the key of an
   expect(new Set(reset.mock.calls.map(([name]) => name)).size).toBe(1)
 })
 
-it('an honest chair that counts alone is not named when it is reloaded before it has saved a state', async () => {
+it('an honest chair that counts alone is not blamed if it reloads before saving a state', async () => {
   const network = new InMemoryNetwork()
   const store = memoryClusterStore()
   const [chair, watcher] = [openPage(network, 'ann', store), openPage(network, 'ben')]
@@ -288,7 +288,7 @@ it('a state without valid signatures is ignored, and does not keep the genuine o
 })
 
 it.each(['leaves the vote', 'enters the next vote'])(
-  'a page without a ballot passes on a result that only it has when it %s',
+  'a non-voting page forwards the only copy of a result when it %s',
   async how => {
     const { pages, beginNextVote } = await openRoom()
     await pages[1].session.join() // keeps Ben in this vote

@@ -66,7 +66,7 @@ it.each(['eve', 'fay'] as const)('a signer keeps its key when it signs another r
   expectVoterIn(cleo, signed)
 })
 
-it('an earlier roll does not replace a later vote of its chair, but a signer that leaves that vote has its key', async () => {
+it("an earlier roll does not replace its chair's later vote, but a signer can still vote on it after leaving", async () => {
   const { pages, cleo, eve } = await openRoom()
   const earlier = await eve.collectSignatures(pages)
   const later = await eve.collectSignatures([cleo])
@@ -77,7 +77,7 @@ it('an earlier roll does not replace a later vote of its chair, but a signer tha
   expectVoterIn(cleo, earlier)
 })
 
-it('a withheld roll does not take a signer from the vote that another chair is about to begin', async () => {
+it('a withheld roll does not pull a signer out of a vote that another chair is starting', async () => {
   const { pages, cleo, eve, fay } = await openRoom()
   const withheld = await eve.collectSignatures([cleo])
   await vi.advanceTimersByTimeAsync(pauseMs)
@@ -138,7 +138,7 @@ it("a page warns that the roll has its ID with someone else's key, and a later v
   expect(warnings()).toEqual([false, true, false])
 })
 
-it('a page follows no election with a false signature, or one dated in the far future', async () => {
+it('a page ignores an election with a forged signature or a date far in the future', async () => {
   const { ann, eve } = await openRoom()
   const { election, acceptances } = await eve.collectSignatures([])
   await eve.announce({ election: { ...election, question: 'Changed?' }, acceptances })
@@ -149,7 +149,7 @@ it('a page follows no election with a false signature, or one dated in the far f
   expect(phaseOn(ann)).toBe('voting')
 })
 
-it('a page with a fixed question follows no vote on another question', async () => {
+it('a page with a fixed question ignores votes on other questions', async () => {
   const network = new InMemoryNetwork()
   const { question } = zooOrSea
   const session = new VoteSession(join(network, peerId('ann')), { question, changed() {} })
@@ -198,7 +198,7 @@ it('a voter keeps its key if it is invited to another vote while it loads its sa
   expect(reloaded.session.vote!.isVoter).toBe(true)
 })
 
-it('a replica hears only voters, and no state larger than its page would accept', async () => {
+it('a replica ignores non-voters, and states larger than its page would accept', async () => {
   const { ann, eve, fay } = await openRoom()
   await eve.announce(await eve.collectSignatures([ann]))
   const receive = vi.spyOn(VoteReplica.prototype, 'receive').mockImplementation(() => {})

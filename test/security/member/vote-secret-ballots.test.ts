@@ -65,15 +65,12 @@ async function openVote(evesId: string, isIgnored = (_command: VoteCommand) => f
 it.each([
   ['as the primary', 'a'],
   ['as a backup', 'zed'],
-])(
-  'a chair that ignores the openings of others and ends the opening at once, %s, discards no ballot',
-  async (_, id) => {
-    const { pages, voteAndEnd } = await openVote(id, ({ type }) => type === 'open')
-    voteAndEnd()
-    await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'closed'))
-    expect(pages.map(countsOn)).toEqual(pages.map(() => [1, 3]))
-  },
-)
+])('a chair acting %s cannot discard ballots by ignoring openings and ending the phase early', async (_, id) => {
+  const { pages, voteAndEnd } = await openVote(id, ({ type }) => type === 'open')
+  voteAndEnd()
+  await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'closed'))
+  expect(pages.map(countsOn)).toEqual(pages.map(() => [1, 3]))
+})
 
 it('an opening that the primary holds back beyond the grace period is counted', async () => {
   const { vote, pages, voteAndEnd } = await openVote(
@@ -127,7 +124,7 @@ it('a chair cannot move a replica out of a secret vote after its own ballot is o
   expect(await advanceTimeUntilSettled(eve.start(zooOrSea, [pages[0]!.room.self]))).toBe(false)
 })
 
-it('a vote closes without a voter that has left after the grace period, however often the chair ends it', async () => {
+it('a vote closes after the grace period without a departed voter, however often the chair ends it', async () => {
   const { vote, pages } = await openVote('a')
   const cleo = pages.pop()!
   cleo.session.close()
@@ -154,7 +151,7 @@ it('a vote closes without a voter that has left after the grace period, however 
   )
 })
 
-it('a majority of the voters does not end the opening, and a quorum of the committee does', () => {
+it('ending the opening phase takes a committee quorum, not a majority of voters', () => {
   const keys = [...'abcdefghi'].map(id => createVoter(peerId(id), id))
   const voters = keys.map(({ voter }) => voter)
   const election = { ...zooOrSea, isSecret: true, chair: peerId('a'), startedMs: 0, voters }

@@ -92,7 +92,7 @@ it.each([
   expect(connection.status).toBe('aborted')
 })
 
-it('whole messages are left to the limits of the room, which a page can raise', () => {
+it('complete messages are subject only to the room limits, which a page can raise', () => {
   const { connection, repeat } = connectAsMember()
   repeat(frame('data', 0, withLengthPrefix(Uint8Array.of(1))), uncountedFrameRate.capacity + 1)
   expect(connection.status).toBe('open')
@@ -114,7 +114,7 @@ it('a peer cannot open a stream without a protocol', () => {
   expect(connection.status).toBe('aborted')
 })
 
-it('a port whose send queue is full closes, without an error for the sender, and sends nothing after the lost message', async () => {
+it('a port with a full send queue closes without throwing, and sends nothing after the lost message', async () => {
   const send = vi.fn(() => {
     throw new DOMException('RTCDataChannel send queue is full', 'OperationError')
   })

@@ -86,7 +86,7 @@ it('a peer is disconnected at its first encrypted message of length zero', async
   expect(victim.status).toBe('aborted')
 })
 
-it('what arrived together with a violation is not decrypted', async () => {
+it('data that arrives together with a violation is not decrypted', async () => {
   const { eve, victim } = await connect()
   const decrypt = vi.spyOn(victim as unknown as { decrypt(): unknown }, 'decrypt')
   eve.send(header(data, 0, 1, streamWindowBytes + 1))

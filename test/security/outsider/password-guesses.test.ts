@@ -40,8 +40,8 @@ const adaptersOf = (network: InMemoryNetwork, prefix: string, count: number) =>
 describe.each([
   { role: 'initiators', prefix: 'eve' },
   { role: 'responders', prefix: 'trudy' },
-])('when the ids of an attacker are $role', ({ prefix }) => {
-  it.each([peerId('ben'), peerId('pam')])('a hundred silent ones do not delay %s', async name => {
+])("when an attacker's IDs are $role", ({ prefix }) => {
+  it.each([peerId('ben'), peerId('pam')])('a hundred silent IDs do not delay %s', async name => {
     const network = new InMemoryNetwork()
     const member = join(network, max)
     for (const adapter of adaptersOf(network, prefix, 100)) adapter.open({ receive() {}, peersChanged() {} })
@@ -68,7 +68,7 @@ describe.each([
   })
 
   it.each([peerId('ben'), peerId('pam')])(
-    '%s is told while it waits for their guesses, and needs one turn',
+    '%s is notified while queued behind their guesses, and connects on its first turn',
     async name => {
       const network = new InMemoryNetwork()
       const member = join(network, max)

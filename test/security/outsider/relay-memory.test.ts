@@ -80,7 +80,7 @@ it('keeps no member for a stream that closed before it was handed over', () => {
   expect(openSession('reset').rooms.members).toEqual([])
 })
 
-it('disconnects a member that collects unread notices about ever more identities', () => {
+it('disconnects a member whose unread notices about new identities keep piling up', () => {
   const { session, abort } = openSession('open')
   const announce = (name: string) =>
     session.send({ type: 'joined', peer: peerId(name) }, { ...session, peer: peerId(name) })

@@ -24,7 +24,7 @@ async function startRuns(count: number): Promise<void> {
   }
 }
 
-it('runs of a class evict those of other classes, but no vote and no other cluster', async () => {
+it("a class's runs evict other classes' runs, but never votes or other clusters", async () => {
   const stores = (['class', 'vote', 'cluster'] as const).map(kind => browserClusterStore(kind, kind))
   const loadDisks = () => Promise.all(stores.map(async store => (await store.load('kept'))?.disks.get(node)))
   for (const store of stores) await store.reset('kept', stored)

@@ -76,7 +76,7 @@ it.each<[string, (client: number) => Uint8Array]>([
   expect(textOf(member)).toBe('still precious')
 })
 
-it('a newcomer gets a full document that has been edited since', async () => {
+it('a newcomer receives a document that was edited after reaching its size limit', async () => {
   const { member, serve, join, reload } = await attackStoredDocument()
   for (let client = 0; client < 130; client++) await serve(clients(client, 1))
   expect(member.document.doc.store.clients.size).toBe(125)

@@ -1,4 +1,4 @@
-// Goal: a sweep that finds something says so with its seed, and by its exit code. Method: small sweeps of ping.
+// A sweep reports a failure through its exit code and prints the seed. These tests run small sweeps of the ping lab.
 
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
@@ -10,14 +10,14 @@ const run = promisify(execFile)
 const root = join(import.meta.dirname, '../../..')
 
 describe('a sweep', { tags: ['ci'], timeout: 60_000 }, () => {
-  test('prints the kill table and ends well where nothing breaks', async () => {
+  test('prints the kill table and succeeds if no property is violated', async () => {
     const { stdout } = await sweep('ping', '20')
     expect(stdout).toContain('20 seeds of ping with random faults: nothing broke')
     expect(stdout).toMatch(/^takesOldAnswers +fresh-responses +\d+ +A node accepts a pong from any earlier round/m)
     expect(stdout).toMatch(/^neverSuspects +eventually-perfect +\d+ /m)
   })
 
-  test('judges histories beside trying every order', async () => {
+  test('compares the linearizability checker with exhaustive search', async () => {
     const { stdout } = await sweep('histories', '20')
     expect(stdout).toContain('20 histories of each kind: nothing broke')
   })
@@ -25,11 +25,11 @@ describe('a sweep', { tags: ['ci'], timeout: 60_000 }, () => {
   test.each([
     [['pong'], 'lab: expected one of'],
     [['ping', 'many'], "seeds: expected a whole number of at least 1, got 'many'"],
-  ])('of %j names the argument that is wrong', async (words, problem) => {
+  ])('with %j names the invalid argument', async (words, problem) => {
     await expect(sweep(...words)).rejects.toMatchObject({ code: 2, stderr: expect.stringContaining(problem) })
   })
 
-  test('runs random faults, and searches a seed that detects a mutant', async () => {
+  test('runs random faults, and searches for a seed that detects a mutant', async () => {
     expect(await runSweepTask({ type: 'random-faults', lab: 'ping', from: 1, to: 3 })).toEqual({
       type: 'random-faults',
       failures: [],

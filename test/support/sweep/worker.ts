@@ -1,4 +1,4 @@
-// One process of a sweep: performs what it is sent until nobody sends any more.
+// This sweep worker runs tasks until its parent stops sending them.
 
 import { runSweepTask, type SweepTask } from './task.ts'
 

@@ -1,4 +1,4 @@
-// Goal: any text is answered as the specification of JSON-RPC 2.0 says. Method: its examples, and what they leave out.
+// Tests JSON-RPC 2.0 handling, including cases that the specification's examples omit.
 
 import { expect, test } from 'vitest'
 import { JsonRpcError, readResponse, respondToRequests, writeRequest } from '../../../src/algorithms/json-rpc.ts'
@@ -26,7 +26,7 @@ const respond = (request: object | string): unknown => {
 }
 const call = (method: string, id?: unknown) => ({ jsonrpc: '2.0', method, ...(id === undefined ? {} : { id }) })
 
-test('a batch is answered by a list without its notifications, and not at all if there is nothing else', () => {
+test('a batch response omits notifications, and is not sent if it would be empty', () => {
   expect(respond([call('echo', 1), call('echo'), call('nothing', 2)])).toEqual([
     { jsonrpc: '2.0', result: null, id: 1 },
     { jsonrpc: '2.0', error: { code: -32601, message: 'Method not found' }, id: 2 },
@@ -34,15 +34,15 @@ test('a batch is answered by a list without its notifications, and not at all if
   expect(respond([call('echo'), call('nothing')])).toBeNull()
 })
 
-test('a method chooses its error, and wrong parameters are named', () => {
+test('reports custom method errors and names invalid parameters', () => {
   expect(respond(call('sellOut', 1))).toMatchObject({ error: { code: 1, message: 'sold out', data: { seats: 0 } } })
   expect(respond(call('check', 1))).toMatchObject({ error: { code: -32602, data: 'params.0: expected int, got "a"' } })
   expect(() => respond(call('fail', 1))).toThrow(TypeError)
 })
 
 test.each([
-  ['names of every object are no methods', call('constructor', 1), -32601],
-  ['another version', { ...call('echo', 1), jsonrpc: '1.0' }, -32600],
+  ['inherited object properties are not methods', call('constructor', 1), -32601],
+  ['an unsupported version', { ...call('echo', 1), jsonrpc: '1.0' }, -32600],
   ['parameters that are neither a list nor an object', { ...call('echo', 1), params: 'a' }, -32600],
   ['an id that is an object', call('echo', {}), -32600],
   ['a batch of 101', Array.from({ length: 101 }, () => call('echo', 1)), -32600],

@@ -1,4 +1,4 @@
-// Goal: all nodes agree on the order of members, and on the ring that it makes.
+// Checks that all nodes agree on the order of members, and on the ring that it makes.
 
 import { expect, test } from 'vitest'
 import { compareMembers } from '../../../src/algorithms/member-order.ts'
@@ -12,7 +12,7 @@ test('members are ordered by number: n2 is before n10', () => {
   expect(compareMembers(peerId('n3'), peerId('n3'))).toBe(0)
 })
 
-test('each member has the next one after it in the ring, and the first follows the last', () => {
+test('the ring links each member to the next and wraps around', () => {
   const next = (self: (typeof members)[number]) =>
     nextInRing(
       self,

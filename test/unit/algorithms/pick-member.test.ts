@@ -1,11 +1,11 @@
-// Goal: a client asks a suitable node, and goes on when none is left.
+// Tests how a client chooses the node to contact.
 
 import { expect, test } from 'vitest'
 import { pickMember } from '../../../src/algorithms/pick-member.ts'
 import { memberIds } from '../../../src/engine/core/ids.ts'
 import { SeededRandom } from '../../../src/engine/core/seeded-random.ts'
 
-test('only suitable members are picked, or all if there is none', () => {
+test('picks a suitable member, or any member if none is suitable', () => {
   const random = new SeededRandom(1)
   const picked = (...suitable: string[]) =>
     new Set(Array.from({ length: 50 }, () => pickMember(memberIds(3), member => suitable.includes(member), random)))

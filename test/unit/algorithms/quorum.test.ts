@@ -1,4 +1,4 @@
-// Goal: quorum arithmetic that etcd would sign. Method: every case of etcd's own scripts, then laws over drawn votes.
+// Tests the laws of majority and joint quorums on random votes.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -18,14 +18,14 @@ import { testGroundTruth } from '../../support/ground-truth.ts'
 testGroundTruth('etcd’s quorum cases', quorums)
 
 describe('a majority', () => {
-  test('meets every other majority in at least one voter', () => {
+  test('intersects every other majority', () => {
     for (let voterCount = 1; voterCount <= 7; voterCount++) {
       const majorities = subsets(voterCount).filter(subset => bitCount(subset) >= majority(voterCount))
       for (const one of majorities) for (const other of majorities) expect(one & other).not.toBe(0)
     }
   })
 
-  test('is no larger than it must be: with one voter fewer, two could miss each other', () => {
+  test('is the smallest size that guarantees intersection', () => {
     for (let voterCount = 1; voterCount <= 100; voterCount++) {
       expect(2 * (majority(voterCount) - 1)).toBeLessThanOrEqual(voterCount)
     }
@@ -46,11 +46,11 @@ describe('the quorum value', () => {
     )
   })
 
-  test('of no voters at all is infinite', () => {
+  test('is infinite without voters', () => {
     expect(quorumValue([], () => 5)).toBe(Number.POSITIVE_INFINITY)
   })
 
-  test('never falls when a voter acknowledges more', () => {
+  test('never decreases when a voter acknowledges more', () => {
     fc.assert(
       fc.property(anyQuorum, anyIndexes, anyVoter, fc.nat(9), (quorum, indexes, voter, more) => {
         const before = jointQuorumValue(quorum, peer => indexes.get(peer))
@@ -71,7 +71,7 @@ describe('the quorum value', () => {
     )
   })
 
-  test('of a quorum joint with itself, or with no voters, is that of the quorum alone', () => {
+  test('is unchanged by joining a quorum with itself or with an empty one', () => {
     fc.assert(
       fc.property(anyVoters, anyIndexes, (voters, indexes) => {
         const alone = quorumValue(voters, peer => indexes.get(peer))
@@ -93,7 +93,7 @@ describe('the quorum value', () => {
 })
 
 describe('a vote', () => {
-  test('that is won stays won, whoever votes later', () => {
+  test('stays won when more votes arrive', () => {
     fc.assert(
       fc.property(anyQuorum, anyVoters, anyVoters, (quorum, votes, lateVotes) => {
         fc.pre(hasJointQuorum(quorum, voter => votes.includes(voter)))
@@ -113,7 +113,7 @@ describe('a vote', () => {
     )
   })
 
-  test('of a quorum joint with itself, or with no voters, is that of the quorum alone', () => {
+  test('is unchanged by joining a quorum with itself or with an empty one', () => {
     fc.assert(
       fc.property(anyVoters, anyVoters, (voters, votes) => {
         const alone = hasQuorum(voters, voter => votes.includes(voter))

@@ -57,7 +57,7 @@ describe.each(tidyRuleExamples)('rule: $rule.sentence', ({ rule, breaks, keeps }
   }
 
   for (const [path, text] of keeps) {
-    test(`is kept by ${path}: ${firstLine(text)}`, () => {
+    test(`is satisfied by ${path}: ${firstLine(text)}`, () => {
       expect(rule.violations([{ path, text }])).toEqual([])
     })
   }

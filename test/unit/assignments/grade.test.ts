@@ -42,7 +42,7 @@ test('a failure comes with a minimal counterexample that replays with states and
   expect(run.history.length).toBeGreaterThan(at!)
 })
 
-test('the seed decides the runs, even if the solution reads the clock and Math.random', async () => {
+test('the seed determines the runs, even if the solution reads the clock and Math.random', async () => {
   const source = withLine('this.count = Math.floor(Math.random() * 1e6) + (Date.now() % 7) + new Date().getTime()')
   const failures = async (seed: number) => failuresOf(await grade(counter, source, 'ts', { seed, minimizes: true }))
   expect(await failures(1)).toEqual(await failures(1))

@@ -121,7 +121,7 @@ describe('TypeScript', () => {
   })
 })
 
-describe('Python', { tags: ['extended'], timeout: 120_000 }, () => {
+describe('Python', { tags: ['ci'], timeout: 120_000 }, () => {
   test.each(['solution', '__main__', 'tabswarm', 'builtins'])('each node has its own %s module', async name => {
     const source = `from tabswarm import Node
 class Solution(Node):

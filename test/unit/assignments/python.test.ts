@@ -173,7 +173,7 @@ describe('errors are reported with their line', () => {
     expect((await errorOf('x = 1')).message).toContain('exactly one class that extends tabswarm.Node')
   })
 
-  test('what a handler printed before it failed is kept', async () => {
+  test('output printed before a handler fails is kept', async () => {
     const source = onStart('import sys', 'print("a", 1)', 'print("b", file=sys.stderr)', 'assert False')
     expect((await errorOf(source)).logs).toEqual(['a 1', 'b'])
   })

@@ -1,4 +1,4 @@
-// Goal: the results of many runs are aggregated correctly. Method: all combinations of hand-made results.
+// Tests how the results of many runs are aggregated.
 
 import { expect, test } from 'vitest'
 import { AggregatedVerdicts } from '../../../src/cli/aggregated-verdicts.ts'
@@ -27,24 +27,30 @@ function judged(...[safety, reachability]: readonly [PropertyVerdict, PropertyVe
 const stopped: RunTaskResult = { type: 'stopped', reason: 'AssertionError: terms only rise' }
 
 test.each([
-  ['all hold', [judged(holds, holds), judged(holds, unknown)], ['holds', 'holds'], 0, null],
-  ['something rare was not reached', [judged(holds, unknown)], ['holds', 'unknown'], 0, null],
+  ['all properties hold', [judged(holds, holds), judged(holds, unknown)], ['holds', 'holds'], 0, null],
+  ['a rare state is not reached', [judged(holds, unknown)], ['holds', 'unknown'], 0, null],
   [
-    'one breaks a property',
+    'one run violates a property',
     [judged(holds, holds), judged(violated, holds), judged(unknown, holds)],
     ['violated', 'holds'],
     1,
     2,
   ],
-  ['one is undecided', [judged(unknown, holds), judged(holds, holds)], ['unknown', 'holds'], 3, null],
+  ['one run is undecided', [judged(unknown, holds), judged(holds, holds)], ['unknown', 'holds'], 3, null],
   [
-    'an undecided one is followed by a violated one',
+    'a violation follows an undecided run',
     [judged(unknown, holds), judged(violated, holds)],
     ['violated', 'holds'],
     1,
     2,
   ],
-  ['one stops at a mistake', [judged(holds, holds), stopped, judged(violated, holds)], ['violated', 'holds'], 1, 2],
+  [
+    'one run stops with an error',
+    [judged(holds, holds), stopped, judged(violated, holds)],
+    ['violated', 'holds'],
+    1,
+    2,
+  ],
 ] as const)('when %s', (_name, results, words, exitCode, violatingSeed) => {
   const verdicts = new AggregatedVerdicts(lab)
   for (const [index, result] of results.entries()) verdicts.add(index + 1, result)

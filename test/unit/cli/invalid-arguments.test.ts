@@ -1,5 +1,4 @@
-// Goal: invalid arguments are refused by name, with exit code 2 and nothing on standard output.
-// Method: a table with one mistake for each field of each command.
+// Checks that each invalid argument is named in an error, with exit code 2 and nothing on standard output.
 
 import { describe, expect, test } from 'vitest'
 import { commands } from '../../../src/cli/dispatch-command.ts'

@@ -32,12 +32,12 @@ test.each([
   }
 })
 
-test('its dependencies are ranges of versions: npm takes anything else for a folder, without a warning', () => {
+test('the project’s dependencies are valid version ranges', () => {
   const { dependencies, devDependencies } = JSON.parse(projectFiles(messages)['package.json']!)
   for (const range of Object.values({ ...dependencies, ...devDependencies })) expect(range).toMatch(/^\^[\d.]+$/)
 })
 
-test('its protocol keeps its properties, and its mutant breaks one', () => {
+test('the generated protocol satisfies its properties, and its mutant violates one', () => {
   expect(findCounterexample(template, { seeds: 10 })).toBeNull()
   expect(findCounterexample(template, { mutant: 'takesEveryNumber' })?.property).toBe('monotonic')
 })

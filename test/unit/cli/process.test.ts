@@ -1,4 +1,4 @@
-// Goal: the command line works as a process, also for a new protocol. Method: child processes.
+// Runs the CLI in child processes, both in this checkout and with a newly generated protocol.
 
 // @module-tag ci
 
@@ -31,7 +31,7 @@ describe('in the checkout', limit, () => {
     })
   })
 
-  test('long work shows its progress on request, and an interrupt ends it cleanly', async () => {
+  test('a long command can report progress, and exits cleanly when interrupted', async () => {
     const typed = [main, 'simulate', 'ping', '--seeds', '1000000', '--faults', 'random', '--progress']
     const ended = await call(process.execPath, ['--import', 'tsx', ...typed], root, /\d+ of 1000000 seeds/)
     expect(ended.err).toMatch(/interrupted after \d+ of 1000000 seeds\n$/)
@@ -82,7 +82,7 @@ describe('a protocol made by `new`', limit, () => {
     })
   })
 
-  test('passes the acceptance suite as it is, with and without calls, and keeps no word of its template', async () => {
+  test('passes the acceptance suite with and without calls, and has no leftover template text', async () => {
     for (const folder of names.map(folderOf))
       for (const file of readdirSync(folder)) expect(readFileSync(join(folder, file), 'utf8')).not.toMatch(/template/i)
     const suite = await call(
@@ -94,11 +94,11 @@ describe('a protocol made by `new`', limit, () => {
     for (const name of names) expect(suite.out).toMatch(new RegExp(`/${name}/.*detects the mutant takesEveryNumber`))
   })
 
-  test('keeps its name: no other can be made with it', async () => {
+  test('prevents another protocol from using its name', async () => {
     expect((await run('new', names[0])).err).toBe(`NAME: '${names[0]}' exists already\n`)
   })
 
-  test('gets new properties into its README', async () => {
+  test('has new properties added to its README', async () => {
     const path = (file: string) => join(folderOf(names[0]), file)
     expect(await run('texts', names[0])).toEqual({ code: 0, out: 'nothing to update\n', err: '' })
     writeFileSync(path('lab.ts'), readFileSync(path('lab.ts'), 'utf8').replace("id: 'monotonic'", "id: 'renamed'"))

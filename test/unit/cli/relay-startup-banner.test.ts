@@ -56,7 +56,7 @@ describe('the addresses of a relay', () => {
     const ready = readyOn('::')
     expect(ready.addresses.map(address => relayUrl(ready, address))).toContain('http://[fd00::5]:4040/')
   })
-  it('are those of one interface if the relay listens there only', () => {
+  it('are limited to the interface that the relay listens on', () => {
     expect(reachableAddresses('10.1.2.3', laptop).map(({ address }) => address)).toEqual(['10.1.2.3'])
   })
 })

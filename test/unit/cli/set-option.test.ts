@@ -1,4 +1,5 @@
-// Goal: text is converted to the type of an option. Method: every kind of schema, with text as a user would type it.
+// Checks that text is converted to the type of an option. The tests use every kind of schema, with text as a user would
+// type it.
 
 import { expect, test } from 'vitest'
 import { parseSetOptions } from '../../../src/cli/set-option.ts'

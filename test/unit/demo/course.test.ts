@@ -1,5 +1,5 @@
-// Goal: chapters and lesson plans say the same in every language, and promise only what their labs show. Method: compares
-// the outlines of the translations, looks up what labs and links name, and solves the exercises with their solutions.
+// Checks that chapters and lesson plans have the same outline in every language, refer only to labs that exist, and
+// have solvable exercises.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -40,7 +40,7 @@ const tagsIn = (html: string): string[] => html.match(/<\/?[a-z][^>]*>/g) ?? []
 const attributesIn = (tag: string): Record<string, string> =>
   Object.fromEntries([...tag.matchAll(/([\w-]+)=(?:"([^"]*)"|'([^']*)')/g)].map(([, name, a, b]) => [name, a ?? b]))
 
-test('a translation that lacks a link or has another answer is noticed', () => {
+test('detects a translation with a missing link or a different answer', () => {
   expect(outlineOf('- [x] Yes\n- [ ] [No](#lab?seed=2)')).toEqual(outlineOf('- [x] Sí\n- [ ] [No](#lab?seed=2)'))
   expect(outlineOf('- [x] Yes\n- [ ] No')).not.toEqual(outlineOf('- [ ] Sí\n- [x] No'))
   expect(outlineOf('[No](#lab?seed=2)')).not.toEqual(outlineOf('No'))
@@ -95,7 +95,7 @@ describe.each(chapterNames)('%s', name => {
     for (const [, chapter] of source.matchAll(/\]\(([\w-]+)\.md\)/g)) expect(chapterNames).toContain(chapter)
   })
 
-  test('has exercises that nobody solves by waiting, and that can be solved', async () => {
+  test('has solvable exercises that do not solve themselves', async () => {
     const { protocol, ...attributes } = labs.get('workshop')!
     const untouched = await openFromAttributes(protocol!, attributes)
     const exercises = source.match(/<section class="exercise".+?<\/section>/gs) ?? []
@@ -120,7 +120,7 @@ describe.each(lessonNames)('%s', name => {
     expect(translated.split(/\s+/).length).toBeLessThan(lessonWordsMax)
   })
 
-  test.each(languages)('has a purpose for every minute: %s', language => {
+  test.each(languages)('has a schedule with no gaps: %s', language => {
     const translated = sourceOf(language, name)
     const schedule = [...translated.matchAll(/^\| (\d+)–(\d+) /gm)].map(([, start, end]) => [
       Number(start),

@@ -47,7 +47,7 @@ test.each([
   expect([textarea.value, shared.toString()]).toEqual([after, after])
 })
 
-test('edits land in the right place after a peer inserts what a textarea cannot hold', () => {
+test('edits land in the right place after a peer inserts text that a textarea cannot represent', () => {
   const { textarea, shared } = openNotes()
   shared.insert(0, 'a\r\nb')
   shared.insertEmbed(0, { image: 'x' })

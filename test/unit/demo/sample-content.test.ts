@@ -23,7 +23,7 @@ describe.each(['text', 'board'] as const)('a sample %s', type => {
     expect(contentOf(sample).flat().join('')).not.toBe('')
   })
 
-  test('is not written over what somebody wrote', () => {
+  test('does not overwrite user content', () => {
     const written = new Doc()
     written.getText('text').insert(0, 'mine')
     fillNewDocument(written, type, english)
@@ -31,7 +31,7 @@ describe.each(['text', 'board'] as const)('a sample %s', type => {
     expect(isUntouchedSample(written)).toBe(false)
   })
 
-  test('does not come back once it was removed', () => {
+  test('does not reappear after it is deleted', () => {
     expect(isUntouchedSample(sample)).toBe(true)
     clearSample(sample)
     fillNewDocument(sample, type, english)

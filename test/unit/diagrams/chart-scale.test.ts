@@ -1,9 +1,9 @@
-// Goal: the names of the lines in a chart can be told apart.
+// Tests the placement of series labels in a chart.
 
 import { expect, test } from 'vitest'
 import { chartScale, placeTexts } from '../../../src/diagrams/chart-scale.ts'
 
-test('the name of a line is next to it, however little room the text takes in its box, and not on the threshold', () => {
+test('places each label next to its line and clear of the threshold', () => {
   const axis = { text: '', ticks: [0, 100] }
   const steepLineAt = (x: number, text: string) => ({ text, points: [0, 100].map(y => [x, y] as const) })
   const series = [steepLineAt(10, 'left line'), steepLineAt(90, 'right line')]

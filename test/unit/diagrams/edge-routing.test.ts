@@ -1,9 +1,9 @@
-// Goal: every arrow can be seen.
+// Checks that arrows and their labels stay visible.
 
 import { expect, test } from 'vitest'
 import { routeMessages } from '../../../src/diagrams/edge-routing.ts'
 
-test('between two rows that nearly touch, an arrow is an arc beside them', () => {
+test('routes an arrow between adjacent rows as an arc beside them', () => {
   const [x, radius] = [60, 24]
   const nodes = new Map([
     ['n1', { x, y: 30, radius }],
@@ -20,7 +20,7 @@ test('between two rows that nearly touch, an arrow is an arc beside them', () =>
   }
 })
 
-test('a message that was just sent has room for its text only if that has a fixed place', () => {
+test('a newly sent message has room for a label only at a fixed position', () => {
   const nodes = new Map([
     ['n1', { x: 50, y: 30, radius: 7 }],
     ['n2', { x: 250, y: 120, radius: 7 }],

@@ -1,8 +1,8 @@
-// The elements on a server, which renders pages and has no document.
+// The elements must be importable during server-side rendering, where there is no DOM.
 
 import { expect, test } from 'vitest'
 
-test('importing the elements has no effect there', async () => {
+test('importing the elements on a server has no effect', async () => {
   expect(globalThis).not.toHaveProperty('document')
   expect(Object.keys(await import('../../../src/elements/autoloader.ts')).sort()).toEqual([
     'configureRooms',

@@ -1,4 +1,4 @@
-// Goal: pages and elements look alike. Method: the design tokens of both are compared, and no style sheet has sizes of its own.
+// Pages and elements must look alike, so they share design tokens and no style sheet hard-codes a size.
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 const tokens = read('src/diagrams/tokens.ts')
 
-test('pages have the design tokens of the elements', () => {
+test('pages and elements share the same design tokens', () => {
   const [root] = read('demo/shared/pages.css').match(/^:root \{[^}]*/m)!
   const declared = [...root.matchAll(/^ {2}--([\w-]+): (.*);$/gm)]
   expect(declared.length).toBeGreaterThan(20)
@@ -22,7 +22,7 @@ const sheets = import.meta.glob<string>('../../../src/elements/**/*.ts', {
   eager: true,
 })
 
-test('sizes of text, distances and corners in elements are design tokens', () => {
+test('elements use design tokens for font sizes, spacing and corner radii', () => {
   const literal =
     /(?<![\w-])(?:font-size|gap|padding[\w-]*|margin[\w-]*): (?!calc)[^;{}]*\drem|border-radius: [^;{}]*[1-9]px/g
   const found = Object.entries(sheets).flatMap(([path, text]) =>

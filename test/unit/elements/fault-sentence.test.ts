@@ -1,4 +1,4 @@
-// The sentence that tells of a fault.
+// Tests the sentence that describes a fault.
 
 import { expect, test } from 'vitest'
 import { faultSentence } from '../../../src/elements/lab/event-log/trace-event-sentences.ts'
@@ -7,7 +7,7 @@ import { english } from '../../../src/locales/translator.ts'
 
 const partitionOf = (count: number) => faultSentence({ type: 'partition', groups: [memberIds(count)] }, english)
 
-test('a partition names all nodes of a class, but not thousands', () => {
+test('a partition lists every node of a class-sized cluster, but truncates larger ones', () => {
   expect(partitionOf(128)).toContain('n128')
   expect(partitionOf(1000).length).toBeLessThan(1000)
 })

@@ -34,7 +34,7 @@ test('a wait ends with its condition or its timeout, and an earlier timeout does
   ])
 })
 
-test('listing the random faults does not repeat the script’s own', () => {
+test('the list of random faults excludes scripted faults', () => {
   const random = { ...experiment, faultSchedule: { ...defaultFaultSchedule, untilMs: 1_000 } }
   const report = runExperiment(random)
   expect(runExperiment(withListedFaults(random, report)).digest).toBe(report.digest)

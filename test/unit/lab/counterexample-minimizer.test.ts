@@ -1,4 +1,5 @@
-// Goal: a failing run with random faults is reduced to a few events that break the same property. Method: mutants, mostly of ping.
+// Checks that a failing run with random faults is reduced to a few events that break the same property. The tests use
+// mutants, mostly of ping.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
@@ -15,7 +16,7 @@ const failing: Experiment = { ...stormy, mutant: 'takesOldAnswers' }
 const never = () => false
 
 test.each(lab.scenarios.map(({ name }) => name))(
-  'the random faults over %s, repeated as a list, give the same run',
+  'replaying the random faults in %s from a list reproduces the run',
   scenario => {
     for (let seed = 1; seed <= 5; seed++) {
       const { digest, faults } = runExperiment({ ...stormy, scenario, seed })
@@ -27,11 +28,11 @@ test.each(lab.scenarios.map(({ name }) => name))(
   },
 )
 
-describe('a fault schedule under which a mutant of ping breaks a property', () => {
+describe('minimizing a ping mutant’s fault schedule', () => {
   test.each([
     ['takesOldAnswers', 'fresh-responses', ['pause', 'resume']],
     ['forgetsItsRound', 'unique-rounds', ['crash', 'restart']],
-  ])('%s breaks %s with two of 37 faults, two nodes and a tenth of the events', (mutant, property, kinds) => {
+  ])('%s violates %s with two of 37 faults, two nodes and a tenth of the events', (mutant, property, kinds) => {
     const before = runExperiment({ ...stormy, mutant })
     const { experiment, report } = minimizeCounterexample({ ...stormy, mutant }, property)
     expect(before.counts.faults).toBe(37)
@@ -41,7 +42,7 @@ describe('a fault schedule under which a mutant of ping breaks a property', () =
     expect(report!.properties.find(({ id }) => id === property)!.verdict.type).toBe('violated')
   })
 
-  test('the result can be repeated, and so can the search', () => {
+  test('both the result and the search are reproducible', () => {
     const { experiment, report, runs } = minimizeCounterexample(failing, 'fresh-responses')
     expect(runExperiment(experiment)).toEqual(report)
     expect(minimizeCounterexample(failing, 'fresh-responses')).toEqual({ experiment, report, runs })
@@ -60,22 +61,19 @@ describe('a fault schedule under which a mutant of ping breaks a property', () =
     expect({ experiment, report, runs }).toEqual({ experiment: failing, report: null, runs: 0 })
   })
 
-  test.each([300, 1_000, 1_700, 2_200])(
-    'a search with a time limit of %i ms ends within it, in the middle of a run',
-    limitMs => {
-      let nowMs = 0
-      // Each event takes a millisecond, by this clock.
-      const slow: Experiment = { ...failing, onTraceEvent: () => void nowMs++ }
-      const { experiment, runs } = minimizeCounterexample(slow, 'fresh-responses', {
-        isCancelled: () => nowMs >= limitMs,
-      })
-      expect(nowMs).toBe(limitMs)
-      expect(runs).toBeGreaterThan(0)
-      expect(runExperiment(experiment).properties.find(({ id }) => id === 'fresh-responses')!.verdict.type).toBe(
-        'violated',
-      )
-    },
-  )
+  test.each([300, 1_000, 1_700, 2_200])('a search stops mid-run to meet a time limit of %i ms', limitMs => {
+    let nowMs = 0
+    // Each event takes a millisecond, by this clock.
+    const slow: Experiment = { ...failing, onTraceEvent: () => void nowMs++ }
+    const { experiment, runs } = minimizeCounterexample(slow, 'fresh-responses', {
+      isCancelled: () => nowMs >= limitMs,
+    })
+    expect(nowMs).toBe(limitMs)
+    expect(runs).toBeGreaterThan(0)
+    expect(runExperiment(experiment).properties.find(({ id }) => id === 'fresh-responses')!.verdict.type).toBe(
+      'violated',
+    )
+  })
 
   test('progress is reported after each run', () => {
     const told: number[] = []
@@ -87,7 +85,7 @@ describe('a fault schedule under which a mutant of ping breaks a property', () =
   })
 })
 
-test('a liveness property keeps the final repair of the faults that remain, so it holds without the bug', () => {
+test('keeps the final repair for a liveness property, so the property holds without the bug', () => {
   const faultSchedule = { ...defaultFaultSchedule, weights: { delay: 1 }, untilMs: 1_000 }
   const correct: Experiment = { lab: masterWorker, seed: 5, faultSchedule }
   const { experiment } = minimizeCounterexample({ ...correct, mutant: 'deliversOnce' }, 'workers-progress')
@@ -96,7 +94,7 @@ test('a liveness property keeps the final repair of the faults that remain, so i
   expect(runExperiment(withoutMutant).properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
 })
 
-test('members go that are not needed, also where a node that joins is', () => {
+test('removes unneeded members even when a joining node is needed', () => {
   const node = peerId('n9')
   const faults: Experiment['faults'] = [
     { atMs: 1, fault: { type: 'join', node } },
@@ -107,7 +105,7 @@ test('members go that are not needed, also where a node that joins is', () => {
   expect(experiment).toMatchObject({ nodeCount: 2, faults })
 })
 
-test('only the manual actions that break the property remain', () => {
+test('only the manual actions that violate the property remain', () => {
   const { experiment } = minimizeCounterexample(failing, 'fresh-responses')
   const steered = { ...experiment, faults: [], manualActions: byHand(experiment) }
   expect(runExperiment(steered).faults).toEqual([])
@@ -144,24 +142,24 @@ test('a property that holds cannot be minimized', () => {
   expect(() => minimizeCounterexample(stormy, 'fresh-responses')).toThrow(NotViolated)
 })
 
-describe('a list', () => {
+describe('list minimization', () => {
   const needs =
     (...items: readonly number[]) =>
     (rest: readonly number[]) =>
       items.every(item => rest.includes(item))
   const hundred = Array.from({ length: 100 }, (_, index) => index)
 
-  test('loses all items that are not needed, at any position', () => {
+  test('removes unneeded items at any position', () => {
     expect(minimizeList(hundred, needs(0, 50, 99), never)).toEqual([0, 50, 99])
     expect(minimizeList(hundred, () => true, never)).toEqual([])
   })
 
-  test('loses items that can only go after a later one', () => {
+  test('removes items that become unneeded once a later one is removed', () => {
     const fourHoldsNine = (rest: readonly number[]) => rest.includes(3) && (!rest.includes(9) || rest.includes(4))
     expect(minimizeList([4, 3, 9], fourHoldsNine, never)).toEqual([3])
   })
 
-  test('is unchanged if the search is aborted', () => {
+  test('returns the list unchanged if aborted', () => {
     expect(
       minimizeList(
         hundred,

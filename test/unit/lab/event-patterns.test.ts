@@ -1,4 +1,5 @@
-// Goal: a pattern finds the steps that it describes. Method: one lookup of Kademlia, whose calls and requests name a key.
+// Checks that a pattern finds the steps that it describes. The tests use one lookup of Kademlia, whose calls and
+// requests name a key.
 
 import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../../src/engine/trace/event.ts'
@@ -12,13 +13,13 @@ const events: TraceEvent[] = []
 runExperiment({ lab: kademlia, scenario: 'phone-book', seed: 1, onTraceEvent: event => events.push(event) })
 const countOf = (pattern: StepPattern<Kademlia>) => events.filter(event => matchesEvent(event, pattern)).length
 
-test('fields are those of the received message or request', () => {
+test('matches fields against the received message or request', () => {
   expect(countOf({ receives: 'get', fields: { key: 'Rosa' } })).toBe(1)
   expect(countOf({ receives: 'findValue', fields: { key: 'Rosa' } })).toBe(countOf({ receives: 'findValue' }))
   expect(countOf({ receives: 'findValue', fields: { key: 'Ana' } })).toBe(0)
 })
 
-test('of a pattern with an event, fields are those of the event', () => {
+test('matches fields against the emitted event if the pattern names one', () => {
   expect(countOf({ receives: 'store', emits: 'stored', fields: { key: 'Rosa' } })).toBeGreaterThan(0)
   expect(countOf({ receives: 'store', emits: 'stored', fields: { lifetimeMs: 60_000 } })).toBe(0)
 })

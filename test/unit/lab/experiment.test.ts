@@ -1,4 +1,4 @@
-// Goal: an experiment determines its run. Method: ping, with one field of the experiment changed at a time.
+// Checks that an experiment determines its run. The tests use ping, with one field of the experiment changed at a time.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
@@ -16,7 +16,7 @@ import { readsAs } from '../../support/reads-as.ts'
 const base: Experiment = { lab: ping, seed: 1 }
 
 describe('an experiment', () => {
-  test('gives the same run again, and another run if any field changes', () => {
+  test('is reproducible, and changes if any field changes', () => {
     const others: readonly Partial<Experiment>[] = [
       {},
       { seed: 2 },
@@ -34,13 +34,13 @@ describe('an experiment', () => {
     expect(others.map(other => runExperiment({ ...base, ...other }).digest)).toEqual(digests)
   })
 
-  test('gives clients the end of the scenario including recovery time, whatever its own duration', () => {
+  test('tells clients the scenario’s end time, including recovery, regardless of its own duration', () => {
     const endOf = (change: Partial<Experiment>) => prepareExperiment({ ...base, ...change }).simulator.endMs
     expect([endOf({}), endOf({ durationMs: 1_000 })]).toEqual([12_000, 12_000])
     expect(endOf({ faultSchedule: defaultFaultSchedule })).toBe(13_000)
   })
 
-  test('with random faults lasts as long as in the player: until the cluster has had time to recover', () => {
+  test('includes recovery time after random faults, as the player does', () => {
     const experiment = { ...base, faultSchedule: defaultFaultSchedule }
     const report = runExperiment(experiment)
     expect(report.counts.simulatedMs).toBe(13_000)
@@ -54,7 +54,7 @@ describe('an experiment', () => {
     expect(prepareExperiment(base).scenario.name).toBe('calm')
   })
 
-  test('overrides the options of the mutant, which override those of the scenario', () => {
+  test('prefers its own options to the mutant’s, and the mutant’s to the scenario’s', () => {
     const seen: unknown[] = []
     const note = (options: object) => {
       seen.push(options)
@@ -93,7 +93,7 @@ describe('a report', () => {
     expect(counts.messages).toBeGreaterThan(0)
   })
 
-  test('finds a liveness property violated in a cluster without any events after its start', () => {
+  test('detects a liveness violation in a cluster that goes idle after starting', () => {
     const stepWithoutTimers: StepFunction = (protocol, node, input, context) => {
       const next = step(protocol, node, input, context)
       context.effects = context.effects.filter(({ type }) => type !== 'set')
@@ -108,7 +108,7 @@ describe('a report', () => {
     })
   })
 
-  test('lists the random faults, which repeat the run without its fault schedule', () => {
+  test('lists random faults that reproduce the run without its fault schedule', () => {
     const stormy = runExperiment({ ...base, faultSchedule: defaultFaultSchedule, durationMs: 9_000 })
     expect(stormy.faults.length).toBeGreaterThan(10)
     const { saveMs } = defaultFaultSchedule
@@ -116,7 +116,7 @@ describe('a report', () => {
     expect(scripted).toEqual(stormy)
   })
 
-  test('ends with the event that broke the first property, if the run stops there', () => {
+  test('ends at the first violation if the run stops there', () => {
     const violated = { ...base, mutant: 'takesOldAnswers', scenario: 'slow-answers' }
     const [whole, stopped] = [runExperiment(violated), runExperiment({ ...violated, stopsAtFirstViolation: true })]
     const verdict = (report: typeof whole) => report.properties.find(({ id }) => id === 'fresh-responses')!.verdict

@@ -1,5 +1,5 @@
-// Goal: what a reader asks for is not called violated while the cluster still works on it. Method: MapReduce, which needs longer
-// for a text than a run gets after an action; and with a bug that never finishes it.
+// Checks that no violation is reported while the cluster is still working on a user's request. It uses a MapReduce job
+// that outlasts the usual extension, and a bug that never finishes the job.
 
 import { expect, test } from 'vitest'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
@@ -23,10 +23,10 @@ function countAtEnd(mutant?: string) {
   }
 }
 
-test('a run goes on until the cluster has done what the reader asked for', () => {
+test('a run continues until the user’s request completes', () => {
   expect(countAtEnd()).toEqual({ durationMs: 10_000, violatedProperties: [], isFinal: true })
 })
 
-test('a run ends although what the reader asked for is never done', () => {
+test('a run ends even if the user’s request never completes', () => {
   expect(countAtEnd('waitsForever')).toEqual({ durationMs: 30_000, violatedProperties: ['termination'], isFinal: true })
 })

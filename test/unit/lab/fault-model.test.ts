@@ -36,7 +36,7 @@ describe('Byzantine generals without a traitor', () => {
     expect(verdictsOf(runGenerals([{ atMs: 0, fault: delay(90) }]))).toEqual({ violated: [], excused: [] })
   })
 
-  it('say so when a delay exceeds the synchronous bound, in the live run and in its exported trace', () => {
+  it('report a delay beyond the synchrony bound, both live and in the exported trace', () => {
     const run = runGenerals([{ atMs: 0, fault: delay(110) }])
     const expected = {
       violated: [],
@@ -50,7 +50,7 @@ describe('Byzantine generals without a traitor', () => {
     expect(verdictsOf(new RecordedRun(generals, { header: run.header, events: run.history.events }))).toEqual(expected)
   })
 
-  it('say so when the rounds of a general lag behind', () => {
+  it('report a general whose rounds lag behind', () => {
     // A real tab can stall without a recorded fault, so this lab's fault schedule is made to tolerate pauses.
     const lab = { ...generals, faultSchedule: { ...generals.faultSchedule!, weights: { pause: 1 } } }
     const faults = [
@@ -62,7 +62,7 @@ describe('Byzantine generals without a traitor', () => {
     expect(excused).toEqual([expect.stringContaining('but n1 was more than a round behind')])
   })
 
-  it('do not count too many messages for a commander that restarts', () => {
+  it('do not overcount messages when the commander restarts', () => {
     const run = runGenerals([
       { atMs: 150, fault: { type: 'crash', node: n1, disk: 'synced' } },
       { atMs: 160, fault: { type: 'restart', node: n1 } },

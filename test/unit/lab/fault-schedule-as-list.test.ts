@@ -1,4 +1,5 @@
-// Goal: a random fault schedule and the list of its faults give the same run. Method: every scenario of several labs.
+// Checks that a random fault schedule and the list of its faults give the same run. The tests use every scenario of
+// several labs.
 
 // @module-tag ci
 
@@ -16,7 +17,7 @@ describe.each(sampleLabFolders.map(({ folder, lab }) => [folder, withoutRules(la
   const worst = worstFaultScheduleOf(lab)
 
   test.each(lab.scenarios.map(({ name }) => name))(
-    'frequent random faults over %s, repeated as a list, give the same run',
+    'replaying frequent random faults in %s from a list reproduces the run',
     scenario => {
       const faultSchedule = { ...worst, everyMs: [5, 40], untilMs: 400 } as const
       for (let seed = 1; seed <= 2; seed++)
@@ -24,7 +25,7 @@ describe.each(sampleLabFolders.map(({ folder, lab }) => [folder, withoutRules(la
     },
   )
 
-  test('the random faults of a whole run, repeated as a list, give the same run', () => {
+  test('replaying a whole run’s random faults from a list reproduces it', () => {
     const durationMs = plannedDurationMs(baseScenarioOf(lab), worst)
     expectSameRunAsList({ lab, seed: 1, faultSchedule: worst, durationMs })
   })

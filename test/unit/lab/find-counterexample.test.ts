@@ -1,4 +1,4 @@
-// The search with which a protocol is tested outside of this repository.
+// Tests the counterexample search that external projects use on their protocols.
 
 import { describe, expect, test } from 'vitest'
 import { propertiesFor } from '../../../src/engine/checkers/properties/property.ts'
@@ -9,7 +9,7 @@ test('finds nothing in a correct protocol', () => {
   expect(findCounterexample(ping, { seeds: 20 })).toBeNull()
 })
 
-test('finds the property that a mutant breaks, and shows the smallest run', () => {
+test('finds the property that a mutant violates, and shows the smallest run', () => {
   const found = findCounterexample(ping, { mutant: 'takesOldAnswers' })!
   expect(found.property).toBe('fresh-responses')
   expect(found.events[0]).toMatch(/^ping, 3 nodes, .*mutant takesOldAnswers$/)
@@ -40,7 +40,7 @@ describe('a property that is violated in a scenario', () => {
     expect(found).toMatchObject({ property: 'impossible', explanation: 'something happened' })
   })
 
-  test('is not found where the scenario breaks it on purpose', () => {
+  test('is not reported if the scenario violates it on purpose', () => {
     const scenarios = [{ ...scenario!, breaks: ['impossible'] }]
     expect(findCounterexample({ ...ping, properties: [impossible], scenarios }, { seeds: 0 })).toBeNull()
   })

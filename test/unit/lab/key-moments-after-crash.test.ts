@@ -1,4 +1,4 @@
-// Goal: a key moment is not announced once a crash by the reader has made it untrue.
+// Checks that a key moment is not announced once a user-injected crash has made it untrue.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'

@@ -1,4 +1,4 @@
-// Goal: a scenario is told in key moments that happen in its run. Method: all labs, with two seeds in an endurance run.
+// Checks that every scenario's key moments occur in its run. Endurance runs use two seeds.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
@@ -28,11 +28,11 @@ describe.each(stories)('%s: %s', (_, scenario, { lab, keyMoments }) => {
     expect(moments.findAll().map(({ moment }) => moment.name)).toEqual(keyMoments.map(({ name }) => name))
   })
 
-  test('has one moment at which the lab opens', () => {
+  test('has exactly one opening moment', () => {
     expect(keyMoments.filter(({ isOpening }) => isOpening)).toHaveLength(1)
   })
 
-  test.each(languages)('has captions with the same names in braces in %s', async language => {
+  test.each(languages)('has matching caption placeholders in %s', async language => {
     const texts = (await loadLabTexts(lab, language)).keyMoments
     for (const { name, caption: english } of keyMoments) {
       const { caption } = texts[name]!
@@ -43,14 +43,14 @@ describe.each(stories)('%s: %s', (_, scenario, { lab, keyMoments }) => {
 
 const namesIn = (caption: string): readonly string[] => [...new Set(caption.match(/\{[^{}]+\}/g))].toSorted()
 
-test('every scenario is told in key moments, unless its clients act at random', () => {
+test('every scenario has key moments unless its clients act randomly', () => {
   const untold = labFolders.flatMap(({ lab }) =>
     lab.scenarios.filter(({ keyMoments, workload }) => !keyMoments && !workload),
   )
   expect(untold.map(({ name }) => name)).toEqual([])
 })
 
-test('moments that never happen are searched for a minute, even if a link says that the run lasts for years', () => {
+test('the search for a missing moment covers one minute, even if a link requests a run of years', () => {
   const crashed = ['n2', 'n3', 'n4'].map(name => ({ type: 'crash', node: peerId(name), disk: 'synced' }) as const)
   const faults = crashed.map(fault => ({ atMs: 0, fault }))
   const run = new SimulatedRun({ lab: raft, seed: 2, scenario: 'split-vote', durationMs: 1e12, faults })
@@ -65,7 +65,7 @@ test('key moments have unique names in their lab', () => {
   }
 })
 
-test('a moment is the first match after the previous one, or the count-th', () => {
+test('a moment is the first match after the previous moment, or the nth if it has a count', () => {
   const moment = (name: string, more: Pick<KeyMoment, 'when' | 'count'>): KeyMoment => ({
     name,
     title: name,
@@ -92,7 +92,7 @@ test('a moment is the first match after the previous one, or the count-th', () =
   expect(suspected!.position).toBe(suspicions[1]!.index + 1)
 })
 
-test('after an action of the reader a moment counts only if the same happens for the same time', () => {
+test('after a user action, a moment counts only if it matches the original run', () => {
   const session = new LabSession(new SimulatedRun({ lab: lostWrites, seed: 1, scenario: 'last-writer-wins' }))
   const planned = keyMomentsOf(session.run).findAll()
   session.goTo(planned[1]!.position)
@@ -115,7 +115,7 @@ test.each<[string, readonly Fault[]]>([
     ],
   ],
   ['lets the network lose all messages', [{ type: 'loss', ...everywhere, perMille: 1_000 }]],
-])('what happens once the network is back is not told while the reader %s', (_, faults) => {
+])('post-recovery moments are skipped while the user %s', (_, faults) => {
   const session = new LabSession(new SimulatedRun({ lab: lostWrites, seed: 1, scenario: 'last-writer-wins' }))
   keyMomentsOf(session.run).findAll()
   session.goToKeyMoment('two-carts')
@@ -124,7 +124,7 @@ test.each<[string, readonly Fault[]]>([
   expect(keyMomentsOf(session.run).missing.map(({ name }) => name)).toEqual(['eggs-lost', 'what-is-left'])
 })
 
-test('what is lost after a late repair by the reader is told as lost', () => {
+test('data lost after a late manual repair is reported as lost', () => {
   const session = new LabSession(new SimulatedRun({ lab: lostWrites, seed: 1, scenario: 'last-writer-wins' }))
   keyMomentsOf(session.run).findAll()
   session.goToKeyMoment('two-carts')
@@ -142,7 +142,7 @@ test('what is lost after a late repair by the reader is told as lost', () => {
 test.each<[string, string, Fault, boolean]>([
   ['cuts off the leader', 'saved-by-one', { type: 'cut', from: n1, to: null }, true],
   ['restarts the leader in time', 'only-copy-gone', { type: 'restart', node: n1 }, false],
-])('after the reader %s, a loss is told only if its property is violated', (_, moment, fault, isTold) => {
+])('after the user %s, a loss is reported only if its property is violated', (_, moment, fault, isTold) => {
   const session = new LabSession(new SimulatedRun({ lab: leaderFollower, seed: 1, scenario: 'saved-at-once' }))
   keyMomentsOf(session.run).findAll()
   session.goToKeyMoment(moment)
@@ -151,7 +151,7 @@ test.each<[string, string, Fault, boolean]>([
   expect(keyMomentsOf(session.run).missing.map(({ name }) => name)).toEqual(isTold ? [] : ['essay-lost'])
 })
 
-test('options that make a run very busy end the search for its key moments', () => {
+test('the search for key moments gives up on a very busy run', () => {
   const options = { electionTimeoutMs: [1, 2] }
   const run = new SimulatedRun({ lab: withoutRules(raft), seed: 1, scenario: 'calm', nodeCount: 20, options })
   keyMomentsOf(run).findAll()

@@ -146,7 +146,7 @@ describe('a violation is unknown', () => {
   it.each([
     ['before', 'violated'],
     ['after', 'unknown'],
-  ])('only after steps are merged late: %s them it is %s', async (when, verdict) => {
+  ])('only after a late merge: a violation %s the merge is reported as %s', async (when, verdict) => {
     const [{ cluster }, bob] = await openBoth()
     const run = follow(cluster)
     await vi.advanceTimersByTimeAsync(1000)

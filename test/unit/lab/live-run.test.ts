@@ -1,4 +1,4 @@
-// Goal: a live run records and judges its cluster, and can be re-simulated afterwards.
+// Checks that a live run records and judges its cluster, and can be re-simulated afterwards.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
@@ -16,7 +16,7 @@ import { simulatedCluster } from './simulated-cluster.ts'
 const live = () => simulatedCluster({ lab: raft, seed: 1, scenario: 'calm', nodeCount: 3 })
 
 describe('a live run', () => {
-  test('has the events before and after it was opened, and follows the cluster while playing', () => {
+  test('includes events from before and after it was opened, and follows the cluster while playing', () => {
     const { simulator, options } = live()
     simulator.runTo(500)
     const session = new LabSession(new LiveRun(options))
@@ -47,7 +47,7 @@ describe('a live run', () => {
     expect(session.branches.length).toBe(1)
   })
 
-  test('a request gets its outcome, and the views are told, even if no event comes with it', async () => {
+  test('reports a request’s outcome and notifies views even without a new event', async () => {
     const { simulator, options } = live()
     const seen: unknown[] = []
     const run: LiveRun = new LiveRun({ ...options, onRequestResult: () => seen.push(run.actions[1]!.result?.outcome) })
@@ -57,7 +57,7 @@ describe('a live run', () => {
     await expect.poll(() => seen).toEqual([{ type: 'refused', reason: 'the node is down' }])
   })
 
-  test('a fault that the reader may not inject is neither performed nor told as an action', () => {
+  test('neither applies nor lists a fault that the user may not inject', () => {
     const { simulator, options } = live()
     options.cluster.mayInject = (fault: Fault) => !('node' in fault)
     simulator.runTo(500)
@@ -68,7 +68,7 @@ describe('a live run', () => {
     expect(run.actions).toEqual([])
   })
 
-  test('faults of others are moments, also for a page that comes later, and those of the reader are moments once', () => {
+  test('lists each local or remote fault as one moment, including faults from before the page joined', () => {
     const { simulator, options } = live()
     simulator.runTo(500)
     simulator.injectFault({ type: 'pause', node: peerId('n1') })
@@ -79,7 +79,7 @@ describe('a live run', () => {
     expect(moments).toEqual(['pause', 'action', 'resume'])
   })
 
-  test('the cuts that isolate a node are one moment, although the cluster records them later', () => {
+  test('groups the cuts that isolate a node into one moment, even if they are recorded later', () => {
     const { simulator, options } = live()
     options.cluster.injectFault = (fault: Fault) =>
       simulator.callAt(simulator.nowMs + 1, () => simulator.injectFault(fault))

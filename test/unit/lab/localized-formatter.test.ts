@@ -1,5 +1,4 @@
-// Goal: views show no identifier of the code. Method: collects the names in what each lab sends, keeps and offers during its
-// scenarios, and looks them up in its display names.
+// Checks that views show no code identifiers: every name that a lab sends, stores or offers needs a display name.
 
 import { describe, expect, test } from 'vitest'
 import { isRecord } from '../../../src/engine/core/schema.ts'
@@ -70,27 +69,27 @@ describe('a formatter', () => {
     new LocalizedFormatter(displayNames, spanish),
   ]
 
-  test('writes names, numbers and choices in the language of the reader', () => {
+  test('localizes names, numbers and choices', () => {
     const vote = { type: 'vote', isGranted: true, role: 'leader', term: 12_345.5 }
     expect(inEnglish.value(vote)).toBe('vote (granted: yes, role: leader, term: 12,345.5)')
     expect(inSpanish.value(vote)).toBe('voto (concedido: sí, papel: líder, term: 12.345,5)')
   })
 
-  test('leaves what belongs to the run as it is', () => {
+  test('leaves the run’s own data untranslated', () => {
     const values = new Map([['vote', 'leader']])
     expect(inSpanish.value(values)).toBe('{vote: leader}')
     expect(inSpanish.value('<img src=x>')).toBe('“<img src=x>”')
   })
 
-  test('takes no phrase with a placeholder for a name', () =>
+  test('does not use a phrase with a placeholder as a name', () =>
     expect(new LocalizedFormatter({ bike: 'bike {bike}' }, english).value({ bike: 1 })).toBe('(bike: 1)'))
 
-  test('leaves out a field that says nothing while it is zero', () => {
+  test('omits a field that is meaningless when zero', () => {
     const { value } = new LocalizedFormatter({ 'epoch.0': '' }, english)
     expect(value({ round: 0, epoch: 0 })).toBe('(round: 0)')
     expect(value({ round: 0, epoch: 1 })).toBe('(round: 0, epoch: 1)')
   })
 
-  test('writes the words of an identifier without a display name', () =>
+  test('splits an identifier into words if it has no display name', () =>
     expect(inEnglish.name('lastLogIndex')).toBe('last log index'))
 })

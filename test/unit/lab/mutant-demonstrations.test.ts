@@ -1,5 +1,5 @@
-// Goal: a reader who chooses a mutant sees the first property that it breaks. Method: the run with which <swarm-lab> opens. After a change
-// of the simulator or of the fault schedules, a failure names another seed.
+// Checks that <swarm-lab> opens each mutant at its first violation. If a change to the simulator or the fault schedules
+// breaks a demonstration, the failure suggests another seed.
 
 // @module-tag ci
 
@@ -17,7 +17,7 @@ const seedsMax = 40
 
 describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s', (_, lab) => {
   test.each(lab.mutants.map(({ name, breaks }) => [name, breaks] as const))(
-    '%s opens at the first property that breaks, which holds without the bug, and says why in a translatable message; %s breaks in that run',
+    '%s opens at the first violation that it causes, with a translatable explanation, and violates %s',
     async (name, breaks) => {
       const experiment = experimentFromAttributes(lab, { mutant: name })
       const session = new LabSession(new SimulatedRun(experiment))

@@ -1,4 +1,4 @@
-// Goal: the verdicts at each position are those known there. Method: small properties over a hand-made run.
+// Checks that the verdicts at each position reflect only the events up to that position.
 
 import { expect, test } from 'vitest'
 import { propertiesFor } from '../../../src/engine/checkers/properties/property.ts'
@@ -63,7 +63,7 @@ test('a verdict is known from the event that decided it', () => {
   expect(wordsAt(propertyVerdicts, 4)).toEqual(['violated', 'holds', 'unknown'])
 })
 
-test('liveness properties are decided at the end only, and again at a later end', () => {
+test('liveness is decided only at the end, and again if the run is extended', () => {
   const propertyVerdicts = propertyVerdictsAfter(4, { isOver: true })
   expect(propertyVerdicts.reportsAt(4)[2]!.verdict).toEqual({
     type: 'violated',
@@ -75,13 +75,13 @@ test('liveness properties are decided at the end only, and again at a later end'
   expect(wordsAt(propertyVerdicts, 4)).toEqual(['violated', 'holds', 'unknown'])
 })
 
-test('a live run cannot break a liveness property: its computers may be slow', () => {
+test('a live run never violates liveness, because its machines may just be slow', () => {
   const propertyVerdicts = propertyVerdictsAfter(4, { isOver: true, isSimulated: false })
   expect(propertyVerdicts.reportsAt(4)[2]!.verdict).toEqual({ type: 'unknown', reason: 'heard 4' })
   expect(wordsAt(propertyVerdicts, 4)).toEqual(['violated', 'holds', 'unknown'])
 })
 
-test('a whole run can be checked in slices, and until the last one the run has no final verdicts', () => {
+test('a run checked in slices has final verdicts only after the last slice', () => {
   const checkedAtEnd = safety({
     id: 'first',
     description: 'a',

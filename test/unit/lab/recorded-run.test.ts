@@ -1,6 +1,5 @@
-// Goal: a run from a trace file has the history and the verdicts of the original; an invalid file is refused with line
-// and field.
-// liveness properties are excluded: they depend on the end time, and a trace ends with its last event.
+// Checks that a run loaded from a trace file has the original's history and verdicts, and that errors name the line and
+// field. Liveness is excluded because it depends on the end time, and a trace ends at its last event.
 
 import { describe, expect, test } from 'vitest'
 import type { TraceEvent } from '../../../src/engine/trace/event.ts'
@@ -34,7 +33,7 @@ const labNamed = async (name: string) => labFolders.find(({ lab }) => lab.name =
 
 describe.each(sampleLabFolders)('$folder', ({ lab }) => {
   test.each([false, true])(
-    'every node and message is at every position as in the simulation, with random faults: %s',
+    'nodes and messages match the simulation at every position (random faults: %s)',
     isStormy => {
       const unjudged = withoutRules(lab)
       const experiment: Experiment = {
@@ -57,7 +56,7 @@ describe.each(sampleLabFolders)('$folder', ({ lab }) => {
     },
   )
 
-  test('a recorded run has the verdicts of the original run, also with a mutant', async () => {
+  test('a recorded run has the verdicts of the original run, even with a mutant', async () => {
     for (const mutant of [undefined, lab.mutants[0]!.name]) {
       const { report, text } = recorded(lab, mutant === undefined ? {} : { mutant })
       const { propertyVerdicts, history } = await parseRecordedRun(text, labNamed)
@@ -68,7 +67,7 @@ describe.each(sampleLabFolders)('$folder', ({ lab }) => {
 })
 
 describe('a recorded run', () => {
-  test('can be inspected at any position and not be continued', async () => {
+  test('can be inspected at any position but not continued', async () => {
     const { text, events } = recorded(ping)
     const session = new LabSession(await parseRecordedRun(text, labNamed))
     expect([session.position, session.history.length]).toEqual([0, events.length])
@@ -80,7 +79,7 @@ describe('a recorded run', () => {
   })
 })
 
-test('an answer that no client asked for leaves linearizability undecided', async () => {
+test('an unsolicited response leaves linearizability undecided', async () => {
   const { text } = recorded(raft)
   const forged = text.replace(/("type":"completed","client":)"[^"]+"/, '$1"nobody"')
   expect(forged).not.toBe(text)
@@ -90,7 +89,7 @@ test('an answer that no client asked for leaves linearizability undecided', asyn
   )
 })
 
-describe('an invalid file is refused with line and field', () => {
+describe('reports the line and field of an invalid file', () => {
   const { text } = recorded(ping)
   const lines = text.split('\n')
   const changed = (line: number, change: (source: string) => string) =>
@@ -105,16 +104,16 @@ describe('an invalid file is refused with line and field', () => {
     ['another lab', changed(1, source => source.replace('"ping"', '"pang"')), 'line 1: protocol: no such lab: pang'],
     ['no such option', changed(1, source => source.replace('"options":{}', '"options":{"a":1}')), 'line 1: options.a'],
     ['no such mutant', changed(1, source => source.replace('"mutant":null', '"mutant":"x"')), 'line 1: mutant'],
-    ['a torn line', changed(5, source => source.slice(0, 20)), 'line 5: line: expected JSON'],
+    ['a truncated line', changed(5, source => source.slice(0, 20)), 'line 5: line: expected JSON'],
     ['a step left out', lines.filter((_, index) => index !== 4).join('\n'), 'line 5: index'],
-    ['a strange kind', changed(3, source => source.replace('"type":"step"', '"type":"leap"')), 'line 3: type'],
+    ['an unknown kind', changed(3, source => source.replace('"type":"step"', '"type":"leap"')), 'line 3: type'],
     [
       'a step of a node that has not started',
       changed(pong, source => source.replace(/"node":"n\d"/, '"node":"n99"')),
       `line ${pong}: event`,
     ],
     [
-      'a node that says what it would not',
+      'a step that diverges from the protocol',
       changed(2, source => source.replace(/"delayMs":\d+/, '"delayMs":77')),
       'line 2: effects: expected',
     ],

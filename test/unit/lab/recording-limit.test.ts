@@ -1,4 +1,4 @@
-// Goal: recording stops at its limit and reports that. Method: a full mesh of 1,000 nodes.
+// Checks that recording stops at its limit and reports that. The tests use a full mesh of 1,000 nodes.
 
 import { expect, test } from 'vitest'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
@@ -28,7 +28,7 @@ test('a run of 1,000 nodes is recorded up to the limit, and playing stops there'
   expect(session.goTo(10)).toBe(true)
 })
 
-test('a run of usual size stays below the limit', () => {
+test('a typical run stays below the limit', () => {
   const run = new SimulatedRun({ lab: ping, seed: 1 })
   run.advanceTo(run.endMs)
   expect([run.isFull, run.nowMs]).toEqual([false, run.endMs])

@@ -1,5 +1,4 @@
-// Goal: a run can continue beyond the end of its scenario. Method: a property that counts how often it is checked at the end, and
-// a network that the reader repairs there.
+// Checks that a run can continue past the end of its scenario, and when it performs its final property checks.
 
 import { expect, test } from 'vitest'
 import { propertiesFor } from '../../../src/engine/checkers/properties/property.ts'
@@ -9,7 +8,7 @@ import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
 import lostWrites from '../../../src/protocols/lost-writes/lab.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
 
-test('beyond its end, a run checks its properties as ended only where somebody reads their verdicts', () => {
+test('an extended run performs final checks only when its verdicts are read', () => {
   let checks = 0
   const check = () => ++checks > 0 || 'never'
   const property = propertiesFor<any, any>().liveness({ id: 'first', description: 'a', check })
@@ -22,7 +21,7 @@ test('beyond its end, a run checks its properties as ended only where somebody r
   expect([verdict(), checks]).toEqual(['holds', 2])
 })
 
-test('after a repair at its end, a run goes on until the replicas have had the time to converge', () => {
+test('a repair at the end extends the run so that replicas can converge', () => {
   const run = new SimulatedRun({ lab: lostWrites, seed: 1, scenario: 'observed-remove-set' })
   run.advanceTo(3_000)
   run.perform({
@@ -41,7 +40,7 @@ test('after a repair at its end, a run goes on until the replicas have had the t
   expect(run.propertyVerdicts.isFinalAt(run.history.length)).toBe(true)
 })
 
-test('with random faults, a run ends only after the time to recover from them', () => {
+test('a run with random faults includes recovery time', () => {
   const faultSchedule = { ...worstFaultScheduleOf(ping), untilMs: 60_000 }
   expect(new SimulatedRun({ lab: ping, seed: 1, faultSchedule }).endMs).toBe(60_000 + recoveryTimeMs)
 })

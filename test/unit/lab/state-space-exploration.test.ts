@@ -1,4 +1,4 @@
-// Goal: the exploration of a lab checks its properties and finds its mutants without a seed. Method: ping.
+// Checks that the exploration of a lab checks its properties and finds its mutants without a seed. The tests use ping.
 
 import { expect, test } from 'vitest'
 import { NotInLab } from '../../../src/lab/define-lab.ts'
@@ -9,12 +9,12 @@ import raftLab from '../../../src/protocols/raft/lab.ts'
 test.each([
   ['takesOldAnswers', 'fresh-responses', 6, {}],
   ['forgetsItsRound', 'unique-rounds', 7, { crashes: 1 }],
-])('%s breaks %s within %i events', (mutant, property, events, bounds) => {
+])('%s violates %s within %i events', (mutant, property, events, bounds) => {
   const { verdict } = exploreLab(lab, { nodeCount: 3, depth: 8, mutant, ...bounds })
   expect(verdict).toMatchObject({ type: 'violated', property, trace: { length: events } })
 })
 
-test('ping without a mutant breaks no property within the bounds', () => {
+test('ping without a mutant violates no property within the bounds', () => {
   const { verdict, depth } = exploreLab(lab, { nodeCount: 2, depth: 5, crashes: 1, drops: 1, duplicates: 1 })
   expect([verdict, depth]).toEqual([{ type: 'unknown', reason: 'depth' }, 5])
 })

@@ -1,4 +1,5 @@
-// Goal: a scenario injects a fault after a step that it describes. Method: ping, in which every node answers every other.
+// Checks that a scenario injects a fault after a step that it describes. The tests use ping, in which every node
+// answers every other.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
@@ -40,7 +41,7 @@ describe('a triggered fault', () => {
     ])
   })
 
-  test('may follow the event of any node, and after a while', () => {
+  test('can be triggered by any node’s event, with a delay', () => {
     const when = { emits: 'trusted' }
     const { events, faults } = run([
       { when, fault: node => ({ type: 'pause', node }) },
@@ -60,7 +61,7 @@ describe('a triggered fault', () => {
     expect(events.filter(event => event.type === 'synced' && event.node === n1)).toEqual([])
   })
 
-  test('is repeated by the seed, in the lab too, and is not listed among the random faults', () => {
+  test('is reproduced by the seed, including in the lab, and is not listed as a random fault', () => {
     const { experiment, events, report } = run([afterSecondPong])
     expect(runExperiment(experiment)).toEqual(report)
     expect(report.faults).toEqual([])

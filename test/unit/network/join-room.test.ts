@@ -49,7 +49,7 @@ describe('joinRoom', () => {
     )
     await expect(joinRoom({ invitation })).rejects.toThrow('room: expected 1 to 256 characters')
   })
-  it('uses two STUN servers with `meet` and none without, no TURN server, and only the given ones if there are any', async () => {
+  it('defaults to two STUN servers only with `meet`, never to TURN, and lets custom servers replace them', async () => {
     const urls: string[][] = []
     class RefusedConnection {
       constructor({ iceServers = [] }: RTCConfiguration) {
@@ -68,7 +68,7 @@ describe('joinRoom', () => {
       ['turn:school.example'],
     ])
   })
-  it('reports the address of its relay without the user name of the link that was followed', async () => {
+  it("reports its relay's address without the username from the page URL", async () => {
     vi.stubGlobal('document', Object.assign(new EventTarget(), { baseURI: 'http://eve@127.0.0.1:1/course/' }))
     onTestFinished(() => void vi.unstubAllGlobals())
     const room = await join({
@@ -80,7 +80,7 @@ describe('joinRoom', () => {
     const url = await new Promise(resolve => room.on('relay-change', ({ url }) => resolve(url)))
     expect(url).toBe('http://127.0.0.1:1/course/relay')
   })
-  it('keeps the id of a page that joins again while a handler of its last room still runs', async () => {
+  it("keeps a page's ID if it rejoins while a handler from its previous room is running", async () => {
     const options = { room: 'again', storage: memorySeedStore() }
     const first = await join(options)
     const { promise, resolve } = withResolvers<void>()
@@ -140,7 +140,7 @@ describe('joinRoom', () => {
     expect(await ann.channel('large').request(bob.self, 1, { progress })).toHaveLength(100_000)
     expect(errors).toContainEqual(expect.any(SyntaxError))
   })
-  it('keeps out peers without the password, or with another', async () => {
+  it('keeps out peers with a missing or wrong password', async () => {
     const room = crypto.randomUUID()
     const [ann, bob, ...strangers] = await Promise.all([
       join({ room, password: 'correct horse' }),

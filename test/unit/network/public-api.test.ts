@@ -1,4 +1,4 @@
-// What a page of one's own can do with the imports of the package alone.
+// Tests what an application can do with only the package's public exports.
 
 import { afterEach, expect, it } from 'vitest'
 import * as tabswarm from '../../../src/index.ts'
@@ -6,7 +6,7 @@ import { joinPair, leaveRooms } from './room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
 
-it('defines a channel by schemas, and recognizes why a question or a message failed', async () => {
+it('defines a channel with schemas, and can tell why a request or message failed', async () => {
   const [room, other] = await joinPair()
   const { record, float, int, RequestError, MalformedError } = tabswarm
   const rounding = { request: record({ value: float }), response: int }

@@ -1,5 +1,5 @@
-// Fake timers for thousands of pending ones, in ticks of 10 ms. Those of Vitest search all timers for each that fires, which takes
-// more than half of the time of a room of thirty.
+// These fake timers handle thousands of pending timers, in ticks of 10 ms. Vitest's own scan every timer whenever one
+// fires, which takes more than half the time of simulating a room of thirty.
 
 import { setImmediate } from 'node:timers/promises'
 import { vi } from 'vitest'

@@ -1,6 +1,7 @@
-// Goal: nobody changes by accident how peers encode their messages. A variant is sent as its position in the schema, so pages of
-// two versions would misread each other. Method: a digest of the bytes of random values. Append new variants, and give any other
-// change a new version of the libp2p protocol; then run `npx vitest run --project 'node*' test/unit/network/wire-format --update`.
+// Catches accidental wire format changes by hashing the encodings of random values. A variant is sent as its position
+// in the schema, so after a change, pages of two versions would misread each other. Append new variants, and give any
+// other change a new version of the libp2p protocol; then run
+// `npx vitest run --project 'node*' test/unit/network/wire-format --update`.
 
 import { expect, test } from 'vitest'
 import type { Schema } from '../../../src/engine/core/schema.ts'

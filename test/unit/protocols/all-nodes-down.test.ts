@@ -1,4 +1,5 @@
-// Goal: properties give a verdict on a run that ends with all nodes down. Method: the base scenario, with a crash of each node.
+// Checks that properties give a verdict on a run that ends with all nodes down. The tests use the base scenario, with a
+// crash of each node.
 
 import { expect, test } from 'vitest'
 import { memberIds } from '../../../src/engine/core/ids.ts'

@@ -1,11 +1,11 @@
-// Goal: random faults make only those nodes lie that properties do not judge. Method: reads what the traitors of each protocol may do.
+// Checks each protocol's Byzantine actions, so that random faults corrupt only nodes that the properties exempt.
 
 import { expect, test } from 'vitest'
 import hotstuff from '../../../src/protocols/hotstuff/lab.ts'
 import pbft from '../../../src/protocols/pbft/lab.ts'
 
 test.each([pbft, hotstuff])(
-  '$name: a traitor stays one, and does not repeat requests of the client on its node',
+  '$name: a Byzantine node stays Byzantine and never replays its own client’s requests',
   lab => {
     const { byzantineActions = [] } = lab.faultSchedule!
     expect(byzantineActions).not.toEqual([])

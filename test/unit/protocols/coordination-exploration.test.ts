@@ -1,5 +1,5 @@
-// Goal: no order of events breaks a property in the smallest clusters of the coordination protocols. Method: the exploration
-// with the bounds of each lab, which must be wide enough to find a mutant.
+// Explores every event order in the smallest clusters of the coordination protocols. Each lab's bounds must reveal no
+// violation, yet be wide enough to find a mutant.
 
 // @module-tag ci
 
@@ -35,7 +35,7 @@ describe.each<[string, Lab, ExplorationOptions, object, string]>([
   ['lease with fencing', leaseLock, { nodeCount: 4, options: lateWrite }, complete, 'acceptsOldNumbers'],
   ['ZAB', zab, { nodeCount: 3 }, upToDepth, 'halfIsEnough'],
 ])('%s', (_, lab, setting, verdict, mutant) => {
-  test('breaks no property', () => {
+  test('violates no property', () => {
     expect(exploreLab(lab, setting).verdict).toEqual(verdict)
   })
 

@@ -1,6 +1,6 @@
-// Goal: nobody changes by accident how messages and disks are encoded: the bytes have no names, so older ones would parse as other
-// values. Method: a digest of random values and their bytes. After a change on purpose, see the property in src/engine/core/README.md, and run
-// `npx vitest run --project node test/unit/protocols/encodings --update`.
+// Guards against accidental changes to message and disk encodings by snapshotting a digest of random values and their
+// bytes. Encodings have no field names, so old bytes could decode as different values. After an intentional change, see
+// src/engine/core/README.md, and run `npx vitest run --project node test/unit/protocols/encodings --update`.
 
 import { expect, test } from 'vitest'
 import { encode, schemasOf } from '../../../src/engine/core/codec.ts'

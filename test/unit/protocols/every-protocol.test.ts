@@ -1,4 +1,5 @@
-// Goal: no protocol escapes its acceptance suite. Method: each folder's test file is compared with what `npm run new` writes.
+// Checks that every protocol runs the acceptance suite, by comparing its test file with the one that `npm run new`
+// writes.
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

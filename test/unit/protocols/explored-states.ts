@@ -1,4 +1,5 @@
-// Some states of a lab's state space with their successors, for tests of what the lab lets an exploration assume.
+// Samples states and their successors from a lab's state space, to test the assumptions that the lab declares for
+// exploration.
 
 import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { initialTransitions } from '../../../src/engine/simulator/exploration/breadth-first-search.ts'

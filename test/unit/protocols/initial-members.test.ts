@@ -1,4 +1,4 @@
-// Goal: a node that joins later does not count itself among those that decide.
+// Checks that a node that joins later does not count itself as a voting replica.
 
 import { expect, test } from 'vitest'
 import { memberIds, peerId } from '../../../src/engine/core/ids.ts'
@@ -7,7 +7,7 @@ import { Simulator } from '../../../src/engine/simulator/simulator.ts'
 import hotstuff from '../../../src/protocols/hotstuff/lab.ts'
 import pbft from '../../../src/protocols/pbft/lab.ts'
 
-test.each([pbft, hotstuff])('the replicas of $name are the nodes with which the cluster starts', lab => {
+test.each([pbft, hotstuff])('$name uses the cluster’s initial members as its replicas', lab => {
   const protocol: AnyProtocol = lab.protocol({})
   const simulator = new Simulator({ protocol, members: 4, seed: 1 })
   simulator.runTo(100)

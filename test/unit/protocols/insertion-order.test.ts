@@ -1,5 +1,5 @@
-// Goal: in labs that declare it, steps and properties do not depend on the order of maps, sets and fields.
-// Method: reverse them all in the states of random walks, take all steps, and compare the successors.
+// Verifies labs that declare independence from insertion order. It reverses every map, set and record in the states of
+// random walks, and compares the successors.
 
 import { expect, test } from 'vitest'
 import { memberIds } from '../../../src/engine/core/ids.ts'

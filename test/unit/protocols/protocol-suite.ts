@@ -49,7 +49,7 @@ export function describeContract(folder: string): void {
     const sweep = once(() => sweepSeeds(lab))
     const robustnessSeeds = seedsFor(lab).slice(0, repetitions(seedCountOf(lab)))
 
-    test('[1] has the required files, and the name of its folder', () => {
+    test('[1] has the required files and is named after its folder', () => {
       expect(readdirSync(sourceFolder)).toEqual(expect.arrayContaining([...requiredProtocolFiles]))
       expect([lab.name, protocol.name]).toEqual([folder, folder])
     })
@@ -59,7 +59,7 @@ export function describeContract(folder: string): void {
       await expect(withGeneratedSections(readFileSync(path, 'utf8'), lab)).toMatchFileSnapshot(path)
     })
 
-    test('[2] has the same digest for the same seed, with strict or fast steps, and another for another seed', () => {
+    test('[2] has a digest that depends on the seed but not on strict mode', () => {
       // Without properties: the digest is that of the events.
       for (const experiment of experimentsWithAndWithoutFaults({ ...lab, properties: [] })) {
         const strict = sweep().digests.get(experimentName(experiment))
@@ -108,19 +108,19 @@ export function describeContract(folder: string): void {
       }
     })
 
-    test('[6] is never stopped by a random message of the right schema', () => {
+    test('[6] never throws on a random well-formed message', () => {
       for (const seed of robustnessSeeds) expect(fuzzNodes({ lab, seed })).toBeGreaterThan(0)
     })
 
     if (faultSchedule.weights.duplicate !== undefined) {
-      test('[6] breaks no safety property when messages are duplicated and delayed', () => {
+      test('[6] violates no safety property when messages are duplicated and delayed', () => {
         expect(violatedAlways(robustnessSeeds.map(seed => ({ lab, seed, faults: echoes })))).toEqual([])
       })
     }
 
     const { byzantineNodesMax = 0 } = faultSchedule
     if (byzantineNodesMax > 0) {
-      test('[6] breaks no safety property with as many fuzzing peers as it tolerates', () => {
+      test('[6] violates no safety property with as many fuzzing peers as it tolerates', () => {
         const experiments = robustnessSeeds.map(seed => {
           const fuzzingPeers = namesOf(lab, seed).slice(-byzantineNodesMax)
           return { lab: withFuzzingPeers(lab, fuzzingPeers, seed), seed, faults: fuzzingPeers.map(byzantine) }
@@ -137,7 +137,7 @@ export function describeContract(folder: string): void {
       })
     }
 
-    test('[8] bounds the effects of a step, the size of messages, open request IDs, and its state over a long run', () => {
+    test('[8] bounds effects per step, message size, pending requests and state over a long run', () => {
       const { nodeCount, workload } = baseScenarioOf(lab)
       const measured = measureGrowth(lab)
       expect(measured.messageBytes).toBeLessThanOrEqual(messageBytesMax)

@@ -1,4 +1,4 @@
-// Goal: a live lab has a diagram, whichever nodes are removed. Method: they leave one after the other, from either end.
+// Checks that a live lab can draw its diagram as nodes leave one by one, from either end of the member list.
 
 import { expect, it } from 'vitest'
 import { loadLazyParts, renderDiagram } from '../../../src/diagrams/render-diagram.ts'

@@ -1,4 +1,4 @@
-// A node alone with the record of its own inputs: does it do again what it did among the others?
+// Replays a node's recorded inputs in isolation, to check that it behaves as it did in the cluster.
 
 import { MemberList } from '../../../src/engine/core/cluster-members.ts'
 import type { PeerId } from '../../../src/engine/core/ids.ts'

@@ -1,4 +1,4 @@
-// How large things get in a long run: what must have a bound is measured here.
+// Measures the resources that must stay bounded in a long run.
 
 import { encode, schemasOf } from '../../../src/engine/core/codec.ts'
 import type { Lab } from '../../../src/lab/define-lab.ts'

@@ -1,4 +1,4 @@
-// Goal: the suite over all protocols can fail. Method: its instruments are shown a ping that breaks each promise.
+// Checks that the acceptance suite can fail, by running its checks on deliberately faulty versions of ping.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
@@ -14,8 +14,8 @@ import { firstReplayDivergence } from './replay-determinism.ts'
 import { measureGrowth } from './resource-usage.ts'
 import { schemaNamesOf, sweepSeeds } from './run-many-seeds.ts'
 
-describe('the suite over all protocols', () => {
-  test('names the seed and the property of what breaks, and still hears every word', () => {
+describe('the protocol acceptance suite', () => {
+  test('reports a violation’s seed and property, and still records schema coverage', () => {
     const { failures, words } = sweepSeeds(mutated('takesOldAnswers'))
     expect(failures.join('\n')).toMatch(
       /slow-answers, seed 1: \[fresh-responses\] A node starts trusting a peer only .* Violation: n\d accepted a pong/,
@@ -23,19 +23,19 @@ describe('the suite over all protocols', () => {
     expect(schemaNamesOf(ping.protocol({}).schema).filter(word => !words.has(word))).toEqual([])
   })
 
-  test('names the seed of a run that stops', () => {
+  test('reports the seed of a run that throws', () => {
     const { failures } = sweepSeeds(pingWith({ onTimer: { round: fails, timeout: fails } }))
     expect(failures[0]).toMatch(/^calm, seed 1: Error: a bug/)
   })
 
-  test('misses the words that nobody says', () => {
+  test('detects events that never occur', () => {
     // Without nodes that leave, which are suspected at once.
     const { words, reached } = sweepSeeds({ ...mutated('neverSuspects'), faultSchedule: defaultFaultSchedule })
     expect(words.has('event suspected')).toBe(false)
     expect(reached.has('false-positive')).toBe(false)
   })
 
-  test('does not take an honest protocol for a mutant', () => {
+  test('does not mistake a correct protocol for a mutant', () => {
     const rightful = {
       name: 'rightful',
       description: 'Nothing is wrong with it.',
@@ -45,7 +45,7 @@ describe('the suite over all protocols', () => {
     expect(findKillingSeed({ ...ping, mutants: [rightful] }, 'rightful', 5)).toBeNull()
   })
 
-  test('does not let a mutant break a property that it says it keeps', () => {
+  test('rejects a mutant that violates a property it claims to preserve', () => {
     const { decisions = {} } = ping.mutants.find(({ name }) => name === 'takesOldAnswers')!
     const withMutant = (mayBreak: readonly string[]): Lab => ({
       ...ping,
@@ -61,14 +61,14 @@ describe('the suite over all protocols', () => {
     )
   })
 
-  test('notices a node that leans on something outside of it', () => {
+  test('detects a node that depends on external state', () => {
     let starts = 0
     const forgetful = pingWith({ start: (ctx, durable) => honest.start(ctx, durable ?? { sequenceNumber: starts++ }) })
     expect(firstReplayDivergence({ lab: ping, seed: 1 })).toBeNull()
     expect(firstReplayDivergence({ lab: forgetful, seed: 1 })).toMatch(/^n1 at 0: another state/)
   })
 
-  test('detects a node that throws at a random message', () => {
+  test('detects a node that throws on a random message', () => {
     expect(() => fuzzNodes({ lab: pingWith({ onMessage: { ping: fails, pong: fails } }), seed: 1 })).toThrow('a bug')
   })
 
@@ -90,7 +90,7 @@ describe('the suite over all protocols', () => {
     expect(fat.effects).toBeGreaterThan(200)
   })
 
-  test('randomizes the messages of the fuzzing peers, and of nobody else', () => {
+  test('randomizes only the fuzzing peers’ messages', () => {
     const received = new Set<string>()
     for (let seed = 1; seed <= 10; seed++)
       runExperiment({

@@ -1,5 +1,5 @@
-// Goal: in labs that declare it, nodes are interchangeable: steps and properties commute with renaming the nodes.
-// Method: rename the nodes in each state of a small search, take all steps, and compare with the renamed successors.
+// Verifies labs that declare their nodes interchangeable. It renames the nodes in each state of a small search, takes
+// every step, and compares the results with the renamed successors.
 
 import { describe, expect, test } from 'vitest'
 import { memberIds } from '../../../src/engine/core/ids.ts'
@@ -40,7 +40,7 @@ describe.each(symmetricLabs)('$folder', { tags: ['ci'] }, ({ lab }) => {
 
   test.each([
     ['swapping two nodes', swap],
-    ['rotating all', rotation],
+    ['rotating all nodes', rotation],
   ])('%s commutes with every step and property', (_, renaming) => {
     const states = firstStates()
     expect(states).toHaveLength(statesMax)
@@ -48,7 +48,7 @@ describe.each(symmetricLabs)('$folder', { tags: ['ci'] }, ({ lab }) => {
       expect(successorFingerprints(renamed(state, renaming), unchanged)).toEqual(successorFingerprints(state, renaming))
   })
 
-  test('two states have the same canonical fingerprint exactly if one is the other with renamed nodes', () => {
+  test('two states share a canonical fingerprint if and only if they are equal up to renaming', () => {
     const symmetry = new NodeSymmetry(members, bounds.unorderedFields)
     const states = firstStates()
     const canonical = new Set(states.map(state => JSON.stringify(symmetry.canonicalFingerprint(state))))

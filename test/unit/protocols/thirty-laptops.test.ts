@@ -1,5 +1,5 @@
-// Goal: the labs that compute on the laptops of a class get the right result with thirty, and each has work. Method: the simulator,
-// with the options for real peers and the requests of a reader. Kademlia finds the names of all thirty.
+// Simulates classroom labs with thirty nodes and the options for real peers, and checks that the result is correct and
+// every node takes part.
 
 import { expect, test } from 'vitest'
 import { memberIds } from '../../../src/engine/core/ids.ts'
@@ -75,7 +75,7 @@ test.each(['equalShares', 'whoIsFree'])('thirty workers all draw tiles of the sa
   ).toEqual(imageOf(largeTiles, 'large'))
 })
 
-test.each(['ring', 'star'])('thirty laptops learn one model that recognises the drawing of each: %s', topology => {
+test.each(['ring', 'star'])('thirty workers train one model that recognizes all their drawings: %s', topology => {
   const simulator = startClass(allReduce, laptopCount, { topology })
   // Each digit is a pair of pixels. Each of the three laptops that draw it adds another pixel.
   const drawings = memberIds(laptopCount).map((node, index) => {
@@ -91,7 +91,7 @@ test.each(['ring', 'star'])('thirty laptops learn one model that recognises the 
   expect(drawings.map(({ pixels }) => classify(weights, pixels))).toEqual(drawings.map(({ digit }) => digit))
 })
 
-test('each of thirty nodes of Kademlia finds all thirty names, also after more than a minute', () => {
+test('each of thirty Kademlia nodes finds all thirty names, even after a minute', () => {
   const simulator = startClass(kademlia, laptopCount)
   const nodes = memberIds(laptopCount)
   let foundCount = 0

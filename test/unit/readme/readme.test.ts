@@ -1,5 +1,4 @@
-// Goal: the READMEs match the code. Method: each snippet is compared with the file that it is taken from, and each link and
-// import must lead to a file.
+// Checks that README snippets match their source files, and that every link and import resolves.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -28,7 +27,7 @@ describe.each(readmes.filter(path => quotesCode.test(path)))('%s', path => {
   const text = readFileSync(join(root, path), 'utf8')
   const folder = join(root, dirname(path))
 
-  test('shows code from the file it named last', () => {
+  test('has snippets that match their source files', () => {
     for (const { code, from } of snippetsOf(text)) {
       expect(from, code).toBeDefined()
       const isShown = squeezed(readFileSync(join(folder, from!), 'utf8')).includes(squeezed(code))
@@ -37,7 +36,7 @@ describe.each(readmes.filter(path => quotesCode.test(path)))('%s', path => {
   })
 })
 
-test('a snippet that differs in one word is noticed', () => {
+test('detects a snippet that differs by one word', () => {
   const [snippet] = snippetsOf('From [a.ts](a.ts):\n\n```ts\nconst a = 1\n```\n')
   expect(snippet).toEqual({ code: 'const a = 1', from: 'a.ts' })
   expect(squeezed('  const a =\n  2')).not.toContain(squeezed(snippet!.code))

@@ -12,7 +12,7 @@ it('an IPv6 address counts as its /48 network, and an IPv4 address as itself', (
   expect(networkOf('192.0.2.7')).toBe('192.0.2.7')
 })
 
-it('a client has the same IPv4 address on a socket for both versions, directly and behind a proxy', () => {
+it('a client keeps its IPv4 address on a dual-stack socket, directly or behind a proxy', () => {
   const request = (remoteAddress: string, forwarded?: string) =>
     ({ socket: { remoteAddress }, headers: { 'x-forwarded-for': forwarded } }) as unknown as IncomingMessage
   expect(clientAddress(request('::ffff:192.0.2.7'), false)).toBe('192.0.2.7')

@@ -59,7 +59,7 @@ it('senders that use up their shares leave room for others', () => {
   expect(queue.bufferedBytes).toBeLessThan(1_000_000)
 })
 
-it('a network with many members gets no more than one with a single member', () => {
+it("a network's share does not grow with its number of members", () => {
   const queue = new FairQueue(1_000_000)
   for (let number = 0; number < 50; number++) flood(queue, sender(`eve ${number}`, 'hostile'))
   expect(queue.add(ann, message(11, 100_000))).toBe(true)
@@ -69,7 +69,7 @@ it('a network with many members gets no more than one with a single member', () 
   expect(order.indexOf(13)).toBeLessThan(30)
 })
 
-it('ids that come back from another network still divide one share', () => {
+it('IDs that reconnect from another network still split a single share', () => {
   const queue = new FairQueue(1_000_000)
   const ids = Array.from({ length: 20 }, (_, index) => `eve ${index}`)
   for (const id of ids) queue.addNotice(sender(id, 'first'), message(0, 10))

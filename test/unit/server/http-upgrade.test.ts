@@ -1,4 +1,4 @@
-// Clients that would rather speak another protocol than HTTP/1.1.
+// Tests clients that ask to upgrade from HTTP/1.1 to another protocol.
 
 import { once } from 'node:events'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -9,7 +9,7 @@ import { buffer } from 'node:stream/consumers'
 import { expect, it, onTestFinished } from 'vitest'
 import { startRelay } from '../../../src/server/server.ts'
 
-it('a page is served to a client that offers to continue with HTTP/2', async () => {
+it('serves a page to a client that offers an HTTP/2 upgrade', async () => {
   const pagesFolder = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
   onTestFinished(() => rm(pagesFolder, { recursive: true }))
   await writeFile(join(pagesFolder, 'large.js'), ' '.repeat(3_000_000)) // more than is written at once

@@ -25,7 +25,7 @@ function member(peer: PeerId, bufferedBytes = 0) {
   return { taken, told }
 }
 
-it('members hear who is here, who comes and who leaves, in their own room only', () => {
+it('members get the member list, arrivals and departures of their own room only', () => {
   const rooms = new RoomRegistry(relayLimits)
   const [first, second, elsewhere] = [member(ann), member(bob), member(eve)]
   rooms.join('a', first.taken)
@@ -39,7 +39,7 @@ it('members hear who is here, who comes and who leaves, in their own room only',
   expect(rooms.memberOf('a', eve)).toBeNull()
 })
 
-it('a member that joins again replaces its previous connection, which can no longer leave for it', () => {
+it("rejoining replaces a member's old connection, which can no longer remove the member", () => {
   const rooms = new RoomRegistry(relayLimits)
   const [watcher, former, present] = [member(ann), member(bob), member(bob)]
   rooms.join('a', watcher.taken)

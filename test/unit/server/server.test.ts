@@ -87,7 +87,7 @@ for (const [kind, linkOf] of Object.entries(kinds)) {
 }
 
 describe('a relay', () => {
-  it('holds each connection to the room in its URL', async () => {
+  it('restricts each connection to the room in its URL', async () => {
     const relay = await start()
     const [ann, eve] = [await joinRelay(roomUrl(relay, newRoomId())), await joinRelay(roomUrl(relay, newRoomId()))]
     eve.send(ann.id, 1)
@@ -256,7 +256,7 @@ describe('a relay', () => {
     await rm(folder, { recursive: true })
     expect((await fetch(`${url}.missing`)).status).toBe(404)
   })
-  it('keeps a connection whose next request follows the last byte of a file at once', async () => {
+  it('keeps a connection open if its next request immediately follows the last byte of a file', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
     undo.push(() => rm(folder, { recursive: true }))
     await writeFile(join(folder, 'a.js'), 'export {}'.padStart(100_000)) // read in two parts
@@ -271,7 +271,7 @@ describe('a relay', () => {
     await once(socket, 'close')
     expect(answeredCount).toBe(500)
   })
-  it('survives requests for an impossible part of a file, and for a file that was deleted', async () => {
+  it('survives requests for an unsatisfiable range or a deleted file', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
     undo.push(() => rm(folder, { recursive: true }))
     await writeFile(join(folder, 'a.js'), 'export {}')
@@ -293,7 +293,7 @@ describe('a relay', () => {
   })
 })
 
-it('a relay stops soon although a client does not answer', async () => {
+it('a relay shuts down promptly even if a client is unresponsive', async () => {
   const relay = await startRelay({ port: 0, host: '127.0.0.1' })
   const socket = new WebSocket(roomUrl(relay))
   undo.push(async () => socket.terminate())

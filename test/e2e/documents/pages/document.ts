@@ -1,4 +1,4 @@
-// A page with one document of a room, and with the editors that others bound to yjs.
+// This test page opens one shared document and binds third-party yjs editors to it.
 
 import { EditorView } from '@codemirror/view'
 import { schema } from 'prosemirror-schema-basic'

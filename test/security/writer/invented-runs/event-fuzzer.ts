@@ -1,4 +1,4 @@
-// Proposes the events of a hostile participant: those of a simulation, and consequences of earlier steps, with some values changed.
+// Generates a malicious participant's events by mutating simulated events and the effects of earlier steps.
 
 import { schemasOf } from '../../../../src/engine/core/codec.ts'
 import { groupBy } from '../../../../src/engine/core/group-by.ts'

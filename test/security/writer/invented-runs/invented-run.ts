@@ -1,4 +1,5 @@
-// A live run that begins like a simulation, and goes on with invented events: only such as a page would merge.
+// Builds a live run that starts like a simulation and continues with forged events, limited to those that a page would
+// merge.
 
 import { MemberList } from '../../../../src/engine/core/cluster-members.ts'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'

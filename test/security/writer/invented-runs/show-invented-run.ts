@@ -1,5 +1,5 @@
-// Does with an invented run what a page does, with a time limit: repeats its steps, checks its properties, and makes the templates of
-// its diagram and node views.
+// Processes a forged run as a page would, under a time limit: replays its steps, checks its properties, and renders the
+// templates for its diagram and node views.
 
 import { createContext, runInContext } from 'node:vm'
 import { loadLazyParts, renderDiagram } from '../../../../src/diagrams/render-diagram.ts'

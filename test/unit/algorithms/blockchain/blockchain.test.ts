@@ -1,4 +1,4 @@
-// Goal: the properties of Bitcoin's blocks. Method: blocks of Bitcoin, and the edges that a chain of blocks rarely reaches.
+// Tests Bitcoin's block rules against real blocks, and on edge cases that a chain rarely reaches.
 
 import { describe, expect, test } from 'vitest'
 import { type BlockHash, noBlockHash, toBlockHash } from '../../../../src/algorithms/blockchain/block-hash.ts'
@@ -23,26 +23,26 @@ const hashes = (...names: readonly number[]): readonly BlockHash[] =>
   names.map(name => toBlockHash(new Uint8Array(32).fill(name)))
 
 describe('a compact target', () => {
-  test('is what Bitcoin Core reads, also if it is short', () => {
+  test('decodes as in Bitcoin Core, even with a small exponent', () => {
     const read = [0x01123456, 0x02123456, 0x03123456, 0x04123456, 0x05009234, 0x20123456].map(targetOf)
     expect(read).toEqual([0x12n, 0x1234n, 0x123456n, 0x12345600n, 0x92340000n, 0x123456n << 232n])
   })
 
-  test('that is zero, negative or too long is none', () => {
+  test('is invalid if it is zero, negative or too large', () => {
     expect([0, 0x01003456, 0x04923456, 0x01fedcba, 0xff123456].map(targetOf)).toEqual([null, null, null, null, null])
   })
 
-  test('is written without a sign', () => {
+  test('is encoded without setting the sign bit', () => {
     for (const target of [1n, 0x7fn, 0x80n, 0x8000n, 0x800000n, 0xffffn << 208n])
       expect(targetOf(compactBits(target))).toBe(target)
   })
 
-  test('stands for the work that it takes on average', () => {
+  test('determines the expected amount of work', () => {
     expect([2, 100, 1_000_000].map(work => Number(workFor(targetOf(bitsForWork(work))!)))).toEqual([2, 100, 1_000_000])
   })
 })
 
-test('a new period begins with a target that differs by at most a factor of four', () => {
+test('retargeting changes the target by at most a factor of four', () => {
   const adjusted = (days: number) => {
     const bits = adjustedBits({ bits: 0x1c05a3f4, firstTime: 0, lastTime: days * 86_400 }, bitcoinAdjustment)
     return Number((targetOf(bits)! * 100n) / targetOf(0x1c05a3f4)!)
@@ -52,14 +52,14 @@ test('a new period begins with a target that differs by at most a factor of four
   )
 })
 
-test('the median of eleven times ignores five wrong ones', () => {
+test('the median of eleven timestamps tolerates five outliers', () => {
   expect(medianTimePast([])).toBe(0)
   expect(medianTimePast([7, 5])).toBe(7)
   expect(medianTimePast([99, 1, 2, 3, 4, 5, 6, 900, 901, 902, 903, 904])).toBe(6)
 })
 
 describe('the Merkle root', () => {
-  test('follows from each transaction and its branch, and from no other transaction', () => {
+  test('can be derived from each transaction and its branch, but not from another transaction', () => {
     for (let count = 1; count <= 9; count++) {
       const ids = hashes(...Array.from({ length: count }, (_, index) => index + 1))
       const root = merkleRoot(ids)
@@ -71,7 +71,7 @@ describe('the Merkle root', () => {
     }
   })
 
-  test('is refused to a list whose end is there twice, because a shorter list has the same (CVE-2012-2459)', () => {
+  test('is rejected for a list with a duplicated tail (CVE-2012-2459)', () => {
     expect(merkleRoot(hashes(1, 2, 3))).not.toBeNull()
     expect(merkleRoot(hashes(1, 2, 3, 3))).toBeNull()
     expect(merkleRoot(hashes(1, 2, 3, 4, 5, 6, 5, 6))).toBeNull()
@@ -95,7 +95,7 @@ describe('mining', () => {
     expect(found).toEqual(nonces)
   })
 
-  test('finds nothing in a range without such a nonce, or for a target that no hash can meet', () => {
+  test('finds nothing if the range has no valid nonce or the target is impossible', () => {
     expect(findNonce(header, { first: 0, count: nonces[0]! })).toBeNull()
     expect(findNonce({ ...header, bits: 0 })).toBeNull()
   })

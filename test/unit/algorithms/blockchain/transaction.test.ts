@@ -1,4 +1,4 @@
-// Goal: a payment spends outputs that suffice, if its payer has them.
+// Tests how a payment selects the outputs that it spends.
 
 import { describe, expect, test } from 'vitest'
 import { toBlockHash } from '../../../../src/algorithms/blockchain/block-hash.ts'
@@ -16,9 +16,9 @@ const spentBy = (amount: number, amounts: readonly number[]) =>
   )?.inputs.map(({ index }) => index)
 
 describe('a payment', () => {
-  test('spends the first outputs that suffice', () => expect(spentBy(4, [3, 3, 9])).toEqual([0, 1]))
-  test('spends the largest outputs if the first ones that fit into it do not suffice', () =>
+  test('spends the first outputs that cover the amount', () => expect(spentBy(4, [3, 3, 9])).toEqual([0, 1]))
+  test('falls back to the largest outputs if it would need too many inputs', () =>
     expect(spentBy(17, [1, 2, 1, 1, 1, 1, 1, 1, 1, 10])).toEqual([1, 3, 4, 5, 6, 7, 8, 9]))
-  test('is impossible if the largest outputs that fit into it are too little', () =>
+  test('fails if even the largest outputs cannot cover it within the input limit', () =>
     expect(spentBy(8, Array(20).fill(1))).toBeUndefined())
 })

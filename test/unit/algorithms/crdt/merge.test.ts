@@ -1,4 +1,4 @@
-// Goal: each type does what its paper says of concurrent edits, and its merge is a join. Method: cases, and generated states.
+// Checks that each CRDT resolves concurrent edits as its paper specifies, and that its merge is a join.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -56,29 +56,29 @@ describe('a counter', () => {
     .uniqueArray(dot, { selector: ({ actor }) => actor })
     .map(dots => new Map(dots.map(({ actor, count }) => [actor, count])))
 
-  test('merges by a join', () => {
+  test('has a merge that is a semilattice join', () => {
     expectJoin(mergeGCounters, counter)
     expectJoin(mergePnCounters, fc.record({ added: counter, taken: counter }))
   })
 
-  test('adds up what was counted apart, and a merge that comes twice counts once', () => {
+  test('sums concurrent increments and ignores a repeated merge', () => {
     const here = incrementGCounter(emptyGCounter, 'n1', 2)
     const there = incrementGCounter(emptyGCounter, 'n2', 3)
     expect(gCounterValue(mergeGCounters(mergeGCounters(here, there), there))).toBe(5)
   })
 
-  test('that goes both ways keeps what was added apart from what was taken away', () => {
+  test('tracks increments and decrements separately', () => {
     const counter = adjustPnCounter(adjustPnCounter(adjustPnCounter(emptyPnCounter, 'n1', 5), 'n1', -3), 'n2', -4)
     expect(counter).toEqual({ added: vector(['n1', 5]), taken: vector(['n1', 3], ['n2', 4]) })
     expect(pnCounterValue(counter)).toBe(-2)
   })
 
-  test('names nobody who counted nothing, so that equal counts are equal maps', () => {
+  test('omits zero entries, so equal counters have equal maps', () => {
     expect(incrementGCounter(emptyGCounter, 'n1', 0)).toEqual(emptyGCounter)
     expect(adjustPnCounter(emptyPnCounter, 'n1', 0)).toEqual(emptyPnCounter)
   })
 
-  test('stands still at its greatest', () => {
+  test('saturates at its maximum', () => {
     expect(incrementGCounter(new Map([['n1', dotCountMax]]), 'n1', 1)).toEqual(new Map([['n1', dotCountMax]]))
   })
 })
@@ -91,15 +91,15 @@ describe('a last-writer-wins register', () => {
   })
   const assignment = fc.tuple(fc.integer({ min: -2, max: 2 }), dot).map(([atMs, dot]) => assigned(atMs, dot))
 
-  test('merges by a join', () => expectJoin(mergeLwwRegisters, fc.option(assignment)))
+  test('has a merge that is a semilattice join', () => expectJoin(mergeLwwRegisters, fc.option(assignment)))
 
-  test('keeps the later time, whoever comes last', () => {
+  test('keeps the later timestamp regardless of merge order', () => {
     const [early, late] = [assigned(1, named(9)), assigned(2, named(1))]
     expect(mergeLwwRegisters(late, early)).toEqual(late)
     expect(mergeLwwRegisters(early, late)).toEqual(late)
   })
 
-  test('decides equal times by dot, alike everywhere', () => {
+  test('breaks timestamp ties deterministically by dot', () => {
     const [one, other] = [assigned(1, named(3, 'n1')), assigned(1, named(3, 'n2'))]
     expect(mergeLwwRegisters(one, other)).toEqual(other)
     expect(mergeLwwRegisters(other, one)).toEqual(other)
@@ -119,20 +119,20 @@ describe('a multi-value register', () => {
   })
   const register = fc.array(sibling, { maxLength: 4 }).map(siblings => mergeMvRegisters([], unique(siblings)))
 
-  test('keeps both of two writes that did not know of each other', () => {
+  test('keeps both of two concurrent writes', () => {
     const [one, other] = [written(named(1, 'n1'), emptyVersionVector), written(named(1, 'n2'), emptyVersionVector)]
     expect(mergeMvRegisters([one], [other])).toEqual([one, other])
     expect(mergeMvRegisters([other], [one])).toEqual([one, other])
   })
 
-  test('replaces what a write has seen, all of it, and in any order', () => {
+  test('replaces every value that a write has seen, in any merge order', () => {
     const siblings = [written(named(1, 'n1'), emptyVersionVector), written(named(1, 'n2'), emptyVersionVector)]
     const last = written(named(2, 'n3'), vector(['n1', 1], ['n2', 1]))
     expect(mergeMvRegisters(siblings, [last])).toEqual([last])
     expect(mergeMvRegisters([last], siblings)).toEqual([last])
   })
 
-  test('merges to no more than its siblings, and to the same from both sides', () => {
+  test('merges commutatively and idempotently', () => {
     fc.assert(
       fc.property(register, register, (left, right) => {
         fc.pre(
@@ -146,7 +146,7 @@ describe('a multi-value register', () => {
   })
 })
 
-describe('a set in which adding wins', () => {
+describe('an add-wins set', () => {
   const merged = (left: OrSet, leftKnows: VersionVector, right: OrSet, rightKnows: VersionVector): OrSet =>
     mergeOrSets(
       { set: left, hasSeen: dot => includesDot(leftKnows, dot) },
@@ -155,7 +155,7 @@ describe('a set in which adding wins', () => {
 
   const milk = addToOrSet([], 'milk', named(1), emptyVersionVector)
 
-  test('drops what the other side has removed, though no tombstone says so', () => {
+  test('merges a remote removal without a tombstone', () => {
     const knownHere = vector(['n1', 1])
     const knownThere = vector(['n1', 1], ['n2', 2])
     const removed = removeFromOrSet(milk, 'milk', knownHere)
@@ -163,19 +163,19 @@ describe('a set in which adding wins', () => {
     expect(merged(removed, knownThere, milk, knownHere)).toEqual([])
   })
 
-  test('keeps what was added where the remover had not seen it', () => {
+  test('keeps an add that is concurrent with a remove', () => {
     const again = addToOrSet(milk, 'milk', named(2, 'n2'), vector(['n1', 1]))
     const removed = removeFromOrSet(milk, 'milk', vector(['n1', 1]))
     const left = merged(removed, vector(['n1', 2]), again, vector(['n1', 1], ['n2', 2]))
     expect(orSetElements(left)).toEqual(['milk'])
   })
 
-  test('holds one addition for an element that is added again and again', () => {
+  test('stores one dot for an element that is added repeatedly', () => {
     const again = addToOrSet(milk, 'milk', named(2), vector(['n1', 1]))
     expect(again).toEqual([{ element: 'milk', dot: named(2) }])
   })
 
-  test('as an operation, leaves an adding alone that the remover did not know', () => {
+  test('keeps a concurrent add when it applies a remove operation', () => {
     expect(removeFromOrSet(milk, 'milk', emptyVersionVector)).toEqual(milk)
   })
 })
@@ -186,20 +186,20 @@ describe('a last-writer-wins map', () => {
   const fromItsDot = (dot: Dot): LwwMapEntry =>
     put(dot.count % 2 === 0 ? 'tea' : 'milk', dot.count % 3 === 0 ? null : `${dot.count}`, dot)
 
-  test('merges by a join', () => {
+  test('has a merge that is a semilattice join', () => {
     expectJoin(
       mergeLwwMaps,
       fc.array(dot, { maxLength: 4 }).map(dots => mergeLwwMaps([], dots.map(fromItsDot))),
     )
   })
 
-  test('keeps a tombstone, so that an older value that comes late does not rise again', () => {
+  test('keeps a tombstone, so a delayed write cannot resurrect a key', () => {
     const [old, erased] = [put('tea', '2', named(1)), put('tea', null, named(2, 'n2'))]
     expect(lwwMapValues(mergeLwwMaps([erased], [old]))).toEqual(new Map())
     expect(mergeLwwMaps([erased], [old])).toEqual([erased])
   })
 
-  test('drops a tombstone once all know of it, and no sooner', () => {
+  test('drops a tombstone only once every replica has seen it', () => {
     const entries = [put('tea', null, named(2, 'n2')), put('milk', '1', named(3))]
     expect(collectLwwMapTombstones(entries, vector(['n1', 9], ['n2', 1]))).toEqual(entries)
     expect(collectLwwMapTombstones(entries, vector(['n2', 2]))).toEqual([entries[1]])

@@ -1,5 +1,5 @@
-// Goal: a text that many edit keeps words whole, agrees on their order, and forgets what nobody needs. Method: cases that
-// are drawn on paper, and generated edits against the tree by which the order is defined.
+// Tests RGA's ordering of concurrent inserts and its garbage collection, using hand-written cases and random edits that
+// are compared with the tree that defines the order.
 
 import { describe, expect, test } from 'vitest'
 import type { Dot } from '../../../../src/algorithms/crdt/dot.ts'
@@ -18,13 +18,13 @@ import { emptyVersionVector, type VersionVector } from '../../../../src/algorith
 const id = (count: number, actor: string): Dot => ({ actor, count })
 const vector = (...entries: (readonly [string, number])[]): VersionVector => new Map(entries)
 
-describe('a letter', () => {
-  test('stands behind the one it was written after, before what was written there earlier (RGA, §4)', () => {
+describe('a character', () => {
+  test('is inserted after its predecessor and before older siblings (RGA, §4)', () => {
     const text = insertText(insertText([], 'ac', null, id(1, 'n1')), 'b', id(1, 'n1'), id(3, 'n2'))
     expect(rgaText(text)).toBe('abc')
   })
 
-  test('finds the same place in whatever order rivals come', () => {
+  test('gets the same position whatever order concurrent inserts arrive in', () => {
     const rivals = [
       { id: id(3, 'n2'), after: id(1, 'n1'), codePoint: 'x', deletedBy: null },
       { id: id(3, 'n3'), after: id(1, 'n1'), codePoint: 'y', deletedBy: null },
@@ -35,7 +35,7 @@ describe('a letter', () => {
     expect(new Set(texts)).toEqual(new Set(['azyxb']))
   })
 
-  test('is one code point, and anything else is no letter', () => {
+  test('must be exactly one code point', () => {
     const fields = { id: id(1, 'n1'), after: null, deletedBy: null }
     expect(rgaCharacter.check({ ...fields, codePoint: '🐝' }, 'character').codePoint).toBe('🐝')
     for (const wrong of ['', 'ab', '\ud83d', 7]) {
@@ -46,10 +46,10 @@ describe('a letter', () => {
   })
 })
 
-describe('words written in the same place at once', () => {
+describe('words typed concurrently at the same position', () => {
   const base = insertText([], '.', null, id(1, 'n1'))
 
-  test('stay whole, though their letters come one by one and mixed', () => {
+  test('stay intact even if their characters arrive interleaved', () => {
     const left = letters('left', null, 'n1')
     const right = letters('right', null, 'n2')
     for (const seed of [1, 2, 3, 4, 5]) {
@@ -58,7 +58,7 @@ describe('words written in the same place at once', () => {
     }
   })
 
-  test('mix if they are written backwards, letter before letter: the known weakness of this order', () => {
+  test('interleave if typed backward, a known RGA anomaly', () => {
     const backwards = (word: string, actor: string): Rga =>
       Array.from(word, (codePoint, index) => ({ id: id(2 + index, actor), after: null, codePoint, deletedBy: null }))
     const all = [...backwards('abc', 'n1'), ...backwards('xyz', 'n2')]
@@ -70,20 +70,20 @@ describe('a tombstone', () => {
   const text = insertText([], 'abc', null, id(1, 'n1'))
   const b = id(2, 'n1')
 
-  test('hides its letter and keeps its place for those who write behind it just now', () => {
+  test('hides its character but still anchors concurrent inserts', () => {
     const without = deleteCharacters(text, [b], id(4, 'n1'))
     expect(rgaText(without)).toBe('ac')
     expect(rgaText(insertText(without, 'x', b, id(4, 'n2')))).toBe('axc')
   })
 
-  test('bears the first of several deletions, in whatever order they come', () => {
+  test('records the earliest deletion regardless of arrival order', () => {
     const [one, other] = [id(4, 'n1'), id(4, 'n2')]
     expect(deleteCharacters(deleteCharacters(text, [b], one), [b], other)).toEqual(
       deleteCharacters(deleteCharacters(text, [b], other), [b], one),
     )
   })
 
-  test('is dropped when all know of the deletion, and no sooner', () => {
+  test('is dropped only once every replica has seen the deletion', () => {
     const without = deleteCharacters(text, [b], id(4, 'n2'))
     expect(collectRgaTombstones(without, vector(['n1', 3], ['n2', 3]))).toEqual(without)
     expect(collectRgaTombstones(without, vector(['n1', 3], ['n2', 4]))).toEqual(
@@ -95,7 +95,7 @@ describe('a tombstone', () => {
    * n2 writes x behind t, and its clock is far ahead; n1 deletes t; n3 knows of that, not of x, and writes z. With t
    * in place z comes before it. Had t gone too early, x would pass for a rival, later than z, and z would stand behind.
    */
-  test('stays while not all know a letter that was written behind it', () => {
+  test('is kept until every replica has seen the character inserted after it', () => {
     const t = insertText([], 't', null, id(1, 'n1'))
     const x = { id: id(11, 'n2'), after: id(1, 'n1'), codePoint: 'x', deletedBy: null }
     const z = { id: id(3, 'n3'), after: null, codePoint: 'z', deletedBy: null }
@@ -108,7 +108,7 @@ describe('a tombstone', () => {
     expect(collectRgaTombstones(deleted, vector(['n1', 2], ['n2', 11]))).toEqual(visible)
   })
 
-  test('that was collected here does not come back with the state of one who still has it', () => {
+  test('is not restored by a merge once it has been collected', () => {
     const known = vector(['n1', 4])
     const kept = deleteCharacters(text, [b], id(4, 'n1'))
     const collected = collectRgaTombstones(kept, known)
@@ -116,7 +116,7 @@ describe('a tombstone', () => {
     expect(mergeRgas([], kept, emptyVersionVector)).toEqual(kept)
   })
 
-  test('that is gone takes no letter along: who begins with nothing finds it where all others have it', () => {
+  test('can be collected without hiding later characters from a new replica', () => {
     const written = insertText(deleteCharacters(text, [b], id(4, 'n1')), 'x', b, id(4, 'n2'))
     const collected = collectRgaTombstones(written, vector(['n1', 4], ['n2', 4]))
     expect(rgaText(collected)).toBe('axc')

@@ -1,4 +1,4 @@
-// Goal: names and knowledge are ordered as they should be. Method: the laws of a total order and of a lattice, generated.
+// Property-based tests check that dots are totally ordered and that version vectors form a lattice.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -23,7 +23,7 @@ const vector: fc.Arbitrary<VersionVector> = fc
   .map(entries => new Map(entries))
 
 describe('the order of dots', () => {
-  test('is total, and the same from both sides', () => {
+  test('is total and antisymmetric', () => {
     fc.assert(
       fc.property(dot, dot, (left, right) => {
         const isSame = left.actor === right.actor && left.count === right.count
@@ -42,7 +42,7 @@ describe('the order of dots', () => {
     )
   })
 
-  test('goes by count before actor, so that what knew of another comes after it', () => {
+  test('compares counts before actors, so it respects causality', () => {
     fc.assert(
       fc.property(vector, actor, (known, actor) => {
         const made = { actor, count: lamportClockOf(known) + 1 }
@@ -52,8 +52,8 @@ describe('the order of dots', () => {
   })
 })
 
-describe('knowledge', () => {
-  test('joins to the least that covers both', () => {
+describe('version vectors', () => {
+  test('join to their least upper bound', () => {
     fc.assert(
       fc.property(vector, vector, vector, (left, right, other) => {
         const both = mergeVersionVectors(left, right)
@@ -63,7 +63,7 @@ describe('knowledge', () => {
     )
   })
 
-  test('meets in the most that both cover', () => {
+  test('meet at their greatest lower bound', () => {
     fc.assert(
       fc.property(vector, vector, vector, (left, right, other) => {
         const shared = intersectVersionVectors(left, right)
@@ -73,7 +73,7 @@ describe('knowledge', () => {
     )
   })
 
-  test('is equal where each covers the other: nobody is named of whom nothing is known', () => {
+  test('are equal if each covers the other, since they have no zero entries', () => {
     fc.assert(
       fc.property(vector, vector, (left, right) => {
         const isSame = deepEqual([...left].toSorted(), [...right].toSorted())
@@ -83,7 +83,7 @@ describe('knowledge', () => {
     expect(intersectVersionVectors(new Map([['n1', 2]]), emptyVersionVector)).toEqual(emptyVersionVector)
   })
 
-  test('of a dot is knowledge of all that its actor did before', () => {
+  test('that cover a dot also cover its actor’s earlier dots', () => {
     fc.assert(
       fc.property(vector, dot, dot, (vector, dot, other) => {
         const after = addDot(vector, dot)

@@ -1,4 +1,4 @@
-// Goal: signatures that the whole world would sign and accept, and no others. Method: djb's vectors, then forgeries.
+// Tests Ed25519 signing and verification, including forgeries and malformed input.
 
 import { describe, expect, test } from 'vitest'
 import { publicKeyOf, type SignatureClaim, sign, verifySignature } from '../../../../src/algorithms/crypto/ed25519.ts'
@@ -13,15 +13,15 @@ testGroundTruth('known signatures', ed25519Signatures, cases => cases.filter((_,
 testGroundTruth('signatures of stored items', mainlineItems)
 
 describe('a signature', () => {
-  test('is not one for another message', () => {
+  test('is invalid for another message', () => {
     expect(verifySignature({ ...genuine, message: utf8Encode('retreat') })).toBe(false)
   })
 
-  test('is not one by another key', () => {
+  test('is invalid under another key', () => {
     expect(verifySignature({ ...genuine, publicKey: publicKeyOf(new Uint8Array(32).fill(8)) })).toBe(false)
   })
 
-  test('with any one byte changed is none', () => {
+  test('is invalid if any byte is changed', () => {
     for (let at = 0; at < genuine.signature.length; at++) {
       expect(verifySignature({ ...genuine, signature: genuine.signature.with(at, genuine.signature[at]! ^ 1) })).toBe(
         false,
@@ -29,19 +29,19 @@ describe('a signature', () => {
     }
   })
 
-  test.each([0, 63, 65])('of %i bytes is none, and no error either', length => {
+  test.each([0, 63, 65])('of %i bytes is rejected without throwing', length => {
     expect(verifySignature({ ...genuine, signature: new Uint8Array(length) })).toBe(false)
   })
 
-  test.each([0, 31, 33])('under a key of %i bytes is none, and no error either', length => {
+  test.each([0, 31, 33])('is rejected without throwing if the key has %i bytes', length => {
     expect(verifySignature({ ...genuine, publicKey: new Uint8Array(length) })).toBe(false)
   })
 
-  test('under a key that is no point of the curve is none', () => {
+  test('is invalid if the key is not a point on the curve', () => {
     expect(verifySignature({ ...genuine, publicKey: new Uint8Array(32).fill(0xff) })).toBe(false)
   })
 
-  test('cannot be made for every message at once by a key of small order', () => {
+  test('cannot be forged with a small-order key', () => {
     const identity = new Uint8Array(32).with(0, 1)
     const signature = new Uint8Array(64).with(0, 1)
     expect(verifySignature({ publicKey: identity, message: utf8Encode('anything'), signature })).toBe(false)
@@ -49,7 +49,7 @@ describe('a signature', () => {
 })
 
 describe('a secret key', () => {
-  test('of another length is a mistake of ours', () => {
+  test('of the wrong length throws', () => {
     expect(() => publicKeyOf(new Uint8Array(64))).toThrow('a secret key has 32 bytes')
     expect(() => sign({ secretKey: new Uint8Array(31), message: genuine.message })).toThrow('a secret key has 32 bytes')
   })

@@ -1,4 +1,4 @@
-// Goal: hashes that NIST and the RFCs would sign. Method: their vectors, field by field.
+// Tests SHA-256 and key derivation against FIPS 180-4 and RFC 5869.
 
 import { describe, expect, test } from 'vitest'
 import { derivedBytesMax, hkdfSha256, sha256Hex } from '../../../../src/algorithms/crypto/hash.ts'
@@ -12,7 +12,7 @@ testGroundTruth('HMAC', hmacs)
 testGroundTruth('HKDF', derivedKeys)
 
 describe('SHA-256', () => {
-  test('of "abc" is the digest of FIPS 180-4, with or without outside facts at hand', () => {
+  test('matches the FIPS 180-4 digest of "abc"', () => {
     expect(sha256Hex(utf8Encode('abc'))).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad')
   })
 })
@@ -20,7 +20,7 @@ describe('SHA-256', () => {
 describe('a derived key', () => {
   const derivation = { secret: utf8Encode('secret'), salt: utf8Encode('salt'), purpose: utf8Encode('links') }
 
-  test('differs from that for another purpose', () => {
+  test('depends on its purpose', () => {
     const links = hkdfSha256({ ...derivation, lengthBytes: 32 })
     const documents = hkdfSha256({ ...derivation, purpose: utf8Encode('documents'), lengthBytes: 32 })
     expect(toHex(links)).not.toBe(toHex(documents))

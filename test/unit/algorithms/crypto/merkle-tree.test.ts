@@ -1,4 +1,4 @@
-// Goal: a tree whose proofs convince exactly when they should. Method: RFC 6962 vectors, then every tree up to 33 leaves.
+// Checks that Merkle proofs (RFC 6962) verify exactly when they should, for every tree of up to 33 leaves.
 
 import { describe, expect, test } from 'vitest'
 import {
@@ -21,7 +21,7 @@ testGroundTruth('Certificate Transparency’s vectors', merkleTrees)
 const sizeMax = 33
 
 describe('every tree up to 33 leaves', () => {
-  test('proves each of its leaves, and no other leaf, place, size or root', () => {
+  test('has inclusion proofs that fail for any other leaf, index, size or root', () => {
     for (const { size, leaves, root } of trees) {
       for (const [index, leaf] of leaves.entries()) {
         const claim = { leafHash: leaf, index, size, root, proof: proveInclusion(leaves, index) }
@@ -36,7 +36,7 @@ describe('every tree up to 33 leaves', () => {
     }
   })
 
-  test('proves each tree that it has grown from, and no other', () => {
+  test('has consistency proofs only for its own prefixes', () => {
     for (const { size: newSize, leaves, root: newRoot } of trees) {
       for (const { size: oldSize, root: oldRoot } of trees.slice(0, newSize)) {
         const claim = { oldSize, oldRoot, newSize, newRoot, proof: proveConsistency(leaves, oldSize) }
@@ -57,7 +57,7 @@ describe('every tree up to 33 leaves', () => {
 })
 
 describe('a proof', () => {
-  test('about sizes beyond 32 bits is judged by the same arithmetic', () => {
+  test('supports tree sizes beyond 32 bits', () => {
     // The last leaf of an odd tree stands alone up to the root's left neighbor: one hash proves it.
     const root = parentHash(stranger, leafHash(utf8Encode('last')))
     const claim = { leafHash: leafHash(utf8Encode('last')), index: 2 ** 40, size: 2 ** 40 + 1, root, proof: [stranger] }
@@ -65,17 +65,17 @@ describe('a proof', () => {
     expect(verifyInclusion({ ...claim, index: 0 })).toBe(false)
   })
 
-  test.each([Number.NaN, 0.5, -1, 2 ** 53, Number.POSITIVE_INFINITY])('about leaf %d proves nothing', index => {
+  test.each([Number.NaN, 0.5, -1, 2 ** 53, Number.POSITIVE_INFINITY])('is invalid for leaf index %d', index => {
     expect(verifyInclusion({ leafHash: stranger, index, size: 2 ** 53, root: stranger, proof: [] })).toBe(false)
   })
 
-  test('does not take a parent for a leaf (RFC 6962 §2.1)', () => {
+  test('cannot pass off an inner node as a leaf (RFC 6962 §2.1)', () => {
     const [left, right] = [utf8Encode('left'), utf8Encode('right')].map(leafHash) as [Uint8Array, Uint8Array]
     const forged = leafHash(new Uint8Array([...left, ...right]))
     expect(toHex(forged)).not.toBe(toHex(treeHash([left, right])))
   })
 
-  test('is not made for a leaf or an old tree that is not there', () => {
+  test('cannot be created for a nonexistent leaf or prefix', () => {
     expect(() => proveInclusion([stranger], 1)).toThrow('the leaf is in the tree')
     expect(() => proveConsistency([stranger], 0)).toThrow('the old tree has a leaf')
     expect(() => proveConsistency([stranger], 2)).toThrow('no larger than the new one')

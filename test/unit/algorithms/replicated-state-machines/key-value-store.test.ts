@@ -1,4 +1,5 @@
-// Goal: the key-value store is a pure and bounded map, and its values match its schemas. Method: random commands, compared with a Map.
+// Checks that the key-value store is a pure and bounded map, and its values match its schemas. The tests use random
+// commands, compared with a Map.
 
 import { describe, expect, test } from 'vitest'
 import {
@@ -15,7 +16,7 @@ import { wireValue, wireValueBytesMax } from '../../../../src/engine/core/wire-v
 import { applyToMachine } from '../../../../src/protocols/shared/replicated-logs/exactly-once.ts'
 
 describe('the key-value store', () => {
-  test('leaves the state that it is given unchanged, and returns answers and states that match their schemas', () => {
+  test('does not mutate its input, and returns results and states that match their schemas', () => {
     const random = new SeededRandom(1)
     let state = deepFreeze(keyValue.initialState)
     for (let turn = 0; turn < 500; turn++) {
@@ -30,7 +31,7 @@ describe('the key-value store', () => {
     }
   })
 
-  test('changes nothing by a query', () => {
+  test('is not modified by a query', () => {
     const random = new SeededRandom(2)
     let state = keyValue.initialState
     let queries = 0
@@ -46,7 +47,7 @@ describe('the key-value store', () => {
     expect(queries).toBeGreaterThan(50)
   })
 
-  test('does what a map does, and gives equal states for equal content', () => {
+  test('behaves like a map, with equal states for equal content', () => {
     const random = new SeededRandom(3)
     const model = new Map<string, string>()
     let state = keyValue.initialState
@@ -79,7 +80,7 @@ describe('the key-value store', () => {
     expect(filled([...model].map(([key]) => [key, '']))).toEqual(keyValue.initialState)
   })
 
-  test('says when it is full, changes nothing then, and still fits into a snapshot', () => {
+  test('rejects writes when full, and still fits in a snapshot', () => {
     const many = filled(Array.from({ length: pairsMax }, (_, index) => [`k${index}`, 'v']))
     expect(keyValue.apply(many, { type: 'put', key: 'one more', value: 'v' })).toEqual({
       state: many,
@@ -103,7 +104,7 @@ function filled(pairs: readonly (readonly [key: string, value: string])[]): KeyV
   )
 }
 
-test('an unknown command, which a lying leader can commit, changes nothing', () => {
+test('ignores an unknown command committed by a Byzantine leader', () => {
   const state = keyValue.initialState
   expect(applyToMachine(state, { type: 'erase' }, keyValue)).toEqual({ state, response: null })
 })

@@ -1,5 +1,5 @@
-// Goal: a check stays within its limits of memory and time, and reports that. Method: a history with too many possible
-// orders, in a process with a small heap.
+// Checks that a history with too many possible orders stays within the checker's limits, in a process with a small
+// heap.
 
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
@@ -27,7 +27,7 @@ function tangled(): string {
   return [{ history: 1, model: 'cas-register' }, ...events].map(event => JSON.stringify(event)).join('\n')
 }
 
-test('with little memory the check gives up before the heap is full', {
+test('the check gives up before it exhausts a small heap', {
   tags: ['ci'],
   timeout: 60_000,
 }, async () => {

@@ -1,5 +1,5 @@
-// Goal: a history is checked against the given consistency, with the right exit code. Method: three histories of a
-// register.
+// Checks that a history is checked against the given consistency, with the right exit code. The tests use three
+// histories of a register.
 
 import { expect, test } from 'vitest'
 import { runCommand, temporaryFolder } from '../run-command.ts'
@@ -34,7 +34,7 @@ test('a violation is printed with its evidence', async () => {
   expect(out).toContain('the longest legal order ends with:\n  line 2: process 0 write 1 -> 1')
 })
 
-test('the evidence names no value where the history has none', async () => {
+test('the evidence omits values that the history does not have', async () => {
   const reads = [1, 0].flatMap(value => [
     { process: 1, type: 'invoke', f: 'read' },
     { process: 1, type: 'ok', f: 'read', value },
@@ -49,7 +49,7 @@ test('a stale read violates linearizability only', async () => {
   }
 })
 
-test('the EDN of Jepsen needs a model', async () => {
+test('a Jepsen EDN history requires a model', async () => {
   expect((await runCommand('check', edn, '--model', 'cas-register')).code).toBe(1)
 })
 
@@ -80,7 +80,7 @@ test('transactions are checked against the given isolation level, by default the
   expect((await runCommand('check', outdated, '--consistency', 'serializable')).code).toBe(0)
 })
 
-test('the EDN of Elle has keywords as operations', async () => {
+test('accepts keyword operations in an Elle EDN history', async () => {
   const text =
     '{:process 0 :type :invoke :f :txn :value [[:append 3 1] [:r 3 nil]]}\n' +
     '{:process 0 :type :ok :f :txn :value [[:append 3 1] [:r 3 [2]]]}\n'
@@ -88,7 +88,7 @@ test('the EDN of Elle has keywords as operations', async () => {
   expect({ code, out }).toEqual({ code: 1, out: expect.stringContaining('violated, internal: line 2 read [2] from 3') })
 })
 
-test('invalid UTF-8 is refused with its line, since decoding would make different values equal', async () => {
+test('rejects invalid UTF-8 with its line number', async () => {
   const bytes = Buffer.from(history(...write, ...read(1)).replaceAll('1}', '"\u00ff"}'), 'latin1')
   const { code, err } = await runCommand('check', files.write('latin.jsonl', bytes))
   expect({ code, err }).toEqual({
@@ -97,7 +97,7 @@ test('invalid UTF-8 is refused with its line, since decoding would make differen
   })
 })
 
-test('an operation that the model lacks is refused by name', async () => {
+test('names an operation that the model does not support', async () => {
   const { code, err } = await runCommand('check', good, '--consistency', 'serializable')
   expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('--consistency: expected linearizable or') })
   const steps = files.write('steps.jsonl', lists({ process: 0, type: 'invoke', f: 'txn', value: [['r']] }))

@@ -1,4 +1,5 @@
-// Goal: the exploration finds the shortest counterexample and reports its bounds. Method: ping and its mutants.
+// Checks that the exploration finds the shortest counterexample and reports its bounds. The tests use ping and its
+// mutants.
 
 import { expect, test } from 'vitest'
 import { runCommand } from '../run-command.ts'
@@ -21,7 +22,7 @@ test('the shortest counterexample of a mutant is found and printed', async () =>
   expect(lines[6]).toMatch(/^violated: \d+ states up to permutations of the nodes, \d+ steps between them$/)
 })
 
-test('a mutant that needs a crash is found with one', async () => {
+test('finds a crash-dependent mutant when crashes are allowed', async () => {
   const typed = ['explore', 'ping', '--nodes', '2', '--depth', '6', '--mutant', 'forgetsItsRound']
   expect((await runCommand(...typed)).code).toBe(0)
   const { code, out } = await runCommand(...typed, '--crashes', '1', '--json')
@@ -40,7 +41,7 @@ test('reaching the depth limit without a violation exits with 0', async () => {
 test.each([
   ['--states', '100', 'there were too many states'],
   ['--time-limit', '1ms', 'the time was over'],
-])('a search that ends by %s is undecided', async (option, value, why) => {
+])('a search stopped by %s is undecided', async (option, value, why) => {
   const { code, out } = await runCommand('explore', 'ping', '--depth', '30', option, value)
   expect(code).toBe(3)
   expect(out).toContain(why)

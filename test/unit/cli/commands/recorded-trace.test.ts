@@ -1,4 +1,4 @@
-// Goal: a trace can be replayed, printed and exported. Method: one run, as recorded and damaged.
+// Tests replaying, printing and exporting a trace, using intact and corrupted copies of one run.
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
@@ -11,13 +11,13 @@ const path = files.path('run.jsonl')
 await runCommand('simulate', 'ping', '--scenario', 'closed-lid', '--seed', '3', '--faults', 'random', '--trace', path)
 const text = readFileSync(path, 'utf8')
 
-test('replay reports that nodes and seed give the same run', async () => {
+test('replay confirms that the recorded inputs and the seed both reproduce the run', async () => {
   const { code, out } = await runCommand('replay', path)
   expect(code).toBe(0)
   expect(out).toMatch(/^every node has the recorded effects\nthe seed gives the same run, digest [0-9a-f]{16}\n$/)
 })
 
-test('replay up to an event shows the state of the nodes there', async () => {
+test('replay shows node states at a given event', async () => {
   const { out } = await runCommand('replay', path, '--to', '12', '--json')
   const { nodes, divergence } = JSON.parse(out)
   expect(divergence).toBeNull()
@@ -45,12 +45,12 @@ test('replay reports where a node diverges', async () => {
 test.each([
   ['another seed', text.replace('"seed":3', '"seed":4'), /the seed gives another run from #\d+ on\n {2}recorded: /],
   [
-    'a draw that no story tells',
+    'an altered random state',
     text.replace(/"random":\[-?\d+/, '"random":[7'),
     /the seed gives another run from #0 on\n {2}recorded: .*"random":\[7,.*\n {2}now: {6}.*"random":\[-?\d\d/,
   ],
   [
-    'an end that is missing',
+    'a missing ending',
     `${text.split('\n').slice(0, 20).join('\n')}\n`,
     /the seed gives another run from #19 on\n {2}recorded: nothing more/,
   ],
@@ -76,7 +76,7 @@ test.each([
   expect(err).toContain(expectedError)
 })
 
-test('print writes each event in one line', async () => {
+test('print writes one line per event', async () => {
   const { code, out } = await runCommand('print', path)
   expect(code).toBe(0)
   expect(out.trimEnd().split('\n')).toHaveLength(text.trimEnd().split('\n').length)

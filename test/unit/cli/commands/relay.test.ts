@@ -60,7 +60,7 @@ describe('tabswarm relay', () => {
     await expect(fetch(`${origin}/health`)).rejects.toThrow()
   }, 30_000)
 
-  it('reports an exception that nothing has caught, and goes on', { timeout: 30_000 }, async () => {
+  it('logs an uncaught exception and keeps running', { timeout: 30_000 }, async () => {
     const defect = "data:text/javascript,process.on('SIGUSR2', () => { throw new Error('a defect') })"
     const started = runWith(['--import', defect], '--host', '127.0.0.1', '--port', '0', '--pages', folder)
     const origin = await originOf(started)
@@ -69,7 +69,7 @@ describe('tabswarm relay', () => {
     expect(await (await fetch(`${origin}/health`)).json()).toMatchObject({ status: 'ok' })
   })
 
-  it('keeps its identity over a restart, works with and without its path prefix, and logs JSON on request', {
+  it('keeps its identity across a restart, works with and without its path prefix, and can log JSON', {
     timeout: 30_000,
   }, async () => {
     const options = ['--identity', join(folder, 'relay.key'), '--prefix', '/lab', '--json']

@@ -1,18 +1,17 @@
-// Goal: the figures of a paper are printed next to ours with standard errors. Method: a small table, and statistics by
-// hand.
+// Checks that our measurements and their standard errors are printed next to the published figures.
 
 import { describe, expect, test } from 'vitest'
 import { means, standardErrors } from '../../../../src/cli/mean-and-standard-error.ts'
 import { runCommand } from '../run-command.ts'
 
-test('figures are printed next to those of the paper', async () => {
+test('prints measured figures next to the published ones', async () => {
   const { code, out } = await runCommand('reproduce', 'gossip/demers', '--runs', '2')
   expect(code).toBe(0)
   expect(out).toMatch(/^variant push-feedback-counter, k 3, n 1000, fanout 1; 2 runs$/m)
   expect(out).toMatch(/^ {2}residue +0\.\d+ +[\d.]+ +0\.011$/m)
 })
 
-test('the JSON output has name, settings, runs, ours and paper', async () => {
+test('the JSON output has the fields `name`, `settings`, `runs`, `ours` and `paper`', async () => {
   const { out } = await runCommand(
     'reproduce',
     'gossip/demers',
@@ -34,7 +33,7 @@ test('the JSON output has name, settings, runs, ours and paper', async () => {
   })
 })
 
-test('without measurable runs there are no figures, and the exit code is 3', async () => {
+test('prints no figures and exits with 3 if no run is measurable', async () => {
   const typed = ['reproduce', 'raft/elections', '--set', 'down=3', '--runs', '2']
   const { code, out } = await runCommand(...typed)
   expect({ code, out }).toEqual({
@@ -54,7 +53,7 @@ describe('statistics', () => {
     expect(standardErrors(runs.slice(0, 1))).toEqual({})
   })
 
-  test('a figure that one run lacks has no mean', () => {
+  test('a figure has no mean if it is missing from any run', () => {
     const torn = [{ a: 1, b: 2 }, { a: 3 }]
     expect(means(torn)).toEqual({ a: 2 })
     expect(standardErrors(torn)).toEqual({ a: 1 })

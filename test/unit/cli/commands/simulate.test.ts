@@ -1,4 +1,4 @@
-// Goal: runs are checked, recorded and repeatable. Method: runs with and without mutants, and their output.
+// Checks that runs with and without mutants are verified, recorded and reproducible.
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
@@ -42,7 +42,7 @@ test('every option changes the run', async () => {
   expect(said).toMatchObject({ digest, counts })
 })
 
-test('the runs of many seeds are aggregated: sometimes properties are reached and counts are summed', async () => {
+test('aggregates `sometimes` properties and counts across seeds', async () => {
   const { code, out } = await runCommand('simulate', 'ping', '--seeds', '5', '--faults', 'random', '--json')
   const said = JSON.parse(out)
   expect(code).toBe(0)
@@ -81,7 +81,7 @@ test('a violated property is printed with its seed, its counterexample and the c
   expect(again.out).toMatch(/unique-rounds +violated/)
 })
 
-test('the command that repeats a run has its faults and options', async () => {
+test('the reproduction command includes the run’s faults and options', async () => {
   const faults =
     '[{"atMs":600,"fault":{"type":"crash","node":"n1","disk":"synced"}},{"atMs":900.5,"fault":{"type":"restart","node":"n1"}}]'
   const typed = [
@@ -111,7 +111,7 @@ describe('a list of faults', () => {
     [crash('n4'), "faults.0.fault: expected a node of n1 to n3 or one that joins, got 'n4'"],
     [part(['n1', 'n9'], ['n2']), "faults.0.fault: expected a node of n1 to n3 or one that joins, got 'n9'"],
     [part(['n1', 'n2'], ['n2', 'n3']), 'faults.0.fault.groups: expected n2 once'],
-  ])('with a mistake is refused: %s', async (faults, why) => {
+  ])('is rejected if invalid: %s', async (faults, why) => {
     expect(await runCommand('simulate', 'ping', '--faults', faults)).toEqual({
       code: 2,
       out: '',
@@ -133,7 +133,7 @@ test('a mutant runs in its own scenario by default', async () => {
   expect(JSON.parse(out).scenario).toBe(ping.mutants[0]!.scenario ?? 'calm')
 })
 
-test('a trace file is written even if the run breaks a property', async () => {
+test('a trace file is written even if the run violates a property', async () => {
   const path = files.path('run.jsonl')
   const { out } = await runCommand('simulate', 'ping', '--for', '3s', '--trace', path, '--json')
   const lines = readFileSync(path, 'utf8').trimEnd().split('\n')

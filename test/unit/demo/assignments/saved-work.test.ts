@@ -71,7 +71,7 @@ test('a failed save is reported, and the next one catches up', () => {
   expect(openTab().current.code).toBe('saved')
 })
 
-test('a reset does not overwrite code that there is no room to keep', () => {
+test('a reset does not overwrite code if there is no room for a backup', () => {
   const work = openTab()
   work.edit('precious')
   hasRoomFor = key => !key.endsWith(':earlier')

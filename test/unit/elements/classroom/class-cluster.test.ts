@@ -75,7 +75,7 @@ it('does not report a host ready before it has met the other hosts, whose messag
   expect(await isAnnAnswering()).toBe(true)
 })
 
-it('makes the node of a traitor honest again if she loses the role while she is away', async () => {
+it("makes a traitor's node honest again if the student loses the role while away", async () => {
   const { ofInstructor, ofAnn } = await startClass('pbft')
   const { history } = ofAnn.session
   const honesty = () => ofAnn.nodesOf(ann).map(({ id }) => history.nodeAt(id, history.length).isHonest)

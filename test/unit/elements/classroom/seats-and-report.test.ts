@@ -1,4 +1,4 @@
-// Seats of a class, the line that cuts it in two, and the files that the instructor saves.
+// Tests a class's seats, the line that partitions them, and the files that the instructor exports.
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Attendance, seatsMax } from '../../../../src/elements/classroom/attendance.ts'
@@ -39,7 +39,7 @@ test('only miners mine, unless none is present', () => {
   expect(mayMine(lesson, { self: peerId('bob'), peers: peersOf('cleo') })).toBe(true)
 })
 
-test('a seat stays when its student leaves, and is the same when the student returns', () => {
+test('a student who leaves and returns keeps the same seat', () => {
   const list = new Attendance()
   list.update(peersOf('instructor', 'ann', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 1)
   list.update(peersOf('instructor', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 2)
@@ -61,7 +61,7 @@ test('a seat shows the name that the instructor has assigned, even after its stu
   expect(list.all).toMatchObject([{ name: 'Eve', leftMs: 2 }])
 })
 
-test('order of seats, times, predictions and lesson outlast a reload, and no name is stored', () => {
+test('seat order, times, predictions and the lesson survive a reload, and no names are stored', () => {
   const stored = new Map<string, string>()
   vi.stubGlobal('sessionStorage', {
     getItem: (key: string) => stored.get(key) ?? null,
@@ -95,7 +95,7 @@ test('students who come and go do not fill the class', () => {
   expect(list.present.map(({ name }) => name)).toEqual([`student ${2 * seatsMax - 1}`])
 })
 
-test('a line has the seats of each side, however short it is drawn', () => {
+test('a line splits the seats into two sides, however short it is', () => {
   expect(sidesOf({ from: { x: 29, y: 0 }, to: { x: 30, y: 9 } }, seats)).toEqual([
     ['a', 'c'],
     ['b', 'd'],
@@ -120,7 +120,7 @@ const report: ClassReport = {
   ],
 }
 
-test('files contain names and attendance only on request, and no formula that a student chose as a name', () => {
+test('exports include names and attendance only on request, and escape formulas in names', () => {
   const header = 'question,option'
   expect(serializePredictions(report)).toBe(
     `${header},predictions,happened\r\n"Yes, or no?",Yes,1,no\r\n"Yes, or no?",No,0,yes\r\n`,
@@ -135,12 +135,12 @@ test('files contain names and attendance only on request, and no formula that a 
   ])
 })
 
-test('predictions from before a recovery, of which only the number is known, have lines without a name', () => {
+test('predictions from before a recovery are exported without names', () => {
   const questions = report.questions.map(({ question }) => ({ question, predictions: new Map() }))
   expect(serializePredictions({ ...report, questions, seats: [] })).toContain('"Yes, or no?",Yes,,no')
 })
 
-test('a name belongs to the student who chose it first, and nobody can be the instructor', () => {
+test('a name belongs to the student who chose it first, and nobody can pose as the instructor', () => {
   let [attendance, lesson] = [new Attendance(), emptyLesson]
   const generated = expect.stringMatching(/^[A-Z][a-z]+ \d{3}$/)
   const seatsAfter = (names: Record<string, string>) => {

@@ -11,7 +11,7 @@ const grounds = { light: '#ffffff', dark: '#11151c' } as const
 
 describe.each(collaboratorColours)('$light and $dark', colour => {
   test.each(['light', 'dark'] as const)(
-    '%s: the colour and the initials in it have enough contrast (WCAG 1.4.3, 1.4.11)',
+    '%s: the color and the initials in it have enough contrast (WCAG 1.4.3, 1.4.11)',
     ground => {
       expect(contrast(colour[ground], grounds[ground])).toBeGreaterThanOrEqual(3)
       expect(contrast(colour[ground], initialsColour[ground])).toBeGreaterThanOrEqual(4.5)
@@ -19,7 +19,7 @@ describe.each(collaboratorColours)('$light and $dark', colour => {
   )
 })
 
-test('the colour follows from the client id; if it is taken, the next free one is used', () => {
+test('the client ID determines the color, falling back to the next free one', () => {
   expect(colourIndexFor(collaboratorColours.length + 3, new Set())).toBe(3)
   expect(colourIndexFor(collaboratorColours.length + 3, new Set([3, 4]))).toBe(5)
   expect(colourIndexFor(3, new Set(collaboratorColours.keys()))).toBe(3)

@@ -20,7 +20,7 @@ function present(states: Readonly<Record<number, object>>, mayWrite = (_client: 
   return people
 }
 
-test('the user comes first, then the others by client id, with different colours while there are enough', () => {
+test('lists the user first and the rest by client ID, with distinct colors until they run out', () => {
   const { list } = present({ 9: { user: { name: 'Bob' } }, 1: { user: { name: 'Ann' } } })
   expect(list.map(({ name, isSelf }) => [name, isSelf])).toEqual([
     ['', true],

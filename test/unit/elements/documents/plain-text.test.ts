@@ -77,14 +77,14 @@ it('a card or column with an empty id, which no selector can name, is not shown'
 it.each([
   ['its first half', 'a\u{1f600}b', 'a\u{1f601}b'],
   ['its second half', 'a\u{1f600}b', 'a\u{1f200}b'],
-])('an emoji on a card is replaced whole by one that shares %s', (_name, before, typed) => {
+])('an emoji on a card is replaced as a whole by one that shares %s', (_name, before, typed) => {
   const doc = new Doc()
   const edits = new BoardEdits(doc)
   edits.startCardTextEdit(edits.addCard(before, { column: 'todo', index: 0 }))(typed)
   expect(readBoard(doc).columns[0]!.cards[0]!.text).toBe(typed)
 })
 
-it('a version can be looked at, and so restored, after a writer has added megabytes to the text', () => {
+it('a version can still be viewed after a writer has added megabytes of text', () => {
   const texts = shownTextsOf(diffLines('first\nprecious', `first\n${'a\n'.repeat(shownLengthMax)}last`))
   expect(texts.slice(0, 2)).toEqual(['first', 'precious'])
   expect(texts[2]).toMatch(/^a\n.*….*\nlast$/s)

@@ -1,4 +1,4 @@
-// Which of the warnings of a document its elements show.
+// Tests which of a document's warnings its elements show.
 
 import { expect, it } from 'vitest'
 import { trackShownWarning } from '../../../../src/elements/documents/shown-warning.ts'

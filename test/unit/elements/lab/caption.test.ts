@@ -1,4 +1,4 @@
-// Goal: the caption says what is seen, with the names of those who took part, and is never false.
+// A caption must describe what is on screen, name the nodes involved, and never be false.
 
 import { expect, test } from 'vitest'
 import { openRunOfInstructor } from '../../../../src/elements/classroom/shown-run.ts'
@@ -46,7 +46,7 @@ function atTwoLeaders(): LabSession {
   return session
 }
 
-test('between two moments the caption is that of the last one, and before the first it describes the scenario', () => {
+test("shows the latest key moment's caption, or the scenario description before the first one", () => {
   const session = new LabSession(new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders' }))
   const texts = textsOf(raft)
   expect(captionOf(session, texts).text).toBe(texts.labTexts.scenarios['two-leaders'])
@@ -59,7 +59,7 @@ test('between two moments the caption is that of the last one, and before the fi
   expect(mentionedIn(captionOf(session, texts)).size).toBe(0)
 })
 
-test('after an action of the reader it tells this action, and then the events that follow from it', () => {
+test("describes a reader's action, and then the events that follow from it", () => {
   const session = atTwoLeaders()
   const texts = textsOf(raft)
   const titles = () => trackMomentsOf(session.run).map(moment => textsOfMoment(moment, session, texts).title)
@@ -77,7 +77,7 @@ test('after an action of the reader it tells this action, and then the events th
   expect(captionOf(session, texts).text).toContain('The majority has elected')
 })
 
-test.each(['the-cut', 'two-leaders'])('a leader that is isolated from %s on is not said to give way', moment => {
+test.each(['the-cut', 'two-leaders'])('does not claim that a leader isolated since %s steps down', moment => {
   const session = new LabSession(new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders' }))
   keyMomentsOf(session.run).findAll()
   session.goToKeyMoment(moment)
@@ -92,7 +92,7 @@ test.each(['the-cut', 'two-leaders'])('a leader that is isolated from %s on is n
   expect(keyMomentsOf(session.run).missing.map(({ name }) => name)).toEqual(['one-gives-way', 'one-log'])
 })
 
-test('five logs are not said to be equal while the new leader is isolated', () => {
+test('does not claim that all five logs match while the new leader is isolated', () => {
   const session = atTwoLeaders()
   const n4 = session.members[3]!
   for (const ends of [
@@ -104,7 +104,7 @@ test('five logs are not said to be equal while the new leader is isolated', () =
   expect(keyMomentsOf(session.run).missing.map(({ name }) => name)).toContain('one-log')
 })
 
-test('a fault of the scenario that follows an action of the reader is not theirs', () => {
+test('does not attribute a scripted fault to the reader who acted before it', () => {
   const session = atTwoLeaders()
   const [n1] = session.members
   session.perform({ type: 'fault', fault: { type: 'pause', node: n1! } })
@@ -112,7 +112,7 @@ test('a fault of the scenario that follows an action of the reader is not theirs
   expect(captionOf(session, textsOf(raft)).text).toBe('All network faults are repaired. That is part of the scenario.')
 })
 
-test('the scenario is not said to repair a network that the reader has repaired', () => {
+test('does not credit the scenario with healing a network that the reader healed', () => {
   const session = new LabSession(new SimulatedRun({ lab: lostWrites, seed: 1, scenario: 'siblings' }))
   session.goToKeyMoment('before-siblings')
   session.perform({ type: 'fault', fault: { type: 'heal' } })
@@ -130,7 +130,7 @@ test('a student who follows a class is told that the instructor has acted', () =
   )
 })
 
-test('a student who may use the lab is told which actions were those of the instructor', async () => {
+test("tells a student who may use the lab which actions were the instructor's", async () => {
   const shown = atTwoLeaders()
   shown.perform({ type: 'fault', fault: { type: 'crash', node: shown.members[3]!, disk: 'synced' } })
   const { session } = await openRunOfInstructor(serializeShareLink(shown.run as SimulatedRun, shown.position))
@@ -155,7 +155,7 @@ test.each([
   expect(nodes[3]!.state !== undefined).toBe(isStateShown)
 })
 
-test('what a traitor announces is no news', () => {
+test("ignores a traitor's announcements", () => {
   const session = new LabSession(new SimulatedRun({ lab: generals, seed: 1, scenario: 'three-generals' }))
   session.goToKeyMoment('order')
   session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[1]!, disk: 'synced' } })
@@ -163,7 +163,7 @@ test('what a traitor announces is no news', () => {
   expect(captionOf(session, textsOf(generals)).text).toBe('You crashed {n2}.')
 })
 
-test('a fault of the scenario that would undo an action of the reader does not, and the caption says so', () => {
+test("skips a scripted fault that would undo a reader's action, and says so", () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 1, scenario: 'one-way' }))
   const n3 = session.members[2]!
   session.goToKeyMoment('both-silent')
@@ -193,7 +193,7 @@ test('the scenario does not resume a node that the reader has crashed', () => {
 })
 
 test.each([{ seed: 2 }, { mutant: 'votesTwice' }, { nodeCount: 6 }])(
-  'no key moment is told of a run with %o',
+  'narrates no key moments in a run with %o',
   change => {
     const session = new LabSession(new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders', ...change }))
     session.playToEnd(() => false)
@@ -201,7 +201,7 @@ test.each([{ seed: 2 }, { mutant: 'votesTwice' }, { nodeCount: 6 }])(
   },
 )
 
-test('after an action of the reader the story goes on where it can, and its end tells how it turned out', () => {
+test("continues the story where possible after a reader's action, and ends with the outcome", () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 1, scenario: 'closed-lid' }))
   keyMomentsOf(session.run).findAll()
   session.goToKeyMoment('lid-closes')
@@ -220,7 +220,7 @@ test('after an action of the reader the story goes on where it can, and its end 
   )
 })
 
-test('a rumor that dies before all have heard it is told as worth noticing', () => {
+test('points out a rumor that dies before reaching every node', () => {
   const experiment = { lab: gossip, seed: 1, scenario: 'fifty-people', options: { k: 1 } }
   const session = new LabSession(new SimulatedRun(experiment))
   session.playToEnd(() => false)
@@ -234,7 +234,7 @@ test('a rumor that dies before all have heard it is told as worth noticing', () 
   })
 })
 
-test('a rumor that dies with the only node that knows it is told as well', () => {
+test('points out a rumor that dies with the only node that knows it', () => {
   const session = new LabSession(new SimulatedRun({ lab: gossip, seed: 1, scenario: 'fifty-people' }))
   session.goToKeyMoment('one-knows')
   session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[0]!, disk: 'synced' } })
@@ -244,7 +244,7 @@ test('a rumor that dies with the only node that knows it is told as well', () =>
   )
 })
 
-test('a reader hears what they made a general do: lie, keep silent, or tell the truth again', () => {
+test('reports when the reader makes a general lie, stay silent or be honest again', () => {
   const session = new LabSession(new SimulatedRun({ lab: generals, seed: 1, scenario: 'four-generals' }))
   const node = session.members[1]!
   const captionAfter = (actions: readonly ByzantineAction[]) => {
@@ -257,7 +257,7 @@ test('a reader hears what they made a general do: lie, keep silent, or tell the 
   expect(captionAfter([])).toBe('You made {n2} honest again.')
 })
 
-test('a scenario that is as written ends with its last moment, and one that broke properties with the first of them', () => {
+test('ends an unmodified scenario with its last moment, and a failing one with its first violation', () => {
   const session = atTwoLeaders()
   session.playToEnd(() => false)
   expect(captionOf(session, textsOf(raft)).text).toContain('All five logs match')
@@ -271,7 +271,7 @@ test('a scenario that is as written ends with its last moment, and one that brok
   })
 })
 
-test('with another option the story has the moments that still happen as planned, and only captions that are true for all options', () => {
+test('after an option changes, keeps only the moments that still occur and the captions that are always true', () => {
   const open = (options: object) => {
     const session = new LabSession(
       new SimulatedRun({ lab: failureDetector, seed: 1, scenario: 'patience', options: { ...options } }),
@@ -311,7 +311,7 @@ test('after a fix, a step keeps its title only if it is still true', async () =>
   expect(captionOf(session, texts).text).toBe('With W = 2 and R = 2, Read freshness holds in this run.')
 })
 
-test('a violated property is told in words, with its evidence', () => {
+test('describes a violated property in words, with its evidence', () => {
   const session = new LabSession(
     new SimulatedRun({ lab: ping, seed: 1, scenario: 'slow-answers', mutant: 'takesOldAnswers' }),
   )
@@ -324,7 +324,7 @@ test('a violated property is told in words, with its evidence', () => {
   })
 })
 
-test('after an action of the reader, events are told in their language, and without identifiers', async () => {
+test("describes events after a reader's action in their language, without identifiers", async () => {
   const session = new LabSession(new SimulatedRun({ lab: lostWrites, seed: 1, scenario: 'last-writer-wins' }))
   session.goToKeyMoment('two-carts')
   session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[0]!, disk: 'synced' } })
@@ -335,20 +335,20 @@ test('after an action of the reader, events are told in their language, and with
   )
 })
 
-test('a node is named by its part in the event, and marked by its colour', async () => {
+test('refers to a node by its role in the event, and marks it for coloring', async () => {
   const session = atTwoLeaders()
   session.goToKeyMoment('one-gives-way')
   const caption = captionOf(session, { ...textsOf(raft), labTexts: await loadLabTexts(raft, 'es') })
   expect(caption.text).toContain('y {n1} renuncia')
 })
 
-test('what is mentioned has the mark of its node, or else its name in the language of the reader', async () => {
+test('colors mentions of nodes, and translates other mentions', async () => {
   const nodes = [{ id: 'n2', hue: 'vermillion' }] as const
   const sentence = '{n2} shows {Cleo} the {beach}'
   expect(withHues(sentence, nodes, await loadLabTexts(paxos, 'es'))).toBe('{n2 vermillion} shows Cleo the playa')
 })
 
-test('without key moments it is the latest announcement, or else the description of the scenario', () => {
+test('without key moments, shows the latest announcement or the scenario description', () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 2, scenario: 'calm' }))
   expect(captionOf(session, textsOf(ping)).text).toBe(baseScenarioOf(ping).description)
   session.stepToKeyEvent()
@@ -360,7 +360,7 @@ test('the description of a scenario is not shown once its settings have changed'
   expect(captionOf(session, textsOf(ping)).text).toContain('different settings')
 })
 
-test('a general whom the reader makes a traitor ends the story of four generals that agree', () => {
+test('making a general a traitor ends the story in which four generals agree', () => {
   const session = new LabSession(new SimulatedRun({ lab: generals, seed: 1, scenario: 'four-generals' }))
   session.goToKeyMoment('one-more')
   const actions = [{ type: 'claim', to: null, message: 'oral', field: 'order', value: 'retreat' }] as const

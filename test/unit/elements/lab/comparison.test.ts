@@ -1,4 +1,4 @@
-// Runs beside each other have the same seed and the same faults, and differ in what was asked for.
+// Side-by-side runs share their seed and faults, and differ only in the requested setting.
 
 import { expect, test } from 'vitest'
 import { followTime, openComparedRuns } from '../../../../src/elements/lab/comparison/compared-run.ts'
@@ -15,18 +15,18 @@ test.each([
   ['votesTwice', 'mutant', { scenario: 'split-vote', mutant: 'votesTwice', options: {} }],
   ['{"preVote": false}', 'options', { scenario: 'split-vote', mutant: null, options: { preVote: false } }],
   ['ping', 'protocol', { protocol: 'ping', mutant: null, options: {} }],
-] as const)('%s names another %s', async (beside, difference, header) => {
+] as const)('%s selects a different %s', async (beside, difference, header) => {
   const [other] = await compare(beside)
   expect(other).toMatchObject({ difference, session: { run: { header: { ...header, seed: 7 } } } })
 })
 
-test('another protocol tells the same story with as many nodes as it needs', async () => {
+test('another protocol runs the same scenario with as many nodes as it needs', async () => {
   const three = new SimulatedRun({ lab: raft, seed: 1, scenario: 'leader-faints' })
   const others = await openComparedRuns('zab paxos', { scenario: 'leader-faints' }, three, 'en')
   expect(others.map(({ session }) => session.run.history.membersAt(0).length)).toEqual([3, 5])
 })
 
-test('a fault of the reader happens in all of them at the same time', async () => {
+test("a reader's fault applies to all runs at the same time", async () => {
   const session = new LabSession(run)
   session.play(500)
   session.perform({ type: 'fault', fault: { type: 'crash', node: peerId('n2'), disk: 'synced' } })
@@ -38,7 +38,7 @@ test('a fault of the reader happens in all of them at the same time', async () =
   }
 })
 
-test('a run that repeats a trace shares its faults, disks and clients with the others', async () => {
+test('a run that replays a trace shares its faults, disks and clients with the others', async () => {
   const inputs = {
     durationMs: 3_000,
     faults: [{ atMs: 100, fault: { type: 'pause', node: peerId('n1') } }],

@@ -8,7 +8,7 @@ import type { Room } from '../../../../src/network/room/room.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom, settle } from '../../network/roster/owned-rooms.ts'
 
-test('the end of a failure is reported, although a device that gives up causes no event', () => {
+test('reports that a failure has expired, even though no event signals it', () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const room = Object.assign(new EventEmitter(), { peers: new Map(), onLeave() {} })

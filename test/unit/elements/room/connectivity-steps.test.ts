@@ -75,7 +75,7 @@ describe('connectivity steps', () => {
       `direct true ${english('{count, plural, one {Data is sent directly to 1 peer.} other {Data is sent directly to {count} peers.}}', { count: 1 })} ${explanation}`,
     )
   })
-  it('direct peers are counted, and causes for others with a connection are hidden', () => {
+  it('counts direct peers, and hides failure causes for peers that are otherwise connected', () => {
     const routes = ['direct', 'relay2', 'direct', 'invitation', 'others', 'member']
     const lines = shown({ ...alone, relay: 'joined', routes, failures: { unreachedCount: 0, cause: 'noCandidates' } })
     expect(lines[3]).toBe('direct true Data is sent directly to 2 peers.')

@@ -23,6 +23,6 @@ test.each([
   ['iceServers', { iceServers: ['stun:school.example'] }],
   ['iceServers', { iceServers: [null] }],
   ['iceTransportPolicy', { iceTransportPolicy: 'turn' }],
-])('an invalid value of %s is refused by name (%#)', (name, options) => {
+])('an invalid value for %s is rejected with its name (%#)', (name, options) => {
   expect(() => parsePageRoomOptions(options)).toThrow(`${name}: expected`)
 })

@@ -12,7 +12,7 @@ test('concurrent and later calls share one load', async () => {
   expect(part.value).toBe(1)
 })
 
-test('a failed load is repeated by the next call', async () => {
+test('a failed load is retried by the next call', async () => {
   let isOnline = false
   const part = new Lazy(async () => {
     if (!isOnline) throw new Error('offline')

@@ -1,4 +1,4 @@
-// The definitions of the consistency models, by trying every order. Slow, and too simple to be wrong.
+// Brute-force reference checkers that try every order. They are slow, but simple enough to trust.
 
 import { illegal, interpret, type Model, type ModelOperation } from '../../../../src/engine/checkers/models/model.ts'
 import type { RegisterCall, RegisterModel } from '../../../../src/engine/checkers/models/register.ts'

@@ -1,4 +1,4 @@
-// Builds histories in few words, for tests that a person can read.
+// A compact notation for histories in tests.
 
 import {
   type HistoryEvent,

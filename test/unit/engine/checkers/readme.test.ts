@@ -1,4 +1,4 @@
-// Goal: the examples in the README of the checkers work.
+// Checks that the examples in the README of the checkers work.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,7 +26,7 @@ describe('the counter model', () => {
     expect(readme).toContain(source.slice(source.indexOf('import')))
   })
 
-  test('counts, and permits an addition of unknown outcome', () => {
+  test('sums additions and allows one with an unknown outcome', () => {
     const lost = [call('a', 'add', 2), invoke('b', 'add', 3), info('b', 'add')].flat()
     const verdict = (...totals: readonly number[]) =>
       verdictOf(linearizable(historyOf(lost, ...totals.map(total => call('c', 'read', total))), counterModel)).type

@@ -1,4 +1,4 @@
-// Goal: every safe integer has one form on the wire, and a reader believes nothing. Method: edges, properties, damage.
+// Checks that every safe integer has exactly one encoding, and that the reader rejects malformed input.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -21,8 +21,8 @@ const edges = [
   Number.MAX_SAFE_INTEGER,
 ]
 
-describe('a natural number', () => {
-  test('of any size comes back, in as few bytes as seven bits each allow', () => {
+describe('an unsigned integer', () => {
+  test('round-trips in the fewest seven-bit groups', () => {
     fc.assert(fc.property(fc.maxSafeNat(), value => naturalHolds(value)))
     for (const value of edges) naturalHolds(value)
   })
@@ -31,15 +31,15 @@ describe('a natural number', () => {
     ['zero in two bytes', [0x80, 0x00], 'overlong varint'],
     ['one in three bytes', [0x81, 0x80, 0x00], 'overlong varint'],
     ['2^53', [0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x10], 'too large for a safe integer'],
-    ['an endless number', Array(400).fill(0x80), 'too large for a safe integer'],
+    ['an overlong input', Array(400).fill(0x80), 'too large for a safe integer'],
     ['a number without its last byte', [0x80], 'unexpected end of input'],
-  ])('does not mean %s', (_name, bytes, problem) => {
+  ])('fails to decode from %s', (_name, bytes, problem) => {
     expect(() => reader(bytes).varUint()).toThrow(new MalformedError(`number: ${problem}`))
   })
 })
 
-describe('an integer', () => {
-  test('of any size and sign comes back, and costs at most one bit more', () => {
+describe('a signed integer', () => {
+  test('round-trips with at most one extra bit for the sign', () => {
     fc.assert(fc.property(fc.maxSafeInteger(), value => integerHolds(value)))
     for (const value of edges) {
       integerHolds(value)
@@ -52,27 +52,27 @@ describe('an integer', () => {
     ['minus zero in two bytes', [0xc0, 0x00], 'overlong varint'],
     ['one in two bytes', [0x81, 0x00], 'overlong varint'],
     [
-      'less than the least safe integer',
+      'a value below the smallest safe integer',
       [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x20],
       'too large for a safe integer',
     ],
-  ])('does not mean %s', (_name, bytes, problem) => {
+  ])('fails to decode from %s', (_name, bytes, problem) => {
     expect(() => reader(bytes).varInt()).toThrow(new MalformedError(`number: ${problem}`))
   })
 })
 
 describe('a writer', () => {
-  test.each([300.5, Number.NaN, 2 ** 53, -1])('does not write %d as a natural number', value => {
+  test.each([300.5, Number.NaN, 2 ** 53, -1])('rejects %d as an unsigned integer', value => {
     expect(() => new ByteWriter().varUint(value)).toThrow(AssertionError)
   })
 
-  test.each([-2.5, Number.NaN, -(2 ** 53), Infinity])('does not write %d as an integer', value => {
+  test.each([-2.5, Number.NaN, -(2 ** 53), Infinity])('rejects %d as a signed integer', value => {
     expect(() => new ByteWriter().varInt(value)).toThrow(AssertionError)
   })
 })
 
 describe('a reader', () => {
-  test('never reads the same number from two byte strings', () => {
+  test('accepts only one encoding of each number', () => {
     const forms = new Map<number, string>()
     for (let first = 0; first < 256; first++) {
       for (let second = 0; second < 256; second++) {
@@ -87,13 +87,13 @@ describe('a reader', () => {
     expect(forms.size).toBe(2 * 2 ** 13 - 1)
   })
 
-  test('does not take bytes that are longer than allowed, or than what is left', () => {
+  test('rejects a byte string that exceeds the limit or the remaining input', () => {
     expect(() => reader([3, 1, 2, 3]).bytes(2)).toThrow('number: expected at most 2 bytes, got 3')
     expect(() => reader([3, 1, 2]).bytes(3)).toThrow('number: unexpected end of input')
     expect(reader([3, 1, 2, 3]).bytes(3)).toEqual(Uint8Array.of(1, 2, 3))
   })
 
-  test('names the field it was in, and forgets it afterwards', () => {
+  test('names the current field in errors', () => {
     const from = reader([1])
     from.enterField('vote')
     from.enterField('term')
@@ -103,11 +103,11 @@ describe('a reader', () => {
     expect(() => from.byte()).toThrow('number.vote: unexpected end of input')
   })
 
-  test('counts what nobody read', () => {
+  test('counts unread bytes', () => {
     expect(() => reader([1, 2, 3]).expectEnd()).toThrow('number: expected end of input, got 3 more bytes')
   })
 
-  test('gives bytes of its own, which the sender cannot change afterwards', () => {
+  test('returns a copy that the sender cannot modify', () => {
     const sent = Uint8Array.of(1, 7)
     const read = new ByteReader(sent, 'number').bytes(1)
     sent[1] = 8
@@ -115,7 +115,7 @@ describe('a reader', () => {
   })
 })
 
-test('a writer grows with what it is given', () => {
+test('a writer grows its buffer as needed', () => {
   const to = new ByteWriter()
   to.rawBytes(new Uint8Array(63).fill(1))
   to.byte(2)
@@ -152,6 +152,6 @@ function valueOr(read: () => number): number | null {
   }
 }
 
-test('bytes that are read from a Buffer of Node do not keep the rest of it in memory', () => {
+test('bytes read from a Node Buffer do not retain the whole buffer', () => {
   expect(new ByteReader(Buffer.alloc(50_000, 1), 'chunk').bytes(1).buffer.byteLength).toBe(1)
 })

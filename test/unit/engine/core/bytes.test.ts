@@ -1,4 +1,4 @@
-// Goal: text becomes the bytes that everyone else makes of it. Method: the platform's own UTF-8 is the judge.
+// Tests the byte utilities, and compares the UTF-8 codec with the platform's.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -16,12 +16,12 @@ import { retainedBytesOf } from '../../../support/collect-garbage.ts'
 const text = fc.string({ unit: 'binary' })
 
 describe('text', () => {
-  test('takes about as much memory as the bytes that it was decoded from, as limits assume', () => {
+  test('uses about as much memory as its encoded bytes', () => {
     const bytes = new Uint8Array(4_000_000).fill(0x61)
     expect(retainedBytesOf(() => utf8Decode(bytes))).toBeLessThan(4 * bytes.length)
   })
 
-  test('becomes the bytes that TextEncoder makes of it, and is as long as utf8Length says', () => {
+  test('encodes like TextEncoder, with the length that utf8Length reports', () => {
     fc.assert(
       fc.property(text, value => {
         const bytes = utf8Encode(value)
@@ -32,7 +32,7 @@ describe('text', () => {
     )
   })
 
-  test('is read from bytes exactly where TextDecoder reads it', () => {
+  test('decodes exactly the inputs that TextDecoder accepts', () => {
     const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
     const edgy = fc.constantFrom(
       0x00,
@@ -73,26 +73,26 @@ describe('text', () => {
     ['an overlong slash', [0xc0, 0xaf]],
     ['an overlong slash of three bytes', [0xe0, 0x80, 0xaf]],
     ['a surrogate', [0xed, 0xa0, 0x80]],
-    ['a point beyond the last plane', [0xf4, 0x90, 0x80, 0x80]],
-    ['a tail alone', [0x80]],
-    ['a head alone', [0xe2, 0x82]],
-  ])('is not %s', (_name, bytes) => {
+    ['a code point beyond the last plane', [0xf4, 0x90, 0x80, 0x80]],
+    ['a lone continuation byte', [0x80]],
+    ['a truncated sequence', [0xe2, 0x82]],
+  ])('fails to decode from %s', (_name, bytes) => {
     expect(() => utf8Decode(Uint8Array.from(bytes))).toThrow('text: malformed UTF-8 at byte 0')
   })
 
-  test.each(['\ud800', 'a\udfffb', '\ude00\ud83d'])('with the lone surrogate in %j has no bytes', value => {
+  test.each(['\ud800', 'a\udfffb', '\ude00\ud83d'])('fails to encode with a lone surrogate: %j', value => {
     expect(() => utf8Encode(value)).toThrow('a lone surrogate cannot be encoded as UTF-8')
   })
 })
 
 describe('hexadecimal', () => {
-  test('comes back', () => {
+  test('round-trips', () => {
     fc.assert(fc.property(fc.uint8Array(), bytes => Buffer.from(bytes).equals(fromHex(toHex(bytes)))))
     expect(toHex(Uint8Array.of(0, 15, 255))).toBe('000fff')
     expect(fromHex('00fF')).toEqual(Uint8Array.of(0, 255))
   })
 
-  test.each(['0', '0g', ' 0', '0x'])('is not %j', hex => {
+  test.each(['0', '0g', ' 0', '0x'])('rejects %j', hex => {
     expect(() => fromHex(hex)).toThrow(RangeError)
   })
 })
@@ -106,7 +106,7 @@ describe('bytes', () => {
     )
   })
 
-  test('are joined in order', () => {
+  test('are concatenated in order', () => {
     expect(concatBytes(Uint8Array.of(1), new Uint8Array(0), Uint8Array.of(2, 3))).toEqual(Uint8Array.of(1, 2, 3))
     expect(concatBytes()).toEqual(new Uint8Array(0))
   })

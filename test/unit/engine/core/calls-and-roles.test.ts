@@ -1,5 +1,5 @@
-// Goal: the layers for calls and roles keep their promises. Method: small protocols, one message at a time. A whole protocol
-// with both is two-phase commit.
+// Tests the call and role layers on small protocols, one message at a time. Two-phase commit is a complete protocol
+// that uses both.
 
 import { describe, expect, test } from 'vitest'
 import { type CallContext, type CallTable, withCalls } from '../../../../src/engine/core/calls.ts'
@@ -20,21 +20,21 @@ const [n1, n2, n3, n4] = ['n1', 'n2', 'n3', 'n4'].map(peerId)
 describe('roles', () => {
   const roles = assignRoles({ nameNode: 1, backup: 2, dataNode: 'rest' })
 
-  test('are assigned in the order in which members appear, and kept', () => {
+  test('are assigned in order of appearance and stay stable', () => {
     expect([n1, n2, n3, n4].map(peer => roles.of(peer!))).toEqual(['nameNode', 'backup', 'backup', 'dataNode'])
     expect(roles.in('backup', [n3!, n4!])).toEqual([n3])
   })
 
-  test('must say which one has the rest of the members', () => {
+  test('require one role with the count `rest`', () => {
     expect(() => assignRoles({ primary: 1, backup: 2 })).toThrow("one role must have the count 'rest'")
   })
 
-  test('a member with a name of its own has the role of the rest', () => {
+  test('assign the `rest` role to a member with a custom name', () => {
     expect(roles.of(peerId('ann'))).toBe('dataNode')
   })
 })
 
-test('a job of a protocol with roles returns to the role that started it', () => {
+test('a job’s result returns to the role that started it', () => {
   const schema = {
     messages: {},
     timers: {},
@@ -72,7 +72,7 @@ test('a job of a protocol with roles returns to the role that started it', () =>
   expect(outcomes).toEqual([answered(49)])
 })
 
-describe('the layers of roles and calls', () => {
+describe('the role and call layers', () => {
   const request = { request: {}, response: uint }
   const schema = {
     messages: { example: {} },
@@ -115,7 +115,7 @@ describe('the layers of roles and calls', () => {
     onPeers: { type: 'peers', peers: [n2!] },
   }
 
-  test.each(Object.entries(inputs))('pass %s to the role, with the context that they change', (_, input) => {
+  test.each(Object.entries(inputs))('forward %s to the role with a wrapped context', (_, input) => {
     const context = new StepContext<typeof schema>(n1!, new MemberList([n1!, n2!]))
     const start = { type: 'start', durable: undefined, random: new SeededRandom(1).state } as const
     strictStep(protocol, strictStep(protocol, undefined, start, context), input, context)
@@ -176,7 +176,7 @@ describe('a call', () => {
     expect([openCallsOf(node).size, context.effects]).toEqual([1, []])
   })
 
-  test('cannot have an answer of null, which would look like no answer', () => {
+  test('cannot have a null response, which is reserved for timeouts', () => {
     const schema = { calls: { get: { request: {}, response: nullable(uint) } } }
     expect(() => withCalls({ name: 'nullable', schema } as never)).toThrow('get: the response must not be nullable')
   })

@@ -1,4 +1,4 @@
-// Goal: every node sees all members but itself, through one shared list. Method: each place of small clusters.
+// Checks that the shared member list gives each node every member except itself.
 
 import { describe, expect, test } from 'vitest'
 import { MemberList } from '../../../../src/engine/core/cluster-members.ts'
@@ -8,8 +8,8 @@ const names = ['n1', 'n2', 'n3'].map(peerId)
 const members = new MemberList(names)
 const stranger = peerId('stranger')
 
-describe('the others', () => {
-  test.each(names)('of %s are everyone else, in one order', self => {
+describe('the peer list', () => {
+  test.each(names)('of %s contains all other members in a consistent order', self => {
     const others = members.peersOf(self)
     const expected = names.filter(name => name !== self)
     expect([...others]).toEqual(expected)
@@ -19,34 +19,34 @@ describe('the others', () => {
     expect([...names, stranger].filter(peer => others.includes(peer))).toEqual(expected)
   })
 
-  test('of somebody who is no member are all members', () => {
+  test('of a non-member contains all members', () => {
     const others = members.peersOf(stranger)
     expect([...others]).toEqual(names)
     expect(others.length).toBe(3)
   })
 
-  test('of the only member are none', () => {
+  test('of the only member is empty', () => {
     const others = new MemberList(names.slice(0, 1)).peersOf(names[0]!)
     expect([others.length, others.at(0), [...others]]).toEqual([0, undefined, []])
   })
 })
 
-test('a member has a place, and a stranger none', () => {
+test('only members have an index', () => {
   expect([...names, stranger].map(peer => members.indexOf(peer))).toEqual([0, 1, 2, -1])
 })
 
-test('members stay as they were when the list they came from changes', () => {
+test('mutating the source array does not affect the members', () => {
   const list: PeerId[] = [...names]
   const frozen = new MemberList(list)
   list.pop()
   expect(frozen.all).toEqual(names)
 })
 
-test.each(['', 'x'.repeat(129), '群'.repeat(43)])('a name of no bytes, or of too many, names no peer: %j', name => {
+test.each(['', 'x'.repeat(129), '群'.repeat(43)])('rejects an empty or oversized peer name: %j', name => {
   expect(() => peerId(name)).toThrow('peer: expected 1 to 128 bytes of text')
 })
 
-test('a member added later is a peer of those before, once', () => {
+test('a new member appears once in existing members’ peer lists', () => {
   const [n1, n2, n3, n4] = ['n1', 'n2', 'n3', 'n4'].map(peerId)
   const growing = new MemberList([n1!, n2!])
   const peersOfN1 = growing.peersOf(n1!)
@@ -58,7 +58,7 @@ test('a member added later is a peer of those before, once', () => {
   expect([...growing.peersOf(n4!)]).toEqual([n1, n2, n3])
 })
 
-test('a member added later is a peer of somebody who is no member', () => {
+test('a new member appears in a non-member’s peer list', () => {
   const growing = new MemberList(names)
   const peersOfStranger = growing.peersOf(stranger)
   const n4 = peerId('n4')

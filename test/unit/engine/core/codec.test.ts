@@ -1,4 +1,4 @@
-// Goal: from a schema to bytes and back. Method: the schema of a small protocol, byte by byte.
+// Tests encoding and decoding byte by byte, using a small protocol's schema.
 
 import { describe, expect, test } from 'vitest'
 import {
@@ -15,8 +15,8 @@ import { countingSchema } from './counting-protocol.ts'
 
 const schemas = schemasOf(countingSchema)
 
-describe('the schemas of a schema', () => {
-  test('write the index of the variant, then its fields, and nothing else', () => {
+describe('a protocol’s derived schemas', () => {
+  test('encode only the variant index and its fields', () => {
     expect([...encode(schemas.message, { type: 'added', total: 300 })]).toEqual([1, 0xac, 0x02])
     expect([...encode(schemas.request, { type: 'prove', text: 'ab' })]).toEqual([1, 2, 97, 98])
     expect([...encode(schemas.job, { type: 'prove', text: 'ab' })]).toEqual([0, 2, 97, 98])
@@ -25,19 +25,19 @@ describe('the schemas of a schema', () => {
     expect([...encode(schemas.durable, { total: 1 })]).toEqual([1])
   })
 
-  test('are made once for each schema', () => {
+  test('are cached', () => {
     expect(schemasOf(countingSchema)).toBe(schemas)
   })
 })
 
 describe('decoding', () => {
-  test('refuses what is too large before it reads any of it', () => {
+  test('rejects oversized input before reading it', () => {
     const large = new Uint8Array(messageBytesMax + 1)
     expect(() => decode(bytes, large, 'gossip')).toThrow('gossip: expected at most 65536 bytes, got 65537')
     expect(() => decode(text, Uint8Array.of(1, 97), 'gossip', 1)).toThrow('gossip: expected at most 1 bytes, got 2')
   })
 
-  test('does not believe in a list that is longer than its bytes', () => {
+  test('rejects a list length that exceeds the input', () => {
     expect(() => decode(list(text), Uint8Array.of(0xff, 0x1f, 0), 'gossip')).toThrow(
       'gossip.1: unexpected end of input',
     )

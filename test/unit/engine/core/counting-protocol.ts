@@ -1,4 +1,4 @@
-// A small protocol for tests of the contract itself: it counts what it is told, and uses every kind of effect once.
+// A small counter protocol that uses every kind of effect, for testing the protocol contract.
 
 import type { PeerId, RequestId } from '../../../../src/engine/core/ids.ts'
 import type { Protocol, ProtocolSchema } from '../../../../src/engine/core/protocol.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { ellipsize } from '../../../../src/engine/core/ellipsize.ts'
 
-test('only a text above the limit is cut, and ends with an ellipsis', () => {
+test('truncates with an ellipsis only above the limit', () => {
   expect(['', 'abc', 'abcd'].map(text => ellipsize(text, 3))).toEqual(['', 'abc', 'abc…'])
 })
 

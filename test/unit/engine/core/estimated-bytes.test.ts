@@ -1,4 +1,4 @@
-// Goal: no kind of plain data hides its size, and shared parts count once if asked. Method: one long string in each place.
+// Checks that size estimates cover every kind of plain data, and can count shared values only once.
 
 import { expect, it } from 'vitest'
 import { estimatedBytes } from '../../../../src/engine/core/estimated-bytes.ts'
@@ -17,7 +17,7 @@ it.each(
     'the value of a field': { long },
     'a byte array': new Uint8Array(long.length),
   }),
-)('counts %s for each reference, or once', (_, value) => {
+)('counts %s per reference, or once if deduplicated', (_, value) => {
   const counted = new Set<object>()
   expect(hundredsOfKilobytes([value, value])).toBe(2)
   expect(hundredsOfKilobytes([value, value], counted)).toBe(1)

@@ -1,4 +1,5 @@
-// Goal: a queue keeps the order of its items. Method: random additions and removals, compared with an array.
+// Checks that a queue keeps the order of its items. The tests use random additions and removals, compared with an
+// array.
 
 import { expect, test } from 'vitest'
 import { FifoQueue } from '../../../../src/engine/core/fifo-queue.ts'

@@ -1,10 +1,10 @@
-// Goal: one declaration gives the defaults, the schemas and the type of a protocol's options.
+// Checks that one declaration gives the defaults, the schemas and the type of a protocol's options.
 
 import { expect, expectTypeOf, test } from 'vitest'
 import { protocolOptions } from '../../../../src/engine/core/protocol-options.ts'
 import { enumOf, uint } from '../../../../src/engine/core/schema.ts'
 
-test('an option has a default and a schema, and the type of its schema', () => {
+test('an option declares its default, schema and type', () => {
   const { defaultOptions, optionSchemas } = protocolOptions({
     retries: [uint, 3],
     order: [enumOf('fifo', 'lifo'), 'fifo'],

@@ -1,5 +1,4 @@
-// Goal: a shape reads what it writes, in one form only, and says what is wrong with the rest. Method: samples, edges and
-// damage, for every kind of shape there is.
+// Checks that every kind of schema round-trips its values, has a canonical encoding and explains invalid input.
 
 import { describe, expect, test } from 'vitest'
 import { MalformedError } from '../../../../src/engine/core/byte-reader-writer.ts'
@@ -63,11 +62,11 @@ const schemas: readonly (readonly [string, Schema<any>])[] = [
 describe.each(schemas)('%s', (_name, schema) => {
   const samples = Array.from({ length: 300 }, (_, seed) => schema.sample(new SeededRandom(seed)))
 
-  test('accepts its own samples as they are', () => {
+  test('accepts its own samples unchanged', () => {
     for (const sample of samples) expect(schema.check(sample, 'it')).toEqual(sample)
   })
 
-  test('reads what it wrote, and writes what it read in the same bytes', () => {
+  test('round-trips values and bytes', () => {
     for (const sample of samples) {
       const written = encode(schema, sample)
       const read = decode(schema, written, 'it')
@@ -76,7 +75,7 @@ describe.each(schemas)('%s', (_name, schema) => {
     }
   })
 
-  test('refuses every beginning of what it wrote, and every continuation', () => {
+  test('rejects truncated input and trailing bytes', () => {
     for (const sample of samples) {
       const written = encode(schema, sample)
       for (let cut = 0; cut < written.length; cut++) {
@@ -88,7 +87,7 @@ describe.each(schemas)('%s', (_name, schema) => {
     }
   })
 
-  test('reads noise as something it would write just so, or refuses it', () => {
+  test('rejects random bytes unless they are a canonical encoding', () => {
     const random = new SeededRandom(17)
     for (let round = 0; round < 2_000; round++) {
       const written = encode(schema, random.pick(samples))
@@ -101,7 +100,7 @@ describe.each(schemas)('%s', (_name, schema) => {
   })
 })
 
-describe('a shape names what is wrong:', () => {
+describe('schema error messages', () => {
   test.each<[string, Schema<any>, unknown]>([
     ['it: expected int, got "one"', int, 'one'],
     ['it: expected uint, got -1', uint, -1],
@@ -175,12 +174,12 @@ describe('a shape names what is wrong:', () => {
     ['it: fields must be unique and sorted', wireValue, [6, 2, 1, 97, 0, 1, 97, 0]],
     ['it: expected a plain data type tag, got 7', wireValue, [7]],
     ['it: expected at most 4096 items, got 9', wireValue, [5, 9]],
-  ])('%s, in bytes', (problem, schema, given) => {
+  ])('%s, when decoding', (problem, schema, given) => {
     expect(() => decode(schema, Uint8Array.from(given), 'it')).toThrow(new MalformedError(problem))
   })
 })
 
-describe('what a shape accepts, it can write and read back:', () => {
+describe('boundary values round-trip', () => {
   test.each<[string, Schema<any>, unknown]>([
     ['the longest text', text, 'é'.repeat(textBytesMax / 2)],
     ['the longest peer', peer, 'x'.repeat(128)],
@@ -197,17 +196,14 @@ describe('what a shape accepts, it can write and read back:', () => {
 test.each([
   ['uint', uint, uintMax],
   ['countUpTo', countUpTo(9), 9],
-])(
-  '%s: the successor of the largest number that others may send is valid, and others may not send it',
-  (_name, schema, largest) => {
-    expect(decode(schema, encode(schema, largest), 'it')).toBe(largest)
-    expect(schema.check(largest + 1, 'it')).toBe(largest + 1)
-    expect(() => decode(schema, encode(schema, largest + 1), 'it')).toThrow(MalformedError)
-  },
-)
+])('%s: one above the maximum is valid locally but rejected on the wire', (_name, schema, largest) => {
+  expect(decode(schema, encode(schema, largest), 'it')).toBe(largest)
+  expect(schema.check(largest + 1, 'it')).toBe(largest + 1)
+  expect(() => decode(schema, encode(schema, largest + 1), 'it')).toThrow(MalformedError)
+})
 
 describe('plain data', () => {
-  test('has a depth that neither a value nor bytes may pass', () => {
+  test('has a depth limit for both values and encoded input', () => {
     expect(() => wireValue.check(nested(wireValueDepthMax), 'it')).toThrow(/expected at most 16 levels/)
     expect(() =>
       decode(
@@ -222,7 +218,7 @@ describe('plain data', () => {
     ).toThrow('it: expected at most 16 levels')
   })
 
-  test('has a size that neither a value nor bytes may pass', () => {
+  test('has a size limit for both values and encoded input', () => {
     const large = Array.from({ length: 17 }, () => 'x'.repeat(4_000))
     expect(() => wireValue.check(large, 'it')).toThrow(`it: expected at most ${wireValueBytesMax} bytes`)
     expect(() => decode(wireValue, encode(wireValue, large), 'it', 1_000_000)).toThrow(
@@ -230,19 +226,19 @@ describe('plain data', () => {
     )
   })
 
-  test('is not read beyond that size', () => {
+  test('is not decoded past the size limit', () => {
     const bytes = encode(wireValue, Array(100).fill('x'.repeat(4_000)))
     expect(() => decode(wireValue, bytes.subarray(0, 70_000), 'it', 1_000_000)).toThrow('bytes, got more')
   })
 
-  test('that holds itself is refused, not followed for ever', () => {
+  test('is rejected if it is cyclic', () => {
     const ring: unknown[] = []
     ring.push(ring)
     expect(() => wireValue.check(ring, 'it')).toThrow('levels')
   })
 })
 
-test('maps and sets have one form, whatever order they were filled in', () => {
+test('maps and sets encode identically regardless of insertion order', () => {
   const [rising, falling] = [
     [1, 300, 70_000],
     [70_000, 300, 1],

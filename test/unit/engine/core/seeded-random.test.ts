@@ -1,10 +1,10 @@
-// Goal: chance that is the same everywhere, and fair. Method: the reference generator, chi-squared, and neighbors.
+// Checks that the random generator matches its reference, is uniform (chi-squared), and derives independent seeds.
 
 import { describe, expect, test } from 'vitest'
 import { deriveSeed, SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 
 describe('sfc32', () => {
-  test('draws what the generator of PractRand draws after its twelve rounds of warming up', () => {
+  test('matches PractRand after twelve warm-up rounds', () => {
     for (const [low, high] of [
       [0, 0],
       [1, 0],
@@ -16,12 +16,12 @@ describe('sfc32', () => {
     }
   })
 
-  test('draws these words from seed 1, forever', () => {
+  test('produces a fixed sequence for seed 1', () => {
     const random = new SeededRandom(1)
     expect([random.uint32(), random.uint32(), random.uint32()]).toEqual(pinned)
   })
 
-  test('goes on from its state as if nothing had been', () => {
+  test('resumes from a saved state', () => {
     const random = new SeededRandom(42)
     random.uint32()
     const again = new SeededRandom(random.state)
@@ -30,7 +30,7 @@ describe('sfc32', () => {
 })
 
 describe('a draw', () => {
-  test('between two numbers meets each of them equally often', () => {
+  test('from a range is uniform', () => {
     const random = new SeededRandom(5)
     const counts = Array<number>(10).fill(0)
     for (let draw = 0; draw < 100_000; draw++) counts[random.between(-3, 6) + 3]!++
@@ -38,7 +38,7 @@ describe('a draw', () => {
     expect(chiSquared(counts)).toBeLessThan(27.9)
   })
 
-  test('of one in four happens once in four times', () => {
+  test('with probability 1/4 succeeds a quarter of the time', () => {
     const random = new SeededRandom(6)
     let hits = 0
     for (let draw = 0; draw < 40_000; draw++) if (random.chance(0.25)) hits++
@@ -46,7 +46,7 @@ describe('a draw', () => {
     expect(Math.abs(hits - 10_000)).toBeLessThan(3 * 87)
   })
 
-  test('of chance nought never happens, and of chance one always', () => {
+  test('never succeeds with probability 0, and always with probability 1', () => {
     const random = new SeededRandom(7)
     for (let draw = 0; draw < 1_000; draw++) {
       expect(random.chance(0)).toBe(false)
@@ -54,17 +54,17 @@ describe('a draw', () => {
     }
   })
 
-  test('from one number to the same is that number', () => {
+  test('from a single-value range returns that value', () => {
     expect(new SeededRandom(8).between(4, 4)).toBe(4)
   })
 
-  test('from nothing is a mistake', () => {
+  test('throws if there is nothing to choose from', () => {
     expect(() => new SeededRandom(9).pick([])).toThrow('pick: expected at least one item')
   })
 })
 
 describe('a shuffle', () => {
-  test('meets each of the six orders of three equally often, and leaves the given list alone', () => {
+  test('produces all permutations equally often without mutating its input', () => {
     const random = new SeededRandom(10)
     const given = Object.freeze(['a', 'b', 'c'])
     const counts = new Map<string, number>()
@@ -78,8 +78,8 @@ describe('a shuffle', () => {
   })
 })
 
-describe('the seed of a part', () => {
-  test('depends on every name, their order and their borders', () => {
+describe('a derived seed', () => {
+  test('depends on each name, their order and their boundaries', () => {
     const seeds = [
       deriveSeed(1),
       deriveSeed(2),
@@ -95,11 +95,11 @@ describe('the seed of a part', () => {
     expect(new Set(seeds).size).toBe(seeds.length)
   })
 
-  test('is the same for a number and for its digits', () => {
+  test('is the same for a number and its string form', () => {
     expect(deriveSeed(3, 12)).toBe(deriveSeed(3, '12'))
   })
 
-  test('has no relation to that of its neighbor: half of the first bits differ', () => {
+  test('is uncorrelated with adjacent seeds', () => {
     let differing = 0
     for (let seed = 0; seed < 1_000; seed++) {
       const here = new SeededRandom(deriveSeed(seed, 'node', 'n1')).uint32()
@@ -111,7 +111,7 @@ describe('the seed of a part', () => {
     expect(Math.abs(differing - 32_000)).toBeLessThan(4 * 126)
   })
 
-  test('collides no more often than chance has it among 100,000 parts', () => {
+  test('has no more collisions than expected among 100,000 seeds', () => {
     const seeds = new Set<number>()
     for (let run = 0; run < 100; run++)
       for (let part = 0; part < 1_000; part++) seeds.add(deriveSeed(run, 'part', part))

@@ -1,11 +1,11 @@
-// Goal: equal content has one digest, and other content another. Method: properties, and a million near neighbors.
+// Checks that equal values have equal digests, and that similar values do not collide.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { digest, digestWith, RunningDigest } from '../../../../src/engine/core/state-digest.ts'
 
 describe('a digest', () => {
-  test('of the same fields, entries or items is the same in whatever order they came', () => {
+  test('ignores the insertion order of fields, map entries and set items', () => {
     expect(digest({ a: 1, b: 2 })).toBe(digest({ b: 2, a: 1 }))
     fc.assert(
       fc.property(fc.uniqueArray(fc.string(), { minLength: 2 }), keys => {
@@ -17,7 +17,7 @@ describe('a digest', () => {
     )
   })
 
-  test('tells kinds of emptiness, kinds of container, and order in a list apart', () => {
+  test('distinguishes empty values, container types and list order', () => {
     const values: unknown[] = [
       null,
       undefined,
@@ -78,7 +78,7 @@ describe('a digest', () => {
     expect(new Set(values.map(digest)).size).toBe(values.length)
   })
 
-  test('is never shared among a million near neighbors', { tags: ['ci'] }, () => {
+  test('has no collisions among a million similar values', { tags: ['ci'] }, () => {
     const seen = new Set<string>()
     for (let left = 0; left < 500; left++) {
       for (let right = 0; right < 500; right++) {
@@ -91,7 +91,7 @@ describe('a digest', () => {
     expect(seen.size).toBe(1_000_000)
   })
 
-  test('of unordered parts is not their sum alone: what moves between two maps is noticed', () => {
+  test('changes when an entry moves between two maps', () => {
     const seen = new Set<string>()
     for (let left = 0; left < 300; left++) {
       for (let right = 0; right < 300; right++) seen.add(digest([new Set([left, -1]), new Set([right, -1])]))
@@ -99,7 +99,7 @@ describe('a digest', () => {
     expect(seen.size).toBe(90_000)
   })
 
-  test('changes in half of its bits when one bit of its input does', () => {
+  test('flips half its bits when one input bit changes', () => {
     let differing = 0
     for (let value = 0; value < 2_000; value++) {
       const distance = BigInt(`0x${digest({ value })}`) ^ BigInt(`0x${digest({ value: value ^ 1 })}`)
@@ -109,24 +109,24 @@ describe('a digest', () => {
     expect(Math.abs(differing - 64_000)).toBeLessThan(4 * 179)
   })
 
-  test('has sixteen hexadecimal digits, and these for these values, forever', () => {
+  test('has sixteen hex digits and matches known values', () => {
     expect(digest(0)).toMatch(/^[0-9a-f]{16}$/)
     expect([digest({ term: 1, votes: new Set(['n1', 'n2']) }), digest('raft')]).toEqual(pinned)
   })
 
-  test('of what is not plain is a mistake', () => {
+  test('throws for non-plain data', () => {
     expect(() => digest(() => {})).toThrow('digest: a function is not plain data')
     expect(() => digest({ size: 3n })).toThrow('digest: a bigint is not plain data')
   })
 })
 
 describe('a running digest', () => {
-  test('names a sequence: each value and its place count', () => {
+  test('depends on each value and its position', () => {
     expect(running('a', 'b')).toBe(running('a', 'b'))
     expect(new Set([running(), running('a'), running('a', 'b'), running('b', 'a'), running('ab')]).size).toBe(5)
   })
 
-  test('may be read on the way, and is not disturbed by other digests between', () => {
+  test('is unaffected by intermediate reads and other digests', () => {
     const sum = new RunningDigest()
     sum.add('a')
     expect(sum.value).toBe(running('a'))
@@ -135,14 +135,14 @@ describe('a running digest', () => {
     expect(sum.value).toBe(running('a', 'b'))
   })
 
-  test('is the same whether a long list comes again as itself or as another with the same in it', () => {
+  test('is the same for a repeated long list and an equal copy', () => {
     const lists = Array.from({ length: 1_100 }, (_, number) => Array.from({ length: 9 }, (_, index) => number + index))
     const sayings = lists.flatMap(log => [{ log }, { log, index: 1 }, { entries: log }, { log: { log } }])
     const again = [...sayings, ...sayings.slice(-40)]
     expect(running(...again)).toBe(running(...again.map(saying => structuredClone(saying))))
   })
 
-  test('goes on after what is not plain', () => {
+  test('remains usable after rejecting non-plain data', () => {
     const sum = new RunningDigest()
     sum.add('a')
     expect(() => sum.add({ call: () => {} })).toThrow('digest: a function is not plain data')
@@ -159,7 +159,7 @@ function running(...values: readonly unknown[]): string {
   return sum.value
 }
 
-describe('a digest with other names for the nodes', () => {
+describe('a digest with renamed nodes', () => {
   const unorderedFields = new Set(['members'])
   const swapped = {
     names: new Map([
@@ -170,14 +170,14 @@ describe('a digest with other names for the nodes', () => {
   }
   const unchanged = { names: new Map(), unorderedFields }
 
-  test('equals that of the renamed value, in which unordered lists may be sorted', () => {
+  test('equals the renamed value’s digest, optionally sorting unordered lists', () => {
     const before = { leader: 'n1', votes: new Map([['n2', ['n2']]]), members: ['n1', 'n2'] }
     const after = { leader: 'n2', votes: new Map([['n1', ['n1']]]), members: ['n1', 'n2'] }
     expect(digestWith(before, swapped)).toBe(digestWith(after, unchanged))
     expect(digestWith(before, unchanged)).not.toBe(digestWith(after, unchanged))
   })
 
-  test('renames nodes in field names, and among the words of a text', () => {
+  test('renames nodes in field names and inside strings', () => {
     const [before, after] = [
       { heard: { n1: 1 }, link: 'n1 n3 7' },
       { heard: { n2: 1 }, link: 'n2 n3 7' },
@@ -188,7 +188,7 @@ describe('a digest with other names for the nodes', () => {
   test.each([
     ['which node voted for which', new Map([['n1', 'n2']]), new Map([['n2', 'n1']])],
     ['in which order nodes wait', { waiting: ['n1', 'n2'] }, { waiting: ['n2', 'n1'] }],
-  ])('tells apart %s', (_, left, right) => {
+  ])('distinguishes %s', (_, left, right) => {
     expect(digestWith(left, unchanged)).not.toBe(digestWith(right, unchanged))
   })
 })

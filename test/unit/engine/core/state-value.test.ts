@@ -1,4 +1,4 @@
-// Goal: plain data can be copied, compared and frozen without asking anyone. Method: properties over random plain data.
+// Property-based tests cover copying, comparing and freezing plain data.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -38,7 +38,7 @@ describe('a copy', () => {
     )
   })
 
-  test('of a record with a field named __proto__ has that field, and the prototype of every record', () => {
+  test('preserves a field named __proto__ without changing the prototype', () => {
     const stranger: unknown = JSON.parse('{ "__proto__": { "isAdmin": true } }')
     const copy = deepClone(stranger) as { readonly isAdmin?: boolean }
     expect(Object.keys(copy as object)).toEqual(['__proto__'])
@@ -47,7 +47,7 @@ describe('a copy', () => {
 })
 
 describe('equality', () => {
-  test('is that of digests', () => {
+  test('agrees with digest equality', () => {
     fc.assert(
       fc.property(anyPlain, anyPlain, (left, right) => deepEqual(left, right) === (digest(left) === digest(right))),
     )
@@ -83,13 +83,13 @@ describe('equality', () => {
     ['.log.1.bytes.0', { log: [0, { bytes: Uint8Array.of(1) }] }, { log: [0, { bytes: Uint8Array.of(2) }] }],
     ['.seen', { seen: new Set([1]) }, { seen: new Set([2]) }],
     ['.log', { log: [1] }, { log: [1, 2] }],
-  ])('differs first at "%s"', (path, left, right) => {
+  ])('reports the first difference at "%s"', (path, left, right) => {
     expect(findDifference(left, right)).toBe(path)
   })
 })
 
 describe('freezing', () => {
-  test('reaches all records and lists, through maps too', () => {
+  test('reaches nested records and lists, including those in maps', () => {
     const inner = { list: [1] }
     const value = deepFreeze({ map: new Map([['key', inner]]), bytes: Uint8Array.of(1) })
     expect(() => ((inner as { list: unknown }).list = [])).toThrow(TypeError)
@@ -97,15 +97,15 @@ describe('freezing', () => {
     expect(() => ((value as { bytes: unknown }).bytes = null)).toThrow(TypeError)
   })
 
-  test('gives back what it was given', () => {
+  test('returns its argument', () => {
     const value = { a: [1] }
     expect(deepFreeze(value)).toBe(value)
     expect(deepFreeze(7)).toBe(7)
   })
 })
 
-describe('what is plain', () => {
-  test('is said of all plain data', () => {
+describe('validation', () => {
+  test('accepts all plain data', () => {
     fc.assert(fc.property(anyPlain, value => validateStateValue(value) === null))
   })
 
@@ -121,7 +121,7 @@ describe('what is plain', () => {
     ['node.seen.key: 0.5 is not a safe integer', { seen: new Set([0.5]) }],
     ['node.words: an instance of a class is not plain data', { words: new Uint16Array(1) }],
     ['node.votes: map keys and set items must be scalars', { votes: new Map([[{ name: 'n1' }, 1]]) }],
-  ])('is not: %s', (reason, value) => {
+  ])('reports "%s"', (reason, value) => {
     expect(validateStateValue(value, 'node')).toBe(reason)
   })
 })

@@ -1,5 +1,4 @@
-// Goal: one step serves every host, and strictness sees through whoever breaks the contract. Method: a protocol that
-// keeps it, told each kind of input; then cheats, one for each promise.
+// Tests fast and strict steps on every kind of input, and checks that strict mode detects each contract violation.
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { MemberList } from '../../../../src/engine/core/cluster-members.ts'
@@ -45,13 +44,13 @@ describe.each<[string, StepFunction]>([
     node = take(countingProtocol, undefined, start, context)
   })
 
-  test('makes a node out of nothing, or out of what was saved', () => {
+  test('starts a node from scratch or from saved state', () => {
     expect(node.total).toBe(0)
     expect(context.effects).toEqual([{ type: 'set', timer: { type: 'tick', round: 1 }, delayMs: 10 }])
     expect(take(countingProtocol, undefined, { ...start, durable: { total: 7 } }, context).total).toBe(7)
   })
 
-  test('gives a message to its handler, and keeps what was asked for in order', () => {
+  test('dispatches a message and records its effects in order', () => {
     expect(told(add)).toEqual([
       { type: 'save', durable: { total: 2 } },
       { type: 'send', to: n2, message: { type: 'added', total: 2 } },
@@ -59,45 +58,45 @@ describe.each<[string, StepFunction]>([
     expect(node).toEqual({ total: 2, asking: null, heardFrom: new Map([[n2, 1]]) })
   })
 
-  test('gives a timer to its handler, and a broadcast reaches each of the others once', () => {
+  test('dispatches a timer and broadcasts once to each peer', () => {
     const effects = told(tick)
     expect(effects.map(({ type }) => type)).toEqual(['send', 'send', 'cancel', 'set'])
     expect(effects.flatMap(effect => (effect.type === 'send' ? [effect.to] : []))).toEqual([n2, n3])
   })
 
-  test('draws the same chance from the same state', () => {
+  test('draws the same random numbers from the same state', () => {
     const first = told(tick)
     node = take(countingProtocol, undefined, start, context)
     expect(told(tick)).toEqual(first)
     expect(told(tick)).not.toEqual(first)
   })
 
-  test('gives a request and its request ID to their handler', () => {
+  test('dispatches a request with its ID', () => {
     expect(told(request(3))).toContainEqual({ type: 'respond', requestId: 1, response: 3 })
     expect(told(request(0))).toEqual([{ type: 'refuse', requestId: 1, reason: 'nothing to add' }])
   })
 
-  test('hands out a job, and gives its result to its handler', () => {
+  test('starts a job and dispatches its result', () => {
     expect(told(prove(1))).toEqual([{ type: 'startJob', job: { type: 'prove', text: 'ab' } }])
     expect(told(prove(2))[0]).toEqual({ type: 'abandon', requestId: 1, reason: 'another came' })
     expect(told(proven)).toEqual([{ type: 'respond', requestId: 2, response: true }])
   })
 
-  test('tells of members that came and went', () => {
+  test('reports membership changes', () => {
     told(add)
     told({ type: 'peers', peers: [n3!] })
     expect([...context.peers]).toEqual([n3])
     expect(node.heardFrom.size).toBe(0)
   })
 
-  test('needs a node that has started', () => {
+  test('requires a started node', () => {
     expect(() => take(countingProtocol, undefined, add, context)).toThrow(
       'counting: a node must start before it receives a message',
     )
   })
 })
 
-describe('a strict step notices', () => {
+describe('a strict step', () => {
   const cheat =
     (change: Partial<AnyProtocol>, ...inputs: readonly Input<CountingSchema>[]) =>
     () => {
@@ -110,11 +109,11 @@ describe('a strict step notices', () => {
     onMessage: { ...(countingProtocol as AnyProtocol).onMessage, add: handle },
   })
 
-  test('an honest protocol, and lets it be', () => {
+  test('accepts a well-behaved protocol', () => {
     expect(cheat({}, add, tick, request(1), prove(2), proven, add)).not.toThrow()
   })
 
-  test('a message that was changed', () => {
+  test('detects mutation of a received message', () => {
     expect(
       cheat(
         onAdd((_node, message) => message.amount++),
@@ -123,7 +122,7 @@ describe('a strict step notices', () => {
     ).toThrow(/read only/)
   })
 
-  test('a change of what the node calls saved, without a save', () => {
+  test('detects a change to durable state without a save', () => {
     const total = (amount: number) => ({ saved: { total: amount } })
     const forgetful = (saves: boolean): Partial<AnyProtocol> => ({
       start: () => total(0),
@@ -136,7 +135,7 @@ describe('a strict step notices', () => {
     expect(cheat(forgetful(false), add)).toThrow('node.saved must match the saved state')
   })
 
-  test('saved state that is changed in the step after', () => {
+  test('detects mutation of saved state in the next step', () => {
     const sharing = onAdd((node, _message, _from, ctx) => {
       node.seen ??= new Set()
       node.seen.add(node.seen.size)
@@ -147,7 +146,7 @@ describe('a strict step notices', () => {
     expect(cheat(loose, add, add, add)).toThrow('counting: saved state must not change')
   })
 
-  test('an object that changes while the node has it in two places', () => {
+  test('detects mutation of an aliased object', () => {
     const sharing = {
       start() {
         const round = { votes: 0 }
@@ -158,7 +157,7 @@ describe('a strict step notices', () => {
     expect(cheat(sharing, add)).toThrow('must lead to the same node, but node.rounds.0.votes differs')
   })
 
-  test('saved state that a later life changes', () => {
+  test('detects mutation of saved state after a restart', () => {
     const sharing = {
       schema: { ...countingProtocol.schema, durable: record({ seen: setOf(uint) }) },
       start: (_ctx: unknown, durable: any) => ({ seen: durable?.seen ?? new Set() }),
@@ -168,7 +167,7 @@ describe('a strict step notices', () => {
     expect(cheat(sharing, again, add, add)).toThrow('counting: saved state must not change')
   })
 
-  test('a message that is changed after it was sent', () => {
+  test('detects mutation of a sent message', () => {
     const messages = { ...countingProtocol.schema.messages, added: { seen: setOf(uint) } }
     const sharing = {
       schema: { ...countingProtocol.schema, messages },
@@ -182,7 +181,7 @@ describe('a strict step notices', () => {
     expect(cheat(sharing, add, add)).toThrow('counting: effects must not change after their step')
   })
 
-  test('state that is not plain', () => {
+  test('detects non-plain state', () => {
     expect(
       cheat(
         onAdd(node => void (node.later = () => {})),
@@ -203,7 +202,7 @@ describe('a strict step notices', () => {
     ).toThrow('node.since: an instance of a class')
   })
 
-  test('a memory outside of the node', () => {
+  test('detects state kept outside the node', () => {
     let hidden = 0
     expect(
       cheat(
@@ -219,7 +218,7 @@ describe('a strict step notices', () => {
     ).toThrow('counting: the same message must lead to the same node, but node.total differs')
   })
 
-  test('chance that does not come from the context', () => {
+  test('detects randomness that bypasses the context', () => {
     expect(
       cheat(
         onAdd(node => void (node.total = Math.floor(Math.random() * 2 ** 50))),
@@ -229,35 +228,27 @@ describe('a strict step notices', () => {
   })
 
   test.each<[string, (ctx: any) => void, string]>([
-    [
-      'a message nobody declared',
-      ctx => ctx.send(n2, { type: 'shout' }),
-      'counting.message.type: expected add or added',
-    ],
+    ['an undeclared message', ctx => ctx.send(n2, { type: 'shout' }), 'counting.message.type: expected add or added'],
     ['a message with a wrong field', ctx => ctx.send(n2, { type: 'add', amount: -1 }), 'counting.message.add.amount'],
-    [
-      'a message with a field too many',
-      ctx => ctx.send(n2, { type: 'add', amount: 1, by: 2 }),
-      'add.by: no such field',
-    ],
-    ['saved state of another shape', ctx => ctx.save({ sum: 1 }), 'counting.durable.sum: no such field'],
-    ['a timer nobody declared', ctx => ctx.setTimer({ type: 'tock' }, 1), 'counting.timer.type: expected tick'],
+    ['a message with an extra field', ctx => ctx.send(n2, { type: 'add', amount: 1, by: 2 }), 'add.by: no such field'],
+    ['saved state with the wrong schema', ctx => ctx.save({ sum: 1 }), 'counting.durable.sum: no such field'],
+    ['an undeclared timer', ctx => ctx.setTimer({ type: 'tock' }, 1), 'counting.timer.type: expected tick'],
     [
       'a timer that never fires',
       ctx => ctx.setTimer({ type: 'tick', round: 1 }, Infinity),
       'tick must have a finite delay',
     ],
+    ['canceling an undeclared timer', ctx => ctx.cancelTimer({ type: 'tock' }), 'counting.timer.type: expected tick'],
+    ['an undeclared event', ctx => ctx.emit({ type: 'shrank' }), 'counting.event.type: expected grew'],
+    ['an undeclared job', ctx => ctx.startJob({ type: 'mine' }), 'counting.job.type: expected prove'],
+    ['a response to an unknown request', ctx => ctx.respond(99, 1), 'request 99 must be pending to be answered'],
+    ['a refusal of an unknown request', ctx => ctx.refuse(99, 'no'), 'request 99 must be pending to be answered'],
     [
-      'a cancelled timer nobody declared',
-      ctx => ctx.cancelTimer({ type: 'tock' }),
-      'counting.timer.type: expected tick',
+      'an outcome for an unknown request',
+      ctx => ctx.abandon(99, 'who knows'),
+      'request 99 must be pending to be answered',
     ],
-    ['an event nobody declared', ctx => ctx.emit({ type: 'shrank' }), 'counting.event.type: expected grew'],
-    ['a job nobody declared', ctx => ctx.startJob({ type: 'mine' }), 'counting.job.type: expected prove'],
-    ['an answer to nobody', ctx => ctx.respond(99, 1), 'request 99 must be pending to be answered'],
-    ['a refusal of nothing', ctx => ctx.refuse(99, 'no'), 'request 99 must be pending to be answered'],
-    ['an outcome of nothing', ctx => ctx.abandon(99, 'who knows'), 'request 99 must be pending to be answered'],
-  ])('%s', (_name, does, problem) => {
+  ])('rejects %s', (_name, does, problem) => {
     expect(
       cheat(
         onAdd((_node, _message, _from, ctx) => does(ctx)),
@@ -268,7 +259,7 @@ describe('a strict step notices', () => {
 
   test.each<[string, (requestId: RequestId, ctx: any) => void, string]>([
     [
-      'an answer of another shape',
+      'a response with the wrong schema',
       (requestId, ctx) => ctx.respond(requestId, 'three'),
       'counting.add.response: expected uint',
     ],
@@ -288,14 +279,14 @@ describe('a strict step notices', () => {
       },
       'request 1 must be pending to be answered',
     ],
-  ])('%s', (_name, does, problem) => {
+  ])('rejects %s', (_name, does, problem) => {
     const answering = {
       onRequest: { ...countingProtocol.onRequest, add: (_n: any, _a: any, t: any, ctx: any) => does(t, ctx) },
     }
     expect(cheat(answering as never, request(1))).toThrow(problem)
   })
 
-  test('maps and sets that nodes share through messages', () => {
+  test('copies collections so that messages and saves do not share them', () => {
     const sharing: AnyProtocol = {
       ...(countingProtocol as AnyProtocol),
       schema: { ...countingProtocol.schema, durable: anything } as never,
@@ -313,7 +304,7 @@ describe('a strict step notices', () => {
     expect([names.size, save.durable.names.size]).toEqual([1, 1])
   })
 
-  test('a disk that a real peer would read in another order, or not at all', () => {
+  test('loads saved state with the same ordering and validation as a real peer', () => {
     const restart = (durable: Set<number>) => {
       const protocol = {
         ...countingProtocol,
@@ -326,7 +317,7 @@ describe('a strict step notices', () => {
     expect(() => restart(new Set([uintMax + 1]))).toThrow('counting.durable.0: expected uint')
   })
 
-  test('an answer to a request ID of an earlier life', () => {
+  test('detects a response to a request from before a restart', () => {
     const late = { onJobDone: { prove: (_node: any, _result: any, ctx: any) => ctx.respond(2, true) } }
     expect(cheat(late as never, prove(2), proven)).not.toThrow()
     expect(cheat(late as never, prove(2), start, proven)).toThrow('request 2 must be pending to be answered')
@@ -336,7 +327,7 @@ describe('a strict step notices', () => {
 /** A shape with no opinion, for cheats about what is saved. */
 const anything = { ...countingProtocol.schema.durable, check: (value: unknown) => value } as never
 
-test.each([-1, Number.NaN, undefined])('a timer with the delay %s is refused, also without strictness', delayMs => {
+test.each([-1, Number.NaN, undefined])('rejects a timer delay of %s even outside strict mode', delayMs => {
   const context = new StepContext<CountingSchema>(n1, new MemberList([n1]))
   expect(() => context.setTimer({ type: 'tick', round: 1 }, delayMs!)).toThrow('a delay of zero or more')
 })

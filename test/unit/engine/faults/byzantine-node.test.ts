@@ -1,4 +1,5 @@
-// Goal: a Byzantine action changes the messages that it names, and nothing else. Method: the effects of one correct step.
+// Checks that a Byzantine action changes the messages that it names, and nothing else. The tests use the effects of one
+// correct step.
 
 import { describe, expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -18,9 +19,9 @@ const told = (...actions: readonly ByzantineAction[]) =>
   byzantineTransform<CountingSchema>(countingSchema, actions)(honest, new Map())
 
 describe('a Byzantine node', () => {
-  test('without actions performs the correct effects', () => expect(told()).toEqual(honest))
+  test('behaves correctly if it has no actions', () => expect(told()).toEqual(honest))
 
-  test('that sends nothing still saves', () => expect(told({ type: 'silent', ...any })).toEqual([save]))
+  test('still saves while silent', () => expect(told({ type: 'silent', ...any })).toEqual([save]))
 
   test('can omit messages to one peer or of one type', () => {
     expect(told({ type: 'silent', message: null, to: n3 })).toEqual([save, toTwo])
@@ -56,13 +57,13 @@ describe('a Byzantine node', () => {
     expect(effect).toMatchObject({ message: { path: ['a', 'c'] } })
   })
 
-  test('cannot change a single byte, which would turn the bytes into a record', () => {
+  test('cannot change an individual byte of a byte array', () => {
     const send = { type: 'send', to: n2, message: { type: 'block', hash: Uint8Array.of(1, 2) } } as const
     const actions: readonly ByzantineAction[] = [{ type: 'claim', ...any, field: 'hash.0', value: 7 }]
     expect(byzantineTransform<any>(countingSchema, actions)([send], new Map())).toEqual([send])
   })
 
-  test('can add to a number, and to nothing else', () => {
+  test('can add only to numeric fields', () => {
     expect(told({ type: 'shift', ...any, field: 'amount', by: 2 })[1]).toMatchObject({ message: { amount: 3 } })
     expect(told({ type: 'shift', ...any, field: 'type', by: 2 })).toEqual(honest)
   })
@@ -75,7 +76,7 @@ describe('a Byzantine node', () => {
     expect(told({ type: 'select', ...any, field: 'amount', indexes: [] })).toEqual(honest)
   })
 
-  test('signs again what it has changed, but not over a false signature', () => {
+  test('re-signs a changed message unless the signature was deliberately falsified', () => {
     const message = { type: 'vote', choice: 'a', signature: 'of a' }
     const signAgain = ({ choice, ...rest }: any) => ({ ...rest, choice, signature: `of ${choice}` })
     const voted = (field: string) => {
@@ -106,7 +107,7 @@ describe('a Byzantine node', () => {
     expect(told(insert)).toEqual([save, toTwo, toThree, { ...toThree, message: { type: 'added', total: 7 } }])
   })
 
-  test('can delay the messages to one peer, by the longest of its delays, and does not change them', () => {
+  test('can delay messages to one peer unchanged, using the longest configured delay', () => {
     const actions = [20, 70, 30].map(byMs => ({ type: 'delay', message: 'add', to: n2, byMs }) as const)
     expect([toTwo, toThree].map(send => byzantineDelayMs(actions, send))).toEqual([70, 0])
     expect(told(...actions)).toEqual(honest)
@@ -133,7 +134,7 @@ describe('a Byzantine node', () => {
     expect(replaying(laterBroadcast, memory)).toEqual([toTwo, toThree])
   })
 
-  test('has actions with a schema: an invalid action from a file is refused', () => {
+  test('rejects an invalid action from a file', () => {
     const random = new SeededRandom(1)
     for (let sample = 0; sample < 200; sample++) {
       const drawn = byzantineAction.sample(random)
@@ -146,7 +147,7 @@ describe('a Byzantine node', () => {
   })
 })
 
-test('the messages of the example are those of the schema', () => {
+test('the example’s messages match the schema', () => {
   expect(Object.keys(countingSchema.messages)).toEqual(['add', 'added'])
 })
 

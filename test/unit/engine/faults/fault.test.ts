@@ -1,4 +1,4 @@
-// Goal: faults are valid data, and random ones respect their schedule. Method: many random faults.
+// Checks that faults are valid data, and random ones respect their schedule. The tests use many random faults.
 
 import { describe, expect, test } from 'vitest'
 import { decode, encode } from '../../../../src/engine/core/codec.ts'
@@ -32,7 +32,7 @@ describe('a fault', () => {
     }
   })
 
-  test('partitions clusters of thousands', () => {
+  test('can partition thousands of nodes', () => {
     const group = Array.from({ length: 5_000 }, (_, index) => `n${index}`)
     expect(() => fault.check({ type: 'partition', groups: [group] }, 'fault')).not.toThrow()
   })
@@ -47,7 +47,7 @@ describe('a fault', () => {
     expect(() => fault.check(value, 'fault')).toThrow(problem)
   })
 
-  test('of one link has priority over that of its ends, and that over the default', () => {
+  test('on a link overrides endpoint faults, which override the default', () => {
     const after = (...faults: readonly Fault[]) =>
       faults.reduce((now, one) => conditionsAfterFault(now, one, healthyNetwork), healthyNetwork)
     const loss = (perMille: number, from: typeof n1 | null, to: typeof n1 | null): Fault => ({
@@ -62,12 +62,12 @@ describe('a fault', () => {
     expect(conditionsAfterFault(conditions, { type: 'heal' }, healthyNetwork)).toBe(healthyNetwork)
   })
 
-  test('of an unknown type is an error, and not ignored', () => {
+  test('of an unknown type throws', () => {
     const unknown = { type: 'flood' } as unknown as Fault
     expect(() => conditionsAfterFault(healthyNetwork, unknown, healthyNetwork)).toThrow('unreachable: {"type":"flood"}')
   })
 
-  test('of a node does not change the network conditions', () => {
+  test('on a node leaves network conditions unchanged', () => {
     expect(conditionsAfterFault(healthyNetwork, { type: 'crash', node: n1, disk: 'lost' }, healthyNetwork)).toBe(
       healthyNetwork,
     )
@@ -75,7 +75,7 @@ describe('a fault', () => {
 })
 
 describe('a fault schedule', () => {
-  test('in which disks are lost finally removes the nodes outside the majority', () => {
+  test('with disk loss ends by removing the nodes outside the majority', () => {
     const faults = recoverMajority({ ...churnFaultSchedule, disksLostMax: 2 }, situation, new SeededRandom(6))
     const left = faults.flatMap(one => (one.type === 'leave' ? [one.node] : []))
     expect(left.length).toBeGreaterThan(0)
@@ -113,7 +113,7 @@ describe('a fault schedule', () => {
     expect(drawFault(schedule, empty, new SeededRandom(1))?.type).toBe(type === 'join' ? 'join' : undefined)
   })
 
-  test('crashes and pauses no node beyond its limit', () => {
+  test('respects the limit on crashed and paused nodes', () => {
     const random = new SeededRandom(3)
     for (let draw = 0; draw < 1_000; draw++) {
       expect(['crash', 'pause']).not.toContain(
@@ -139,7 +139,7 @@ describe('a fault schedule', () => {
     expect(draws({ membersMin: 5, membersMax: 5, disksLostMax: 1 })).toEqual([false, false, false])
   })
 
-  test('makes no more nodes Byzantine than its limit, and draws what each does to each receiver', () => {
+  test('respects the Byzantine limit and draws actions per receiver', () => {
     const silent: ByzantineAction = { type: 'silent', message: null, to: null }
     const schedule = {
       ...defaultFaultSchedule,
@@ -159,7 +159,7 @@ describe('a fault schedule', () => {
     }
   })
 
-  test('lets a Byzantine node do the same to all receivers, if a schedule asks for it', () => {
+  test('can apply the same Byzantine actions to all receivers', () => {
     const schedule = {
       ...defaultFaultSchedule,
       weights: { byzantine: 1 },
@@ -178,7 +178,7 @@ describe('a fault schedule', () => {
   test.each([
     [4, 1],
     [7, 2],
-  ])('finally connects 2f + 1 honest nodes of %i, of which f = %i are Byzantine', (nodeCount, byzantineNodesMax) => {
+  ])('ends by connecting 2f + 1 honest nodes (n = %i, f = %i)', (nodeCount, byzantineNodesMax) => {
     const random = new SeededRandom(7)
     const members = Array.from({ length: nodeCount }, (_, index) => peerId(`n${index + 1}`))
     const byzantine = members.slice(0, byzantineNodesMax)
@@ -190,7 +190,7 @@ describe('a fault schedule', () => {
     }
   })
 
-  test('finally repairs a majority: connected, running, and without slow nodes or clock drift', () => {
+  test('ends with a connected, running majority free of slow nodes and clock drift', () => {
     const random = new SeededRandom(4)
     const sizes = new Set<number>()
     for (let draw = 0; draw < 200; draw++) {

@@ -11,7 +11,7 @@ import {
 
 const members = ['n1', 'n2', 'n3', 'n4', 'n5'].map(peerId)
 
-test('links of nodes with a > in their names are different links', () => {
+test('link keys stay distinct when node names contain >', () => {
   const [from, to] = [peerId('a>b'), peerId('c')]
   const cut = conditionsAfterFault(healthyNetwork, { type: 'cut', from, to }, healthyNetwork)
   expect([isLinkCut(cut, from, to), isLinkCut(cut, peerId('a'), peerId('b>c'))]).toEqual([true, false])
@@ -35,11 +35,11 @@ describe('the largest connected group', () => {
     expect(largestConnectedGroup(members.slice(0, 3), conditions)).toEqual(['n1', 'n2'])
   })
 
-  test('is the one with the first member among equally large groups', () => {
+  test('breaks ties in favor of the first member', () => {
     expect(largestConnectedGroup(members, parted(['n3', 'n4'], ['n2', 'n5']))).toEqual(['n2', 'n5'])
   })
 
-  test('leaves out members whose links are cut, and of two that cannot reach each other, one', () => {
+  test('excludes isolated members and one end of each cut link', () => {
     const cut = (from: PeerId | null, to: PeerId | null) =>
       conditionsAfterFault(healthyNetwork, { type: 'cut', from, to }, healthyNetwork)
     expect(largestConnectedGroup(members, cut(peerId('n3'), null))).toEqual(['n1', 'n2', 'n4', 'n5'])

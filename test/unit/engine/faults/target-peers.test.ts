@@ -1,5 +1,4 @@
-// Goal: the peers that a fault names are found, and those that are not members are removed from it. Method: random faults
-// of every type.
+// Tests finding the peers that a fault targets and restricting it to members, using random faults of every type.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -24,7 +23,7 @@ test('a restricted fault names members only, and is unchanged if all its peers a
   expect(strikingNobody).toBeGreaterThan(100)
 })
 
-test('a fault of all links from one peer names that peer', () => {
+test('a fault on all of a peer’s outgoing links targets that peer', () => {
   expect(targetPeersOf({ type: 'cut', from: n3, to: null })).toEqual([n3])
   expect(targetPeersOf({ type: 'heal' })).toEqual([])
 })

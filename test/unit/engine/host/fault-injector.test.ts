@@ -1,9 +1,9 @@
-// The injector of faults after a listener or a recorded event has failed.
+// Tests the fault injector after a listener or the recording of an event has failed.
 
 import { expect, test } from 'vitest'
 import { FaultInjector } from '../../../../src/engine/host/fault-injector.ts'
 
-test('a report that fails does not hold up later faults', () => {
+test('a failed report does not block later faults', () => {
   const injector = new FaultInjector()
   const fail = () => {
     throw new Error('not plain data')

@@ -180,7 +180,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'a job ends the one before if its node needs only the latest result',
+    claim: 'a new job cancels the previous one if only the latest result is needed',
     async run(fixture) {
       const { cluster, asked } = await begin(fixture, 0)
       for (const number of [1, 2, 3]) asked(ann, { type: 'search', number })
@@ -191,7 +191,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'a paused node handles no inputs, and all of them in order after it resumes',
+    claim: 'a paused node queues its inputs and handles them in order on resume',
     async run(fixture) {
       const { cluster, asked } = await begin(fixture, 0)
       cluster.injectFault({ type: 'pause', node: ann })
@@ -246,7 +246,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'no input overtakes those that wait for a slow node, also once it is fast again',
+    claim: 'a slow node’s queued inputs stay in order, even once it is fast again',
     async run(fixture) {
       const { cluster, asked } = await begin(fixture, 0)
       cluster.injectFault({ type: 'slow', node: ann, byMs: 50 })
@@ -345,7 +345,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'no message overtakes another one on links that keep the order',
+    claim: 'FIFO links never reorder messages',
     async run(fixture) {
       const { cluster, asked } = await begin(fixture, 0)
       cluster.injectFault({ type: 'delay', lowMs: 1, highMs: 60, from: null, to: null })
@@ -370,7 +370,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'a node that joins later learns with which members the cluster started',
+    claim: 'a late joiner learns the cluster’s initial members',
     async run(fixture) {
       const { cluster } = await begin(fixture, 0)
       cluster.injectFault({ type: 'leave', node: bob })
@@ -380,7 +380,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'all listeners get the events in one order, also those that a listener causes',
+    claim: 'all listeners see events in the same order, including events caused by a listener',
     async run(fixture) {
       const { cluster, asked } = await begin(fixture, 0)
       cluster.watch(({ input }: any) => {
@@ -398,7 +398,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'every listener sees a node as it is after its step, also if an earlier one crashes it',
+    claim: 'every listener sees a node’s state after its step, even if an earlier listener crashes it',
     async run(fixture) {
       const { cluster, asked } = await begin(fixture, 0)
       const totals: unknown[] = []
@@ -428,7 +428,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'a fault that a listener injects at another fault follows it',
+    claim: 'a fault injected by a listener follows the fault that triggered it',
     async run(fixture) {
       const { cluster } = await begin(fixture, 0)
       cluster.watch(({ type, fault }: any) => {
@@ -442,7 +442,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'a node that a client lets join again, when it learns that the node left, is a member',
+    claim: 'a client can re-add a node as soon as it learns that the node has left',
     async run(fixture) {
       const { cluster, heard } = await begin(fixture, saveMs)
       cluster.request(ann, { type: 'keep', amount: 5 }, () => cluster.injectFault({ type: 'join', node: ann }))
@@ -469,7 +469,7 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
-    claim: 'a node never draws the same random numbers again, also after it has left and joined again',
+    claim: 'a node never repeats its random sequence, even after leaving and rejoining',
     async run(fixture) {
       const { cluster, heard } = await begin(fixture, 0)
       for (const type of ['join', 'leave', 'join', 'leave', 'join'] as const) {

@@ -1,4 +1,5 @@
-// Goal: the causal past of a client's operation includes the steps that executed it. Method: one client and one node.
+// Checks that the causal past of a client's operation includes the steps that executed it. The tests use one client and
+// one node.
 
 import { expect, test } from 'vitest'
 import type { Workload } from '../../../../src/engine/trace/workload.ts'
@@ -23,7 +24,7 @@ test('an invocation causes the request, and the step that answers it causes the 
   expect(heard[step.cause!]).toMatchObject({ type: 'invoked', client: 'c1' })
 })
 
-test('clients wait while all nodes have left', () => {
+test('clients wait while the cluster is empty', () => {
   const { simulator, heard } = countingCluster({ members: 1, workload })
   simulator.runTo(20)
   simulator.injectFault({ type: 'leave', node: simulator.members[0]! })

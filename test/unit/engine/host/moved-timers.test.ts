@@ -1,4 +1,5 @@
-// Goal: a timer that was moved to a later time behaves like one that was set to that time, although its first alarm still goes off.
+// Checks that a postponed timer behaves as if it had been set for the later time, although its original alarm still
+// fires.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -23,27 +24,24 @@ function stepsAfter(fault: Fault): readonly string[] {
   return steps
 }
 
-test('it overtakes no input that waits for a paused node', () => {
+test('a postponed timer does not overtake a paused node’s queued inputs', () => {
   expect(stepsAfter({ type: 'pause', node })).toEqual(['request 300', 'timer 300'])
 })
 
-test('its first alarm takes no time of a slow node', () => {
+test('a postponed timer’s original alarm costs a slow node no time', () => {
   expect(stepsAfter({ type: 'slow', node, byMs: 30 })).toEqual(['request 140', 'timer 230'])
 })
 
-test.each([20, 500])(
-  'set again to %i ms while it waits for a slow node, it loses its place and takes no time',
-  delayMs => {
-    const simulator = new Simulator({ protocol: effectsProtocol, members: 1, seed: 1 })
-    simulator.request(node, { type: 'set', round: 1, delayMs: 60 })
-    simulator.runTo(50)
-    const steps: string[] = []
-    simulator.watch(event => event.type === 'step' && steps.push(`${event.input.type} ${event.atMs}`))
-    simulator.injectFault({ type: 'slow', node, byMs: 30 })
-    simulator.request(node, { type: 'set', round: 1, delayMs })
-    simulator.runTo(70)
-    simulator.request(node, { type: 'cancel', round: 1 })
-    simulator.runTo(1000)
-    expect(steps).toEqual(['request 80', 'request 110'])
-  },
-)
+test.each([20, 500])('resetting a timer to %i ms removes it from a slow node’s queue at no cost', delayMs => {
+  const simulator = new Simulator({ protocol: effectsProtocol, members: 1, seed: 1 })
+  simulator.request(node, { type: 'set', round: 1, delayMs: 60 })
+  simulator.runTo(50)
+  const steps: string[] = []
+  simulator.watch(event => event.type === 'step' && steps.push(`${event.input.type} ${event.atMs}`))
+  simulator.injectFault({ type: 'slow', node, byMs: 30 })
+  simulator.request(node, { type: 'set', round: 1, delayMs })
+  simulator.runTo(70)
+  simulator.request(node, { type: 'cancel', round: 1 })
+  simulator.runTo(1000)
+  expect(steps).toEqual(['request 80', 'request 110'])
+})

@@ -1,9 +1,9 @@
-// Goal: timers never fire early on a clock that drifts.
+// Checks that timers never fire early on a clock that drifts.
 
 import { expect, test } from 'vitest'
 import { SkewedClock } from '../../../../src/engine/host/skewed-clock.ts'
 
-test('a delay has passed on a drifting clock when its real duration is over', () => {
+test('a timer never fires early on a drifting clock', () => {
   for (const drift of [-500_000, -20_000, -12_345, -1, 1, 777, 20_000, 500_000]) {
     const clock = new SkewedClock()
     clock.drift(drift, 0)

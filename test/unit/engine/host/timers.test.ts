@@ -12,7 +12,7 @@ const timer = fc.oneof(
   fc.record({ type: fc.constant('retry'), peer: fc.constantFrom('n1', 'n2'), path: fc.array(few, { maxLength: 2 }) }),
 )
 
-test('two timers have the same key exactly if they are equal', () => {
+test('two timers have the same key if and only if they are equal', () => {
   fc.assert(
     fc.property(timer, timer, (left, right) => deepEqual(left, right) === (timerKeyOf(left) === timerKeyOf(right))),
   )

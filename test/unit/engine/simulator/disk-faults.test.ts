@@ -1,5 +1,5 @@
-// Goal: a failed save stops the node before its effects are performed, and the disk keeps the previous save. Method: one
-// node that saves each addition.
+// Checks that a failed save stops the node before its effects are performed, and the disk keeps the previous save. The
+// tests use one node that saves each addition.
 
 import { describe, expect, test } from 'vitest'
 import type { Outcome } from '../../../../src/engine/core/request-outcome.ts'
@@ -54,7 +54,7 @@ test.each<[DiskCondition]>([['tearing'], ['rejecting'], ['full']])(
   },
 )
 
-test('a fault of the disk has no effect on a node that has left, also once it returns', () => {
+test('a disk fault on a departed node has no effect, even after it rejoins', () => {
   const { simulator, setDisk, add } = cluster(0)
   simulator.injectFault({ type: 'leave', node: n1 })
   setDisk('full')

@@ -48,7 +48,7 @@ describe('the event queue', () => {
     )
   })
 
-  test('does not keep events that were cancelled', () => {
+  test('does not keep events that were canceled', () => {
     const queue = new EventQueue<QueuedEvent>()
     for (let index = 0; index < 10_000; index++) {
       const event = eventAt(1_000_000 + index)

@@ -1,5 +1,4 @@
-// Goal: a run with manual actions can be repeated. Method: performs random manual actions, then repeats the run from its
-// seed and the recorded actions.
+// Checks that a run with random manual actions can be reproduced from its seed and the recorded actions.
 
 import { describe, expect, test } from 'vitest'
 import { type Digest, peerId } from '../../../../src/engine/core/ids.ts'
@@ -48,7 +47,7 @@ describe('the pending events', () => {
     expect(pending.filter(({ type }) => type === 'timer').map(({ dueMs }) => dueMs)).toContain(500)
   })
 
-  test('include a timer that was set again with its new time only', () => {
+  test('list a reset timer only at its new time', () => {
     const { simulator } = begin()
     simulator.runTo(499)
     const rounds = () =>
@@ -58,7 +57,7 @@ describe('the pending events', () => {
     expect(rounds()).toEqual([1_000, 1_000, 1_000])
   })
 
-  test('include no timer of a node that is down', () => {
+  test('exclude a crashed node’s timers', () => {
     const { simulator } = begin()
     simulator.runTo(100)
     simulator.injectFault({ type: 'crash', node: n2, disk: 'synced' })
@@ -109,7 +108,7 @@ describe('a message in flight', () => {
 })
 
 describe('a manual action', () => {
-  test('finds its event also in a run in which the simulator had more to schedule', () => {
+  test('targets event IDs that are unaffected by other scheduled callbacks', () => {
     const idsAfter = (callCount: number) => {
       const { simulator } = begin()
       for (let call = 0; call < callCount; call++) simulator.callAt(call, () => {})
@@ -193,7 +192,7 @@ describe.each([
   ['a run with random faults', randomFaults(defaultFaultSchedule)],
   ['a run with slow disks', { saveMs: [1, 40] as const }],
 ])('%s and manual actions', (_, options) => {
-  test.each(Array.from({ length: 20 }, (_, seed) => seed))('is repeated by its seed and its actions: %i', seed => {
+  test.each(Array.from({ length: 20 }, (_, seed) => seed))('is reproducible from seed %i and its actions', seed => {
     const steered = steer(seed, options)
     const { manualActions, durationMs } = steered
     const again = (play: (simulator: Simulator<Ping, PingNode>) => void) => {
@@ -218,7 +217,7 @@ describe.each([
   })
 })
 
-test('a run can repeat as many requests as a trace holds, all at one moment', () => {
+test('replays a trace’s maximum number of requests at a single instant', () => {
   const request = { type: 'request', node: n1, request: { type: 'getAlivePeers' } } as const
   const { simulator, heard } = begin({ manualActions: Array(manualActionsMax).fill(actionAt(10, request)) })
   simulator.runTo(10)
@@ -244,7 +243,7 @@ test.each([
   expect(() => manualActionsValidator(schema).check(manualActions, 'edits')).toThrow(field)
 })
 
-describe('the script of a scenario does not undo what a user did', () => {
+describe('a scenario’s script', () => {
   const cut = { type: 'cut', from: n1, to: null } as const
   const scripted = (atMs: number, fault: Fault) => ({ atMs, fault })
   const [crashOfN2, partition] = [
@@ -263,7 +262,7 @@ describe('the script of a scenario does not undo what a user did', () => {
       [{ type: 'cut', from: n2, to: n3 }, { type: 'heal' }],
       [cut, { type: 'cut', from: n2, to: n3 }, { type: 'heal' }, cut],
     ],
-  ])('%s', (_, manual, script, expected) => {
+  ])('does not undo a manual fault: %s', (_, manual, script, expected) => {
     const { simulator, heard } = begin({ script: script.map((fault, index) => scripted(200 + index, fault)) })
     simulator.runTo(100)
     simulator.perform({ type: 'fault', fault: manual })
@@ -289,7 +288,7 @@ describe('the script of a scenario does not undo what a user did', () => {
       { type: 'skew', node: n1, byMs: 70 },
       { type: 'skew', node: n1, byMs: 5 },
     ],
-  ])('but %o leaves nothing to undo', (manual, scripted) => {
+  ])('still applies after the manual fault %o', (manual, scripted) => {
     const { simulator, heard } = begin({ script: [{ atMs: 200, fault: scripted }] })
     simulator.perform({ type: 'fault', fault: manual })
     simulator.runTo(200)
@@ -297,7 +296,7 @@ describe('the script of a scenario does not undo what a user did', () => {
     expect(simulator.overruledFaults).toEqual([])
   })
 
-  test('but goes on where another fault has undone it', () => {
+  test('resumes once another fault has undone the manual one', () => {
     const { simulator, heard } = begin({ script: [{ atMs: 200, fault: crashOfN2 }] })
     simulator.perform({ type: 'fault', fault: crashOfN2 })
     simulator.injectFault({ type: 'restart', node: n2 }) // as random faults do
@@ -305,7 +304,7 @@ describe('the script of a scenario does not undo what a user did', () => {
     expect(faultsIn(heard)).toEqual([crashOfN2, { type: 'restart', node: n2 }, crashOfN2])
   })
 
-  test('but goes on where the user has repaired everything, or changed something else', () => {
+  test('continues after a manual repair or an unrelated fault', () => {
     const script = [
       scripted(200, { type: 'heal' }),
       scripted(300, crashOfN2),

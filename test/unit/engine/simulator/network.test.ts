@@ -1,4 +1,5 @@
-// Goal: delay, loss, duplication and reordering have the configured distributions. Method: many messages over one link.
+// Checks that delay, loss, duplication and reordering have the configured distributions. The tests use many messages
+// over one link.
 
 import { describe, expect, test } from 'vitest'
 import type { Fault } from '../../../../src/engine/faults/fault.ts'
@@ -61,7 +62,7 @@ describe('a message', () => {
     expect(rising(reordered)).toEqual(calm)
   })
 
-  test('is never overtaken on links that keep the order', () => {
+  test('is never overtaken on FIFO links', () => {
     const wild = { type: 'delay', lowMs: 1, highMs: 100, ...everyone } as const
     const free = totalsOf(deliveries(sendMany(200, from0(wild))))
     expect(free).not.toEqual(rising(free))

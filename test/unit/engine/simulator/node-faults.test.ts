@@ -1,4 +1,5 @@
-// Goal: faults have the effects on a simulated node that they have on a real machine. Method: one fault at a time.
+// Checks that faults have the effects on a simulated node that they have on a real machine. The tests use one fault at
+// a time.
 
 import { describe, expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -52,7 +53,7 @@ describe('a save of 40 ms', () => {
     ['synced', 60, 5, 'what had reached the disk'],
     ['unsynced', 60, 5, 'what had reached the disk'],
     ['lost', 60, 0, 'nothing'],
-  ] as const)('and a crash that leaves the disk %s at %i ms: a total of %i, %s', (disk, atMs, total, _what) => {
+  ] as const)('with a crash (disk %s) at %i ms recovers a total of %i: %s', (disk, atMs, total, _what) => {
     const { simulator, outcomes } = saving()
     simulator.callAt(atMs, () => simulator.injectFault({ type: 'crash', node: n1, disk }))
     simulator.callAt(70, () => simulator.injectFault({ type: 'restart', node: n1 }))
@@ -67,7 +68,7 @@ describe('a save of 40 ms', () => {
 })
 
 describe('a paused node', () => {
-  test('handles no inputs, and all of them in order after it resumes', () => {
+  test('queues its inputs and handles them in order on resume', () => {
     const { simulator, heard } = countingCluster()
     simulator.runTo(1)
     simulator.injectFault({ type: 'pause', node: n1 })
@@ -85,7 +86,7 @@ describe('a paused node', () => {
   })
 
   test.each(['synced', 'unsynced'] as const)(
-    'whose save finishes sends no answer; a crash that leaves the disk %s keeps that save',
+    'finishes its save without responding, and keeps it after a crash (disk %s)',
     disk => {
       const { simulator, heard } = countingCluster({ saveMs: [40, 40] })
       simulator.runTo(1)
@@ -101,7 +102,7 @@ describe('a paused node', () => {
     },
   )
 
-  test('has to be running: a node that is down cannot be paused', () => {
+  test('must have been running, not crashed', () => {
     const { simulator } = countingCluster()
     simulator.runTo(1)
     simulator.injectFault({ type: 'crash', node: n1, disk: 'synced' })
@@ -111,7 +112,7 @@ describe('a paused node', () => {
   })
 })
 
-test('a slow node that often restarts has one wake-up scheduled, and not one for each restart', () => {
+test('a slow node schedules only one wake-up despite repeated restarts', () => {
   const { simulator } = countingCluster()
   simulator.runTo(1)
   simulator.injectFault({ type: 'slow', node: n1, byMs: 25 })
@@ -125,7 +126,7 @@ test('a slow node that often restarts has one wake-up scheduled, and not one for
   expect(simulator.pendingCount).toBe(1)
 })
 
-test('slow nodes have one wake-up scheduled each, though messages arrive exactly when their steps end', () => {
+test('a slow node schedules only one wake-up when messages arrive exactly as a step ends', () => {
   const { simulator } = prepareExperiment({ lab: ping, seed: 1, nodeCount: 20 })
   simulator.runTo(1)
   for (const node of simulator.members) simulator.injectFault({ type: 'slow', node, byMs: 50 })
@@ -133,7 +134,7 @@ test('slow nodes have one wake-up scheduled each, though messages arrive exactly
   expect(simulator.pendingCount).toBeLessThanOrEqual(40) // a timer and a wake-up of each
 })
 
-test('a slow node needs the given time for each step before it answers', () => {
+test('a slow node delays each step by the configured time', () => {
   const { simulator, heard } = countingCluster()
   simulator.runTo(1)
   simulator.injectFault({ type: 'slow', node: n1, byMs: 25 })
@@ -146,7 +147,7 @@ test('a slow node needs the given time for each step before it answers', () => {
   ])
 })
 
-test('an input that arrives when a slow step ends does not overtake those that wait', () => {
+test('an input that arrives as a slow step ends does not jump the queue', () => {
   const { simulator, heard } = countingCluster({
     protocol: forwardingProtocol(n2, n1),
     network: networkLatency(30, 30),
@@ -180,7 +181,7 @@ describe('a job', () => {
     return { heard, outcomes }
   }
 
-  test('takes the duration of its definition, and its result is an input', () => {
+  test('takes its declared duration and delivers its result as an input', () => {
     const { heard, outcomes } = proving()
     expect(outcomes).toMatchObject([[expect.any(Number), { type: 'answered', response: true }]])
     expect(outcomes[0]![0]).toBeGreaterThanOrEqual(30)
@@ -189,7 +190,7 @@ describe('a job', () => {
     expect(heard[done.cause!]).toMatchObject({ type: 'step', node: n1, atMs: 10 })
   })
 
-  test('takes as long whatever other nodes do', () => {
+  test('takes the same time regardless of other nodes', () => {
     const { outcomes } = proving(simulator => void simulator.request(n2, { type: 'add', amount: 1 }))
     expect(outcomes).toEqual(proving().outcomes)
   })
@@ -245,7 +246,7 @@ describe('a request', () => {
     expect(outcomeOf(() => {}, giveUp)).toEqual([{ type: 'unknown', reason: 'no answer in time' }])
   })
 
-  test('that has an outcome cannot time out', () => {
+  test('cannot time out after it completes', () => {
     const giveUp = (simulator: CountingSimulator, requestId: any) =>
       simulator.callAt(300, () => simulator.timeOut(requestId))
     expect(outcomeOf(() => {}, giveUp)).toEqual([{ type: 'answered', response: true }])
@@ -270,7 +271,7 @@ describe('membership', () => {
     expect(heard.slice(length).map(({ type }) => type)).toEqual(['fault'])
   })
 
-  test('changes are an input for existing members and a first start for new ones', () => {
+  test('changes notify existing members and start new ones', () => {
     const { simulator, heard } = countingCluster()
     simulator.runTo(1)
     simulator.callAt(10, () => simulator.injectFault({ type: 'join', node: n4 }))
@@ -306,7 +307,7 @@ describe('membership', () => {
   })
 
   test.each([
-    ['by the input that reports them, and no earlier', 'pause', 'resume', [2, 3]],
+    ['only through the input that reports them', 'pause', 'resume', [2, 3]],
     ['at its start', 'crash', 'restart', [3]],
   ] as const)('changes reach a node %s', (_when, stop, goOn, receiversPerTick) => {
     const { simulator, heard } = countingCluster({ protocol: countingProtocol, members: 3 })
@@ -325,7 +326,7 @@ describe('membership', () => {
   test.each<Fault>([
     { type: 'leave', node: n4 },
     { type: 'crash', node: n4, disk: 'synced' },
-  ])('of a node that joins begins no process if %o follows at the same moment', fault => {
+  ])('changes do not start a joining node if %o follows immediately', fault => {
     const { simulator, heard } = countingCluster()
     simulator.runTo(1)
     simulator.injectFault({ type: 'join', node: n4 })
@@ -335,7 +336,7 @@ describe('membership', () => {
     expect(simulator.node(n4)).toBeUndefined()
   })
 
-  test('of a node that leaves and joins again begins with an empty disk', () => {
+  test('changes give a rejoining node an empty disk', () => {
     const { simulator } = countingCluster()
     simulator.runTo(1)
     simulator.request(n1, { type: 'add', amount: 5 })

@@ -1,4 +1,4 @@
-// Goal: a seed determines a run, with faults, clients and large clusters. Method: digests of whole runs.
+// Compares digests of whole runs to check that the seed determines a run, including faults, clients and large clusters.
 
 import { describe, expect, test } from 'vitest'
 import { withCalls } from '../../../../src/engine/core/calls.ts'
@@ -80,7 +80,7 @@ describe('a run', () => {
     expect(ends[1]).toBe(ends[0])
   })
 
-  test('reports the error of a listener about a fault that no event follows', () => {
+  test('reports a listener’s error on a fault even if no event follows', () => {
     const { simulator } = countingCluster()
     simulator.runTo(1)
     simulator.watch(() => {
@@ -90,7 +90,7 @@ describe('a run', () => {
     expect(() => simulator.runTo(2)).toThrow('cannot draw')
   })
 
-  test('has causes with lower indexes than their effects', () => {
+  test('numbers causes before their effects', () => {
     const { heard } = stormy(1)
     for (const event of heard) {
       if (event.cause === null) continue
@@ -104,7 +104,7 @@ describe('a run', () => {
     }
   })
 
-  test('does not report an event to a listener that was added at this event', () => {
+  test('does not deliver an event to a listener added during that event', () => {
     const { simulator } = countingCluster()
     const heard: number[] = []
     const stop = simulator.watch(() => {
@@ -125,7 +125,7 @@ describe('a run', () => {
     expect(count).toBe(3)
   })
 
-  test('with a condition stops when it holds, or at the time limit', () => {
+  test('stops when its condition holds or time runs out', () => {
     const { simulator } = countingCluster({ protocol: countingProtocol })
     expect(simulator.runUntil(() => simulator.node(n1)?.total !== undefined, 100)).toBe(true)
     expect(simulator.nowMs).toBe(0)
@@ -133,7 +133,7 @@ describe('a run', () => {
     expect(simulator.nowMs).toBe(105)
   })
 
-  test('with a condition that holds in the last microsecond stops there', () => {
+  test('stops on a condition that first holds in the last microsecond', () => {
     const { simulator } = countingCluster()
     let isCalled = false
     simulator.callAt(1.001, () => void (isCalled = true)) // 1.001 * 1000 is less than 1001
@@ -233,7 +233,7 @@ describe('a fault schedule', () => {
     ['at any time', {}],
     ['during saves', { saveMs: [5, 5], crashWhileSavingPerMille: 500 }],
     ['by failing disks', failingDisks],
-  ] as const)('that crashes nodes %s never has more down at once than its limit', { tags: ['ci'] }, (_, change) => {
+  ] as const)('respects the limit on simultaneous crashes when it crashes nodes %s', { tags: ['ci'] }, (_, change) => {
     const most = (downMax: number) => {
       let down = 0
       const { simulator } = countingCluster({
@@ -254,7 +254,7 @@ describe('a fault schedule', () => {
     expect([most(2), most(4)]).toEqual([2, 4])
   })
 
-  test('finally repairs a majority for good, also if saves fail at that time', { tags: ['ci'] }, () => {
+  test('ends by permanently repairing a majority, even while saves are failing', { tags: ['ci'] }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { simulator, heard } = stormy(seed, { ...defaultFaultSchedule, ...failingDisks })
       const faults = heard.flatMap(event => (event.type === 'fault' ? [event.fault] : []))
@@ -267,7 +267,7 @@ describe('a fault schedule', () => {
     }
   })
 
-  test('makes no more nodes Byzantine than its limit, also one after the other', () => {
+  test('applies the Byzantine limit to the whole run', () => {
     const silent = { type: 'silent', message: null, to: null } as const
     const { heard } = stormy(1, {
       ...defaultFaultSchedule,
@@ -305,7 +305,7 @@ describe('a fault schedule', () => {
     expect(joined).toEqual(joined.map((_, index) => `n${index + 6}`))
   })
 
-  test('gives no new node the name of one that joined by a script, even after that has left', () => {
+  test('never reuses the name of a scripted node that has left', () => {
     const { simulator, heard } = countingCluster({
       ...randomFaults({ ...churnFaultSchedule, weights: { join: 1 } }),
       script: [
@@ -352,7 +352,7 @@ describe('a fault schedule', () => {
     }
   })
 
-  test.each([1, 2, 3, 4, 5])('finally leaves a running, connected majority that makes progress: seed %i', seed => {
+  test.each([1, 2, 3, 4, 5])('ends with a running, connected majority that makes progress: seed %i', seed => {
     const { simulator } = stormy(seed)
     const { livenessCore } = simulator
     expect(livenessCore.length).toBeGreaterThanOrEqual(3)
@@ -365,7 +365,7 @@ describe('a fault schedule', () => {
 })
 
 describe('large clusters and long runs', () => {
-  test('300 nodes of ping trust each other within 100 ms', () => {
+  test('300 ping nodes trust each other within 100 ms', () => {
     const simulator = new Simulator({ protocol: ping(), members: 300, seed: 1 })
     simulator.runTo(100)
     for (const peer of simulator.members) expect(simulator.node(peer)!.alive.size).toBe(299)
@@ -375,7 +375,7 @@ describe('large clusters and long runs', () => {
   test.each([
     ['plain', withoutOnPeers],
     ['with calls', withCalls({ ...withoutOnPeers, timeoutMs: 100, onCall: {}, onReply: {} })],
-  ])('a join causes no inputs for 10,000 members if the protocol does not handle them: %s', (_kind, protocol) => {
+  ])('a join does not notify 10,000 members if the protocol has no handler for it: %s', (_kind, protocol) => {
     const simulator = new Simulator({ protocol, members: 10_000, seed: 1 })
     simulator.runTo(1)
     const events: CountingTraceEvent[] = []
@@ -386,7 +386,7 @@ describe('large clusters and long runs', () => {
     expect(simulator.members).toHaveLength(10_001)
   })
 
-  test('the number of pending events and the size of the state do not grow with the duration', () => {
+  test('pending events and state size stay bounded over time', () => {
     const simulator = new Simulator({ protocol: ping(), members: 5, seed: 1 })
     simulator.runTo(10_000)
     const before = [simulator.pendingCount, digest(simulator.node(n1)!.alive)]

@@ -1,4 +1,5 @@
-// Goal: timers run on the node's own clock and respect crashes and pauses. Method: a node that sets timers on request.
+// Checks that timers run on the node's own clock and respect crashes and pauses. The tests use a node that sets timers
+// on request.
 
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../../../../src/engine/core/protocol.ts'
@@ -14,7 +15,7 @@ describe('a timer', () => {
     expect(alarms([{ atMs: 0, does: 'set', round: 1, delayMs: 50 }])).toEqual([[50, 1]])
   })
 
-  test('that is set again fires at its new time only, earlier or later', () => {
+  test('fires only at its new time when reset, whether earlier or later', () => {
     expect(
       alarms([
         { atMs: 0, does: 'set', round: 1, delayMs: 50 },
@@ -29,7 +30,7 @@ describe('a timer', () => {
     ).toEqual([[30, 1]])
   })
 
-  test('that is set again has the step that set it last as its cause', () => {
+  test('is attributed to the step that last set it', () => {
     const simulator = new Simulator({ protocol: alarmClock, members: 1, seed: 1, step: strictStep })
     const steps: TraceEvent[] = []
     simulator.watch(event => void (event.type === 'step' && steps.push(event)))
@@ -52,7 +53,7 @@ describe('a timer', () => {
     ])
   })
 
-  test('that is cancelled by an equal value never fires', () => {
+  test('that is canceled by an equal value never fires', () => {
     expect(
       alarms([
         { atMs: 0, does: 'set', round: 1, delayMs: 50 },
@@ -67,7 +68,7 @@ describe('a timer', () => {
     ).toEqual([[50, 1]])
   })
 
-  test('that was cancelled and set again fires at its new time only', () => {
+  test('that was canceled and set again fires at its new time only', () => {
     expect(
       alarms([
         { atMs: 0, does: 'set', round: 1, delayMs: 50 },
@@ -84,7 +85,7 @@ describe('a timer', () => {
     )
   })
 
-  test('is cancelled by a crash', () => {
+  test('is canceled by a crash', () => {
     const reboot = (simulator: AlarmCluster) => {
       simulator.callAt(20, () => simulator.injectFault({ type: 'crash', node: n1, disk: 'synced' }))
       simulator.callAt(30, () => simulator.injectFault({ type: 'restart', node: n1 }))
@@ -92,7 +93,7 @@ describe('a timer', () => {
     expect(alarms([{ atMs: 0, does: 'set', round: 1, delayMs: 50 }], reboot)).toEqual([])
   })
 
-  test('that falls due when a slow step ends does not overtake the inputs that wait', () => {
+  test('does not jump the queue if it expires as a slow step ends', () => {
     const slow = (simulator: AlarmCluster) =>
       simulator.callAt(10, () => simulator.injectFault({ type: 'slow', node: n1, byMs: 20 }))
     const set = { atMs: 0, does: 'set', round: 1, delayMs: 50 } as const
@@ -100,7 +101,7 @@ describe('a timer', () => {
     expect(alarms([set, other, { atMs: 31, does: 'cancel', round: 1 }], slow)).toEqual([[50 + 500 + 20, 2]])
   })
 
-  test('that falls due during a pause can still be cancelled by an earlier input', () => {
+  test('that falls due during a pause can still be canceled by an earlier input', () => {
     const sleep = (simulator: AlarmCluster) => {
       simulator.callAt(10, () => simulator.injectFault({ type: 'pause', node: n1 }))
       simulator.callAt(100, () => simulator.injectFault({ type: 'resume', node: n1 }))

@@ -1,5 +1,4 @@
-// Goal: a replay gives the recorded effects, and reports the first step that differs.
-// Method: recorded runs, replayed by their own protocol, by another, and with one effect changed.
+// Checks that a replay reproduces the recorded effects, and reports the first step that diverges.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -24,7 +23,7 @@ describe.each(pingExperiments.map((experiment, index) => ({ index, experiment })
   const { trace, report } = recordExperiment(experiment)
   const { simulator } = prepareExperiment(experiment)
 
-  test('replayed node by node has the same effects and ends in the same states', () => {
+  test('has the same effects and final states when replayed node by node', () => {
     const replayer = new ClusterReplayer(simulator.protocol, trace.header)
     expect(firstDivergence(replayer, trace)).toBeNull()
     simulator.runTo(trace.header.durationMs)
@@ -32,7 +31,7 @@ describe.each(pingExperiments.map((experiment, index) => ({ index, experiment })
     for (const peer of simulator.members) expect(deepEqual(replayer.node(peer), simulator.node(peer))).toBe(true)
   })
 
-  test('run again from its header has the same digest', () => {
+  test('has the same digest when rerun from its header', () => {
     expect(runExperiment(experimentFromTraceHeader(trace.header, experiment.lab)).digest).toBe(report.digest)
   })
 })
@@ -83,7 +82,7 @@ describe('a replay reports a divergence', () => {
   })
 })
 
-test('only simulated runs with the node names of a simulation can be repeated', () => {
+test('only simulated runs with standard node names can be rerun', () => {
   const { experiment, trace } = recordExperiment({ ...pingExperiments[0]!, durationMs: 10 })
   expect(() => experimentFromTraceHeader({ ...trace.header, backend: 'laptops' }, experiment.lab)).toThrow(
     'backend: expected simulated, got laptops',

@@ -1,5 +1,5 @@
-// Goal: plain data survives a round trip through JSON, and invalid JSON is refused. Method: random data, and a table of
-// errors.
+// Checks that plain data survives a round trip through JSON, and invalid JSON is refused. The tests use random data,
+// and a table of errors.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -44,7 +44,7 @@ test('each type that JSON lacks has the documented encoding', () => {
   expect(toJson({ $map: 1 })).toEqual({ $record: [['$map', 1]] })
 })
 
-describe('invalid input is refused with its field:', () => {
+describe('names the field in invalid input:', () => {
   const deep = JSON.parse(`${'['.repeat(jsonDepthMax + 1)}${']'.repeat(jsonDepthMax + 1)}`) as unknown
   test.each([
     ['an unknown tag', { a: { $date: 1 } }, 'a.$date: unknown tag'],
@@ -52,7 +52,7 @@ describe('invalid input is refused with its field:', () => {
     ['a map that is not a list', { $map: {} }, '$map: expected a list, got object'],
     ['an entry that is not a pair', { $map: [[1]] }, '$map.0: expected a pair, got list of 1'],
     [
-      'a key twice',
+      'a duplicate key',
       {
         $map: [
           [1, 2],
@@ -61,12 +61,12 @@ describe('invalid input is refused with its field:', () => {
       },
       '$map: expected each key once',
     ],
-    ['an item twice', { a: [{ $set: [1, 1] }] }, 'a.0.$set: expected each key once'],
+    ['a duplicate item', { a: [{ $set: [1, 1] }] }, 'a.0.$set: expected each key once'],
     ['half a byte', { $bytes: '0' }, '$bytes: expected pairs of hexadecimal digits, got "0"'],
     ['an undefined that is false', { $undefined: false }, '$undefined: expected true, got boolean'],
     ['a field name that is not text', { $record: [[1, 2]] }, '$record: expected fields that are text, got 1'],
     [
-      'a field twice',
+      'a duplicate field',
       {
         $record: [
           ['$a', 1],
@@ -76,7 +76,7 @@ describe('invalid input is refused with its field:', () => {
       '$record: expected each field once, got list of 2',
     ],
     [
-      'too much depth',
+      'excessive nesting',
       deep,
       `${Array(jsonDepthMax).fill('0').join('.')}: expected at most ${jsonDepthMax} levels, got list of 0`,
     ],

@@ -1,5 +1,4 @@
-// Goal: the fault reducer knows who is up, paused, byzantine and a member after any sequence of faults.
-// Method: short sequences of events, and the faults that are in force after them.
+// Checks that the fault reducer tracks which nodes are up, paused, Byzantine and members after any sequence of faults.
 
 import { expect, test } from 'vitest'
 import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
@@ -40,9 +39,9 @@ test.each<[string, readonly (Fault | 'start')[], readonly string[]]>([
   ['a node that is down cannot be paused', [crash, pause], ['down n1']],
   ['a byzantine node stays byzantine over a restart', [betrayal, crash, 'start'], ['byzantine n1']],
   ['a node without byzantine actions is honest', [betrayal, { ...betrayal, actions: [] }], []],
-  ['a node that leaves takes its faults along', [betrayal, crash, { type: 'leave', node: n1 }], []],
+  ['a node’s faults are cleared when it leaves', [betrayal, crash, { type: 'leave', node: n1 }], []],
   [
-    'a fault has no effect on a node that has left, also once it returns',
+    'a fault on a departed node has no effect, even after it rejoins',
     [{ type: 'leave', node: n1 }, betrayal, pause, crash, { type: 'join', node: n1 }],
     [],
   ],
@@ -67,7 +66,7 @@ test.each<[string, readonly (Fault | 'start')[], readonly string[]]>([
   expect(stateAfter(...steps).activeFaults.map(({ type, peer }) => `${type} ${peer}`)).toEqual(expected)
 })
 
-test('members join and leave, each once', () => {
+test('ignores repeated joins and leaves', () => {
   const joined = { type: 'join', node: peerId('n4') } as const
   expect(stateAfter(joined, joined, { type: 'leave', node: n2 }).members.all).toEqual(['n1', 'n3', 'n4'])
 })
@@ -81,13 +80,13 @@ test('the network follows partitions and cuts', () => {
   ])
 })
 
-test('every fault has an effect or is ignored on purpose: an unknown one is an error', () => {
+test('handles every known fault type and throws on an unknown one', () => {
   const random = new SeededRandom(1)
   for (let sample = 0; sample < 500; sample++) expect(() => stateAfter(fault.sample(random))).not.toThrow()
   expect(() => stateAfter({ type: 'flood' } as never)).toThrow('unreachable')
 })
 
-test('the members and their faults are those of the simulator, whatever faults happen in which order', () => {
+test('agrees with the simulator on members and faults for any fault sequence', () => {
   for (let seed = 1; seed <= 60; seed++) {
     const random = new SeededRandom(seed)
     const simulator = new Simulator({ protocol: ping(), members: 3, seed })

@@ -1,5 +1,4 @@
-// Goal: a trace survives a round trip, and a damaged one is refused with line and field.
-// Method: recorded runs of every lab, and single lines changed by hand.
+// Checks that every lab's traces round-trip, and that a corrupted trace is rejected with its line and field.
 
 import { describe, expect, test } from 'vitest'
 import { RunningDigest } from '../../../../src/engine/core/state-digest.ts'
@@ -91,7 +90,7 @@ describe('an untrusted trace', () => {
     ['an old format', 0, '"trace":1', '"trace":0', 'trace: expected 1 to 1, got 0'],
     ['a header that is not a record', 0, /.*/, '3', 'line: expected record, got 3'],
     ['a node without a name', 0, '"n2"', '""', 'nodes.1: expected peer, got ""'],
-    ['two nodes of one name', 0, '"n2"', '"n1"', 'nodes.1: expected each node once, got "n1"'],
+    ['duplicate node names', 0, '"n2"', '"n1"', 'nodes.1: expected each node once, got "n1"'],
     [
       'a request of the user that the schema lacks',
       0,

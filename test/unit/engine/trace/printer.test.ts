@@ -1,5 +1,5 @@
-// Goal: printed traces are readable, and changes of protocol behaviour show up in review.
-// Method: golden files under test/unit/stories; `npx vitest run test/trace/printer -u` updates them.
+// Compares printed traces with golden files in test/unit/stories, so that behavior changes show up in review. Update
+// them with `npx vitest run test/unit/engine/trace/printer -u`.
 
 import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../../../src/engine/trace/event.ts'
@@ -35,7 +35,7 @@ test.each([
       ],
     },
   ],
-] as const)('%s is printed as in its golden file', async (name, experiment) => {
+] as const)('%s matches its golden file', async (name, experiment) => {
   await expect(storyOf(experiment)).toMatchFileSnapshot(`../../stories/${name}.txt`)
 })
 
@@ -54,7 +54,7 @@ test('a change of role is printed', () => {
   expect(printer.formatLine(timer)).toMatch(/election$/)
 })
 
-test('long messages that differ are printed one by one', () => {
+test('distinct long messages are printed separately', () => {
   const send = (to: string, end: string) => ({ type: 'send', to, message: { type: 'put', text: 'a'.repeat(70) + end } })
   const effects = [send('n2', 'x'), send('n3', 'x'), send('n4', 'y')]
   const event = { type: 'step', index: 0, atMs: 0, cause: null, node: 'n1', effects }

@@ -1,5 +1,4 @@
-// Goal: exported vector clocks are causally valid, and logs of other programs are read.
-// Method: an independent causality check over invalid clocks, our own export and real logs.
+// Checks that exported vector clocks are causally valid, using an independent parser and causality check.
 
 import { describe, expect, test } from 'vitest'
 import { serializeShiVizLog } from '../../../../src/engine/trace/shiviz-log.ts'

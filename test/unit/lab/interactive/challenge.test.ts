@@ -1,4 +1,4 @@
-// Goal: every challenge can be reached within its budget, and not without the intended actions. Method: plays each one.
+// Plays every challenge to check that it can be solved within its budget, and only with the intended actions.
 
 // @module-tag ci
 
@@ -36,7 +36,7 @@ function begun(lab: Lab, name: string, options = {}) {
 const all = labFolders.flatMap(({ lab }) => (lab.challenges ?? []).map(({ name }) => [lab.name, name, lab] as const))
 
 describe.each(all)('%s: %s', (_, name, lab) => {
-  test('is not reached without an action of the user', () => {
+  test('is not solved without user action', () => {
     const { session, progress } = begun(lab, name)
     expect(progress().status).toBe('open')
     session.playToEnd(() => false)
@@ -54,7 +54,7 @@ test('ping: one partition causes a false suspicion', () => {
   expect(progress().status).toBe('open')
 })
 
-test('proof-of-stake: two nodes that lose their disks make two histories final, and then their coins burn', () => {
+test('proof-of-stake: two nodes that lose their disks finalize conflicting histories and are slashed', () => {
   const { session, progress } = begun(proofOfStake, 'burn-a-third')
   session.play(3_500)
   session.perform(part([n1, n2, n3, n4], [n5, n6]))
@@ -117,7 +117,7 @@ describe('raft: cost goal', () => {
     expect(played({})).toBe('reached')
     expect(played({ mutant: 'readsWithoutAsking' })).toBe('missed')
   })
-  test('allows changes of the options only', () => {
+  test('allows only option changes', () => {
     const thrift = findChallenge(raft, 'thrift')!
     expect([{ options: '{}' }, {}].every(change => isChangeAllowed(thrift, change))).toBe(true)
     expect([{ seed: '2' }, { options: '{}', mutant: 'x' }].some(change => isChangeAllowed(thrift, change))).toBe(false)

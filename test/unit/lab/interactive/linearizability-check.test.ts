@@ -1,5 +1,4 @@
-// Goal: the check finds whether the answers up to a position are linearizable, and which is not.
-// Method: Raft with a mutant that breaks the linearizability property, and short hand-made histories.
+// Tests the linearizability check at a position in a run, using a Raft mutant and short hand-written histories.
 
 import { describe, expect, test } from 'vitest'
 import { answered, type Outcome, unknownOutcome } from '../../../../src/engine/core/request-outcome.ts'
@@ -41,13 +40,13 @@ const put = { client: 'a', f: 'put', key: 'x', value: '1' } as const
 const get = { client: 'b', f: 'get', key: 'x' } as const
 const staleRead = tapeOf([put, { ...put, outcome: answered(null) }, get, { ...get, outcome: answered('') }])
 
-describe('the history of the clients', () => {
+describe('the client history', () => {
   test('is linearizable if an order explains every answer', () => {
     const fine = tapeOf([put, get, { ...get, outcome: answered('') }, { ...put, outcome: answered(null) }])
     expect(judged(new LinearizabilityCheck(fine, 4))).toEqual({ type: 'holds' })
   })
 
-  test('is not linearizable if a read misses a write: the verdict has the read and the order before it', () => {
+  test('is not linearizable after a stale read, and reports that read and the preceding order', () => {
     const check = new LinearizabilityCheck(staleRead, 4)
     expect(check.verdict).toBeNull()
     expect(judged(check)).toMatchObject({ type: 'violated', unexplainedOperation: 1, linearizedPrefix: [0] })
@@ -59,21 +58,21 @@ describe('the history of the clients', () => {
     expect(judged(check)).toEqual({ type: 'holds' })
   })
 
-  test('may have lost operations: an unanswered write explains what it can', () => {
+  test('may use an unacknowledged write to explain a read', () => {
     const lost = tapeOf([put, { ...put, outcome: unknownOutcome('late') }, get, { ...get, outcome: answered('1') }])
     expect(judged(new LinearizabilityCheck(lost, 4))).toEqual({ type: 'holds' })
   })
 })
 
-describe('the check is undecided or absent', () => {
-  test('without a model for all operations, and without operations', () => {
+describe('the check', () => {
+  test('gives no verdict if the history is empty or no model fits', () => {
     for (const told of [[{ client: 'a', f: 'dance' }], []]) {
       const check = new LinearizabilityCheck(tapeOf(told), told.length)
       expect([check.model, check.advance(), check.verdict]).toEqual([null, false, null])
     }
   })
 
-  test('the model is found by the operations', () => {
+  test('infers the model from the operations', () => {
     const names = [['get'], ['read', 'write'], ['acquire'], ['enqueue', 'dequeue'], ['get', 'read']].map(words => {
       const told = words.map((f, index) => ({ client: `c${index}`, f, key: 'x', value: f === 'write' ? 1 : null }))
       return new LinearizabilityCheck(tapeOf(told), told.length).model?.name ?? null
@@ -81,7 +80,7 @@ describe('the check is undecided or absent', () => {
     expect(names).toEqual(['key-value', 'cas-register', 'mutex', 'queue', null])
   })
 
-  test('for an invalid history, with the name of the field', () => {
+  test('is undecided for an invalid history, and names the field', () => {
     const odd = tapeOf([
       { ...put, value: 7 },
       { ...put, value: 7, outcome: answered(null) },

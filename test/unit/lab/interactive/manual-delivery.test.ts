@@ -1,5 +1,4 @@
-// Goal: only messages delivered by the user are received, and a share link restores the run. Method: a Raft election by
-// hand, and ping.
+// Checks that only manually delivered messages are received, and that a share link restores the run.
 
 import { describe, expect, test } from 'vitest'
 import { resultOf } from '../../../../src/engine/checkers/time-slicing.ts'
@@ -63,7 +62,7 @@ describe('with manual delivery', () => {
     expect(heard(session)).toBe(0)
   })
 
-  test('a delivered message is received at once, and no other', () => {
+  test('only the chosen message is delivered, immediately', () => {
     const session = sessionOf()
     startManualDelivery(session)
     while (messagesInFlight(session).length === 0) session.step()
@@ -114,7 +113,7 @@ describe('with manual delivery', () => {
   })
 })
 
-test('the end of manual delivery restores the network and delivers held messages', () => {
+test('switching it off restores the network and delivers held messages', () => {
   const session = sessionOf()
   startManualDelivery(session)
   session.play(2_000)
@@ -129,7 +128,7 @@ test('the end of manual delivery restores the network and delivers held messages
   expect(messagesInFlight(session).every(({ dueMs }) => dueMs < session.atMs + manualDeliveryDelayMs / 2)).toBe(true)
 })
 
-test('in the past it creates a branch and leaves the first run unchanged', () => {
+test('acting in the past creates a branch and leaves the original run unchanged', () => {
   const session = sessionOf()
   session.play(2_000)
   const before = session.history.length
@@ -170,7 +169,7 @@ test('the cost of operations is counted in messages', () => {
   expect(messagesPerOperation).toBe(messagesSent / operationsAnswered)
 })
 
-test('a mutant can be violated by hand, and the violated property is reported', () => {
+test('the user can expose a mutant, and the violation is reported', () => {
   const session = sessionOf({ mutant: 'votesTwice' })
   startManualDelivery(session)
   for (let round = 0; round < 20 && violatedSafetyProperties(session).length === 0; round++) {
@@ -184,7 +183,7 @@ test('a mutant can be violated by hand, and the violated property is reported', 
   expect(violatedSafetyProperties(session).map(({ id }) => id)).toContain('one-vote-per-term')
 })
 
-test('a share link restores a run that was delivered by hand', () => {
+test('a share link restores a run with manual deliveries', () => {
   const session = sessionOf()
   startManualDelivery(session)
   carry(

@@ -1,4 +1,4 @@
-// Goal: the time series match the events of the run. Method: ping and Raft, counted again from their histories.
+// Compares the time series for ping and Raft with counts taken from their histories.
 
 import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../../src/lab/experiment.ts'

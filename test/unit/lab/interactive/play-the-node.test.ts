@@ -89,7 +89,7 @@ describe.each(cases)('%s, exercise %i', (_name, index, lab, mistake, property) =
     expect(findDifference(effectsOf(session.run), effectsOf(unplayed))).toBeNull()
   })
 
-  test(`one mistake violates ${property}, survives a link and a trace, and can be taken back`, async () => {
+  test(`one mistake violates ${property}, is preserved in links and traces, and can be undone`, async () => {
     const { all, experiment, session, play, violated } = await start(lab, index)
     play(withMistake(mistake))
     const mistakes = turnsOf(session, all).filter(({ isCorrect }) => !isCorrect)

@@ -1,4 +1,5 @@
-// Goal: the quiz asks just before an announcement and then shows the actual node. Method: whole runs of all labs.
+// Checks that the quiz asks just before an announcement and then shows the actual node. The tests use whole runs of all
+// labs.
 
 import { describe, expect, test } from 'vitest'
 import { PredictionQuiz, predictionAnswersMax } from '../../../../src/lab/interactive/prediction-quiz.ts'
@@ -23,7 +24,7 @@ describe.each(labFolders.filter(({ lab }) => Object.keys(lab.eventTexts ?? {}).l
   })
 })
 
-test('a right answer counts, a wrong one is kept with the actual node', () => {
+test('scores a correct answer, and records a wrong one with the actual node', () => {
   const prediction = new PredictionQuiz(sessionOf())
   prediction.askNext()
   prediction.answer('nobody' as never)
@@ -35,7 +36,7 @@ test('a right answer counts, a wrong one is kept with the actual node', () => {
   expect(prediction.answers[0]).toEqual({ index, eventType: 'becameLeader', predicted: 'nobody', actual })
 })
 
-test('a question lapses when the session moves', () => {
+test('discards the question when the session moves', () => {
   const session = sessionOf()
   const prediction = new PredictionQuiz(session)
   prediction.askNext()
@@ -45,7 +46,7 @@ test('a question lapses when the session moves', () => {
   expect(prediction.answers).toEqual([])
 })
 
-test('without a further announcement there is no question', () => {
+test('asks nothing if no announcements remain', () => {
   const session = sessionOf()
   const prediction = new PredictionQuiz(session)
   expect(prediction.isExhausted).toBe(false)

@@ -1,4 +1,5 @@
-// Goal: a session moves to any position and branches there without losing anything. Method: the scenarios of ping.
+// Checks that a session moves to any position and branches there without losing anything. The tests use the scenarios
+// of ping.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -35,7 +36,7 @@ describe('navigation', () => {
     expect(session.isAtEnd).toBe(false)
   })
 
-  test('playing advances the time, also between events', () => {
+  test('playing advances the time, even between events', () => {
     const session = sessionOf()
     session.play(100)
     expect(session.atMs).toBe(100)
@@ -82,7 +83,7 @@ describe('navigation', () => {
     expect(session.propertyReports.map(({ verdict }) => verdict.type)).toEqual(['holds', 'holds', 'holds', 'unknown'])
   })
 
-  test('playing to the end goes on from any microsecond', () => {
+  test('playing to the end can resume from any microsecond', () => {
     const session = sessionOf()
     session.play(904.123)
     expect(session.playToEnd(() => false)).toBe(true)
@@ -142,7 +143,7 @@ describe('a manual action', () => {
     expect(session.currentEvent).toEqual(last)
   })
 
-  test.each([20, 45])('can be undone, at event %i of 45: the run is the one without it', position => {
+  test.each([20, 45])('can be undone at event %i of 45, restoring the original run', position => {
     const session = sessionOf()
     while (session.position < 45) session.step()
     const eventsWithout = session.history.events.slice(0, 45)
@@ -160,7 +161,7 @@ describe('a manual action', () => {
     expect(session.history.events.slice(0, 45)).toEqual(eventsWithout)
   })
 
-  test('that is a request takes effect before the next one, and at once', () => {
+  test('applies a request immediately, before the next action', () => {
     const session = sessionOf()
     session.play(100)
     const { position } = session
@@ -185,14 +186,14 @@ describe('a manual action', () => {
     expect(session.branch.run.history.events[position]).toMatchObject(heal)
   })
 
-  test('that is a request before the first event finds its node running', () => {
+  test('can send a request before the first event, and finds the node running', () => {
     const session = sessionOf()
     session.goTo(0)
     session.perform(request)
     expect(session.currentEvent).toMatchObject({ effects: [{ type: 'respond' }] })
   })
 
-  test('is repeated with the run: seed and manual actions determine it', () => {
+  test('is reproduced from the seed and the recorded actions', () => {
     const session = sessionOf({ scenario: 'one-way' })
     session.play(1_000)
     session.perform(crash)
@@ -229,7 +230,7 @@ describe('a manual action', () => {
     expect([session.position, session.branches.length]).toEqual([3, 1])
   })
 
-  test('may create many branches: old ones are dropped, never the first nor the current one', () => {
+  test('evicts old branches, but never the first or current one', () => {
     const session = sessionOf()
     session.play(500)
     for (let turn = 0; turn < branchesMax + 9; turn++) {
@@ -242,7 +243,7 @@ describe('a manual action', () => {
   })
 })
 
-test('the changed paths are those of the current step and its node', () => {
+test('reports the paths that the current step changed on its node', () => {
   const session = sessionOf()
   session.stepToKeyEvent()
   const { currentEvent } = session

@@ -1,5 +1,4 @@
-// Goal: a share link restores the exact position, and an invalid one is refused with its field. Method: runs with
-// manual actions, restored in a new session.
+// Checks that a share link restores the exact position in a new session, and that errors name the invalid field.
 
 import { describe, expect, test } from 'vitest'
 import { resultOf } from '../../../../src/engine/checkers/time-slicing.ts'
@@ -112,14 +111,14 @@ test('a link has all chosen parameters and no defaults', () => {
   expect(serializeShareLink(new SimulatedRun({ lab: ping, seed: 1 }), 0)).toBe('v=1&protocol=ping&seed=1&step=0')
 })
 
-test('an older link calls random faults `storm`', () => {
+test('accepts `storm` as the name for random faults in older links', () => {
   expect(parseShareLink('v=1&protocol=ping&storm=yes&step=3').parameters).toEqual({
     protocol: 'ping',
     'random-faults': 'yes',
   })
 })
 
-describe('an invalid link is refused with its field', () => {
+describe('names the invalid field in a link', () => {
   test.each([
     ['', 'link.: no such field'],
     ['protocol=raft&step=1', 'link.v: expected 1'],

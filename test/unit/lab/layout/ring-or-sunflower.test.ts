@@ -1,4 +1,4 @@
-// Goal: layouts leave room for labels and are deterministic.
+// Checks that layouts leave room for labels and are deterministic.
 
 import { describe, expect, test } from 'vitest'
 import { forceDirectedLayout, type LayoutEdge } from '../../../../src/lab/layout/force-directed.ts'

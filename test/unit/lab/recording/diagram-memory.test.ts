@@ -1,4 +1,4 @@
-// Goal: what a diagram remembers does not depend on the way to a position. Method: forwards, far back and far ahead.
+// Checks that a diagram's memory at a position does not depend on how that position was reached.
 
 import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../../../src/engine/trace/event.ts'
@@ -19,13 +19,13 @@ test.each([
   ['forwards', [0, 1, 2, 1_000, 1_001, 3_500]],
   ['backwards', [3_500, 2_999, 1_000, 999, 1, 0]],
   ['far ahead after going back', [3_500, 10, 3_400, 10, 1_500]],
-])('%s, the memory is that of all events up to the position', (_, positions) => {
+])('reflects all events up to the position when seeking %s', (_, positions) => {
   const memory = new DiagramMemory(sumOfIndices, events)
   const sumBelow = (end: number) => (end === 0 ? 0 : (end * (end - 1)) / 2)
   for (const position of positions) expect(memory.at(position)).toEqual({ sum: sumBelow(position) })
 })
 
-test('going back does not observe everything again', () => {
+test('seeking backward does not replay every event', () => {
   let observedCount = 0
   const counting = { ...sumOfIndices, observe: () => void observedCount++ }
   const memory = new DiagramMemory(counting, events)

@@ -1,5 +1,4 @@
-// Goal: the history gives the cluster at any position. Method: copies each node of the simulator after each event, and
-// compares them in any order.
+// Compares the history at positions in any order with copies of the simulator's nodes taken after each event.
 
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
@@ -57,7 +56,7 @@ describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s',
     let recorded: Recorded
     beforeAll(() => void (recorded = record(experiment)))
 
-    test('every node is as it was in the simulation, for positions in any order', () => {
+    test('node states match the simulation for positions visited in any order', () => {
       const { history, truth } = recorded
       const positions = Array.from({ length: 60 }, (_, step) => (step * 7_919) % (history.length + 1))
       for (const position of [...positions, history.length, 0, 1]) {
@@ -91,7 +90,7 @@ describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s',
       }
     })
 
-    test('each received message ends exactly one recorded message', () => {
+    test('each delivery matches exactly one recorded message', () => {
       const { history } = recorded
       const heard = history.events
         .filter(({ type }) => type === 'step')

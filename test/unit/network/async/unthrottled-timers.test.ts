@@ -39,7 +39,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('without a page, timers and intervals use the page timers until they are cancelled', async () => {
+it('without a page, timers and intervals use the page timers until they are canceled', async () => {
   const { startTimeout, startInterval } = await freshClock()
   const rung: string[] = []
   const stops = [startTimeout(10, () => rung.push('once')), startInterval(4, () => rung.push('again'))]
@@ -93,7 +93,7 @@ it('a hidden page uses one worker for all timers, from the first to the last', a
   expect(FakeWorker.made.length).toBe(2)
 })
 
-it('timers move to the worker when the page is hidden, keep their time, and return when it is visible', async () => {
+it('timers keep their deadlines as they move between the page and the worker on visibility changes', async () => {
   const page = new Page(false)
   const { startTimeout, startInterval } = await freshClock()
   const rung: string[] = []
@@ -121,7 +121,7 @@ it('timers move to the worker when the page is hidden, keep their time, and retu
   expect(rung.length).toBe(3)
 })
 
-it('a timer fires although the page is hidden and shown more often than it is due', async () => {
+it('a timer fires even if visibility changes at shorter intervals than its delay', async () => {
   const page = new Page(false)
   const { startInterval } = await freshClock()
   let rung = 0

@@ -93,7 +93,7 @@ async function joinRoom() {
 
 const openCount = (ports: readonly DirectPort[]): number => ports.filter(({ isOpen }) => isOpen).length
 
-it('connections without a stream are closed after a while, and those of members stay', async () => {
+it("connections without a stream time out, while members' connections stay open", async () => {
   const { adapter, dial } = await joinRoom()
   const [idle, used] = [await dial(eve), await dial(bob, peerStreamProtocol)]
   await vi.advanceTimersByTimeAsync(unusedLifetimeMs - 1)
@@ -103,7 +103,7 @@ it('connections without a stream are closed after a while, and those of members 
   expect(adapter.peers()).toEqual([bob])
 })
 
-it('a tunnel whose stream never arrives is closed, or a few would keep its peer from connecting', async () => {
+it('a tunnel whose stream never arrives is closed, so it cannot lock its peer out', async () => {
   const { dial, node } = await joinRoom()
   const port = await dial(bob)
   Object.assign(node.libp2p.getConnections()[0]!, { remoteAddr: multiaddrOf(bob, 'relay') })
@@ -122,7 +122,7 @@ it("a peer that keeps dialing loses its own connections, not another peer's", as
   expect(adapter.peers()).toEqual([bob])
 })
 
-it('a connection of a banned peer is closed at once', async () => {
+it("a banned peer's connection is closed immediately", async () => {
   const { adapter, dial } = await joinRoom()
   await dial(eve, peerStreamProtocol)
   const spare = await dial(eve)
@@ -140,7 +140,7 @@ it('a peer that was banned without a connection cannot open one, even after the 
   expect([(await dial(eve)).isOpen, (await dial(bob)).isOpen]).toEqual([false, true])
 })
 
-it('a banned peer keeps its place in the topology, or the others would close the connections that this page relies on', async () => {
+it('a banned peer keeps its place in the topology, so others do not close connections that this page needs', async () => {
   const { adapter, node, reportPeers } = await joinRoom()
   const discovered = [...crowd.slice(0, fullMeshNeighborsMax), eve]
   vi.spyOn(node.dialer, 'peers').mockReturnValue(discovered)
@@ -195,7 +195,7 @@ async function joinWithDecliningPeer() {
 }
 
 it.each(['its requests', 'changes of the discovered peers'])(
-  'a peer that declines each dial is dialled about once a second at most, despite %s',
+  'a peer that declines every dial is dialed at most about once a second, despite %s',
   async cause => {
     const { declining, dialRoute, reportPeers, requestDial } = await joinWithDecliningPeer()
     for (let atMs = 0; atMs < 10_000; atMs += 50) {
@@ -208,7 +208,7 @@ it.each(['its requests', 'changes of the discovered peers'])(
   },
 )
 
-it('a peer that was unreachable for long is dialled at once when it asks for it', async () => {
+it('a long-unreachable peer is dialed immediately when it asks', async () => {
   const { adapter, declining, dialRoute, requestDial } = await joinWithDecliningPeer()
   adapter.keepConnected(declining)
   await vi.advanceTimersByTimeAsync(25_000)
@@ -282,7 +282,7 @@ describe('a tunneled peer whose WebRTC dials fail', () => {
   })
 })
 
-it('a dial that gets its turn while its tunnel is opening opens no second one', async () => {
+it('a queued dial does not open a second tunnel while the first is opening', async () => {
   const { adapter, node } = await joinRoom()
   const peers = Array.from({ length: 12 }, (_, number) => peerId(`silent${number}`))
   vi.spyOn(node.dialer, 'peers').mockReturnValue(peers)
@@ -294,7 +294,7 @@ it('a dial that gets its turn while its tunnel is opening opens no second one', 
   expect(routesTo(peers.at(-1)!)).toEqual(['relay', directRoute])
 })
 
-it('peers that stay connected without being discovered give way to a discovered one, and to no other', async () => {
+it('undiscovered peers are evicted only to make room for a discovered one', async () => {
   const { adapter, dial, discovered, ports } = await joinFullRoom()
   discovered.mockReturnValue([crowd.at(-1)!, bob])
   expect((await dial(eve, peerStreamProtocol)).isOpen).toBe(false)

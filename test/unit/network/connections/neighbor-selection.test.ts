@@ -9,7 +9,7 @@ const self = peerId('self')
 const peers = (kind: string, count: number): PeerId[] =>
   Array.from({ length: count }, (_, number) => peerId(`${kind}${number}`))
 
-it('finds two of six members among a hundred invented ones within two minutes, and all within ten', () => {
+it('finds two of six members among a hundred fake peers within two minutes, and all within ten', () => {
   const members = peers('member', 6)
   const known = [...members, ...peers('invented', 100)]
   const selection = new NeighborSelection()

@@ -127,7 +127,7 @@ describe('a slow direct route', () => {
   })
 })
 
-it('a change of the network repeats a dial without delay, also one that had not failed yet', async () => {
+it('a network change retries a dial immediately, even if it has not failed yet', async () => {
   const failDials: ((error: Error) => void)[] = []
   const { members, dispose } = await pair(
     (adapter, name) => (name === 'near' ? adapter : { ...adapter, peers: () => [] }),

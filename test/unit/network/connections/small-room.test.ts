@@ -48,7 +48,7 @@ function openManager(self: string, peers: () => readonly string[]) {
   return { manager, dialer }
 }
 
-it('a newcomer asks to be dialled, at growing intervals, by a member to which the room seems large', () => {
+it('a newcomer requests a dial, with backoff, from a member that considers the room large', () => {
   const { dialer } = openManager('bob', () => ['ann', 'cleo'])
   dialer.open.mock.lastCall![0].peersChanged(dialer.peers())
   vi.advanceTimersByTime(2 * maintenanceIntervalMs)
@@ -57,7 +57,7 @@ it('a newcomer asks to be dialled, at growing intervals, by a member to which th
   expect(dialer.requestDial).toHaveBeenCalledTimes(6)
 })
 
-it('a member is connected with all others while undiscovered ids keep their connections, and afterwards', () => {
+it('a member stays connected to all others during and after connections from undiscovered IDs', () => {
   let discovered = memberIds(37)
   const [honest, idsOfEve] = [discovered.slice(0, 7), discovered.slice(7)]
   const { manager } = openManager('ann', () => discovered)

@@ -175,7 +175,7 @@ describe('the streams of a peer', () => {
     expect([...events]).toEqual(numbersUpTo(3 * timeSliceMs + 1))
   })
 
-  it('keep a replaced connection open until the peer has taken what waits for it', async () => {
+  it('keep a replaced connection open until the peer has read its backlog', async () => {
     const { connector, send } = connect([])
     const { port, connection } = send([])
     const close = vi.spyOn(connection, 'close')

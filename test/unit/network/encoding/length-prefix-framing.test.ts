@@ -48,7 +48,7 @@ it('an unfinished message does not retain the large buffers in which its bytes a
   expect(messages).toEqual([Uint8Array.of(1, 2, 3)])
 })
 
-it.each([1, 5])('nor does it retain the large message that its first %i bytes have followed', count => {
+it.each([1, 5])('an unfinished message does not retain the large message that preceded its first %i bytes', count => {
   const decoder = new LengthPrefixDecoder(65_536)
   const next = withLengthPrefix(Uint8Array.of(1, 2, 3))
   const buffer = concatBytes(withLengthPrefix(new Uint8Array(65_536)), next.subarray(0, count))

@@ -1,5 +1,6 @@
-// Goal: the parser for the JSON of peers has the results of `JSON.parse`, which gets only few strings from it to intern. Method:
-// random texts of the characters that matter. Node is not slowed by these strings: a browser test measures the time.
+// The parser for untrusted JSON must match `JSON.parse` while passing it few strings to intern. These tests use random
+// text made of JSON's significant characters. Colliding strings do not slow Node down, so a browser test measures the
+// time.
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
@@ -31,7 +32,7 @@ function outcomeOf(parse: (text: string) => unknown, text: string): string {
   }
 }
 
-test('valid and damaged texts have the same outcome as with JSON.parse', () => {
+test('matches JSON.parse on valid and corrupted input', () => {
   const random = new SeededRandom(1)
   for (let count = 0; count < repetitions(5000); count++) {
     const valid = randomJson(random)
@@ -43,12 +44,12 @@ test('valid and damaged texts have the same outcome as with JSON.parse', () => {
   }
 })
 
-test('of duplicate keys the last one counts, also if another is spelled with an escape', () => {
+test('the last duplicate key wins, even if one is spelled with an escape', () => {
   const text = withManyStrings('{"method":"read","\\u006dethod":"erase","method":"read"}')
   expect((parseUntrustedJson(text) as unknown[]).at(-1)).toEqual({ method: 'read' })
 })
 
-test('JSON.parse gets a text with few strings as it is, and interns none of a text with many', () => {
+test('input with few strings reaches JSON.parse unchanged, and input with many has none interned', () => {
   const parse = vi.spyOn(JSON, 'parse')
   onTestFinished(() => parse.mockRestore())
   const words = Array(nativeStringsMax).fill('word')
@@ -60,7 +61,7 @@ test('JSON.parse gets a text with few strings as it is, and interns none of a te
   expect(isInterned).toEqual(Array(nativeStringsMax + 1).fill(false))
 })
 
-test.each([1, 30])('many keys that take %d ms are refused, but a few long pauses are no reason', keyMs => {
+test.each([1, 30])('rejects many keys that each take %d ms, but tolerates a few long pauses', keyMs => {
   const text = `{${Array.from({ length: 500 }, (_, index) => `"key ${index}":0`)}}`
   const now = vi.spyOn(performance, 'now')
   onTestFinished(() => now.mockRestore())
@@ -77,7 +78,7 @@ test('long keys are refused above 256 kB', () => {
   expect(() => parseUntrustedJson(textOf(33))).toThrow('keys collide')
 })
 
-test('a megabyte of escaped quotes in a string without an end is searched once', () => {
+test('an unterminated string with a megabyte of escaped quotes is scanned only once', () => {
   expect(() => parseUntrustedJson(`"ñ${'\\"'.repeat(500_000)}`)).toThrow(SyntaxError)
 })
 

@@ -91,7 +91,7 @@ async function joinBehindEve(self: PeerId) {
   return { say, hear, forwards, rename, setPresent, signed, received, namesHeard, close: () => broadcaster.close() }
 }
 
-it('a newcomer ignores what another member passes on from before, and hears all that is new', async () => {
+it('a newcomer ignores broadcasts from before it joined, and receives all new ones', async () => {
   const annsPage = await joinBehindEve(ann)
   annsPage.say(1)
   annsPage.say(2)
@@ -108,7 +108,7 @@ it('a newcomer ignores what another member passes on from before, and hears all 
   await Promise.all([annsPage.close(), bobsPage.close()])
 })
 
-it('nobody returns, or gets an earlier name, because another member repeats old heartbeats', async () => {
+it('replayed heartbeats neither bring a member back nor revert its name', async () => {
   const annsPage = await joinBehindEve(ann)
   const eldest = annsPage.signed.splice(0)
   annsPage.rename('an')

@@ -15,7 +15,7 @@ it('each number is accepted once, in whatever order and however often it arrives
   expect(heard.toSorted((left, right) => left - right)).toEqual(said)
 })
 
-it('only numbers that are far behind the highest one count as duplicates without having arrived', () => {
+it('an unseen number counts as a duplicate only if it is far behind the highest', () => {
   const numbers = new DedupWindow()
   const add = (number: number) => numbers.addIfNew(number)
   for (const highest of [1, 2, 5, 2 ** 36].map(factor => factor * windowLength)) {

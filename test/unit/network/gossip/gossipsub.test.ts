@@ -107,7 +107,7 @@ describe('gossipsub', () => {
     await left.gossip.publish(Uint8Array.of(1))
     await eventually(() => right.heard).toEqual([`${left.self} 1`])
   })
-  it('drops messages of authors that nobody has met, which anybody could invent', async () => {
+  it('drops messages from unknown authors, whose identities anyone could invent', async () => {
     const strangers = new Set<PeerId>()
     const hasMet = vi.fn((author: PeerId) => !strangers.has(author))
     const line = await createMembers(3, { hasMet })

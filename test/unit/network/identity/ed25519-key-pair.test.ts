@@ -23,7 +23,7 @@ it('a seed gives the same peer id with Web Crypto and without', async () => {
   importKey.mockRestore()
 })
 
-it('another spelling of a peer id has neither its signatures nor its shared secrets', async () => {
+it('a non-canonical peer ID shares neither signatures nor secrets with the canonical one', async () => {
   const [key, bytes] = [await generateKeyPair(), Uint8Array.of(1)]
   const ids = [peerIdOfKey(key), peerId(peerIdFromPrivateKey(key).toCID().toString())]
   const signature = await key.sign(bytes)

@@ -75,7 +75,7 @@ describe('a tab identity', () => {
     expect(both[0].id).not.toBe(both[1].id)
     for (const { release } of both) release()
   })
-  it('is the same after its seed could not be loaded once', async () => {
+  it('stays the same after a temporary failure to load its seed', async () => {
     const first = await claimAs(newTab(), 'failed')
     first.release()
     const tab = newTab()
@@ -95,7 +95,7 @@ describe('a tab identity', () => {
   })
 })
 
-it('a lock whose holder does not answer is taken only after a long wait, and a released one soon', async () => {
+it('a released lock is acquired quickly, and one with an unresponsive holder only after a long wait', async () => {
   vi.useFakeTimers()
   vi.stubGlobal('BroadcastChannel', UnconnectedBroadcastChannel)
   onTestFinished(() => void vi.useRealTimers().unstubAllGlobals())

@@ -58,7 +58,7 @@ describe('an invitation', () => {
     ann.link.send(bob.self, Uint8Array.of(7))
     await eventually(() => bob.heard).toEqual([`${ann.self} 7`])
   })
-  it('can be created and accepted once there is a network, however often that has failed before', async () => {
+  it('can be created and accepted once the network is up, despite earlier failures', async () => {
     const calls = new InMemorySignaling()
     const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
     const invitation = await ann.link.invite()
@@ -94,7 +94,7 @@ describe('an invitation', () => {
       expect(await decodeInvitationOrAnswer(pasted)).toMatchObject({ from: ann.self })
     }
   })
-  it('is taken from the fragment of a link, whose query others can choose', async () => {
+  it("is read from a link's fragment, since others can control its query", async () => {
     const signaling = new InMemorySignaling()
     const [ann, eve] = [await open(signaling, 1), await open(signaling, 2)]
     const link = `https://lab.example/?x=${await eve.link.invite()}#invitation=${await ann.link.invite()}`
@@ -114,7 +114,7 @@ describe('an invitation', () => {
     expect(await errorCodeOf(ann.link.accept(answer!))).toBe('used')
     expect(await errorCodeOf(ann.link.accept(late!))).toBe('used')
   })
-  it('that a page has answered takes no answer from its author', async () => {
+  it('that a page has answered cannot then be answered by its own author', async () => {
     const bob = await open(new InMemorySignaling(), 2)
     const [eve, terms] = [await keyOf(3), { session: 1, room: 'cs101', expiresAtS: nowMs / 1000 }]
     await bob.link.accept(await encodeInvitation(eve, terms, signalOf('abcd')))
@@ -125,7 +125,7 @@ describe('an invitation', () => {
     )
     expect(await errorCodeOf(bob.link.accept(answer))).toBe('used')
   })
-  it('expires by the clock of the inviter, and with a tolerance by any other', async () => {
+  it("expires by the inviter's clock, with a tolerance for other clocks", async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     const calls = new InMemorySignaling()
     let laterMs = 0
@@ -139,7 +139,7 @@ describe('an invitation', () => {
     laterMs += 1000
     expect(await errorCodeOf(bob.link.accept(invitation))).toBe('expired')
   })
-  it('is refused by its own page, in another room, as an answer to nothing, and when too many are pending', async () => {
+  it('is refused by its own page, in another room, as an unsolicited answer, and when too many are pending', async () => {
     const calls = new InMemorySignaling()
     const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
     const [elsewhere, carol] = [await open(calls, 3, { room: 'cs102' }), await open(calls, 4)]
@@ -173,7 +173,7 @@ describe('an invitation', () => {
     ])
       expect(await errorCodeOf(bob.link.accept(garbage))).toBe('garbled')
   })
-  it('is not answered by an answer to another invitation', async () => {
+  it('rejects an answer to another invitation', async () => {
     const calls = new InMemorySignaling()
     const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
     const [first, second] = [await ann.link.invite(), await ann.link.invite()]
@@ -219,7 +219,7 @@ describe('an invitation', () => {
 })
 
 describe('a peer with several invited connections', () => {
-  it('forwards messages between its neighbors, and is missed when it leaves', async () => {
+  it('forwards messages between its neighbors, who notice when it leaves', async () => {
     const calls = new InMemorySignaling()
     const [teacher, ann, bob] = [await open(calls, 1), await open(calls, 2), await open(calls, 3)]
     for (const student of [ann, bob]) {
@@ -249,7 +249,7 @@ describe('ICE candidates', () => {
     'a=candidate:6 1 udp 1 evil\u0000name 50003 typ host',
     'a=candidate:7 1 udp 1 1::2::3 50003 typ host',
   ].join('\r\n')
-  it('are parsed and rebuilt: those of the local network first, without TCP or malformed ones', () => {
+  it('round-trip with local ones first, dropping TCP and malformed ones', () => {
     expect(parseCandidates(sdp).map(formatCandidate)).toEqual([
       'candidate:1 1 udp 2130706431 192.168.1.7 50000 typ host',
       'candidate:1 1 udp 2130706431 0f3d9a7e-1111-4222-8333-444455556666.local 50002 typ host',

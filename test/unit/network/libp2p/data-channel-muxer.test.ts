@@ -96,7 +96,7 @@ describe('a stream', () => {
     await eventually(() => heard.byteLength).toBe(said.length)
     expect(Buffer.compare(heard.subarray(), said)).toBe(0)
   })
-  it('sends the data of one turn in one message, and copies it', async () => {
+  it('copies the writes of one event loop turn into a single message', async () => {
     const messages: Uint8Array[] = []
     const { near, heard } = await talk(bytes => {
       messages.push(bytes)
@@ -121,7 +121,7 @@ describe('a stream', () => {
     await eventually(() => heard.byteLength + otherHeard.byteLength).toBe(9)
     expect([...heard.subarray(), ...otherHeard.subarray()]).toEqual([0, 2, 4, 6, 8, 1, 3, 5, 7])
   })
-  it('sends the beginning of a long turn before its end', async () => {
+  it('starts sending before a long event loop turn ends', async () => {
     const lengths: number[] = []
     const { near, heard } = await talk(bytes => {
       lengths.push(bytes.length)
@@ -133,7 +133,7 @@ describe('a stream', () => {
     await eventually(() => heard.byteLength).toBe(40_000)
     expect(lengths).toEqual([17_007, 17_007, 6007])
   })
-  it('sends few frames for a loop that awaits each of many small messages, which a paused reader counts', async () => {
+  it('batches many small awaited writes into few frames, since a paused reader counts frames', async () => {
     vi.useFakeTimers({ toFake: ['performance'] })
     onTestFinished(() => void vi.useRealTimers())
     const { near, far, heard } = await talk()
@@ -246,7 +246,7 @@ describe('a protocol violation closes the connection', () => {
     await eventually(() => errors).toEqual([expect.stringContaining(reason)])
     expect(muxer.streams.map(({ status }) => status)).not.toContain('open')
   })
-  it('frames of a closed stream are no violation', async () => {
+  it('but frames for a closed stream do not', async () => {
     const [stranger, port] = ports()
     const { connection, opened } = muxerOn(port, 'inbound')
     stranger.send(header('closeWrite', 0, 0))

@@ -14,7 +14,7 @@ it('waits for a full stream each time, not only the first', async () => {
   }
 })
 
-it('ends when the stream closes instead', async () => {
+it('stops waiting when the stream closes', async () => {
   const [stream] = await streamPair({ capacity: 1, delay: 200 })
   while (stream.send(Uint8Array.of(1)));
   const writable = whenWritable(stream)
@@ -23,7 +23,7 @@ it('ends when the stream closes instead', async () => {
   expect(stream.writableNeedsDrain).toBe(true)
 })
 
-it('goes on waiting while what was buffered fills the stream again', async () => {
+it('keeps waiting if buffered data fills the stream again', async () => {
   const [stream] = await streamPair({ capacity: 1, delay: 5 })
   Object.assign(stream, { maxMessageSize: 1 })
   stream.send(new Uint8Array(10))
@@ -31,7 +31,7 @@ it('goes on waiting while what was buffered fills the stream again', async () =>
   expect(stream.writeBufferLength).toBe(0)
 })
 
-it('a sender waits until its own message has left, although later ones keep the stream full', async () => {
+it('a sender waits only for its own message, even if later ones keep the stream full', async () => {
   const [stream] = await streamPair({ capacity: 1, delay: 5 })
   const message = new Uint8Array(65_536)
   Object.assign(stream, { maxMessageSize: message.length })

@@ -38,13 +38,13 @@ describe('the connection is closed when the remote peer', () => {
       sent: [header(windowUpdate, syn, 1, 0), header(windowUpdate, 0, 1, 1)],
     },
     {
-      violation: 'sends frames without data all the time',
+      violation: 'keeps sending empty frames',
       sent: [
         header(windowUpdate, syn, 1, 0),
         concatBytes(...Array.from({ length: 2 * frameRate.capacity }, () => header(windowUpdate, 0, 3, 0))),
       ],
     },
-    { violation: 'opens streams without end', sent: Array.from({ length: acceptedStreamsMax + 1 }, openAndReset) },
+    { violation: 'opens too many streams', sent: Array.from({ length: acceptedStreamsMax + 1 }, openAndReset) },
   ])('$violation', async ({ sent }) => {
     const [outbound, inbound] = multiaddrConnectionPair()
     let openedCount = 0

@@ -4,21 +4,21 @@ import { expect, it } from 'vitest'
 import { limitedSendersMax, RateLimiter } from '../../../../src/network/limits/rate-limiter.ts'
 import { collectGarbage } from '../../../support/collect-garbage.ts'
 
-it('each sender has a limit of its own, which fills up with time', () => {
+it('each sender has its own bucket, which refills over time', () => {
   const limiter = new RateLimiter<string>({ perSecond: 10, capacity: 2 })
   const take = (sender: string, nowMs: number) => limiter.take(sender, 1, nowMs)
   expect([take('ann', 0), take('ann', 0), take('ann', 0), take('bob', 0)]).toEqual([true, true, false, true])
   expect([take('ann', 100), take('ann', 100)]).toEqual([true, false])
 })
 
-it('a sender that uses more than it may has to wait for all of it, however small the parts are', () => {
+it('a sender over its limit waits for the full excess, however small the increments', () => {
   const limiter = new RateLimiter<string>({ perSecond: 100, capacity: 50 })
   const waitsMs = Array.from({ length: 250 }, () => limiter.overdraw('ann', 1, 0))
   expect([waitsMs[49], waitsMs[50], waitsMs[249]]).toEqual([0, 10, 2000])
   expect(limiter.overdraw('ann', 0, 1500)).toBe(500)
 })
 
-it('forgets the sender that has sent nothing for the longest time when there are too many', () => {
+it('evicts the least recently active sender when there are too many', () => {
   const limiter = new RateLimiter<number>({ perSecond: 0, capacity: 1 })
   for (let sender = 0; sender <= limitedSendersMax; sender++) expect(limiter.take(sender, 1, 0)).toBe(true)
   expect(limiter.take(limitedSendersMax, 1, 0)).toBe(false)

@@ -1,4 +1,5 @@
-// Goal: a tunnel gives a congested adapter one message at a time, and loses nothing. Method: an adapter that always asks to wait.
+// A tunnel passes one message at a time to a congested adapter, and loses nothing. The adapter in these tests always
+// applies backpressure.
 
 import { setImmediate } from 'node:timers/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -22,7 +23,7 @@ function congestedTunnel() {
   return { port, sent, drained, endWait: () => setImmediate(endWait()) }
 }
 
-it('combines what is sent while the adapter asks to wait', async () => {
+it('coalesces writes while the adapter applies backpressure', async () => {
   const { port, sent, drained, endWait } = congestedTunnel()
   expect([sent, port.bufferedBytes]).toEqual([[1], portMessageBytesMax + 6])
   await endWait()
@@ -34,7 +35,7 @@ it('combines what is sent while the adapter asks to wait', async () => {
   expect([drained.mock.calls.length, port.bufferedBytes]).toEqual([1, 0])
 })
 
-it('sends all that waits before it closes, at the same pace', async () => {
+it('flushes its queue at the same pace before closing', async () => {
   const { port, sent, endWait } = congestedTunnel()
   port.close()
   expect(sent).toEqual([1])
@@ -42,7 +43,7 @@ it('sends all that waits before it closes, at the same pace', async () => {
   expect(sent).toEqual([1, 5, portMessageBytesMax, 'end'])
 })
 
-it('goes on slowly over an adapter that others keep congested', () => {
+it('makes slow progress over an adapter that others keep congested', () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const { port, sent } = congestedTunnel()

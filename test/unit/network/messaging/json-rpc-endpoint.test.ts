@@ -1,4 +1,4 @@
-// Goal: members of a room call each other by JSON-RPC 2.0. Method: two rooms over an in-memory network.
+// Tests JSON-RPC 2.0 calls between two members over an in-memory network.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -20,7 +20,7 @@ import { joinPair, leaveRooms } from '../room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
 
-testGroundTruth('the examples of JSON-RPC 2.0, between two members', {
+testGroundTruth('the JSON-RPC 2.0 examples work between two members', {
   ...jsonRpcExamples,
   async check(cases) {
     const [room, other] = await joinPair()
@@ -45,7 +45,7 @@ function openCalculator(room: Room): JsonRpcEndpoint {
   return calculator
 }
 
-test('the guide shows this calculator', () => {
+test('the calculator matches the one in the guide', () => {
   const squeezed = (...path: string[]) =>
     readFileSync(join(import.meta.dirname, ...path), 'utf8').replaceAll(/\s+/g, ' ')
   const [shown] = /const calculator = .*?(?= room\.on)/.exec(
@@ -54,7 +54,7 @@ test('the guide shows this calculator', () => {
   expect(squeezed('json-rpc-endpoint.test.ts')).toContain(shown)
 })
 
-test('a call returns the result, or throws the error of the method', async () => {
+test("a call returns the method's result or throws its error", async () => {
   const [room, other] = await joinPair()
   const peer = other.self
   const { close } = openCalculator(other)
@@ -66,7 +66,7 @@ test('a call returns the result, or throws the error of the method', async () =>
   await expect(calculator.call(peer, 'subtract', [42, 23])).rejects.toBeInstanceOf(RequestError)
 })
 
-test('a method learns who calls, may take its time, and its mistakes reach the caller', async () => {
+test('a method knows its caller, can be asynchronous, and reports its errors to the caller', async () => {
   const [room, other] = await joinPair()
   openJsonRpc(other, 'methods', {
     whoCalls: async (_params, from) => from,
@@ -79,7 +79,7 @@ test('a method learns who calls, may take its time, and its mistakes reach the c
   await expect(call(other.self, 'fail')).rejects.toMatchObject({ code: -32603, data: 'a mistake' })
 })
 
-test('a batch runs no more methods at the same time than a single request', async () => {
+test('a batch gets no more concurrency than a single request', async () => {
   const [room, other] = await joinPair()
   let [running, most] = [0, 0]
   openJsonRpc(other, 'methods', {
@@ -95,7 +95,7 @@ test('a batch runs no more methods at the same time than a single request', asyn
   expect(most).toBe(1)
 })
 
-test('an answer that is no response to the call is an error', async () => {
+test('a reply that is not a valid response to the call is an error', async () => {
   const [room, other] = await joinPair()
   const responses = ['', '[]', '{"jsonrpc":"2.0","result":1,"id":7}']
   other.channel('liar').onRequest(() => responses.shift())
@@ -125,7 +125,7 @@ test('a batch ends when its sender is banned', async () => {
   expect(misbehave).toHaveBeenCalledOnce()
 })
 
-test('large requests of a member are refused while four megabytes of them are running, and short ones do not count', async () => {
+test("refuses a member's large requests while 4 MB of them are running, not counting small ones", async () => {
   const [room, other] = await joinPair()
   const finishes: (() => void)[] = []
   openJsonRpc(other, 'slow', { wait: () => new Promise<void>(resolve => finishes.push(resolve)), one: () => 1 })

@@ -1,4 +1,4 @@
-// Questions between members of a room: outcomes, timeouts, multipart payloads, and members that violate the protocol.
+// Tests requests between members of a room: outcomes, timeouts, multipart payloads and protocol violations.
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -16,19 +16,19 @@ afterEach(leaveRooms)
 
 const [ann, bob, eve] = [peerId('ann'), peerId('bob'), peerId('eve')] as const
 
-describe('questions', () => {
+describe('requests', () => {
   const schemas = { request: record({ question: text }), response: uint }
-  it('are typed, and answered with typed answers', async () => {
+  it('are typed, and get typed responses', async () => {
     const [room, other] = await joinPair()
     other.channel('length', schemas).onRequest(({ question }, { from }) => `${from} ${question}`.length)
     expect(await room.channel('length', schemas).request(bob, { question: 'why?' })).toBe(8)
   })
-  it('are not refused when their handler may have acted before a question of its own was refused', async () => {
+  it('have an unknown outcome if their handler fails because a nested request was refused', async () => {
     const [room, other] = await joinPair()
     other.channel('buy').onRequest(() => other.channel('log').request(eve, 'sold'))
     await expect(room.channel('buy').request(bob, 1)).rejects.toMatchObject({ outcome: 'unknown' })
   })
-  it('keep their handler when an earlier one is removed again', async () => {
+  it('keep their handler when an earlier handler is removed twice', async () => {
     const [room, other] = await joinPair()
     const removeFirst = other.channel('number').onRequest(() => 1)
     removeFirst()
@@ -36,7 +36,7 @@ describe('questions', () => {
     removeFirst()
     expect(await room.channel('number').request(bob, null)).toBe(2)
   })
-  it('are refused when nothing happened; a lost or late answer or a failure is unknown', async () => {
+  it('are refused if they had no effect, and have an unknown outcome after a failure or a lost or late response', async () => {
     const [room, other] = await joinPair()
     const channel = room.channel('fate')
     await expect(channel.request(bob, new Uint8Array(1))).rejects.toMatchObject({
@@ -70,7 +70,7 @@ describe('questions', () => {
     await other.leave()
     await expect(lost).rejects.toMatchObject({ outcome: 'unknown' })
   })
-  it.each(['no', undefined])('fail at once if their handler rejects with %s, which is no error', async reason => {
+  it.each(['no', undefined])('fail immediately if their handler rejects with the non-Error value %s', async reason => {
     const [room, other] = await joinPair()
     other.channel('fate').onRequest(() => Promise.reject(reason))
     await expect(room.channel('fate').request(bob, 1, { timeoutMs: 2000 })).rejects.toMatchObject({
@@ -85,9 +85,9 @@ describe('questions', () => {
   })
 })
 
-describe('long questions', () => {
+describe('large requests', () => {
   const large = Uint8Array.from({ length: 1_000_000 }, (_, index) => (index * 31) & 255)
-  it('and answers of a megabyte arrive intact, with progress', async () => {
+  it('and responses of a megabyte arrive intact, with progress', async () => {
     const [room, other] = await joinPair()
     other.channel('echo').onRequest(bytes => bytes.toReversed())
     const log: string[] = []
@@ -120,7 +120,7 @@ describe('long questions', () => {
     await expect(asked).rejects.toMatchObject({ outcome: 'unknown' })
     await eventually(() => aborted.mock.calls.length).toBe(1)
   })
-  it('over the size limit throw, and so do answers', async () => {
+  it('over the size limit throw, as do responses', async () => {
     const [room, other] = await joinPair()
     const enormous = new Uint8Array(17_000_000)
     await expect(room.channel('echo').request(bob, enormous)).rejects.toThrow('use a stream')
@@ -147,7 +147,7 @@ describe('a multipart payload that differs from its announced size', () => {
       received.flatMap(message => (message.type === 'refuse' ? [`${message.call} ${message.reason}`] : []))
     return { room, send, received, refusals }
   }
-  it('is refused as a question, and forgotten', async () => {
+  it('is refused and discarded if it is a request', async () => {
     const { room, send, refusals } = await joinRawMember()
     const asked = vi.fn()
     room.channel('a').onRequest(bytes => {
@@ -170,7 +170,7 @@ describe('a multipart payload that differs from its announced size', () => {
     ])
     expect(asked).not.toHaveBeenCalled()
   })
-  it('is unknown as an answer', async () => {
+  it('gives an unknown outcome if it is a response', async () => {
     const { room, send, received } = await joinRawMember()
     const response = room.channel('a').request(eve, Uint8Array.of(1))
     await eventually(() => received.some(({ type }) => type === 'request')).toBe(true)

@@ -60,7 +60,7 @@ async function tabs(count: number) {
   return { channel, all: opened }
 }
 
-it('a message from one tab to another wakes no third', async () => {
+it('a message between two tabs does not wake a third', async () => {
   const { all } = await tabs(6)
   for (let number = 0; number < 10; number++) all[0]!.adapter.send(all[1]!.adapter.self, new Uint8Array(9))
   await eventually(() => all[1]!.received).toBe(10)
@@ -68,7 +68,7 @@ it('a message from one tab to another wakes no third', async () => {
   expect(new Set(wordsHeard).size).toBe(1)
 })
 
-it('among idle tabs one sends the discovery request, and each answers all others at once', async () => {
+it('only one idle tab sends the discovery request, and each tab answers everyone at once', async () => {
   const { channel } = await tabs(6)
   await pass(10 * roundMsMax)
   const rounds = (10 * roundMsMax) / discoveryIntervalMs

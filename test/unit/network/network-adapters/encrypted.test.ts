@@ -28,7 +28,7 @@ describe('the encrypting adapter', () => {
     })
   }
 
-  it('hides messages from a server, and drops what the server alters, invents or sends in the name of another', async () => {
+  it('hides messages from a server, and drops any that it alters, forges or spoofs', async () => {
     const network = new InMemoryNetwork()
     const [ann, bob] = [await join(network), await join(network)]
     const received: string[] = []

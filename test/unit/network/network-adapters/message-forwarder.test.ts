@@ -56,7 +56,7 @@ it('lists a limited number of peers, starting with its neighbors', () => {
   expect(peers.get(ann)!.peers()).toEqual(expect.arrayContaining([eve, host]))
 })
 
-it('announces together that many neighbors have left, and its other neighbors hear of the newcomer after them', () => {
+it('batches announcements of many departures, and still announces the next newcomer', () => {
   let sentBytes = 0
   const counting = { send: (bytes: Uint8Array) => void (sentBytes += bytes.length), forward: () => {} }
   const ofAnn = new MessageForwarder(ann, { receive: () => {}, peersChanged: () => {} })

@@ -31,7 +31,7 @@ export const adapterAcceptance: readonly AdapterCheck[] = [
     },
   },
   {
-    claim: '[L2] messages arrive intact and in order, also when many are sent at once',
+    claim: '[L2] messages arrive intact and in order, even when many are sent at once',
     async run(room) {
       const [ann, bob] = await openPair(room)
       for (let number = 0; number < 500; number++)

@@ -56,14 +56,14 @@ it('a page closes the connection of each session that has ended', async () => {
   expect([url.streams.length, url.openConnections.size]).toEqual([4, 1])
 })
 
-it('a URL that has failed lets the other one go first, however slow that is', async () => {
+it('a failed URL yields to the other one, however slow that one is', async () => {
   const locks = new Map()
   const [fast, slow] = [openUrl(0, locks), openUrl(2000, locks)]
   await endSession(fast)
   expect([fast.streams.length, slow.streams.length]).toEqual([1, 1])
 })
 
-it('gives up a relay that stays silent although it is pinged', async () => {
+it('gives up on a relay that does not answer pings', async () => {
   const { streams, openConnections } = openUrl(0)
   await vi.advanceTimersByTimeAsync((unansweredKeepAlivesMax + 2) * keepAliveIntervalMs - 10)
   expect([streams[0]!.remote.receivedBytes > 0, openConnections.size]).toEqual([true, 1])

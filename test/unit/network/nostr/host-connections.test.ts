@@ -1,5 +1,5 @@
-// Goal: in a large room without a relay, all members discover each other, and their connections settle. Method: connection managers
-// and message forwarders in simulated time, with dials that take a fixed time.
+// In a large room without a relay, all members must discover each other and their connections must settle. This test
+// runs connection managers and message forwarders in simulated time, with a fixed dial latency.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'

@@ -1,4 +1,4 @@
-// Goal: a lost message delays those after it by a bounded time. Method: simulated time.
+// A lost message may delay later ones only for a bounded time. These tests use fake timers.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import {
@@ -23,7 +23,7 @@ it.each([
   expect(delivered).toEqual(expected)
 })
 
-it('the missing message is accepted when no more can wait for it', () => {
+it('accepts the missing message even when the reorder buffer is full', () => {
   const delivered: number[] = []
   const order = new MessageOrder<number>(message => delivered.push(message))
   for (let number = 1; number <= 2 * waitingMessagesMax; number++) order.receive(number, number)

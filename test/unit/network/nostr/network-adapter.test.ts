@@ -111,7 +111,7 @@ describe('the Nostr adapter', () => {
     await eventually(() => bob.received).toEqual(numbers.map(number => `ann ${number}`))
   })
 
-  it('does not list a page again whose announcement arrives after it left', async () => {
+  it('does not relist a page whose announcement arrives after it left', async () => {
     const room = newRoom()
     const codec = new EnvelopeCodec(room)
     const isLate = ({ pubkey, content }: NostrEvent) =>
@@ -156,7 +156,7 @@ describe('the Nostr adapter', () => {
     ])
   })
 
-  it('corrects a wrong clock of the computer, for which relays would refuse its events', async () => {
+  it('corrects clock skew that would make relays reject its events', async () => {
     const clockOffsetMs = 3_600_000
     const relays = await start({ clockOffsetMs })
     const room = newRoom()
@@ -168,7 +168,7 @@ describe('the Nostr adapter', () => {
     await eventually(() => refused.at(-1)).toContain('created_at is too far')
   })
 
-  it('returns to a relay that has refused its wrong clock as soon as the correction arrives', async () => {
+  it('retries a relay that rejected its timestamps as soon as its clock is corrected', async () => {
     const offsetMs = 3_600_000
     const relays = await start({ clockOffsetMs: offsetMs })
     const room = newRoom()
@@ -179,7 +179,7 @@ describe('the Nostr adapter', () => {
     await eventually(() => [peersOf(ann), peersOf(bob)]).toEqual([['bob'], ['ann']])
   })
 
-  it('meets before the correction of its clock, and then withdraws the page with the wrong time', async () => {
+  it('meets peers before its clock is corrected, and then withdraws its misdated announcement', async () => {
     const offsetMs = -600_000
     const relays = await start({ clockOffsetMs: offsetMs })
     const room = newRoom()
@@ -211,7 +211,7 @@ describe('the Nostr adapter', () => {
     )
   })
 
-  it('keeps the hosts of a connected room although invented peers with lower ids announce themselves', async () => {
+  it("keeps a connected room's hosts even if fake peers with lower IDs announce themselves", async () => {
     const relays = await start({})
     const room = newRoom()
     const ann = join('ann', relays, room)
@@ -224,7 +224,7 @@ describe('the Nostr adapter', () => {
     await eventually(() => peersOf(ann)).toEqual([...invented, 'bob', 'carl'])
   })
 
-  it('lets a newcomer try more peers when those with the lowest ids are invented', async () => {
+  it('lets a newcomer try more peers when those with the lowest IDs are fake', async () => {
     vi.useFakeTimers({ toFake: ['performance'] })
     undo.push(() => vi.useRealTimers())
     const relays = await start({})
@@ -235,7 +235,7 @@ describe('the Nostr adapter', () => {
     expect(peersOf(newcomer!)).toEqual(['0', '1', '2', 'ann'])
   })
 
-  it('ignores content of a peer that somebody else publishes again', async () => {
+  it("ignores a peer's content when someone else republishes it", async () => {
     const relays = await start({})
     const room = newRoom()
     const [ann, bob] = [join('ann', relays, room), join('bob', relays, room)]
@@ -269,7 +269,7 @@ describe('the Nostr adapter', () => {
 })
 
 describe('the ranking of relays', () => {
-  it('gives pages with different lists common relays', () => {
+  it('picks overlapping relays for pages with different lists', () => {
     const older = publicNostrRelays.slice(0, -5)
     for (const topic of ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']) {
       const [left, right] = [older, publicNostrRelays].map(urls => rankRelays(urls, topic).slice(0, connectedRelaysMax))

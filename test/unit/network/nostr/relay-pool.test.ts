@@ -106,7 +106,7 @@ describe('the relay pool', () => {
     expect(ranksInUse()).toEqual([1, 2, 3, 4])
   })
 
-  it('returns to relays that have worked, also if a flood has made them block this page more than once', () => {
+  it('retries relays that once worked, even if a flood has made them block this page repeatedly', () => {
     const { sockets, openAll, ranksInUse } = start(relays(20))
     openAll()
     for (const socket of sockets) socket.emit('message', JSON.stringify(['OK', 'id', true, '']))

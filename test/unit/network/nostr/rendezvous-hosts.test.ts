@@ -37,7 +37,7 @@ it('one member of each connected group announces it after five minutes, so that 
   await vi.waitFor(() => expect(right[0].adapter.peers()).toContain(left[0].id))
 })
 
-it('one member stays on the relays although those with the lowest ids do not use them, and another when it leaves', async () => {
+it('one member stays on the relays even if the lowest IDs do not use them, and is replaced when it leaves', async () => {
   const invited = memberIds(hostsMax).map(id => peerId(`0${id}`))
   const [first, second] = await connectedPair(invited)
   vi.advanceTimersByTime(lingerMs)

@@ -8,7 +8,7 @@ import { serverClockOffsetMs } from '../../../../src/network/nostr/server-clock.
 
 const hourMs = 3_600_000
 
-it('a clock that is an hour behind is corrected, also if the server takes more than a second, and the link had a user name', async () => {
+it('corrects a clock that is an hour behind, even with a slow server and a username in the URL', async () => {
   const server = createServer((_, response) => {
     setTimeout(() => response.setHeader('date', new Date(Date.now() + hourMs).toUTCString()).end(), 1200)
   }).listen(0, '127.0.0.1')
@@ -27,7 +27,7 @@ it.each([
   { cache: 'is an hour ahead', dateMinutes: 58, offsetMinutes: 60 },
   { cache: 'is an hour behind', dateMinutes: -62, offsetMinutes: -60 },
 ])(
-  'a response that is two minutes old, of a cache that $cache, gives $offsetMinutes minutes',
+  'a two-minute-old response from a cache that $cache gives an offset of $offsetMinutes minutes',
   async ({ dateMinutes, offsetMinutes }) => {
     const headers = { date: new Date(Date.now() + dateMinutes * 60_000).toUTCString(), age: '120' }
     vi.stubGlobal('document', { baseURI: '' })

@@ -1,5 +1,5 @@
-// Goal: the key exchange that others would compute. Method: the vectors of draft-irtf-cfrg-cpace, appendix "Test vector
-// for CPace using group ristretto255 and hash SHA-512".
+// Checks the key exchange against draft-irtf-cfrg-cpace, appendix "Test vector for CPace using group ristretto255 and
+// hash SHA-512".
 
 import { describe, expect, it } from 'vitest'
 import { fromHex, toHex, utf8Encode } from '../../../../src/engine/core/bytes.ts'

@@ -38,7 +38,7 @@ describe('the password adapter', () => {
     })
   }
 
-  it('keeps out a peer with another password, and both sides learn why', async () => {
+  it('keeps out a peer with the wrong password, and tells both sides why', async () => {
     const network = new InMemoryNetwork()
     const wrong: string[] = []
     const [left, right, guest] = [
@@ -78,7 +78,7 @@ describe('the password adapter', () => {
     await eventually(() => right.received.slice(1)).toEqual([Uint8Array.of(1), Uint8Array.of(2)])
   })
 
-  it('goes on after lost messages', async () => {
+  it('recovers from lost messages', async () => {
     const network = new InMemoryNetwork()
     let isCut = false
     const left = listen(protect(network.adapter(ann)))
@@ -92,7 +92,7 @@ describe('the password adapter', () => {
     await eventually(() => right.received).toEqual([Uint8Array.of(2)])
   })
 
-  it('does not encrypt what is encrypted already, and accepts nothing else in plain', async () => {
+  it('does not encrypt data twice, and accepts no other plaintext', async () => {
     const network = new InMemoryNetwork()
     const seen: Uint8Array[] = []
     const left = listen(protect(network.adapter(ann), { isEncrypted: () => true }))
@@ -138,7 +138,7 @@ describe('the password adapter', () => {
     })
   }
 
-  it('delays newcomers after wrong guesses, but neither refuses them nor delays who has proven the password', async () => {
+  it('delays newcomers after wrong guesses without refusing them, and never delays authenticated peers', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
     const network = new InMemoryNetwork()
     const member = listen(protect(network.adapter(ann)))
@@ -186,7 +186,7 @@ describe('the guess limit', () => {
     return exchange
   }
 
-  it('starts the exchanges above it one by one, in the order of their arrival', () => {
+  it('starts excess exchanges one at a time, in arrival order', () => {
     const limit = new GuessLimit()
     const first = guess(limit, eve, guessesAtOnceMax + 1)
     const [cancelled, newcomer, last] = [vi.fn(), vi.fn(), vi.fn()]
@@ -203,7 +203,7 @@ describe('the guess limit', () => {
     limit.cancel(last)
   })
 
-  it('does not count exchanges that prove the password, and lets that peer lose some connections', () => {
+  it('does not count successful exchanges, and allows that peer a few dropped connections', () => {
     const limit = new GuessLimit()
     for (let number = 0; number < 2 * guessesAtOnceMax; number++) {
       const member = peerId(`member${number}`)
@@ -215,7 +215,7 @@ describe('the guess limit', () => {
     expect(guess(limit, ann, unfinishedExchangesMax + 1)).toHaveBeenCalledTimes(unfinishedExchangesMax)
   })
 
-  it('does not forgive the guesses of a relay when the peer whose id it uses proves the password again', () => {
+  it("still counts a relay's guesses after the peer that it impersonates authenticates again", () => {
     const limit = new GuessLimit()
     limit.proven(ann)
     guess(limit, eve, guessesAtOnceMax)

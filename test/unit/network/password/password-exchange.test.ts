@@ -12,7 +12,7 @@ describe('a password exchange from ann to bob', () => {
     ['fails', 'eve', 'bob'],
     ['fails', 'ann', 'eve'],
     ['fails', 'bob', 'ann'],
-  ])('%s if the responder takes it for one from %s to %s', (outcome, from, to) => {
+  ])('%s if the responder believes it is from %s to %s', (outcome, from, to) => {
     const left = new PasswordExchange({
       ...common,
       role: 'initiator',

@@ -71,7 +71,7 @@ it('two members recover from a duplicated request whose exchange is lost', async
   await expectToTalkSoon(members)
 })
 
-it('a page with another password does not use up guesses by staying', async () => {
+it('a page with the wrong password does not use up guesses just by staying', async () => {
   const { responder } = await meet('battery staple')
   responder.wire.seen.length = 0
   await vi.advanceTimersByTimeAsync(60_000)

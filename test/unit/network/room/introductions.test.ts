@@ -71,7 +71,7 @@ describe('a member that is connected with two others', () => {
     await eventually(() => [left.introductions.peers(), right.introductions.peers()]).toEqual([[], []])
   })
 
-  it('introduces them again after it was suspended for so long that they reported it as having left', async () => {
+  it('reintroduces them after a suspension long enough to count as leaving', async () => {
     vi.useFakeTimers()
     const network = new InMemoryNetwork()
     const left = join(network, ann, [host])
@@ -86,7 +86,7 @@ describe('a member that is connected with two others', () => {
     expect(left.introductions.peers()).toEqual([host, bob])
   })
 
-  it('forwards no broadcast, of which its receiver would get a copy from each neighbor', async () => {
+  it('does not forward broadcasts, which would arrive once per neighbor', async () => {
     const network = new InMemoryNetwork()
     const middle = join(network, host, [ann, bob])
     const [left, right] = [join(network, ann, [host]), join(network, bob, [host])]
@@ -99,7 +99,7 @@ describe('a member that is connected with two others', () => {
     await eventually(() => right.received).toEqual(['ann 1', 'ann 2'])
   })
 
-  it('is not waited for while the link is idle: a tunnel would hold back what is sent just before leaving', async () => {
+  it('applies no backpressure on an idle link, which would hold back messages sent just before leaving', async () => {
     const network = new InMemoryNetwork()
     join(network, host, [ann, bob])
     const [left] = [join(network, ann, [host]), join(network, bob, [host])]
@@ -111,7 +111,7 @@ describe('a member that is connected with two others', () => {
     { senderCount: 1, length: 1, count: senderRate.capacity + senderRate.perSecond },
     { senderCount: 1, length: 16_384, count: (senderRate.capacity + 2 * senderRate.perSecond) / 2 },
     { senderCount: 12, length: 1, count: 2000 },
-  ])('drops nothing of senders that wait when they are asked to: %o', async ({ senderCount, length, count }) => {
+  ])('drops nothing from senders that respect backpressure: %o', async ({ senderCount, length, count }) => {
     vi.useFakeTimers()
     const network = new InMemoryNetwork()
     const ids = memberIds(senderCount)
@@ -127,7 +127,7 @@ describe('a member that is connected with two others', () => {
     expect(receiver.received.length).toBe(senderCount * count)
   })
 
-  it('forwards messages once, so that nobody reaches further than the neighbors of a neighbor', async () => {
+  it('forwards messages only one hop', async () => {
     const network = new InMemoryNetwork()
     const first = join(network, ann, [bob])
     join(network, bob, [ann, host])
@@ -142,7 +142,7 @@ describe('a member that is connected with two others', () => {
   })
 })
 
-it('two peers whose connection is tunnelled through a member download files from each other', async () => {
+it('two peers whose connection is tunneled through a member download files from each other', async () => {
   const network = new InMemoryNetwork()
   const keys = await Promise.all([generateKeyPair(), generateKeyPair(), generateKeyPair()])
   const ids = keys.map(peerIdOfKey)

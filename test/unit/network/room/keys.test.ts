@@ -33,7 +33,7 @@ describe('the site of a page', () => {
     return siteOfPage()
   }
 
-  it('does not depend on a user name in the link that was followed', () => {
+  it('ignores a username in the page URL', () => {
     expect(siteAt('https://eve:x@school.example/@ann/lab.html')).toBe('https://school.example/@ann/')
   })
 
@@ -42,7 +42,7 @@ describe('the site of a page', () => {
     expect(siteAt('https://school.example/course/')).toBe(site)
     expect(siteAt('http://localhost:4040/', 'the relay')).toBe('the relay')
   })
-  it('is empty for documents without an address, and outside of a browser', () => {
+  it('is empty for documents without an address, and outside a browser', () => {
     expect(siteAt('about:blank')).toBe('')
     vi.unstubAllGlobals()
     expect(siteOfPage()).toBe('')

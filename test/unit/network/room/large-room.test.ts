@@ -1,4 +1,4 @@
-// Rooms too large for a full mesh: who is connected, who receives what, and who is missed.
+// Tests connections, delivery and failure detection in rooms that are too large for a full mesh.
 
 // @module-tag ci
 
@@ -108,7 +108,7 @@ describe('a room of thirty', longSimulation, () => {
     expect(received).toEqual([`${first.room.self} 5`])
     expect(first.room.peers.get(far)?.route).toBe('memory')
   })
-  it('a leaving member is missed by unconnected ones sooner than a silent one, and nobody else is missed meanwhile', async () => {
+  it('non-neighbors detect a departure sooner than silence, with no false positives', async () => {
     const [first, ...rest] = (await enterLarge()) as [Guest, ...Guest[]]
     const left: string[] = []
     for (const { room } of rest) room.on('peer-leave', ({ id }) => left.push(id))
@@ -116,7 +116,7 @@ describe('a room of thirty', longSimulation, () => {
     expect(await msUntilMissed(rest)).toBeLessThan(6000)
     expect(new Set(left)).toEqual(new Set([first.room.self]))
   })
-  it('a silent member is missed by everyone; one that is silent towards a single peer is missed by no other', async () => {
+  it('everyone drops a silent member, but silence toward one peer affects no others', async () => {
     const place = new PartialMeshNetwork()
     const [first, ...rest] = (await enterLarge(place)) as [Guest, ...Guest[]]
     const one = rest[0]!.room.self
@@ -191,24 +191,20 @@ it('a quick reload is reported to neighbors and to the others, before the next b
   expect(events).toEqual(others.map(() => ['peer-leave', 'peer-join', 'broadcast']))
 })
 
-it(
-  'a suspicion that is hidden from the suspected member does not make it seem to have left',
-  longSimulation,
-  async () => {
-    const place = new PartialMeshNetwork()
-    const adapters = vi.spyOn(place, 'adapter')
-    const all = await enter(place, fullMeshNeighborsMax + 2)
-    await advanceTimeUntil(() => seen(all).every(count => count === all.length - 1))
-    const bob = all[0]!
-    const adapterOfEve = adapters.mock.results.find(({ value }) => value.self === linksOf(bob)[0])!.value
-    const [peer, left] = [farFrom(bob), vi.fn()]
-    bob.room.on('peer-leave', left)
-    for (let number = 0; number < 8; number++) {
-      const suspicion = { type: 'suspect', peer, session: 1, number, heard: [], name: '' } as const
-      adapterOfEve.send(bob.room.self, encodeWithSchema(roomMessage, suspicion))
-      const nextMs = performance.now() + 3000
-      await advanceTimeUntil(() => performance.now() > nextMs)
-    }
-    expect(left).not.toHaveBeenCalled()
-  },
-)
+it('a member is not dropped over a suspicion that it never got to see', longSimulation, async () => {
+  const place = new PartialMeshNetwork()
+  const adapters = vi.spyOn(place, 'adapter')
+  const all = await enter(place, fullMeshNeighborsMax + 2)
+  await advanceTimeUntil(() => seen(all).every(count => count === all.length - 1))
+  const bob = all[0]!
+  const adapterOfEve = adapters.mock.results.find(({ value }) => value.self === linksOf(bob)[0])!.value
+  const [peer, left] = [farFrom(bob), vi.fn()]
+  bob.room.on('peer-leave', left)
+  for (let number = 0; number < 8; number++) {
+    const suspicion = { type: 'suspect', peer, session: 1, number, heard: [], name: '' } as const
+    adapterOfEve.send(bob.room.self, encodeWithSchema(roomMessage, suspicion))
+    const nextMs = performance.now() + 3000
+    await advanceTimeUntil(() => performance.now() > nextMs)
+  }
+  expect(left).not.toHaveBeenCalled()
+})

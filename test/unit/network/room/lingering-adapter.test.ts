@@ -1,4 +1,4 @@
-// A room that is left keeps its connections until the members have read its last messages.
+// After leaving a room, a peer keeps its connections until the members have read its last messages.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -26,7 +26,7 @@ async function roomWithSilentPeer() {
   return { ann, bob, disconnectSilentPeer }
 }
 
-describe('a room that is left', () => {
+describe('a room that is being left', () => {
   it('is closed as soon as each member has answered or is disconnected', async () => {
     const { ann, disconnectSilentPeer } = await roomWithSilentPeer()
     void ann.room.leave()

@@ -1,5 +1,5 @@
-// Goal: whatever honest members have been through, their room works after a quiet minute. Method: joins, reloads, departures, crashes
-// and outages are drawn from a seed, for pages with the whole network stack. For more seeds, set `TABSWARM_SEEDS=20`.
+// After any churn among honest members, a room must work again within one quiet minute. These tests apply seeded joins,
+// reloads, departures, crashes and outages to the whole network stack. For more seeds, set `TABSWARM_SEEDS=20`.
 
 // @module-tag ci
 

@@ -78,7 +78,7 @@ describe('membership', () => {
     await vi.advanceTimersByTimeAsync(pingIntervalMs * (silentIntervalsMax + 1))
     expect(room.peers.size).toBe(1)
   })
-  it('of two idle peers, one pings in each interval, and both keep measuring the round trip', async () => {
+  it('only one of two idle peers pings per interval, and both keep measuring the round-trip time', async () => {
     vi.useFakeTimers()
     const network = new InMemoryNetwork()
     const adapters = [ann, bob].map(id => network.adapter(id))
@@ -106,7 +106,7 @@ describe('membership', () => {
     await vi.advanceTimersByTimeAsync(5 * pingIntervalMs * silentIntervalsMax)
     expect(left).not.toHaveBeenCalled()
   })
-  it('a page that was suspended, and runs its late timers before it reads the answers, misses nobody', async () => {
+  it('a resumed page drops no peers, even if its overdue timers run before it reads their pongs', async () => {
     vi.useFakeTimers()
     const network = new InMemoryNetwork()
     const nowMs = performance.now() // one moment, in which all its timers fire
@@ -135,7 +135,7 @@ describe('messages', () => {
     await all[1]!.broadcast(Uint8Array.of(2))
     await eventually(() => received.sort()).toEqual(['ann>bob 1', 'bob>>ann 2', 'bob>>eve 2'])
   })
-  it('a broadcast arrives although the clock of its sender was set back while its page was reloaded', async () => {
+  it("a broadcast arrives even if its sender's clock was set back during a reload", async () => {
     const network = new InMemoryNetwork()
     const room = join(network, ann)
     const received: string[] = []
@@ -171,7 +171,7 @@ describe('messages', () => {
     for (const x of [0.1, -1e300, Number.POSITIVE_INFINITY]) await room.channel('positions', schemas).broadcast({ x })
     await eventually(() => received).toEqual([0.1, -1e300, Number.POSITIVE_INFINITY])
   })
-  it('send and broadcast carry JSON and bytes, apart from the messages of channels', async () => {
+  it('send and broadcast carry JSON and bytes, separately from channel messages', async () => {
     const [room, other] = await joinPair()
     const received: unknown[] = []
     other.on('message', ({ message }) => received.push(message))
@@ -248,13 +248,13 @@ describe('channel messages', () => {
 })
 
 describe('streams', () => {
-  it('with an invalid size are refused, and take no place', async () => {
+  it('with an invalid size are refused without using a slot', async () => {
     const [room] = await joinPair()
     for (let count = 0; count < defaultLimits.concurrentStreamsMax; count++)
       expect(() => room.stream(bob, { name: 'file', size: -1 })).toThrow('size: expected')
     await room.stream(bob, { name: 'file', size: 0 }).close()
   })
-  it('fail on both sides at a chunk that is no Uint8Array', async () => {
+  it('fail on both sides if a chunk is not a Uint8Array', async () => {
     const [room, other] = await joinPair()
     const read = new Promise(resolve =>
       other.on('stream', ({ readable }) => resolve(readable.getReader().read().catch(String))),
@@ -387,7 +387,7 @@ describe('a hostile member', () => {
   })
 })
 
-it('leaving runs all handlers although one throws, and then fails with its error', async () => {
+it('leaving runs all handlers even if one throws, and then rejects with its error', async () => {
   const room = new Room({ adapter: new InMemoryNetwork().adapter(peerId('ann')) })
   const release = vi.fn()
   room.onLeave(release)
@@ -398,7 +398,7 @@ it('leaving runs all handlers although one throws, and then fails with its error
   expect(release).toHaveBeenCalledOnce()
 })
 
-it('handlers that are added while the room is left, or afterwards, run once each', async () => {
+it('handlers added during or after leaving run exactly once', async () => {
   const room = new Room({ adapter: new InMemoryNetwork().adapter(peerId('ann')) })
   const called: string[] = []
   room.onLeave(() => {

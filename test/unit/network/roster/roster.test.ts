@@ -59,7 +59,7 @@ it('tells everyone about a role', async () => {
   expect(changed).toHaveBeenCalled()
 })
 
-it('refuses changes that make no sense', async () => {
+it('rejects invalid changes', async () => {
   const [host, ann] = await room.start('ann')
   expect(() => ann.roster.remove(host.self)).toThrow(NotOwnerError)
   expect(() => host.roster.remove(host.self)).toThrow('own entry')

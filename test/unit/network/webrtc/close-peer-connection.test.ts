@@ -1,5 +1,5 @@
-// Goal: a peer connection is closed also on a page that somebody keeps too busy for background tasks. Method: a scheduler that
-// runs nothing, and simulated time.
+// A peer connection must close even if an attacker keeps the page too busy for background tasks. This test uses fake
+// timers and a scheduler that never runs anything.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { closeDelayMsMax, closePeerConnection } from '../../../../src/network/webrtc/close-peer-connection.ts'

@@ -44,7 +44,7 @@ describe('a session description', () => {
       ),
     ).toBe(true)
   })
-  it('has candidates of one printable line only', () => {
+  it('allows only candidates that are a single printable line', () => {
     const valid = 'candidate:1 1 udp 2113937151 192.0.2.1 54400 typ host'
     expect(isValidCandidate(valid)).toBe(true)
     for (const text of ['', 'candidate:', `${valid}\r\na=x`, `${valid}${'1'.repeat(300)}`, `a=${valid}`]) {

@@ -112,7 +112,7 @@ describe('the dialer', () => {
     for (let count = 0; count < sessionsPerPeerMax; count++) await dial()
     await expect(dial()).rejects.toThrow('too many tunnels')
   })
-  it('sends no refusals through servers of third parties', async () => {
+  it('sends no refusals through third-party servers', async () => {
     const network = new InMemoryNetwork()
     const target = crossing(network.adapter(ann), { isForSignalingOnly: true })
     const stranger = network.adapter(eve)
@@ -142,7 +142,7 @@ describe('the dialer', () => {
     await nextTurn()
     expect(target.arrivals.map(({ peer }) => peer)).toEqual([bob])
   })
-  it('limits how fast it dials a peer, which could keep asking for it and then hang up', async () => {
+  it('rate-limits dials to a peer, which could keep requesting them and hanging up', async () => {
     vi.useFakeTimers({ toFake: ['performance'] })
     const network = new InMemoryNetwork()
     const { made } = crossing(network.adapter(ann))
@@ -151,7 +151,7 @@ describe('the dialer', () => {
     for (let count = 0; count < sessionRate.capacity; count++) await dial()
     await expect(dial()).rejects.toThrow('too often')
   })
-  it('limits how fast a peer begins sessions, each of which may need a peer connection of the browser', async () => {
+  it("rate-limits a peer's new sessions, since each may need an RTCPeerConnection", async () => {
     vi.useFakeTimers({ toFake: ['performance'] })
     const network = new InMemoryNetwork()
     const target = crossing(network.adapter(ann))

@@ -10,7 +10,7 @@ import { Negotiation } from '../../../../src/network/webrtc/negotiation.ts'
 const fingerprint = new Uint8Array(32)
 const description = { usernameFragment: 'user', icePassword: 'password', fingerprint, setup: 'active' } as const
 
-it('takes one description, however often it is sent', async () => {
+it('applies a description only once, however often it is sent', async () => {
   const key = await generateKeyPair()
   const [self, peer] = [peerIdOfKey(await generateKeyPair()), peerIdOfKey(key)]
   const signature = await key.sign(

@@ -24,7 +24,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('asks for expiring credentials once for each connection, just before it searches for candidates', async () => {
+it('fetches expiring credentials once per connection, just before gathering candidates', async () => {
   vi.stubGlobal('RTCPeerConnection', RecordingPeerConnection)
   let count = 0
   const iceServers = async () => [{ urls: 'turn:turn.example', username: 'ann', credential: `${++count}` }]
@@ -44,7 +44,7 @@ it('asks for expiring credentials once for each connection, just before it searc
   ])
 })
 
-it('allocates a buffer that starts a garbage collection long before closed connections reach the limit of a page', () => {
+it("allocates a buffer to trigger garbage collection well before closed connections hit the page's limit", () => {
   vi.stubGlobal('RTCPeerConnection', RecordingPeerConnection)
   const written = vi.spyOn(crypto, 'getRandomValues')
   for (let count = 0; count < 100; count++) new PreparedPeerConnection({ iceServers: [] })

@@ -31,7 +31,7 @@ test.each([
   expect(sentBy(cook)).toEqual([{ type: 'ready', id: 2, plate }])
 })
 
-test('a cook that is stopped sends back what it has, and whatever comes later', () => {
+test('a stopped actor returns its queued orders and any later ones', () => {
   const cook = failedCook()
   cook.receiveMessage(supervisor, { type: 'decide', directive: 'stop' })
   expect(sentBy(cook)).toEqual([1, 2].map(id => ({ type: 'cannotCook', id })))
@@ -39,7 +39,7 @@ test('a cook that is stopped sends back what it has, and whatever comes later', 
   expect(sentBy(cook)).toEqual([{ type: 'cannotCook', id: 3 }])
 })
 
-test('only the supervisor decides, and only about an actor that has failed', () => {
+test('directives apply only to a failed actor, and only from its supervisor', () => {
   const cook = failedCook()
   cook.receiveMessage(waiter, { type: 'decide', directive: 'stop' })
   expect(cook.events).toEqual([])
@@ -48,7 +48,7 @@ test('only the supervisor decides, and only about an actor that has failed', () 
   expect(cook.events).toEqual([])
 })
 
-test('an order that is delivered twice is cooked once, and asked about once', () => {
+test('a duplicate order is processed only once', () => {
   const cook = new SteppedNode(actors(), n3, [waiter, supervisor])
   cook.receiveMessage(waiter, { type: 'cook', id: 1, dish: 'steak' })
   expect(sentBy(cook)).toEqual([{ type: 'question', id: 1 }])

@@ -1,4 +1,4 @@
-// Goal: a drawing has one digit for each pixel, and nothing else, also if it comes from another node.
+// Checks that a drawing has exactly one digit per pixel, even if it comes from another node.
 
 import { expect, test } from 'vitest'
 import { decode, encode } from '../../../../src/engine/core/codec.ts'
@@ -11,7 +11,7 @@ test('a drawing survives encoding', () => {
   expect(decode(pixels, encode(pixels, '0110'), 'drawing')).toBe('0110')
 })
 
-test.each(['011', '01100', '01x0', ''])('%j is no drawing of four pixels', value => {
+test.each(['011', '01100', '01x0', ''])('rejects %j as a four-pixel drawing', value => {
   expect(() => pixels.check(value, 'drawing')).toThrow('drawing: expected')
   expect(() => decode(pixels, encode(textOf(5), value), 'drawing')).toThrow('drawing')
 })

@@ -1,4 +1,4 @@
-// What each laptop sends, against published factors.
+// Compares each worker's traffic with published factors.
 
 import { collectives } from '../../../conformance/collectives.ts'
 import { testGroundTruth } from '../../../support/ground-truth.ts'

@@ -1,5 +1,4 @@
-// Goal: laptops come to one model in cases that random faults do not produce, such as real peers that have learned apart.
-// Method: gives one node its inputs one by one.
+// Steps one worker through cases that random faults do not produce, such as peers that have trained separately.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -9,7 +8,7 @@ import { SteppedNode } from '../stepped-node.ts'
 
 const [n1, n2] = [peerId('n1'), peerId('n2')]
 
-test('[consistent-rounds] a laptop with another model of the same round gets no part, and one of the two takes the other model', () => {
+test('[consistent-rounds] workers with different models for one round agree on a model instead of exchanging chunks', () => {
   const node = new SteppedNode(allReduce(), n1, [n2])
   const { round, modelId, members } = node.state.current
   const request = (modelId: number) => node.receiveCall(n2, { type: 'getPart', round, modelId, members, step: 0 })

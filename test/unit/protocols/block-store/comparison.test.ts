@@ -1,4 +1,4 @@
-// Goal: the three architectures that are shown side by side suffer the same crash, with different results.
+// Checks that the three architectures that are shown side by side suffer the same crash, with different results.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -12,7 +12,7 @@ test.each<[string, boolean, Lab, string, string]>([
   ['client-server', false, blockStore, 'one-server', 'found'],
   ['blocks', true, blockStore, 'owner-crashes', 'found'],
   ['peer-to-peer', true, files, 'owner-crashes', 'completed'],
-])('%s: that a reader gets the film after its owner has crashed is %s', (_, isServed, lab, scenario, emits) => {
+])('%s: the file is available after its owner crashes: %s', (_, isServed, lab, scenario, emits) => {
   const run = new SimulatedRun({ lab, seed: 1, scenario })
   run.advanceTo(10_000)
   const { events } = run.history

@@ -1,5 +1,4 @@
-// Goal: late messages do no harm to what a data node keeps, and a reader always hears how it ends. Method: gives one data node its
-// messages one by one.
+// Steps one DataNode to check that late messages do not harm its blocks, and that every read gets an outcome.
 
 import { expect, test } from 'vitest'
 import { checksumOf } from '../../../../src/algorithms/rolling-checksum.ts'
@@ -22,16 +21,16 @@ function dataNode(pieceCount: number) {
 }
 
 test.each([
-  ['a good copy stays, although somebody has found a damaged one there before', file.checksums[0]!, 1],
+  ['an intact replica survives a stale corruption report', file.checksums[0]!, 1],
   ['a damaged copy is deleted', 0, 0],
-  ['a copy too many is deleted', null, 0],
+  ['an excess replica is deleted', null, 0],
 ])('%s', (_, unlessChecksum, left) => {
   const node = dataNode(1)
   node.receiveMessage(nameNode, { type: 'remove', file: 7, index: 0, unlessChecksum })
   expect(node.saved).toMatchObject({ pieces: { length: left } })
 })
 
-test('a read is refused when the last piece that can be had is its own, and one is missing', () => {
+test('refuses a read when only the local piece is reachable', () => {
   const node = dataNode(3)
   node.request({ type: 'read', name: 'film' })
   node.respond(node.calls[0]!, { file, holders: [[n2], [n2], [n2], [n3]] })

@@ -1,5 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says. Method: draws the stories of three and of four generals
-// with several seeds.
+// Checks that each key moment's diagram matches its caption, with several seeds.
 
 import { describe, expect, test } from 'vitest'
 import type { ColumnPart, Diagram, MatrixPart, NetworkPart } from '../../../../src/diagrams/model/parts.ts'
@@ -28,7 +27,7 @@ function contentsOf(diagram: Diagram) {
 }
 
 describe.each([1, 2, 3, 4, 5])('with seed %i', seed => {
-  test('three generals: n2 hears both orders, and leaves n1 alone at the wall', () => {
+  test('three generals: n2 receives conflicting orders, and n1 attacks alone', () => {
     expect(draw('three-generals', 'order', seed)).toEqual({
       messages: ['n1 n2 attack', 'n1 n3 attack'],
       captions: [undefined, undefined, 'traitor'],
@@ -46,7 +45,7 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', seed => {
     })
   })
 
-  test('four generals: n2 and n4 hear the same lie, and each other', () => {
+  test('four generals: n2 and n4 receive the same lie and each other’s relayed order', () => {
     expect(draw('four-generals', 'one-more', seed)).toMatchObject({
       messages: ['n1 n2 attack', 'n1 n3 attack', 'n1 n4 attack'],
       columns: ['round 1: from n1', 'round 2: via n3', 'round 2: via each other', 'decision'],
@@ -68,7 +67,7 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', seed => {
   })
 })
 
-test('of the orders of a traitor commander, those that differ from its own are marked', () => {
+test('marks the orders that a traitorous commander has altered', () => {
   const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: 'traitor-commander' }))
   session.run.advanceTo(150)
   session.goToTime(150)
@@ -77,7 +76,7 @@ test('of the orders of a traitor commander, those that differ from its own are m
   expect(contentsOf(diagram).messages).toEqual(['n1 n2 attack', 'n1 n3 retreat!', 'n1 n4 retreat!'])
 })
 
-test('a general that retreats says why: it is a tie, or a missing message counts as retreat', () => {
+test('explains a retreat as a tie or a missing message', () => {
   const rowsAt = (scenario: string, moment: string) =>
     ((drawKeyMoment(lab, scenario, moment, 1).diagram as ColumnPart).parts[1] as MatrixPart).rows
   expect(rowsAt('three-generals', 'alone')[0]!.cells.at(-1)).toMatchObject({ text: 'retreat', detail: 'tie: default' })

@@ -1,5 +1,5 @@
-// Goal: the theorems of the paper hold for small clusters. Method: exhaustive exploration of every choice of traitors, every
-// Byzantine action for each message, and every order of arrival.
+// Checks that the theorems of the paper hold for small clusters. The tests use exhaustive exploration of every choice
+// of traitors, every Byzantine action for each message, and every order of arrival.
 
 import { expect, test } from 'vitest'
 import { exploreLab } from '../../../../src/lab/state-space-exploration.ts'
@@ -14,7 +14,7 @@ test('[validity] three generals cannot tolerate one traitor with oral messages (
   expect(verdict).toMatchObject({ type: 'violated', property: 'validity' })
 })
 
-test('[agreement] of three generals, two lieutenants agree even if the commander is a traitor (§2)', () => {
+test('[agreement] with three generals, both lieutenants agree even if the commander is a traitor (§2)', () => {
   const { verdict } = exploreLab(
     { ...lab, properties: lab.properties.filter(({ id }) => id === 'agreement') },
     { nodeCount: 3, depth },

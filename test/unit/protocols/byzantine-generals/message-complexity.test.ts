@@ -1,4 +1,5 @@
-// Goal: OM(m) sends as many messages as its formula gives. Method: known values, and published message counts.
+// Checks that OM(m) sends as many messages as its formula gives. The tests use known values, and published message
+// counts.
 
 import { expect, test } from 'vitest'
 import { messageCounts, oralMessages } from '../../../conformance/message-counts.ts'

@@ -1,4 +1,4 @@
-// Goal: one lieutenant follows OM(m) and SM(m) step by step. Method: steps a single node and checks its effects and state.
+// Steps one lieutenant through OM(m) and SM(m), and checks its effects and state.
 
 import { describe, expect, test } from 'vitest'
 import { signatureSchemes } from '../../../../src/algorithms/crypto/signature-scheme.ts'

@@ -1,11 +1,11 @@
-// Goal: a race that random faults hardly ever reach. Method: gives one node its inputs one by one.
+// Steps one node through a race that random faults rarely produce.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { cap } from '../../../../src/protocols/cap/protocol.ts'
 import { type SentCall, SteppedNode } from '../stepped-node.ts'
 
-test('[majority-quorum] a late yes to a reservation that was given up does not count for the next one', () => {
+test('[majority-quorum] a late vote for an abandoned reservation does not count toward the next one', () => {
   const node = new SteppedNode(cap(), peerId('n1'), ['n2', 'n3', 'n4', 'n5'].map(peerId))
   const agree = (call: SentCall) => node.respond(call, { rental: call.message.rental })
   node.request({ type: 'rent', bike: 1, rider: 'Ana' })

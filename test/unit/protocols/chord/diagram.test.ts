@@ -1,4 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says.
+// Checks that each key moment's diagram matches its caption.
 
 import { expect, test } from 'vitest'
 import type { CellRow, CellsPart, ColumnPart, Diagram, RowPart } from '../../../../src/diagrams/model/parts.ts'
@@ -18,7 +18,7 @@ function drawnAt(session: LabSession, moment: string) {
   return [(metric as Extract<Diagram, { type: 'metric' }>).value, way]
 }
 
-test('the same number takes seven questions, then three, then four', () => {
+test('lookups of the same key take seven hops, then three, then four', () => {
   const session = sessionOf('ask-the-next')
   expect(drawnAt(session, 'only-the-next')).toEqual([7, ['n1', 'n10', 'n4', 'n9', 'n14', 'n2', 'n6']])
   expect(drawnAt(session, 'a-few-far-ones')).toEqual([3, ['n14', 'n8', 'n6']])
@@ -36,6 +36,6 @@ test('the finger table is empty at first, and later has the first hop of the loo
   expect(fingersAt('a-few-far-ones').at(-1)).toEqual({ text: 'n14' })
 })
 
-test('a newcomer is asked first, and then the next one, which has the value', () => {
+test('a lookup queries the new node first, then its successor, which has the value', () => {
   expect(drawnAt(sessionOf('newcomer'), 'newcomer-is-first')).toEqual([3, ['n4', 'n9', 'n2']])
 })

@@ -1,4 +1,4 @@
-// Goal: a ring finds what it stores, also after failures and partitions. Method: simulated clusters.
+// Checks that a simulated ring finds its stored values, even after failures and partitions.
 
 import { expect, test } from 'vitest'
 import { answered, type Outcome } from '../../../../src/engine/core/request-outcome.ts'
@@ -30,13 +30,13 @@ function expectEverywhere(simulator: ReturnType<typeof ringWithValue>['simulator
   expect(outcomes).toEqual(up.map(() => answered(value)))
 }
 
-test('a value is found at once after all but one of the nodes with a copy have failed together (§V)', () => {
+test('finds a value immediately after all but one of its replicas fail (§V)', () => {
   const { simulator, holders } = ringWithValue()
   for (const node of holders.slice(1)) simulator.injectFault({ type: 'crash', node, disk: 'lost' })
   expectEverywhere(simulator, '1')
 })
 
-test('two rings that a partition has made become one, and agree on the value stored last', () => {
+test('partitioned rings merge and agree on the latest value', () => {
   const { simulator } = ringWithValue()
   const halves = [simulator.members.slice(0, 6), simulator.members.slice(6)] as const
   simulator.injectFault({ type: 'partition', groups: halves })

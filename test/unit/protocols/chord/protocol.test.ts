@@ -1,4 +1,4 @@
-// Goal: a node does what the sections of the paper say. Method: gives one node its inputs one by one.
+// Checks that a node follows the paper, by feeding in one input at a time.
 
 import { beforeEach, expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -38,20 +38,20 @@ beforeEach(() => {
   expect(node.state).toMatchObject({ predecessor: last, successors: [first, second, third] })
 })
 
-test('a successor that does not answer gives its place to the next one (§IV-E)', () => {
+test('replaces an unresponsive successor with the next one (§IV-E)', () => {
   stabilize()
   node.timeOut(callOf('stabilize'))
   expect(node.state.successors).toEqual([second, third])
   expect(node.events).toEqual([{ type: 'lostSuccessor', peer: first }])
 })
 
-test('a list of successors ends where the ring is closed, so that no dead node goes around in it', () => {
+test('truncates the successor list where it wraps around, so dead nodes do not circulate', () => {
   stabilize()
   node.respond(callOf('stabilize'), { predecessor: self, successors: [second, self, fourth] })
   expect(node.state.successors).toEqual([first, second])
 })
 
-test('a node that has joined before the successor is asked, and taken together with its list (Zave 2017)', () => {
+test('adopts a closer successor only after fetching its successor list (Zave 2017)', () => {
   stabilize()
   node.timeOut(callOf('stabilize'))
   stabilize()
@@ -61,7 +61,7 @@ test('a node that has joined before the successor is asked, and taken together w
   expect(node.state.successors).toEqual([first, second, third])
 })
 
-test('the predecessor gives way to a closer node, and to a farther one only if it does not answer (§IV-E)', () => {
+test('accepts a closer predecessor, or a farther one if the current one is unresponsive (§IV-E)', () => {
   const farther = ring.at(-2)!
   expect(node.receiveCall(farther, { type: 'stabilize' })).toMatchObject({ predecessor: last })
   node.timeOut(callOf('ping'))
@@ -69,14 +69,14 @@ test('the predecessor gives way to a closer node, and to a farther one only if i
   expect(node.receiveCall(last, { type: 'stabilize' })).toMatchObject({ predecessor: last })
 })
 
-test('a node names those that it knows before the target, the closest first (§IV-D)', () => {
+test('returns the known nodes that precede the target, closest first (§IV-D)', () => {
   const target = idOf(third) - 1
   expect(node.receiveCall(last, { type: 'findSuccessor', target, key: null })).toMatchObject({
     nextHops: [second, first],
   })
 })
 
-test('a lookup goes on from node to node, past those that are down, until one names the successor of the key (§IV-D)', () => {
+test('a lookup routes around failed nodes until it finds the key’s successor (§IV-D)', () => {
   node.request({ type: 'get', key })
   expect(callOf('findSuccessor').to).toBe(third)
   node.respond(callOf('findSuccessor'), named([fourth], [beforeKey!, fourth]))
@@ -96,7 +96,7 @@ function arrive(copy: object | null = null): void {
   node.respond(callOf('findSuccessor'), { ...named([nextHolder, lastHolder]), copy })
 }
 
-test('a value is missing only if all who should have it say so', () => {
+test('reports a value as missing only if all its replicas agree', () => {
   node.request({ type: 'get', key })
   arrive()
   node.respond(callOf('findSuccessor'), named([lastHolder]))
@@ -105,7 +105,7 @@ test('a value is missing only if all who should have it say so', () => {
   expect(node.outcome).toEqual({ response: null })
 })
 
-test('a value is stored once all copies are confirmed, with a larger number than the version before (§V)', () => {
+test('a write gets a higher version and completes once all replicas acknowledge it (§V)', () => {
   node.request({ type: 'put', key, value: 'new' })
   arrive({ value: 'old', sequence: 5_000 })
   for (const to of [holder, nextHolder, lastHolder]) {
@@ -116,14 +116,14 @@ test('a value is stored once all copies are confirmed, with a larger number than
   expect(node.outcome).toEqual({ response: undefined })
 })
 
-test('if a copy is not confirmed, it is unknown whether the value is stored', () => {
+test('a write has an unknown outcome if a replica does not acknowledge it', () => {
   node.request({ type: 'put', key, value: 'new' })
   arrive()
   node.timeOut(callOf('store'))
   expect(node.outcome).toBe('unknown')
 })
 
-test('a node that reaches nobody does not know whether a value exists, and confirms none', () => {
+test('an isolated node neither reports a value as missing nor confirms a write', () => {
   for (const request of [
     { type: 'get', key },
     { type: 'put', key, value: '1' },
@@ -134,7 +134,7 @@ test('a node that reaches nobody does not know whether a value exists, and confi
   }
 })
 
-test('a value moves to the nodes that follow its key now, and is deleted once they have confirmed it', () => {
+test('hands a value off to its new replicas, and deletes it once they acknowledge it', () => {
   node.receiveCall(last, { type: 'store', key, version: { value: '1', sequence: 1 } })
   node.reachTimer({ type: 'move', key })
   arrive()

@@ -27,7 +27,7 @@ test('Lamport: n1 comes first with 3, and n3 second with 4', () => {
   expect(order.map(({ text, detail }) => `${text} ${detail}`)).toEqual(['n2: offer 1', 'n1: claim 3', 'n3: claim 4'])
 })
 
-test('a message on its way points to an event of the future', () => {
+test('a message in flight points to a future event', () => {
   expect(drawnAt('one-number-for-all', 'both-want-it').times).toEqual([
     ['2', '3', '…'],
     ['1', '…'],

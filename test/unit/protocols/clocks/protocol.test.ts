@@ -1,4 +1,4 @@
-// Goal: each clock reads what its paper says. Method: gives one node its inputs one by one.
+// Steps one node to check each kind of clock against its paper.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -33,7 +33,7 @@ const write = { type: 'write', text: 'me' } as const
 
 testGroundTruth('hybrid logical clocks under backward jumps', hybridClocks)
 
-test('Lamport: a node counts its events, and goes on from a higher number that it hears, also after a restart', () => {
+test('Lamport: the clock counts events and advances past received timestamps, even after a restart', () => {
   const node = nodeWith({ clock: 'lamport' })
   node.request({ type: 'work' })
   node.receiveMessage(n2, telling(noteOf(n2, 0, 7, [[n2, 1]])))
@@ -43,7 +43,7 @@ test('Lamport: a node counts its events, and goes on from a higher number that i
   expect(node.state.saved.timestamp).toEqual({ time: 0, count: 9 })
 })
 
-test('vector clocks: a note counts all events in its past, and two notes are concurrent if neither author had heard of the other', () => {
+test('vector clocks: timestamps count the causal past and identify concurrent events', () => {
   const node = nodeWith({ clock: 'vector' })
   const heard = noteOf(n2, 0, 2, [
     [n2, 2],
@@ -60,7 +60,7 @@ test('vector clocks: a note counts all events in its past, and two notes are con
   expect([areConcurrent(own, heard), areConcurrent(own, noteOf(n3, 0, 5, [[n3, 5]]))]).toEqual([false, true])
 })
 
-test('hybrid: a clock that is too far ahead is not followed, and its note waits', () => {
+test('hybrid: a message from too far in the future is held back without advancing the clock', () => {
   const node = nodeWith({ clock: 'hybrid', offsetMaxMs: 500 })
   node.nowMs = 1_000
   node.receiveMessage(n2, telling(noteOf(n2, 1_501, 0, [[n2, 1]])))
@@ -70,7 +70,7 @@ test('hybrid: a clock that is too far ahead is not followed, and its note waits'
   expect(node.state.saved.timestamp).toEqual({ time: 1_501, count: 1 })
 })
 
-test('hybrid: when the counter is full, the time moves on', () => {
+test('hybrid: counter overflow advances the time', () => {
   const node = nodeWith({ clock: 'hybrid', countMax: 1 })
   node.nowMs = 1_000
   const readings = [1, 2, 3].map(() => {
@@ -84,7 +84,7 @@ test('hybrid: when the counter is full, the time moves on', () => {
   ])
 })
 
-test('TrueTime: a note has the latest time that it can be, and is shown once that has passed on every clock', () => {
+test('TrueTime: a note gets the latest possible timestamp and becomes visible after commit wait', () => {
   const node = nodeWith({ clock: 'interval', uncertaintyMs: 4 })
   node.nowMs = 1_000
   node.request(write)
@@ -98,7 +98,7 @@ test('TrueTime: a note has the latest time that it can be, and is shown once tha
   expect(node.state.saved.messages).toMatchObject([{ timestamp: { time: 1_004 } }])
 })
 
-test('Cristian: a node adds half of the way to the time of the server, and knows how wrong that may be', () => {
+test('Cristian: a node adds half the round-trip time to the server’s time and bounds the error', () => {
   const node = new SteppedNode(clocks({ clock: 'physical', setBy: 'server' }), n2, [n1, n3])
   node.nowMs = 500
   node.reachTimer({ type: 'synchronize' })
@@ -112,7 +112,7 @@ test('Cristian: a node adds half of the way to the time of the server, and knows
   expect(node.state.correctionMs).toBe(1_500)
 })
 
-test('Berkeley: one node asks all, and tells each how far it is from the average', () => {
+test('Berkeley: the coordinator polls every node and sends each its offset from the average', () => {
   const node = nodeWith({ clock: 'physical', setBy: 'average' })
   node.reachTimer({ type: 'synchronize' })
   const reading = { timestamp: { time: 0, count: 0 }, vector: new Map() }

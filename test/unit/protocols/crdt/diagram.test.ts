@@ -1,5 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says. Method: draws the story of the shared note with several
-// seeds.
+// Checks that each key moment's diagram matches its caption, with several seeds.
 
 import { describe, expect, test } from 'vitest'
 import type { CellsPart, ColumnPart } from '../../../../src/diagrams/model/parts.ts'
@@ -30,11 +29,11 @@ function textsIn({ rows }: CellsPart): readonly string[] {
 }
 
 describe.each([1, 2, 3, 4, 5])('with seed %i', seed => {
-  test('everybody has the first word', () => {
+  test('every replica has the first word', () => {
     expect(notesAt('same-note', seed)).toEqual(['tea', 'tea', 'tea'])
   })
 
-  test('both sides of the partition go on writing, each letter at its place in the merged text', () => {
+  test('both sides of the partition keep typing, with each character at its merged position', () => {
     expect(notesAt('both-write', seed)).toEqual([
       '____tea·AND·MILK',
       'network partition',
@@ -52,7 +51,7 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', seed => {
     expect(new Set(notesAt('two-orders', seed)).size).toBe(1)
   })
 
-  test('counters add up, and concurrent values stay beside each other', () => {
+  test('counters add up, and concurrent values are shown as siblings', () => {
     const [apart, merged] = ['separate-edits', 'merged-edits'].map(moment =>
       (draw('edits-during-partition', moment, seed)[1] as CellsPart).rows.flatMap(row =>
         'cells' in row ? [row.cells] : [],
@@ -71,7 +70,7 @@ describe.each([1, 2, 3, 4, 5])('with seed %i', seed => {
     expect(merged).toEqual([together, together, together])
   })
 
-  test('what was taken off a list is crossed out until nobody has it, and what was added again stays', () => {
+  test('a removed item is crossed out until no replica has it, and a re-added item stays', () => {
     const rowsAt = (moment: string) =>
       (draw('shopping-cart', moment, seed)[0] as CellsPart).rows.flatMap(row => ('cells' in row ? [row.cells] : []))
     const removed = ['bread', 'milk'].map(text => ({ text, status: 'deleted' }))

@@ -1,5 +1,5 @@
-// Goal: a replica accepts edits only when its operations get unique dots, and drops tombstones only when no replica needs
-// them. Method: give one node inputs, and compare its effects.
+// Checks that a replica accepts edits only when its operations get unique dots, and drops tombstones only when no
+// replica needs them, by feeding in one input at a time.
 
 import { describe, expect, test } from 'vitest'
 import { dotCountMax } from '../../../../src/algorithms/crdt/dot.ts'
@@ -81,7 +81,7 @@ describe('a new replica', () => {
     expect(new CrdtNodeHarness({}, { durable, isNew: true }).node.actor).toBe(node.node.actor)
   })
 
-  test('is not one that restarts from its disk: that one has its state, and accepts edits', () => {
+  test('skips bootstrapping and accepts edits if it restarts from its disk', () => {
     const before = new CrdtNodeHarness()
     before.edit(increment)
     const after = new CrdtNodeHarness({}, { durable: before.saved!, isNew: true })
@@ -91,7 +91,7 @@ describe('a new replica', () => {
 })
 
 describe('an edit', () => {
-  test('is refused if the text is shorter than the position, or if there is nothing to insert', () => {
+  test('is refused if its position is out of range or it inserts nothing', () => {
     const node = new CrdtNodeHarness()
     node.edit({ type: 'insertText', at: 1, text: 'a' })
     expect(node.refusal).toBe('the position is beyond the end of the text')
@@ -123,7 +123,7 @@ describe('an edit', () => {
     expect(node.refusal).toBe('the replica is full')
   })
 
-  test('[clock-skew-loses-write] announces an assignment that loses at once to a later timestamp; a hybrid clock prevents it', () => {
+  test('[clock-skew-loses-write] reports a write that immediately loses to a later timestamp, which a hybrid clock prevents', () => {
     const node = new CrdtNodeHarness()
     node.edit({ type: 'assign', value: 'noon' }, 1_000)
     node.edit({ type: 'assign', value: 'evening' }, 900)

@@ -1,5 +1,5 @@
-// Goal: merging is idempotent, commutative and associative, and all replication modes lead to the same state. Method:
-// property-based tests on the states that three replicas reach by random actions.
+// Property-based tests on three replicas check that merging is idempotent, commutative and associative, and that all
+// replication modes reach the same state.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -54,7 +54,7 @@ describe('merging', () => {
 })
 
 describe('a replica', () => {
-  test('[edits-applied-once] has the values that the reference model computes, after merging states, deltas and operations', () => {
+  test('[edits-applied-once] matches the reference model after merging states, deltas and operations', () => {
     check(group => {
       for (const replica of group.replicas) {
         expect(readReplicaValues(replica.objects)).toEqual(expectedValues(group.operationsOf(replica)))
@@ -62,7 +62,7 @@ describe('a replica', () => {
     })
   })
 
-  test('[edits-applied-once] also has them after all replicas merged, some without tombstones', () => {
+  test('[edits-applied-once] matches the reference model after a full merge with some tombstones collected', () => {
     check(group => {
       const all = group.replicas.reduce(merged)
       expect(readReplicaValues(all.objects)).toEqual(expectedValues(group.operations))

@@ -1,5 +1,5 @@
-// Goal: a replica sends what others lack, and applies each operation once and in causal order. Method: give one or two
-// nodes inputs, and compare their effects.
+// Checks that a replica sends what others lack, and applies each operation once and in causal order, by feeding in one
+// input at a time.
 
 import { describe, expect, test } from 'vitest'
 import { dotCountMax } from '../../../../src/algorithms/crdt/dot.ts'
@@ -13,7 +13,7 @@ import { ann, bob, CrdtNodeHarness, contextSummary, emptyContext, self } from '.
 
 const increment = { type: 'increment', by: 1 } as const
 
-describe('a replica that would become too large to be sent', () => {
+describe('a replica near the message size limit', () => {
   /** With a large count these are more elements than an honest replica can contain. */
   const additions = (count: number) =>
     Array.from({ length: count }, (_, index) => ({
@@ -21,7 +21,7 @@ describe('a replica that would become too large to be sent', () => {
       dot: { actor: 'n2.x', count: index + 1 },
     }))
 
-  test('does not merge a state, and merges one that fits', () => {
+  test('merges a state only if the result fits', () => {
     const node = new CrdtNodeHarness({ replication: 'state' })
     const { replica } = node.node
     const stateOf = (count: number): Message<Crdt> => ({
@@ -38,7 +38,7 @@ describe('a replica that would become too large to be sent', () => {
     expect(node.values.orSet).toHaveLength(100)
   })
 
-  test('does not apply operations either', () => {
+  test('does not apply operations that would exceed the limit', () => {
     const node = new CrdtNodeHarness({ replication: 'operation' })
     let dependencies = emptyContext
     for (const { element, dot } of additions(500)) {
@@ -51,7 +51,7 @@ describe('a replica that would become too large to be sent', () => {
   }, 60_000)
 })
 
-describe('replication by states', () => {
+describe('state-based replication', () => {
   test('sends the whole state to another peer in each round', () => {
     const node = new CrdtNodeHarness({ replication: 'state' })
     expect(node.edit(increment)).toBeUndefined()
@@ -62,7 +62,7 @@ describe('replication by states', () => {
     expect(new Set(receivers.flat())).toEqual(new Set([ann, bob]))
   })
 
-  test('[idempotent-merge] does not save a state that arrives again', () => {
+  test('[idempotent-merge] does not save a duplicate state', () => {
     const [node, other] = [
       new CrdtNodeHarness({ replication: 'state' }),
       new CrdtNodeHarness({ replication: 'state' }, { name: ann }),
@@ -76,13 +76,13 @@ describe('replication by states', () => {
   })
 })
 
-describe('replication by deltas', () => {
+describe('delta-based replication', () => {
   const pair = (): readonly [CrdtNodeHarness, CrdtNodeHarness] => [
     new CrdtNodeHarness(),
     new CrdtNodeHarness({}, { name: ann }),
   ]
 
-  test('broadcasts only the change of an edit', () => {
+  test('broadcasts only an edit’s delta', () => {
     const [node, other] = pair()
     other.receive(node.edit({ type: 'add', element: 'milk' })!, self)
     const message = node.edit({ type: 'add', element: 'tea' })!
@@ -93,7 +93,7 @@ describe('replication by deltas', () => {
     expect(other.values.orSet).toEqual(['milk', 'tea'])
   })
 
-  test('[causal-delivery] does not merge a delta without what came before it, and requests that', () => {
+  test('[causal-delivery] requests a delta’s missing dependencies instead of merging it', () => {
     const [node, other] = pair()
     node.edit({ type: 'add', element: 'milk' })
     const second = node.edit({ type: 'remove', element: 'milk' })!
@@ -103,7 +103,7 @@ describe('replication by deltas', () => {
     expect(other.node.replica).toEqual(node.node.replica)
   })
 
-  test('lists the dots of removed additions: their absence from a part of the state would not show it', () => {
+  test('lists removed dots explicitly, since a partial state cannot imply them', () => {
     const [node, other] = pair()
     other.receive(node.edit({ type: 'add', element: 'milk' })!, self)
     const removal = node.edit({ type: 'remove', element: 'milk' })!
@@ -112,20 +112,20 @@ describe('replication by deltas', () => {
     expect(other.values.orSet).toEqual([])
   })
 
-  test('sends the whole state to a replica that lacks more than the recorded intervals', () => {
+  test('sends the full state to a replica that is behind the recorded deltas', () => {
     const [node] = pair()
     for (let edit = 0; edit <= deltaIntervalsMax; edit++) node.edit(increment)
     expect(node.receive(contextSummary(emptyContext, 'reply')).map(({ type }) => type)).toEqual(['state'])
   })
 
-  test('sends nothing to a replica that lacks nothing', () => {
+  test('sends nothing to an up-to-date replica', () => {
     const [node] = pair()
     node.edit(increment)
     expect(node.receive(contextSummary(node.node.replica.causalContext))).toEqual([])
   })
 })
 
-describe('replication by operations', () => {
+describe('operation-based replication', () => {
   const pair = (): readonly [CrdtNodeHarness, CrdtNodeHarness] => [
     new CrdtNodeHarness({ replication: 'operation' }),
     new CrdtNodeHarness({ replication: 'operation' }, { name: ann }),
@@ -133,7 +133,7 @@ describe('replication by operations', () => {
   const operationIn = (message: Message<Crdt> | undefined): CrdtOperation =>
     (message as Extract<Message<Crdt>, { readonly type: 'operations' }>).operations[0]!
 
-  test('[causal-delivery] holds back an operation until those on which it depends have arrived', () => {
+  test('[causal-delivery] holds back an operation until its dependencies arrive', () => {
     const [node, other] = pair()
     const [first, second] = [
       node.edit({ type: 'add', element: 'milk' }),

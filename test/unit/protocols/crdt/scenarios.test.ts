@@ -1,5 +1,4 @@
-// Goal: each scenario shows what its description says, in all replication modes. Method: run it with several seeds, and
-// compare the values of the replicas.
+// Checks that each scenario matches its description, in all replication modes, with several seeds.
 
 import { describe, expect, test } from 'vitest'
 import { encode, schemasOf } from '../../../../src/engine/core/codec.ts'
@@ -27,7 +26,7 @@ const timeoutMs = 60_000
 describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, replication => {
   const options = { replication }
 
-  test('no edit is lost that was made on either side of a partition', () => {
+  test('edits on both sides of a partition survive', () => {
     for (const seed of seeds) {
       const values = finalValues({ scenario: 'edits-during-partition', seed, options })
       expect(values).toMatchObject({ gCounter: 6, sequence: 'hot tea and milk' })
@@ -35,7 +34,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('replicas that are synchronized manually, some of them twice, have the same values', () => {
+  test('manually synced replicas converge, even if some sync twice', () => {
     for (const seed of seeds) {
       const values = finalValues({
         scenario: 'manual-sync',
@@ -46,7 +45,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('the properties expect no convergence without anti-entropy', () => {
+  test('the properties do not require convergence without anti-entropy', () => {
     for (const seed of [...seeds, 12345]) {
       const { properties } = runExperiment({
         ...withFaultSchedule(lab, worstFaultScheduleOf(lab), seed),
@@ -98,7 +97,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('the loss of a disk during the edits breaks no property', { tags: ['ci'] }, () => {
+  test('the loss of a disk during the edits violates no property', { tags: ['ci'] }, () => {
     for (const seed of seeds) {
       const node = peerId(`n${1 + (seed % 5)}`)
       const atMs = 300 * seed
@@ -111,7 +110,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('random faults break no property', { tags: ['ci'] }, () => {
+  test('random faults violate no property', { tags: ['ci'] }, () => {
     for (const seed of seeds) {
       const { properties } = runExperiment({ ...withFaultSchedule(lab, worstFaultScheduleOf(lab), seed), options })
       expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])

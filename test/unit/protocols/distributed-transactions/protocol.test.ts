@@ -79,19 +79,19 @@ describe('a crash during the transfer', () => {
   const crashTimesMs = Array.from({ length: 12 }, (_, index) => 210 + 30 * index)
   const durationMs = 4_000
 
-  test.each(['n3', 'n6'])('of the leader %s delays it, and it takes effect exactly once', leader => {
+  test.each(['n3', 'n6'])('delays it but applies it exactly once if leader %s crashes', leader => {
     for (const atMs of crashTimesMs) {
       const { responses, violated } = run('commit-wait', { durationMs, faults: [crash(atMs, leader)] })
       expect([responses, violated], `at ${atMs} ms`).toEqual([{ n1: committed(40, 60), n2: committed(40, 60) }, []])
     }
   })
 
-  test('of the client leaves no lock behind', () => {
+  test('leaves no lock behind if the client crashes', () => {
     for (const atMs of crashTimesMs)
       expect(run('transfer', { durationMs, faults: [crash(atMs, 'n1')] }).violated, `at ${atMs} ms`).toEqual([])
   })
 
-  test('of all replicas loses nothing once they restart', () => {
+  test('loses nothing if all replicas crash and restart', () => {
     const faults = memberIds(8)
       .slice(2)
       .flatMap(node => [crash(450, node), { atMs: 600, fault: { type: 'restart', node } } as const])
@@ -99,7 +99,7 @@ describe('a crash during the transfer', () => {
     expect([responses, violated]).toEqual([{ n1: committed(40, 60), n2: committed(40, 60) }, []])
   })
 
-  test('of a majority of one shard blocks it', () => {
+  test('blocks it if a shard loses its majority', () => {
     const { responses, violated } = run('commit-wait', { durationMs, faults: [crash(300, 'n6'), crash(300, 'n7')] })
     expect([responses, violated]).toEqual([{}, []])
   })

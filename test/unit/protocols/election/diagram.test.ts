@@ -1,4 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says.
+// Checks that each key moment's diagram matches its caption.
 
 import { expect, test } from 'vitest'
 import type { ColumnPart, RowPart } from '../../../../src/diagrams/model/parts.ts'

@@ -1,5 +1,4 @@
-// Goal: a node keeps the algorithms as the papers have them. Method: gives one node its inputs one by one, and counts the
-// messages of whole elections.
+// Steps one node through each election algorithm, and counts the messages in complete elections.
 
 import { expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -26,7 +25,7 @@ const ringMessage = (candidate: PeerId, isElected = false, epoch = 0) => ({
   hops: 0,
 })
 
-test('Bully: a node asks all higher ones, and leads if none of them answers in time', () => {
+test('Bully: a node becomes leader if no higher node answers in time', () => {
   const node = nodeOf(n2, { algorithm: 'bully' })
   node.request(elect)
   expect(callsOf(node)).toEqual(['n3 election', 'n4 election'])
@@ -38,7 +37,7 @@ test('Bully: a node asks all higher ones, and leads if none of them answers in t
   expect(callsOf(node)).toEqual(['n1 coordinator'])
 })
 
-test('Bully: one answer is enough to give way, and a node that is asked calls an election of its own, once', () => {
+test('Bully: a challenged node starts one election, and yields after a single answer', () => {
   const node = nodeOf(n2, { algorithm: 'bully' })
   node.receiveCall(n1, { type: 'election', epoch: 0 })
   expect(callsOf(node)).toEqual(['n3 election', 'n4 election'])
@@ -60,7 +59,7 @@ test('Bully: a node that restarts, or hears of a lower leader, calls an election
   expect(callsOf(node)).toEqual(['n4 election'])
 })
 
-test('Ring: a node passes on a higher name, replaces a lower one by its own, and drops it if it has done so', () => {
+test('Ring: a node forwards a higher ID, and replaces a lower ID with its own only once', () => {
   const node = nodeOf(n2, { algorithm: 'ring' })
   node.receiveCall(n1, ringMessage(n1))
   expect(node.calls).toMatchObject([{ to: n3, message: { candidate: n2 } }])
@@ -70,7 +69,7 @@ test('Ring: a node passes on a higher name, replaces a lower one by its own, and
   expect(node.calls).toMatchObject([{ to: n3, message: { candidate: n4 } }])
 })
 
-test('Ring: whoever gets its own name back leads, and skips a neighbor that does not confirm the note', () => {
+test('Ring: a node wins when its own ID returns, and skips an unresponsive neighbor', () => {
   const node = nodeOf(n3, { algorithm: 'ring' })
   node.request(elect)
   node.timeOut(node.calls[0]!)
@@ -80,7 +79,7 @@ test('Ring: whoever gets its own name back leads, and skips a neighbor that does
   expect(node.calls).toMatchObject([{ to: n4, message: { candidate: n3, isElected: true, epoch: 1 } }])
 })
 
-test('Ring: a note whose candidate has crashed does not go round for ever', () => {
+test('Ring: a crashed candidate’s message does not circulate forever', () => {
   const node = nodeOf(n1, { algorithm: 'ring' })
   node.receiveCall(n4, ringMessage(n3))
   expect(callsOf(node)).toEqual(['n2 ringMessage'])
@@ -90,7 +89,7 @@ test('Ring: a note whose candidate has crashed does not go round for ever', () =
   expect(node.calls).toEqual([])
 })
 
-test('a candidate that needs a majority leads when more than half of all members have agreed to its epoch', () => {
+test('with majority voting, a candidate wins once a majority accepts its epoch', () => {
   const node = nodeOf(n4, { needsMajority: true })
   node.receiveCall(n1, { type: 'agree', epoch: 6 })
   node.request(elect)
@@ -104,7 +103,7 @@ test('a candidate that needs a majority leads when more than half of all members
   expect([node.events, node.outcome]).toEqual([[{ type: 'leads', epoch: 7 }], { response: n4 }])
 })
 
-test('a node agrees to one candidate in each epoch, also after a restart, and to none of an older epoch', () => {
+test('a node votes once per epoch, even after a restart, and never in an older epoch', () => {
   const node = nodeOf(n1, { needsMajority: true })
   const agree = (epoch: number) => ({ type: 'agree', epoch })
   expect([node.receiveCall(n3, agree(5)), node.isSaving]).toEqual([{ isAgreed: true, epoch: 5 }, true])
@@ -114,14 +113,14 @@ test('a node agrees to one candidate in each epoch, also after a restart, and to
   expect(node.receiveCall(n4, agree(4))).toEqual({ isAgreed: false, epoch: 5 })
 })
 
-test('a leader that hears of a newer epoch does not lead any more', () => {
+test('a leader steps down when it sees a newer epoch', () => {
   const node = nodeOf(n4, { needsMajority: true })
   node.receiveCall(n3, { type: 'agree', epoch: 1 })
   expect(node.events).toEqual([{ type: 'stepsDown' }])
 })
 
 test.each([4, 5, 8])(
-  'bully takes n - 2 announcements if the second highest of %i notices, and O(n²) messages if the lowest does',
+  'Bully with %i nodes takes n - 2 announcements in the best case and O(n²) messages in the worst',
   n => {
     expect(bullyMessages(n, n - 1)).toEqual({ election: 1, coordinator: n - 2 })
     const pairs = (count: number) => (count * (count - 1)) / 2

@@ -1,4 +1,4 @@
-// Goal: when the captain crashes or is isolated, also again and again, the others elect the next one in time.
+// Checks that a new leader is elected in time when the leader crashes or is isolated, even repeatedly.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'

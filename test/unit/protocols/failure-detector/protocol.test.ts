@@ -1,4 +1,4 @@
-// Goal: a node does what the sections of the papers say. Method: gives one node its inputs one by one.
+// Checks that a node follows the papers, by feeding in one input at a time.
 
 import { expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -37,7 +37,7 @@ const update = (peer: PeerId, status: MemberUpdate['status'], incarnation = 1): 
   incarnation,
 })
 
-test('[§3.1] a ping that is not answered goes through others, and their answer counts', () => {
+test('[§3.1] an unanswered ping is retried indirectly, and an indirect ack counts', () => {
   const node = start({ helperCount: 2 }).fire({ type: 'period' })
   const [{ to: target, message: ping }] = node.sent as [(typeof node.sent)[number]]
   const { period } = ping as Extract<Message<FailureDetector>, { type: 'ping' }>
@@ -51,7 +51,7 @@ test('[§3.1] a ping that is not answered goes through others, and their answer 
   expect(statusOf(node, target)).toBe('alive')
 })
 
-test('[§3.1] an answer that comes after the timeout, but within the period, counts', () => {
+test('[§3.1] a late ack counts if it arrives within the protocol period', () => {
   const node = start().fire({ type: 'period' })
   const { to: target } = node.sent[0]!
   const { period } = node.state
@@ -59,7 +59,7 @@ test('[§3.1] an answer that comes after the timeout, but within the period, cou
   expect(statusOf(node.fire({ type: 'period' }), target)).toBe('alive')
 })
 
-test('[§3.1] an answer to the ping of an earlier period does not count', () => {
+test('[§3.1] an ack from an earlier period is ignored', () => {
   const node = start().fire({ type: 'period' })
   const { period } = node.state
   node.fire({ type: 'period' })
@@ -79,7 +79,7 @@ test('[§3.1] a helper pings the target, and sends its answer back', () => {
   ])
 })
 
-test('[§4.1] news is passed on a limited number of times, the least known first', () => {
+test('[§4.1] updates are piggybacked a limited number of times, least gossiped first', () => {
   const node = start().receive(ann, pingFrom(ann, [update(cem, 'suspected')]))
   const copies = Array.from({ length: 20 }, () => node.receive(bob, pingFrom(bob)).sent[0]!.message).filter(
     message => 'updates' in message && message.updates.some(({ peer }) => peer === cem),
@@ -97,9 +97,9 @@ test.each([
     update(cem, 'alive', 3),
     'suspected',
   ],
-  ['a higher incarnation does', update(cem, 'suspected', 3), update(cem, 'alive', 4), 'alive'],
+  ['a higher incarnation refutes a suspicion', update(cem, 'suspected', 3), update(cem, 'alive', 4), 'alive'],
   ['a failure overrides a suspicion', update(cem, 'suspected', 3), update(cem, 'failed', 3), 'failed'],
-  ['and is not taken back by a suspicion', update(cem, 'failed', 3), update(cem, 'suspected', 3), 'failed'],
+  ['a suspicion does not override a failure', update(cem, 'failed', 3), update(cem, 'suspected', 3), 'failed'],
 ] as const)('[§4.2] %s', (_, first, second, status) => {
   const node = start()
     .receive(ann, pingFrom(ann, [first]))
@@ -114,7 +114,7 @@ test('[§4.2] a node refutes its suspicion with a higher incarnation, which it s
   expect(node.receive(bob, pingFrom(bob, [update(self, 'suspected', 5)])).events).toEqual([]) // it has refuted this one
 })
 
-test('[§4.2] a suspected node counts as failed after the time to refute that, and is told so', () => {
+test('[§4.2] a suspect is declared failed and notified after the suspicion timeout', () => {
   const node = start({ suspicionMs: 700 }).receive(ann, pingFrom(ann, [update(cem, 'suspected')]))
   const timer = { type: 'suspicionTimeout', peer: cem } as const
   expect(node.effects).toContainEqual({ type: 'set', timer, delayMs: 700 })

@@ -1,4 +1,5 @@
-// Whatever others tell a node, its disk stays valid: otherwise the pages of a live cluster reject the log of its honest host.
+// A node's saved state must stay valid whatever its peers send. Otherwise, a live cluster would reject an honest host's
+// log.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -8,14 +9,14 @@ import { SingleNode } from '../single-node.ts'
 
 const eve = peerId('eve')
 
-test.each(methods)('a node remembers no more sources than its disk holds: %s', method => {
+test.each(methods)('a node tracks no more sources than it can save: %s', method => {
   const node = new SingleNode<any, any>(failureModels({ method }), [eve])
   for (let callId = 0; callId <= sourcesMax; callId++)
     node.receive(eve, { type: 'tell', callId, phase: 'send', source: `source ${callId}`, number: 1, reason: 'fire' })
   expect(node.state.saved.instances.size).toBe(method === 'agreed' ? 0 : sourcesMax)
 })
 
-test.each(methods)('nobody else chooses the number from which a node counts its alarms: %s', method => {
+test.each(methods)('a peer cannot set another node’s sequence number: %s', method => {
   const node = new SingleNode<any, any>(failureModels({ method }), [eve])
   node.receive(eve, { type: 'tell', callId: 0, phase: 'send', source: 'n1', number: 1_000_000, reason: 'fire' })
   expect(node.state.saved.instances.size).toBe(0)

@@ -1,4 +1,4 @@
-// Goal: each version is saved once, however often the network delivers it. Method: gives the server its calls one by one.
+// Checks that each version is saved once, however often the network delivers it, by feeding in one input at a time.
 
 import { expect, test } from 'vitest'
 import { utf8Encode } from '../../../../src/engine/core/bytes.ts'
@@ -14,7 +14,7 @@ const update = (upload: number, version: number, text: string) => ({
   parts: [{ type: 'bytes', bytes: utf8Encode(text) }],
 })
 
-test('an upload that arrives again does not replace a later one', () => {
+test('a duplicate upload does not overwrite a later one', () => {
   const node = new SteppedNode(fileSync(), server, [n2, n3])
   expect(node.receiveCall(n2, update(5, 0, 'do re '))).toBe('saved')
   expect(node.receiveCall(n3, update(9, 1, 'mi fa '))).toBe('saved')

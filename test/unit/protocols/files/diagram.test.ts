@@ -1,4 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says.
+// Checks that each key moment's diagram matches its caption.
 
 import { expect, test } from 'vitest'
 import type { CellRow, CellsPart, Diagram } from '../../../../src/diagrams/model/parts.ts'
@@ -33,25 +33,25 @@ function drawn(session: LabSession) {
 }
 const all = '12345678'
 
-test('with the rarest scene first, those who are left have all scenes between them, and then each has them all', () => {
+test('with rarest first, the remaining peers hold every piece between them and all finish', () => {
   const { rows } = drawnAt('rarest-first', 'owner-leaves')
   expect([...new Set(rows.join(''))].toSorted().join('')).toBe(all)
   expect(rows).not.toContain(all)
   expect(drawnAt('rarest-first', 'all-see-the-end').rows).toEqual(['', all, all, all, all])
 })
 
-test('in order, nobody ever gets the end', () => {
+test('with in-order downloads, no peer gets the end of the file', () => {
   expect(drawnAt('in-order', 'nobody-sees-the-end').rows).toEqual(['', '12345', '12345', '12345', '12345'])
   expect(drawnAt('in-order', 'nobody-sees-the-end').copies).toBe('4× 4× 4× 4× 4× 0× 0× 0×')
 })
 
-test('a forged scene is struck out, and the hash of the film with it differs', () => {
+test('a forged piece is crossed out and produces a different file hash', () => {
   const { rows, metrics } = drawnAt('forged-scene', 'scene-rejected')
   expect(rows[0]).toContain('(')
   expect(new Set(metrics).size).toBe(2)
 })
 
-test('a forged scene that a mutant keeps is struck out as well', () => {
+test('a forged piece is crossed out even if a mutant keeps it', () => {
   const session = new LabSession(
     new SimulatedRun({ lab, seed: 1, scenario: 'forged-scene', mutant: 'believesEverybody' }),
   )
@@ -59,7 +59,7 @@ test('a forged scene that a mutant keeps is struck out as well', () => {
   expect(drawn(session).rows[0]).toContain('(')
 })
 
-test('the one who only takes is the only one who has the whole film', () => {
+test('only the free rider ends up with the whole file', () => {
   const { rows } = drawnAt('free-rider', 'only-one-sees-the-end')
   expect(rows.map(row => row === all)).toEqual([false, false, false, false, true])
 })

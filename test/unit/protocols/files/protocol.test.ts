@@ -1,5 +1,5 @@
-// Goal: a node asks for the right piece and gives to the right peers. Method: gives one node its inputs one by one. The sections
-// are those of Cohen, "Incentives Build Robustness in BitTorrent".
+// Steps one node to test piece selection and choking. Section numbers refer to Cohen, "Incentives Build Robustness in
+// BitTorrent".
 
 import { expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -37,7 +37,7 @@ function unchokedBy(node: Node): readonly PeerId[] {
   return node.calls.filter(({ message }) => message.type === 'unchoke').map(({ to }) => to)
 }
 
-test('asks for the piece that the fewest others have (§2.4.2, Rarest First)', () => {
+test('requests the rarest piece (§2.4.2, Rarest First)', () => {
   const held = new Map([
     [n2, [1, 2, 3, 4]],
     [n3, [1, 2, 4]],
@@ -48,7 +48,7 @@ test('asks for the piece that the fewest others have (§2.4.2, Rarest First)', (
   expect(requestedFrom(downloader(held, { pieceSelection: 'in-order' }), n2)).toBe(1)
 })
 
-test('asks another peer for the same piece only when it has asked for all it lacks (§2.4.4, Endgame Mode)', () => {
+test('sends duplicate requests only after requesting every missing piece (§2.4.4, Endgame Mode)', () => {
   const node = downloader(
     new Map([
       [n2, [1, 2]],
@@ -63,28 +63,28 @@ test('asks another peer for the same piece only when it has asked for all it lac
   expect(requestedFrom(node, n4)).toBeDefined()
 })
 
-test('asks again in the next round for what has not arrived', () => {
+test('retries unanswered requests in the next round', () => {
   const node = downloader(new Map([[n2, [1]]]))
   expect([requestedFrom(node, n2), requestedFrom(node, n2)]).toEqual([1, undefined])
   node.reachTimer({ type: 'round' })
   expect(requestedFrom(node, n2)).toBe(1)
 })
 
-test('prefers those who have given most (§3.2, BitTorrent’s Choking Algorithm)', () => {
+test('prefers the peers that have uploaded the most (§3.2, BitTorrent’s Choking Algorithm)', () => {
   const node = downloader(new Map([n2, n3, n4, n5].map(peer => [peer, []])))
   for (const number of [1, 2]) give(node, n4, number)
   give(node, n3, 3)
   for (let round = 0; round < 10; round++) expect(unchokedBy(node)[0]).toBe(n4)
 })
 
-test('gives one slot to a peer picked by chance, who may have given nothing (§3.3, Optimistic Unchoking)', () => {
+test('unchokes one random peer regardless of its uploads (§3.3, Optimistic Unchoking)', () => {
   const node = downloader(new Map([n2, n3, n4, n5].map(peer => [peer, []])))
   give(node, n4, 1)
   const picked = Array.from({ length: 50 }, () => unchokedBy(node)[1])
   expect(new Set(picked)).toEqual(new Set([n2, n3, n5]))
 })
 
-test('gives no turn to a peer that already has all its pieces', () => {
+test('does not unchoke a peer that needs none of its pieces', () => {
   const node = downloader(
     new Map([
       [n2, [1, 2]],
@@ -95,7 +95,7 @@ test('gives no turn to a peer that already has all its pieces', () => {
   expect(unchokedBy(node)).toEqual([n3])
 })
 
-test('gives one piece to a peer whose turn it is, and none to others', () => {
+test('sends one piece to an unchoked peer, and none to choked peers', () => {
   const node = downloader(new Map([[n2, []]]))
   give(node, n3, 1)
   const answersTo = (peer: PeerId) => {
@@ -107,7 +107,7 @@ test('gives one piece to a peer whose turn it is, and none to others', () => {
   expect([answersTo(n3), answersTo(n2), answersTo(n2)]).toEqual([0, 1, 0])
 })
 
-test('takes nothing more from a peer that sent a forged piece, and names it', () => {
+test('bans and reports a peer that sends a forged piece', () => {
   const node = downloader(new Map([[n2, [1, 2]]]))
   node.receiveMessage(n2, { type: 'piece', root, number: 1, ...pieces.get(1)!, content: 'never' })
   expect(node.events).toEqual([{ type: 'rejected', number: 1, from: n2 }])
@@ -115,7 +115,7 @@ test('takes nothing more from a peer that sent a forged piece, and names it', ()
   expect(requestedFrom(node, n2)).toBeUndefined()
 })
 
-test('goes on after a restart with what it had, and opens the file when it has all of it', () => {
+test('resumes a download after a restart, and opens the completed file', () => {
   const node = downloader(new Map([[n2, [1, 2, 3, 4]]]))
   for (const number of [4, 2, 1]) give(node, n2, number)
   node.request({ type: 'open', root })
@@ -127,7 +127,7 @@ test('goes on after a restart with what it had, and opens the file when it has a
   expect(node.outcome).toEqual({ response: contents })
 })
 
-test('has one file for ever, and ignores messages about others', () => {
+test('sticks to one file and ignores messages about others', () => {
   const node = downloader(new Map())
   node.request({ type: 'share', contents: ['another', 'file'] })
   expect([node.isSaving, node.outcome]).toEqual([false, undefined])

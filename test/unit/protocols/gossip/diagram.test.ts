@@ -1,4 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says. Method: draws the scenarios with several seeds.
+// Checks that each key moment's diagram matches its caption, with several seeds.
 
 import { describe, expect, test } from 'vitest'
 import type { Diagram } from '../../../../src/diagrams/model/parts.ts'
@@ -28,14 +28,14 @@ const partsOf = (diagram: Diagram): readonly Diagram[] =>
   diagram.type === 'row' || diagram.type === 'column' ? diagram.parts.flatMap(partsOf) : [diagram]
 
 describe.each(isEndurance ? [1, 2, 3, 4, 5] : [1])('with seed %i', seed => {
-  test('one of fifty knows', () => {
+  test('one of fifty nodes is informed', () => {
     const { informed, metric, curve } = drawnAt('fifty-people', 'one-knows', seed)
     expect(informed).toEqual(['n1'])
     expect(metric).toMatchObject({ value: 1, text: 'of 50 informed, round 0' })
     expect(curve).toEqual([[0, 1]])
   })
 
-  test('half of them know, and a line leads to each who heard in this round', () => {
+  test('half the nodes are informed, with a line to each one reached in this round', () => {
     const { informed, justInformed, contacts, metric, curve } = drawnAt('fifty-people', 'half-know', seed)
     expect(informed).toHaveLength(26)
     expect(metric.value).toBe(26)
@@ -46,14 +46,14 @@ describe.each(isEndurance ? [1, 2, 3, 4, 5] : [1])('with seed %i', seed => {
     for (const { from } of news) expect(informed).toContain(from)
   })
 
-  test('one is left, and most talk to somebody who knows already', () => {
+  test('one node remains uninformed, and most contacts are redundant', () => {
     const { susceptible, contacts } = drawnAt('fifty-people', 'one-is-left', seed)
     expect(susceptible).toHaveLength(1)
     const useless = contacts.filter(({ hue }) => hue === undefined)
     expect(useless.length).toBeGreaterThan(contacts.length / 2)
   })
 
-  test('when the talk has died, all who know are pale', () => {
+  test('all informed nodes are dimmed once the rumor dies', () => {
     const { informed, silent } = drawnAt('fifty-people', 'talk-dies', seed)
     expect(silent).toEqual(informed)
   })
@@ -63,13 +63,13 @@ describe.each(isEndurance ? [1, 2, 3, 4, 5] : [1])('with seed %i', seed => {
     expect(drawnAt('fifty-people', 'talk-dies', seed).states).toMatch(/, 0 infective, [1-9]\d removed$/)
   })
 
-  test('the curve does not change later for a round that is over', () => {
+  test('the curve never changes for completed rounds', () => {
     const [during, after] = ['half-know', 'one-is-left'].map(moment => drawnAt('fifty-people', moment, seed).curve)
     expect(after!.slice(0, during!.length - 1)).toEqual(during!.slice(0, -1))
     expect(after!.map(([round]) => round)).not.toContain(during!.at(-1)![0])
   })
 
-  test('five hundred need only a few rounds more, and the rumor dies before it reaches them all', () => {
+  test('500 nodes take only a few more rounds, and the rumor dies before reaching them all', () => {
     const roundsUntilHalf = (scenario: string, moment: string) => drawnAt(scenario, moment, seed).curve.length - 1
     const difference =
       roundsUntilHalf('five-hundred-people', 'half-of-many-know') - roundsUntilHalf('fifty-people', 'half-know')
@@ -81,11 +81,11 @@ describe.each(isEndurance ? [1, 2, 3, 4, 5] : [1])('with seed %i', seed => {
     expect(silent).toEqual(informed)
   })
 
-  test('nobody is left where people also ask', () => {
+  test('the rumor reaches every node when nodes also pull', () => {
     expect(drawnAt('push-and-pull', 'all-have-heard', seed).susceptible).toEqual([])
   })
 
-  test('some never hear where one useless contact is enough to fall silent', () => {
+  test('some nodes miss the rumor if senders stop after one redundant contact', () => {
     const { informed, susceptible, silent } = drawnAt('residue', 'some-never-hear', seed)
     expect(susceptible.length).toBeGreaterThan(0)
     expect(silent).toEqual(informed)

@@ -1,5 +1,5 @@
-// Goal: the protocol, run in the simulator, reproduces the tables of Demers et al. 1987. Method: runs of each row,
-// compared to within three standard errors and half of the last digit that the paper prints.
+// Checks that simulated runs reproduce the tables in Demers et al. 1987, to within three standard errors and half of
+// the last printed digit.
 
 import { describe, expect, test } from 'vitest'
 import lab from '../../../../src/protocols/gossip/lab.ts'

@@ -1,4 +1,4 @@
-// Goal: a node behaves as the paper's sites do. Method: give one node inputs, and compare its effects.
+// Steps one node to check that it behaves like a site in the paper.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -14,7 +14,7 @@ const feedback = ({ key, version }: GossipUpdate, isUseful: boolean): Message<Go
 })
 
 describe('a cycle (§1.4)', () => {
-  test('[accurate-feedback] every sender of an update in the cycle of its first receipt gets "useful", and later ones do not', () => {
+  test('[accurate-feedback] reports an update as useful only during the cycle in which it first arrives', () => {
     const node = new GossipNodeHarness({ variant: 'push-feedback-counter' })
     expect(node.receive(rumors(exam), ann)).toEqual([feedback(exam, true)])
     expect(node.receive(rumors(exam), bob)).toEqual([feedback(exam, true)])
@@ -28,7 +28,7 @@ describe('a cycle (§1.4)', () => {
     expect(node.receive(rumors(exam))).toEqual([feedback(exam, false)])
   })
 
-  test('pushes a received update from the next cycle on, to as many different peers as the fan-out', () => {
+  test('pushes a new update to as many distinct peers as the fan-out, starting in the next cycle', () => {
     const node = new GossipNodeHarness({ variant: 'push-feedback-counter', fanout: 2 })
     node.receive(rumors(exam))
     expect(node.endCycle()).toEqual([rumors(exam), rumors(exam)])
@@ -56,7 +56,7 @@ describe('a cycle (§1.4)', () => {
     expect(node.endCycle()).toEqual([rumors(exam), { type: 'pull' }])
   })
 
-  test('answers a pull with its hot rumors only, and not at all without any', () => {
+  test('answers a pull only with hot rumors, and stays silent if it has none', () => {
     const node = new GossipNodeHarness({ variant: 'pull-feedback-counter' })
     expect(node.receive({ type: 'pull' })).toEqual([])
     node.receive(rumors(exam))
@@ -108,12 +108,12 @@ describe('loss of interest (§1.4)', () => {
     expect(node.stateOf('exam')).toBe('cold')
   })
 
-  test('does not follow from missing feedback', () => {
+  test('is not triggered by missing feedback', () => {
     const node = hotNode('push-feedback-counter', 1)
     for (let cycle = 0; cycle < 5; cycle++) expect(node.endCycle()).toEqual([rumors(exam)])
   })
 
-  test('does not follow from feedback on an older version', () => {
+  test('is not triggered by feedback on an older version', () => {
     const node = hotNode('push-feedback-counter', 1)
     node.receive(rumors(write('exam', 2)))
     node.endCycle()
@@ -178,7 +178,7 @@ describe('anti-entropy (§1.3)', () => {
     expect(nodeWith(exam).startAntiEntropy()).toEqual([{ type: 'versionSummary', versions: [{ key, version }] }])
   })
 
-  test('answers with its newer updates, asks for those that are newer at the sender, and does not answer equal versions', () => {
+  test('sends newer updates, requests missing ones, and stays silent if versions match', () => {
     const node = nodeWith(exam, lunch)
     const older = { key: 'lunch', version: write('lunch', 2).version }
     const newer = { key, version: write('exam', 2).version }
@@ -233,7 +233,7 @@ describe('an update', () => {
     expect(node.request({ type: 'read', key: 'unknown' })).toMatchObject({ response: null })
   })
 
-  test('of a new key is refused or ignored by a full node, which still updates its known keys', () => {
+  test('to a new key is refused or ignored by a full node, which still updates existing keys', () => {
     const full = Array.from({ length: keysMax }, (_, number) => write(`key ${number}`, 1))
     const node = new GossipNodeHarness({}, { updates: full })
     expect(node.request({ type: 'write', key: 'one more', value: '' })).toMatchObject({ type: 'refuse' })
@@ -242,7 +242,7 @@ describe('an update', () => {
     expect(node.request({ type: 'write', key: 'key 0', value: 'other' })).toMatchObject({ type: 'respond' })
   })
 
-  test('is chosen by version if one message has two for the same key, and by the higher id for equal counts', () => {
+  test('wins over another in the same message by version, with ties broken by ID', () => {
     const node = new GossipNodeHarness()
     node.receive(rumors(write('exam', 2), exam))
     expect(node.updates).toEqual([write('exam', 2)])

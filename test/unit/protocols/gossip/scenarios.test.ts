@@ -1,4 +1,4 @@
-// Goal: each scenario shows what it describes. Method: run it with several seeds, and compare the updates of the nodes.
+// Checks that each scenario shows what it describes, with several seeds.
 
 import { describe, expect, test } from 'vitest'
 import type { ReachabilityProperty } from '../../../../src/engine/checkers/properties/property.ts'
@@ -100,7 +100,7 @@ describe('the properties', () => {
     expect(verdictOf('residue', { scenario: 'residue', seed: residue })).toBe('holds')
   })
 
-  test('[residue] a rumor also dies with the only node that knows it', () => {
+  test('[residue] a rumor dies if its only holder fails', () => {
     const crash = { type: 'crash', node: peerId('n1'), disk: 'synced' } as const
     const spreading = { scenario: 'push-and-pull', durationMs: 400 }
     expect(verdictOf('residue', spreading)).toBe('unknown')
@@ -129,7 +129,7 @@ function verdictOf(id: string, experiment: Partial<Experiment>): string | undefi
   return runExperiment({ lab, seed: 1, ...experiment }).properties.find(property => property.id === id)?.verdict.type
 }
 
-test('[residue] does not search all nodes for each event, so that runs with thousands of nodes can be checked', () => {
+test('[residue] does not scan every node on each event', () => {
   const simulator = new Simulator({ protocol: gossip({ variant: 'push-feedback-counter' }), members: 2_000, seed: 1 })
   const property = properties.find(({ id }) => id === 'residue') as ReachabilityProperty<Gossip, GossipNode>
   const memory = property.memory({})

@@ -1,4 +1,5 @@
-// Goal: nodes that received the same updates agree. Method: generated versions, and nodes that receive updates in different orders.
+// Checks that nodes that received the same updates agree. The tests use generated versions, and nodes that receive
+// updates in different orders.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -36,7 +37,7 @@ describe('the order of versions', () => {
     )
   })
 
-  test('has a missing version below every other', () => {
+  test('sorts a missing version first', () => {
     fc.assert(
       fc.property(version, version => {
         expect(isNewer(version, undefined)).toBe(true)

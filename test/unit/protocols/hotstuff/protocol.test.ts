@@ -1,4 +1,4 @@
-// Goal: one replica follows the paper. Method: steps it, with votes that the others have signed; and counts the messages of a run.
+// Steps one replica with votes signed by its peers to check it against the paper, and counts the messages in a run.
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { signatureSchemes } from '../../../../src/algorithms/crypto/signature-scheme.ts'
@@ -60,14 +60,14 @@ describe('a replica (§4.2, §5)', () => {
   })
   const propose = (block: Block) => node.receiveMessage(replicas[block.view]!, { type: 'proposal', block })
 
-  test('votes for one block only at each height, and tells only the leader', () => {
+  test('votes once per height, and sends the vote only to the leader', () => {
     propose(blockAfter(genesis, cleo))
     expect(node.calls).toMatchObject([{ to: n1, message: { type: 'vote' } }])
     propose(blockAfter(genesis, emil))
     expect(node.calls).toEqual([])
   })
 
-  test('is bound by two certificates, and executes after three', () => {
+  test('locks on a two-chain and executes on a three-chain', () => {
     const first = blockAfter(genesis, cleo)
     const second = blockAfter(certify(first), null)
     const third = blockAfter(certify(second), null)
@@ -82,7 +82,7 @@ describe('a replica (§4.2, §5)', () => {
     expect(hotStuffDecisions.isSafe({ view: 2, height: 1 }, { view: 1, height: 2 })).toBe(true)
   })
 
-  test('ignores a certificate that too few have signed', () => {
+  test('ignores a certificate with too few signatures', () => {
     const first = blockAfter(genesis, cleo)
     const { block, endorsements } = certify(first)
     propose(first)
@@ -105,27 +105,27 @@ describe('a replica (§4.2, §5)', () => {
         blocks: blocks.slice(from - 1, to),
       })
 
-    test('votes again although a traitor has sent it a state without the blocks that follow it', () => {
+    test('resumes voting even if a Byzantine peer sends a state without the subsequent blocks', () => {
       receiveChain(6, 6)
       receiveChain(3, 6)
       propose(blocks[6]!)
       expect(node.calls).toMatchObject([{ to: n1, message: { type: 'vote' } }])
     })
 
-    test('[replicas-catch-up] asks for them when a replica that is not the leader tells it how far it is', () => {
+    test('[replicas-catch-up] requests them when a non-leader reports its progress', () => {
       const certificate = certify(blocks[5]!)
       node.receiveMessage(n2, { type: 'status', highest: certificate })
       expect(node.calls).toMatchObject([{ message: { type: 'getChain', certificate } }])
     })
 
-    test('[replicas-catch-up] tells one other replica of each eighth certificate', () => {
+    test('[replicas-catch-up] forwards every eighth certificate to one other replica', () => {
       receiveChain(1, 7)
       expect(node.calls).toEqual([])
       receiveChain(1, 8)
       expect(node.calls).toEqual([{ type: 'send', to: n1, message: { type: 'status', highest: certify(blocks[7]!) } }])
     })
 
-    test('votes after a restart although the chain that it got begins after its saved state', () => {
+    test('votes after a restart even if the received chain starts after its saved state', () => {
       for (const block of blocks.slice(0, 4)) propose(block)
       receiveChain(2, 5)
       node.restart()
@@ -134,7 +134,7 @@ describe('a replica (§4.2, §5)', () => {
     })
   })
 
-  test('counts as leader only votes for the same block at the same height', () => {
+  test('as leader, counts only votes for the same block and height', () => {
     node = start(n1)
     node.receiveMessage(cleo.client, { type: 'request', request: cleo })
     const proposed = idOf(node.calls[0]!.message.block)
@@ -147,14 +147,14 @@ describe('a replica (§4.2, §5)', () => {
     expect(node.state.durable.highest.block).toEqual(proposed)
   })
 
-  test('votes in the view that it has asked for once its leader proposes, also if the messages of others were lost', () => {
+  test('votes in a requested view once its leader proposes, even if other replicas’ messages were lost', () => {
     node.reachTimer({ type: 'viewChange' })
     expect(node.state.durable).toMatchObject({ view: 1, isViewActive: false })
     propose(blockAfter(genesis, cleo, 1))
     expect(node.calls).toMatchObject([{ to: n2, message: { type: 'vote' } }])
   })
 
-  test('joins a later view when two others want it, but not for one, who may be faulty (§4.4)', () => {
+  test('joins a later view only once f + 1 replicas request it (§4.4)', () => {
     node.receiveMessage(n1, { type: 'newView', view: 7, highest: genesis, isResponse: false })
     expect(node.state.durable.view).toBe(0)
     node.receiveMessage(n2, { type: 'newView', view: 2, highest: genesis, isResponse: false })
@@ -167,20 +167,20 @@ describe('a replica (§4.2, §5)', () => {
       for (const from of [n1, n4]) node.receiveMessage(from, newView)
     })
 
-    test('[termination] answers a replica that still asks for it', () => {
+    test('[termination] replies to a replica that is still requesting that view', () => {
       node.receiveMessage(n1, newView)
       expect(node.state.durable).toMatchObject({ view: 1, isViewActive: true })
       expect(node.calls).toEqual([{ type: 'send', to: n1, message: { ...newView, isResponse: true } }])
     })
 
-    test('does not answer an answer', () => {
+    test('does not reply to a reply', () => {
       node.receiveMessage(n1, { ...newView, isResponse: true })
       expect(node.calls).toEqual([])
     })
   })
 })
 
-test('[replicas-catch-up] a replica catches up although its leader sends it nothing, and no client turns to it', () => {
+test('[replicas-catch-up] a replica catches up without hearing from the leader or any client', () => {
   const simulator = new Simulator({ protocol: hotStuff({ machine: keyValue }), members: 4, seed: 1 })
   simulator.injectFault({ type: 'byzantine', node: n1, actions: [silence(null, n4)] })
   for (let count = 1; count <= 12; count++) {
@@ -191,7 +191,7 @@ test('[replicas-catch-up] a replica catches up although its leader sends it noth
   expect(simulator.node(n2)!.lastExecuted - simulator.node(n4)!.lastExecuted).toBeLessThanOrEqual(16)
 })
 
-test('[replicas-catch-up] a replica catches up after a restart, although no more requests come', () => {
+test('[replicas-catch-up] a restarted replica catches up in an idle cluster', () => {
   const simulator = new Simulator({ protocol: hotStuff({ machine: keyValue }), members: 4, seed: 1 })
   simulator.runTo(100) // without a saved state, a restart is a first start
   simulator.injectFault({ type: 'crash', node: n4, disk: 'synced' })
@@ -202,7 +202,7 @@ test('[replicas-catch-up] a replica catches up after a restart, although no more
   expect(simulator.node(n4)!.lastExecuted).toBeGreaterThan(0)
 })
 
-test.each([4, 7, 10])('the chart shows as many messages as %i replicas send', nodeCount => {
+test.each([4, 7, 10])('the chart matches the actual message count for %i replicas', nodeCount => {
   const sent = (lab: typeof pbftLab | typeof hotStuffLab) =>
     runExperiment({ lab, seed: 1, scenario: 'one-seat', nodeCount }).counts.messages
   expect([sent(pbftLab), sent(hotStuffLab)]).toEqual([

@@ -1,5 +1,4 @@
-// Goal: each attack that a reader can mount gives clients a wrong number, and the option against it protects them. Method: the
-// phone book, in which everybody asks for a number after the attack.
+// Checks that each attack makes phone book lookups return a wrong value, and that its countermeasure prevents this.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -29,12 +28,12 @@ function countRight(attack: 'makeTraitor' | 'surround', options: Partial<Kademli
   return outcomes.filter(outcome => deepEqual(outcome, right)).length
 }
 
-test('a traitor gives nearly everybody a wrong number, unless values are signed', () => {
+test('a Byzantine node poisons nearly every lookup unless values are signed', () => {
   expect(countRight('makeTraitor', {})).toBeLessThan(3)
   expect(countRight('makeTraitor', { areValuesSigned: true })).toBe(16)
 })
 
-test('false nodes give nearly everybody a wrong number, unless ids are signed', () => {
+test('Sybil nodes poison nearly every lookup unless IDs are signed', () => {
   expect(countRight('surround', {})).toBeLessThan(3)
   expect(countRight('surround', { areIdsSigned: true })).toBe(16)
 })

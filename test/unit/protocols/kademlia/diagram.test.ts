@@ -1,4 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says.
+// Checks that each key moment's diagram matches its caption.
 
 import { expect, test } from 'vitest'
 import type { CellRow, CellsPart, Diagram, RowPart } from '../../../../src/diagrams/model/parts.ts'
@@ -23,7 +23,7 @@ function drawnAt(moment: string, session = phoneBook) {
   }
 }
 
-test('each question leaves fewer nodes that may have the value, and does not show who has it', () => {
+test('each hop narrows the candidates without revealing which node has the value', () => {
   expect(drawnAt('half-is-left')).toEqual({ mayHaveIt: 9, holders: [], arrows: ['n4 to n8'] })
   expect(drawnAt('three-are-left')).toEqual({ mayHaveIt: 3, holders: [], arrows: ['n4 to n7'] })
 })
@@ -45,11 +45,11 @@ test('there are two copies, then one, then two again', () => {
   expect(drawnAt('two-copies-again')).toEqual({ mayHaveIt: 0, holders: ['n1', 'n7'], arrows: ['n1 to n7'] })
 })
 
-test('who has the value is shown when a lookup ends in vain', () => {
+test('reveals which nodes have the value after a failed lookup', () => {
   expect(drawnAt('number-hidden', open('two-liars')).holders).toEqual(['n3', 'n15'])
 })
 
-test('a lookup is drawn to its end with its own questions, while its node serves an earlier one', () => {
+test('draws a lookup to completion without mixing in an earlier lookup’s queries', () => {
   const metricsDuring = (keys: readonly string[]) => {
     const session = open('phone-book')
     session.play(4_000)

@@ -1,4 +1,5 @@
-// Goal: values are found, survive partitions and churn, and do not outlive their lifetime. Method: simulated clusters.
+// Checks that values are found, survive partitions and churn, and do not outlive their lifetime. The tests use
+// simulated clusters.
 
 import { expect, test } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
@@ -33,7 +34,7 @@ function askAll(network: Network, requests: readonly (readonly [PeerId, Paramete
 
 const holdersOf = (network: Network, key: string) => network.members.filter(peer => network.node(peer)!.values.has(key))
 
-test('halves of a network that were separated for long find each other, and agree on the value published last', () => {
+test('the network merges after a long partition and agrees on the latest value', () => {
   const network = joinedNetwork(10, { bucketSize: 2 })
   const halves = [network.members.slice(0, 5), network.members.slice(5)] as const
   const [first, second] = [halves[0][0]!, halves[1][0]!]
@@ -53,7 +54,7 @@ test('halves of a network that were separated for long find each other, and agre
   ).toEqual(network.members.map(() => answered('new')))
 })
 
-test('a value does not outlive its lifetime by being copied, even if each lookup takes long', () => {
+test('replication does not extend a value’s lifetime, even with slow lookups', () => {
   const network = joinedNetwork(16, { bucketSize: 2, parallelism: 1, lifetimeMs: 10_000 }, networkLatency(40, 60))
   askAll(network, [[network.members[4]!, { type: 'put', key: 'Ben', value: '1' }]])
   network.runTo(joinedAtMs + 9_000)
@@ -62,7 +63,7 @@ test('a value does not outlive its lifetime by being copied, even if each lookup
   expect(holdersOf(network, 'Ben')).toEqual([])
 })
 
-test('99 % of lookups find their value after fewer than 1.5 hops on average, while a fifth of 50 nodes is replaced', () => {
+test('99% of lookups succeed, averaging under 1.5 hops, while 10 of 50 nodes are replaced', () => {
   const { hops, found } = lookups.measure({ n: 50, k: 4, replacedPercent: 20 }, 1)
   expect(found).toBeGreaterThanOrEqual(0.99)
   expect(hops).toBeGreaterThan(1)

@@ -1,4 +1,4 @@
-// Goal: a node does what the sections of the paper say. Method: gives one node its inputs one by one.
+// Checks that a node follows the paper, by feeding in one input at a time.
 
 import { beforeEach, expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -37,16 +37,16 @@ function leave(peer: PeerId): void {
     node.timeOut(call)
 }
 
-test('the distance of two ids is their exclusive or, read as a number without a sign (§2.1)', () => {
+test('the distance between two IDs is their unsigned XOR (§2.1)', () => {
   expect(xorDistance(0x8000_0001, 0x0000_0003)).toBe(0x8000_0002)
 })
 
-test('the node seen last is at the end of its bucket, and a full bucket takes no newcomer (§2.2)', () => {
+test('a bucket keeps its most recently seen node last, and rejects new nodes when full (§2.2)', () => {
   for (const peer of [ann, bob, cem, ann, dora]) hear(peer)
   expect(farContacts()).toEqual([bob, cem, ann])
 })
 
-test('a node that does not answer five times in a row gives its place to one that waits (§4.1)', () => {
+test('a contact is replaced from the cache after five consecutive failures (§4.1)', () => {
   for (const peer of [ann, bob, cem]) hear(peer)
   leave(bob)
   expect(farContacts()).toContain(bob)
@@ -54,7 +54,7 @@ test('a node that does not answer five times in a row gives its place to one tha
   expect(farContacts()).toEqual([ann, cem, dora])
 })
 
-test('a single lost message costs no node its place (§4.1)', () => {
+test('a single lost message does not evict a contact (§4.1)', () => {
   for (const peer of [ann, bob, cem, dora]) hear(peer)
   node.request({ type: 'get', key: 'Rosa' })
   const [call] = node.calls
@@ -64,7 +64,7 @@ test('a single lost message costs no node its place (§4.1)', () => {
   expect(node.state.buckets.get(0)!.contacts.every(({ failures }) => failures === 0)).toBe(true)
 })
 
-test('an answer names the k closest known nodes, without the asker and those that do not answer (§2.3)', () => {
+test('a reply lists the k closest nodes, excluding the requester and unresponsive nodes (§2.3)', () => {
   const bucketOf = (peer: PeerId) => sharedPrefixLength(idOf(peer), idOf(self))
   const known = [0, 1, 2, 3].flatMap(bucket => all.filter(peer => bucketOf(peer) === bucket).slice(0, bucketSize))
   for (const peer of known) hear(peer)
@@ -98,7 +98,7 @@ test('a lookup returns the newest version, and counts the hops to the node that 
   expect(node.outcome).toEqual({ response: 'new' })
 })
 
-test('a node whose calls all fail does not know whether a value exists, and confirms none', () => {
+test('an isolated node neither reports a value as missing nor confirms a write', () => {
   for (const request of [
     { type: 'get', key: 'Rosa' },
     { type: 'put', key: 'Rosa', value: '1' },
@@ -114,7 +114,7 @@ test('a node whose calls all fail does not know whether a value exists, and conf
   }
 })
 
-test('a newer version replaces an older one, and a copy of the same version does not live longer', () => {
+test('a newer version replaces an older one, but a duplicate does not extend its lifetime', () => {
   const store = (value: string, sequence: number, leftMs: number) =>
     hear(ann, { type: 'store', key: 'Rosa', version: { value, sequence, signature: null }, lifetimeMs: leftMs })
   store('second', 2, 5_000)
@@ -127,7 +127,7 @@ test('a newer version replaces an older one, and a copy of the same version does
   expect(node.state.values.size).toBe(0)
 })
 
-test('a value is copied with the rest of its lifetime, and not in its last moments', () => {
+test('a value is replicated with its remaining lifetime, unless it is about to expire', () => {
   hear(ann, { type: 'store', key: 'Rosa', version: { value: '1', sequence: 1, signature: null }, lifetimeMs })
   const copyAt = (nowMs: number) => {
     node.nowMs = nowMs
@@ -139,7 +139,7 @@ test('a value is copied with the rest of its lifetime, and not in its last momen
   expect(copyAt(10_500)).toEqual([])
 })
 
-test('with signed ids, a node ignores those without a signature, which are no members (S/Kademlia, §4.1)', () => {
+test('with signed IDs, a node ignores unsigned non-members (S/Kademlia, §4.1)', () => {
   node = new SteppedNode(kademlia({ bucketSize, areIdsSigned: true }), self)
   const forged = { type: 'ping', certificate: new Uint8Array(8) }
   expect(hear(ann, forged)).toBeUndefined()

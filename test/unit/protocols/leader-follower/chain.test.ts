@@ -33,7 +33,7 @@ test.each([
   expect(finalChain({ scenario })).toEqual(servers.map(server => `${server} ${log}`))
 })
 
-test('a former head discards the write that never left it when it rejoins', () => {
+test('a former head discards its unpropagated write when it rejoins', () => {
   const { simulator } = prepareExperiment({ lab, seed: 1, scenario: 'chain-head-fails' })
   simulator.runTo(3_600)
   simulator.request(n2, { type: 'write', author: 'Leo', isImportant: true })

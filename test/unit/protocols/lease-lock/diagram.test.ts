@@ -1,4 +1,4 @@
-// Goal: the diagram shows whose slides are there, and which save was refused.
+// Checks that the diagram shows whose slides are there, and which save was refused.
 
 import { expect, test } from 'vitest'
 import type { DiagramNode } from '../../../../src/diagrams/model/marks.ts'

@@ -1,4 +1,4 @@
-// Goal: leases and fencing tokens work as their papers say. Method: gives one node its inputs one by one.
+// Checks that leases and fencing tokens work as their papers say, by feeding in one input at a time.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -16,7 +16,7 @@ const nodeOf = (self: typeof n3, options: Partial<LeaseLockOptions> = {}) =>
   )
 const acquire = { type: 'acquire' } as const
 
-test('leases: the lock is lent to one, until it is given back or the time is over, each time with a higher token', () => {
+test('leases: the lock has one holder until release or expiry, and each grant has a higher token', () => {
   const server = nodeOf(lockServer)
   expect(server.receiveCall(n3, acquire)).toEqual({ token: 1 })
   expect(server.receiveCall(n4, acquire)).toEqual({ token: null })
@@ -28,7 +28,7 @@ test('leases: the lock is lent to one, until it is given back or the time is ove
   expect(server.receiveCall(n3, acquire)).toEqual({ token: 3 })
 })
 
-test('leases: a lock server that restarts lends nothing until an earlier lease must be over', () => {
+test('leases: a restarted lock server waits for any earlier lease to expire', () => {
   const server = nodeOf(lockServer)
   server.receiveCall(n3, acquire)
   server.restart()
@@ -37,7 +37,7 @@ test('leases: a lock server that restarts lends nothing until an earlier lease m
   expect(server.receiveCall(n4, acquire)).toEqual({ token: 2 })
 })
 
-test('fencing: the storage refuses a token that is lower than that of any reader or writer, also after a restart', () => {
+test('fencing: storage rejects a token lower than any it has seen, even after a restart', () => {
   const server = nodeOf(storage)
   expect(server.receiveCall(n3, { type: 'write', token: 1, slides: 'a' })).toBe(true)
   expect(server.receiveCall(n4, { type: 'read', token: 2 })).toBe('a')
@@ -46,7 +46,7 @@ test('fencing: the storage refuses a token that is lower than that of any reader
   expect(server.receiveCall(n4, { type: 'write', token: 2, slides: 'ac' })).toBe(true)
 })
 
-test('an author whose time is over does not save, and starts again with a new lock', () => {
+test('a client whose lease has expired reacquires the lock instead of writing', () => {
   const author = nodeOf(n3, { leaseMs: 1_000 })
   author.request({ type: 'append', slides: 'b' })
   author.nowMs = 1_400 // it counts from when it asked
@@ -57,7 +57,7 @@ test('an author whose time is over does not save, and starts again with a new lo
   expect(author.calls.map(({ message }) => message.type)).toEqual(['release', 'acquire'])
 })
 
-test('an author who is refused adds its slides to the new ones, and one who hears nothing does not know', () => {
+test('a client retries a rejected write on fresh data, and reports a timeout as unknown', () => {
   const author = nodeOf(n3)
   author.request({ type: 'append', slides: 'c' })
   const writeAfterReading = (token: number, slides: string) => {

@@ -1,4 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says. Method: draws the scenarios with several seeds.
+// Checks that each key moment's diagram matches its caption, with several seeds.
 
 import { describe, expect, test } from 'vitest'
 import type { CellsPart } from '../../../../src/diagrams/model/parts.ts'
@@ -59,7 +59,7 @@ test.each([
   expect(rows.flatMap(row => ('cells' in row ? [row.cells.at(-1)] : []))).toMatchObject(expected)
 })
 
-test('an item has the colour of the node where it was added', () => {
+test('an item has the color of the node where it was added', () => {
   const { nodes, diagram } = drawKeyMoment(lab, 'siblings', 'merged-by-client', 1)
   expect(nodes.map(({ hue }) => hue)).toEqual(['blue', 'vermillion', 'green'])
   const row = (diagram as CellsPart).rows[0]!
@@ -71,7 +71,7 @@ test('an item has the colour of the node where it was added', () => {
   ])
 })
 
-test('the later cart arrives at n1 and replaces its own, and older carts on their way are not drawn', () => {
+test('shows the newer cart replacing n1’s, and hides older carts in flight', () => {
   for (const seed of [1, 2, 3, 4, 5]) {
     expect(cartsAt('last-writer-wins', 'eggs-lost', seed)[0]).toBe('bread (is back), eggs (lost), milk')
     const { messages } = drawKeyMoment(lab, 'last-writer-wins', 'eggs-lost', seed).diagram

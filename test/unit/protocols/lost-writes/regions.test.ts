@@ -31,7 +31,7 @@ test.each([
     expect(visibleCarts((simulator.node(peer) as LostWritesNode).cartState)).toEqual([cart])
 })
 
-test('further replicas follow the leader of their own region', () => {
+test('additional replicas follow their own region’s leader', () => {
   expect(memberIds(7).map(replica => leaderOf(replica, 'perRegion'))).toEqual([
     'n1',
     'n2',

@@ -1,4 +1,4 @@
-// Goal: each way to resolve conflicts has its documented result. Method: runs every scenario with ten seeds.
+// Runs every scenario with ten seeds, to check that each conflict resolution strategy has its documented result.
 
 import { describe, expect, test } from 'vitest'
 import { prepareExperiment, runExperiment } from '../../../../src/lab/experiment.ts'
@@ -29,7 +29,7 @@ describe('concurrent edits during a partition', () => {
     ['last-writer-wins', [['bread', 'milk', 'tea']], ['no-lost-adds', 'no-resurrection']],
     ['siblings', [['bread', 'eggs', 'milk', 'tea']], ['no-resurrection']],
     ['observed-remove-set', [['eggs', 'milk', 'tea']], []],
-  ])('%s ends with %j, and breaks %j', (scenario, cart, properties) => {
+  ])('%s ends with %j, and violates %j', (scenario, cart, properties) => {
     for (const seed of seeds) {
       expect(shownIn(scenario, seed)).toEqual(cart)
       expect(violated(scenario, seed)).toEqual(properties)
@@ -46,7 +46,7 @@ describe('a later write while the clock of the earlier writer is ahead', () => {
     ['clock-ahead', [['bread']], ['no-lost-adds']],
     ['clock-ahead-siblings', [['bread', 'milk']], []],
     ['clock-ahead-set', [['bread', 'milk']], []],
-  ])('%s ends with %j, and breaks %j', (scenario, cart, properties) => {
+  ])('%s ends with %j, and violates %j', (scenario, cart, properties) => {
     for (const seed of seeds) {
       expect(shownIn(scenario, seed)).toEqual(cart)
       expect(violated(scenario, seed)).toEqual(properties)
@@ -66,7 +66,7 @@ describe('lost edits', () => {
     ['clock-ahead', 1],
     ['siblings', 0],
     ['observed-remove-set', 0],
-  ])('are counted by the replica that acknowledged them: in %s %i edits', (scenario, losses) => {
+  ])('are counted by the replica that acknowledged them: %s loses %i', (scenario, losses) => {
     for (const seed of seeds) expect(lossesIn(scenario, seed)).toBe(losses)
   })
 })

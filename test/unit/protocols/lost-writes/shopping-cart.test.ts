@@ -1,5 +1,5 @@
-// Goal: the merge of each representation is a join. Method: replicas with random edits and merges, and cases in which the
-// three representations differ.
+// Checks that the merge of each representation is a join. The tests use replicas with random edits and merges, and
+// cases in which the three representations differ.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -55,7 +55,7 @@ describe.each(conflictResolutions)('a cart with the representation %s', kind => 
     }
   })
 
-  test('is read as one empty cart at first', () => {
+  test('initially reads as one empty cart', () => {
     expect(visibleCarts(emptyCartState(kind))).toEqual([[]])
   })
 })
@@ -72,7 +72,7 @@ describe('two concurrent additions', () => {
     ])
   })
 
-  test('as siblings are merged to their union by the next edit', () => {
+  test('become siblings that the next edit merges into their union', () => {
     expect(visibleCarts(put(meeting('siblings'), 'n3', 'eggs'))).toEqual([['eggs', 'milk', 'tea']])
   })
 })

@@ -1,4 +1,4 @@
-// What backup tasks save, against the figures of the paper.
+// Compares the time saved by backup tasks with the paper's figures.
 
 import { backupTasks } from '../../../conformance/backup-tasks.ts'
 import { testGroundTruth } from '../../../support/ground-truth.ts'

@@ -1,5 +1,5 @@
-// Goal: late messages neither spoil a sum nor stop a job; random faults seldom produce these. Method: gives one node its
-// inputs one by one.
+// Steps one node to check that late messages, which random faults rarely produce, neither corrupt a sum nor stall a
+// job.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -17,14 +17,14 @@ function coordinatorWithTask() {
   return { node, mapped: { type: 'mapped', job: assignment.job, index: 0, life: 1 } }
 }
 
-test('a line is counted again if the word that it is counted comes after its worker has restarted', () => {
+test('reruns a map task whose completion arrives after its worker has restarted', () => {
   const { node, mapped } = coordinatorWithTask()
   node.receiveCall(n2, { type: 'poll', life: 2, isBusy: false })
   node.receiveCall(n2, mapped)
   expect(node.receiveCall(n2, { type: 'poll', life: 2, isBusy: false }).assignment.type).toBe('map')
 })
 
-test('a line is counted again if its worker was given up, as nobody would notice when that one is gone', () => {
+test('reruns a map task whose completion arrives after its worker was declared dead', () => {
   const { node, mapped } = coordinatorWithTask()
   node.nowMs = 5_000
   node.reachTimer({ type: 'checkWorkers' })
@@ -39,7 +39,7 @@ function beginToAddUp(worker: SteppedNode<MapReduce, MapReduceNode>, index: numb
   return worker.calls
 }
 
-test('a late count of another word is not added', () => {
+test('ignores a late count for a different word', () => {
   const worker = new SteppedNode(mapReduce(), n2, [coordinator, n3, n4])
   const [missing, late] = beginToAddUp(worker, 0)
   worker.respond(missing!, { count: null })
@@ -49,7 +49,7 @@ test('a late count of another word is not added', () => {
   expect(worker.calls[0]!.message).toMatchObject({ type: 'reduced', index: 1, count: 2 })
 })
 
-test('the timer of a task that was given up does not deliver a part of the next sum', () => {
+test('an abandoned task’s timer does not emit a partial sum for the next task', () => {
   const worker = new SteppedNode(mapReduce(), n2, [coordinator, n3, n4])
   const [missing, lost] = beginToAddUp(worker, 0)
   worker.respond(missing!, { count: null })
@@ -60,7 +60,7 @@ test('the timer of a task that was given up does not deliver a part of the next 
   expect(worker.calls).toEqual([])
 })
 
-test('[job-isolation] a late task of an earlier text does not make a worker throw away results that are needed', () => {
+test('[job-isolation] a late task from an earlier job does not discard current results', () => {
   const worker = new SteppedNode(mapReduce(), n2, [coordinator, n3])
   const taskOf = (job: number) => ({ assignment: { type: 'map', job, index: 0, line: 'ha ha', words: ['ha'] } })
   worker.reachTimer({ type: 'poll' })

@@ -1,4 +1,4 @@
-// Goal: a reader finds the words that are most frequent in their own text.
+// Tests the request that finds the most frequent words in a user's text.
 
 import { expect, test } from 'vitest'
 import { accepts } from '../../../../src/engine/core/codec.ts'
@@ -6,7 +6,7 @@ import { record } from '../../../../src/engine/core/schema.ts'
 import { requestForms } from '../../../../src/protocols/map-reduce/lab.ts'
 import { schema } from '../../../../src/protocols/map-reduce/protocol.ts'
 
-test('short words count as well; of equally frequent ones the longer come first', () => {
+test('counts short words too, and breaks ties in favor of longer words', () => {
   const text = 'to be or not to be that is the question'
   expect(requestForms.countText!.requestFor({ text }, undefined as never)).toMatchObject({
     lines: ['to be', 'or not', 'to be', 'that is', 'the question'],
@@ -16,9 +16,9 @@ test('short words count as well; of equally frequent ones the longer come first'
 
 test.each([
   ['long words at its beginning', `${'internationalization '.repeat(20)}${'a '.repeat(80)}`.trim()],
-  ['letters of several bytes', 'распределённые системы '.repeat(20).trim()],
+  ['multibyte characters', 'распределённые системы '.repeat(20).trim()],
   ['a word that is too long to be counted', `${'ñ'.repeat(300)} a`],
-])('a text with %s gives a valid request with all of the text', (_, text) => {
+])('text with %s produces a valid, complete request', (_, text) => {
   const request = requestForms.countText!.requestFor({ text }, undefined)
   const { type: __, ...requestFields } = request as { type: 'count'; lines: string[]; words: string[] }
   expect(accepts(record(schema.requests.count.request), requestFields)).toBe(true)

@@ -6,7 +6,7 @@ import { withFaultSchedule } from '../../../../src/lab/find-counterexample.ts'
 import lab from '../../../../src/protocols/map-reduce/lab.ts'
 import { runAndCollectFailures } from '../run-many-seeds.ts'
 
-test('the last word of a text is compared with this text, and not with the next one, which begins in the same step', () => {
+test('checks a job’s last result against its own input when the next job starts in the same step', () => {
   const failures: string[] = []
   runAndCollectFailures(withFaultSchedule(lab, worstFaultScheduleOf(lab), 4), failures)
   expect(failures).toEqual([])

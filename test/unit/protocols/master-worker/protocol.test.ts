@@ -20,7 +20,7 @@ test('a result counts as late only if another worker finished the task', () => {
   expect(node.events).toEqual([{ type: 'tooLate', worker: n3, tile: 1 }])
 })
 
-test('a tile of another size is ignored', () => {
+test('a tile of the wrong size is ignored', () => {
   const n2 = peerId('n2')
   const node = new SteppedNode(masterWorker(), master, [n2])
   node.request({ type: 'draw', view: 'whole' })

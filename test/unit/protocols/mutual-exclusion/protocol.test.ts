@@ -1,5 +1,4 @@
-// Goal: a node keeps the algorithms as the papers have them. Method: gives one node its inputs one by one, and counts the
-// messages of undisturbed turns.
+// Steps one node through each mutual exclusion algorithm, and counts the messages per entry in fault-free runs.
 
 import { expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -20,7 +19,7 @@ const grant = (timestamp: number) => ({ type: 'grant', timestamp }) as const
 const request = (timestamp: number) => ({ type: 'request', timestamp }) as const
 const isInside = { response: undefined }
 
-test('Ricart and Agrawala: a node asks all others with a time on disk, and goes in when each of them has granted it', () => {
+test('Ricart-Agrawala: a node saves its request timestamp, and enters once every peer has replied', () => {
   const node = nodeOf(n2, 'ricartAgrawala')
   node.request(enter)
   expect([node.calls, node.isSaving]).toEqual([[n1, n3].map(to => ({ type: 'send', to, message: request(1) })), true])
@@ -32,7 +31,7 @@ test('Ricart and Agrawala: a node asks all others with a time on disk, and goes 
   expect(node.outcome).toEqual(isInside)
 })
 
-test('Ricart and Agrawala: a node defers its reply to later requests, and to higher names with the same time, until it has left', () => {
+test('Ricart-Agrawala: a node defers later requests until it exits, breaking ties by ID', () => {
   const node = nodeOf(n2, 'ricartAgrawala')
   node.request(enter)
   node.receiveMessage(n1, request(1))
@@ -48,7 +47,7 @@ test('Ricart and Agrawala: a node defers its reply to later requests, and to hig
   ])
 })
 
-test('Lamport: a request is later than all that the node has heard of, also after a restart', () => {
+test('Lamport: a request’s timestamp exceeds all that the node has seen, even after a restart', () => {
   const node = nodeOf(n2, 'ricartAgrawala')
   node.receiveMessage(n1, request(7))
   node.restart()
@@ -56,7 +55,7 @@ test('Lamport: a request is later than all that the node has heard of, also afte
   expect(node.calls[0]!.message).toEqual(request(8))
 })
 
-test('the coordinator lends one key, in the order of the requests, and still knows after a restart who has it', () => {
+test('the coordinator grants the lock in request order, and remembers the holder after a restart', () => {
   const node = nodeOf(n1, 'centralCoordinator')
   node.receiveMessage(n3, request(5))
   expect(node.calls).toMatchObject([{ to: n3, message: grant(5) }])
@@ -72,7 +71,7 @@ test('the coordinator lends one key, in the order of the requests, and still kno
   expect(node.calls).toMatchObject([{ to: n2, message: grant(1) }])
 })
 
-test('a coordinator that crashes inside is outside after its restart, and lends the key again', () => {
+test('a coordinator that crashes in the critical section frees the lock on restart', () => {
   const node = nodeOf(n1, 'centralCoordinator')
   node.request(enter)
   node.restart()
@@ -80,7 +79,7 @@ test('a coordinator that crashes inside is outside after its restart, and lends 
   expect(node.calls).toMatchObject([{ to: n2, message: grant(1) }])
 })
 
-test('a key that got lost is sent again, and one that is not needed comes back', () => {
+test('a lost grant is resent, and an unneeded grant is released', () => {
   const coordinator = nodeOf(n1, 'centralCoordinator')
   coordinator.receiveMessage(n3, request(5))
   coordinator.receiveMessage(n3, request(5))
@@ -93,7 +92,7 @@ test('a key that got lost is sent again, and one that is not needed comes back',
   expect(other.calls).toMatchObject([{ to: n1, message: { type: 'release', timestamp: 5 } }])
 })
 
-test('the coordinator takes the key back from a node that leaves the cluster, and then nobody waits for it', () => {
+test('the coordinator reclaims the lock from a node that leaves the cluster', () => {
   const coordinator = nodeOf(n1, 'centralCoordinator')
   coordinator.receiveMessage(n3, request(5))
   coordinator.receiveMessage(n2, request(1))
@@ -101,7 +100,7 @@ test('the coordinator takes the key back from a node that leaves the cluster, an
   expect(coordinator.calls).toMatchObject([{ to: n2, message: grant(1) }])
 })
 
-test('without its last missing permission, a node goes in when that member has left the cluster', () => {
+test('a node enters when the last peer it is waiting for leaves the cluster', () => {
   const node = nodeOf(n2, 'ricartAgrawala')
   node.request(enter)
   node.receiveMessage(n1, grant(1))
@@ -109,7 +108,7 @@ test('without its last missing permission, a node goes in when that member has l
   expect(node.outcome).toEqual(isInside)
 })
 
-test('a token goes to the next member, is kept by whoever is inside, and counts once', () => {
+test('the token circulates, is held during the critical section, and is deduplicated', () => {
   const node = nodeOf(n3, 'tokenRing')
   node.request(enter)
   expect([node.calls, node.outcome]).toEqual([[], undefined])
@@ -127,7 +126,7 @@ test('a token goes to the next member, is kept by whoever is inside, and counts 
 })
 
 test.each([3, 5, 9])(
-  'a turn takes 2(n - 1) messages with all others, and 3 with a coordinator: %i nodes',
+  'an entry costs 2(n - 1) messages with Ricart-Agrawala and 3 with a coordinator: %i nodes',
   nodeCount => {
     expect(messagesPerTurn(nodeCount, 'ricartAgrawala')).toBe(2 * (nodeCount - 1))
     expect(messagesPerTurn(nodeCount, 'centralCoordinator')).toBe(3)

@@ -15,7 +15,7 @@ function poll(replica: Replica, type: 'heartbeat' | 'fetch', response: object): 
   replica.respond(replica.calls.find(({ message }) => message.type === type)!, response)
 }
 
-test('[high-watermark] a leader waits for a follower that it has proposed, also after a restart', () => {
+test('[high-watermark] a leader waits for a follower that it has proposed as in-sync, even after a restart', () => {
   const leader = newReplica()
   poll(leader, 'heartbeat', { version: 2, epoch: 1, leader: n2, inSync: [n2, n3] })
   leader.receiveCall(n4, { type: 'fetch', epoch: 1, offset: 0, lastEpoch: 0 })
@@ -27,14 +27,14 @@ test('[high-watermark] a leader waits for a follower that it has proposed, also 
   expect(leader.outcome).toEqual({ response: { offset: 0 } })
 })
 
-test('[acknowledgment-levels] a waiting sender gets no confirmation when the leader is left alone', () => {
+test('[acknowledgment-levels] a pending write is not acknowledged if only the leader remains in sync', () => {
   const leader = newReplica()
   leader.request({ type: 'append', name: 'Mia' })
   poll(leader, 'heartbeat', { version: 2, epoch: 1, leader: n2, inSync: [n2] })
   expect(leader.outcome).toBe('unknown')
 })
 
-test('[high-watermark] a follower deletes the entries of an epoch that the leader does not know, even before the offset that it is told', () => {
+test('[high-watermark] a follower truncates an epoch unknown to the leader, even below the reported offset', () => {
   const follower = newReplica()
   const entries = [
     { name: 'Ana', epoch: 1 },

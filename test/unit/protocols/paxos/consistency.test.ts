@@ -1,5 +1,5 @@
-// Goal: nothing makes two values chosen for one slot. Method: every order of events of the first attempts of two proposers, with
-// at most two messages in flight, all others being lost.
+// Checks that only one value is chosen per slot. It explores every event order in two proposers' first attempts, with
+// at most two messages in flight and all others lost.
 
 import { expect, test } from 'vitest'
 import { exploreLab } from '../../../../src/lab/state-space-exploration.ts'

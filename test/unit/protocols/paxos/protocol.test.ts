@@ -1,5 +1,4 @@
-// Goal: acceptors, proposers and replicas keep what "Paxos Made Simple" demands of them. Method: gives one node its inputs one by
-// one.
+// Steps one node to check acceptors, proposers and replicas against "Paxos Made Simple".
 
 import { expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -22,7 +21,7 @@ const promise = (ballot: number, ...accepted: readonly { slot: number; ballot: n
 const proposeBeach = { type: 'propose', slot: 1, value: 'beach' } as const
 const messagesOf = (node: SteppedNode<any, any>) => node.calls.map(({ message }) => message)
 
-test('an acceptor keeps its promise after a restart, and tells what it has accepted (P1a, §2.2)', () => {
+test('an acceptor keeps its promise after a restart, and reports its accepted value (P1a, §2.2)', () => {
   const node = nodeOf(n1)
   node.receiveMessage(n4, accept(1, 'beach'))
   expect([node.isSaving, messagesOf(node)]).toEqual([true, [{ type: 'accepted', ballot: 1, slot: 1 }]])
@@ -36,13 +35,13 @@ test('an acceptor keeps its promise after a restart, and tells what it has accep
   }
 })
 
-test('a proposer refuses a large value, which every acceptor would keep', () => {
+test('a proposer refuses an oversized value', () => {
   const node = nodeOf(n4)
   node.request({ ...proposeBeach, value: 'beach'.repeat(60) })
   expect([node.refusal, messagesOf(node)]).toEqual(['the value is too large', []])
 })
 
-test('a proposer proposes the value with the highest number that a majority tells, else its own (P2c)', () => {
+test('a proposer adopts the highest-ballot value reported by a majority, or else uses its own (P2c)', () => {
   const valueAfter = (...told: readonly Parameters<typeof promise>[1][]) => {
     const node = nodeOf(n4)
     node.request(proposeBeach)
@@ -55,7 +54,7 @@ test('a proposer proposes the value with the highest number that a majority tell
   expect(valueAfter({ slot: 1, ballot: 0, value: 'zoo' })).toEqual(new Set(['zoo']))
 })
 
-test('a proposer counts each acceptor once, and only answers to its latest attempt', () => {
+test('a proposer counts each acceptor once, and ignores replies to earlier ballots', () => {
   const node = nodeOf(n4)
   node.request(proposeBeach)
   node.receiveMessage(n1, promise(1))
@@ -68,7 +67,7 @@ test('a proposer counts each acceptor once, and only answers to its latest attem
   expect(messagesOf(node)).toEqual([])
 })
 
-test('a proposer saves its number before it uses it, and never uses it again', () => {
+test('a proposer saves its ballot number before using it, and never reuses it', () => {
   const node = nodeOf(n5)
   node.request(proposeBeach)
   expect([node.isSaving, messagesOf(node)[0]]).toEqual([true, prepare(2)])
@@ -77,7 +76,7 @@ test('a proposer saves its number before it uses it, and never uses it again', (
   expect(messagesOf(node)[0]).toEqual(prepare(4))
 })
 
-test('a new leader proposes again what may be chosen, and fills the gap before it (§3)', () => {
+test('a new leader re-proposes possibly chosen values and fills gaps (§3)', () => {
   const node = nodeOf(n4, 'log')
   node.reachTimer({ type: 'retry' })
   node.receiveMessage(n1, promise(1, { slot: 3, ballot: 0, value: 'x' }))
@@ -92,7 +91,7 @@ test('a new leader proposes again what may be chosen, and fills the gap before i
   )
 })
 
-test('a leader that is rejected does not know whether its commands take effect', () => {
+test('a preempted leader reports its pending commands as unknown', () => {
   const node = nodeOf(n4, 'log')
   node.reachTimer({ type: 'retry' })
   for (const acceptor of [n1, n2]) node.receiveMessage(acceptor, promise(1))
@@ -102,7 +101,7 @@ test('a leader that is rejected does not know whether its commands take effect',
   expect(node.outcome).toBe('unknown')
 })
 
-test('an acceptor with a new disk votes once both others have promised a ballot above those of both proposers', () => {
+test('an acceptor that lost its disk votes only after both peers promise a ballot higher than either proposer’s', () => {
   const node = new SteppedNode(paxos({ checksDisks: true }), n1, [n2, n3, n4, n5])
   const { disk } = messagesOf(node)[0]
   node.receiveMessage(n2, { type: 'introduced', disk, isReplaced: true })

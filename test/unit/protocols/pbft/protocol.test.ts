@@ -1,4 +1,4 @@
-// Goal: one replica follows the paper. Method: steps it, with messages that the others have signed.
+// Steps one replica with messages signed by its peers to check it against the paper.
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { signatureSchemes } from '../../../../src/algorithms/crypto/signature-scheme.ts'
@@ -67,7 +67,7 @@ const signViewChange = (by: PeerId, view: number, prepared: readonly PreparedCer
 const viewChange = (by: PeerId, view: number, prepared: readonly PreparedCertificate[], requests: SignedRequest[]) =>
   node.receiveMessage(by, { type: 'viewChange', signed: signViewChange(by, view, prepared), requests })
 
-test('the primary keeps its requests in the order of arrival, in which backups may hear of them', () => {
+test('the primary keeps pending requests in arrival order', () => {
   node = start(n1)
   const second = put('Cleo', 2)
   for (const request of [cleo, second, emil]) node.receiveMessage(request.client, { type: 'request', request })
@@ -81,7 +81,7 @@ describe('a backup in the normal case (§4.2)', () => {
     node = start(n3)
   })
 
-  test('votes for one request only with each view and sequence number', () => {
+  test('votes for only one request per view and sequence number', () => {
     prePrepare(cleo)
     expect(sentTypes()).toEqual(['prepare'])
     prePrepare(emil)
@@ -100,7 +100,7 @@ describe('a backup in the normal case (§4.2)', () => {
     expect(node.state.durable.log).toEqual([])
   })
 
-  test('counts no votes of a node that is no replica', () => {
+  test('ignores votes from non-replicas', () => {
     prePrepare(cleo)
     prepare(cleo.client, cleo)
     expect(node.calls).toEqual([])
@@ -120,20 +120,20 @@ describe('a backup in the normal case (§4.2)', () => {
     expect(sentTypes()).toEqual(['reply'])
   })
 
-  test('counts the primary once, which votes by its pre-prepare', () => {
+  test('counts the primary’s pre-prepare as its only vote', () => {
     prePrepare(cleo)
     prepare(n1, cleo)
     expect(node.calls).toEqual([])
   })
 
-  test('counts a prepare only with the signature of its sender', () => {
+  test('counts a prepare only if its sender signed it', () => {
     prePrepare(cleo)
     const proposal = proposalOf(0, { sequenceNumber: 1, request: cleo })
     node.receiveMessage(n2, { type: 'prepare', proposal, signature: signer.sign(n4, 'proposal', proposal) })
     expect(node.calls).toEqual([])
   })
 
-  test('still waits for the oldest request when the primary gets another one executed', () => {
+  test('keeps timing the oldest request when a different one is executed', () => {
     node.receiveMessage(emil.client, { type: 'request', request: emil })
     const { timedRequest } = node.state
     expect(timedRequest).not.toBeNull()
@@ -145,8 +145,8 @@ describe('a backup in the normal case (§4.2)', () => {
 
   test.each([
     ['executed', cleo],
-    ['given up', signRequest(signer, cleo.client, { sequenceNumber: 9, lowestOutstanding: 2, command: cleo.command })],
-  ])('waits for another client when the oldest request is %s, however many of its client are older', (_, executed) => {
+    ['abandoned', signRequest(signer, cleo.client, { sequenceNumber: 9, lowestOutstanding: 2, command: cleo.command })],
+  ])('times another client’s request once the oldest is %s, even if the first client has a backlog', (_, executed) => {
     const flood = Array.from({ length: waitingRequestsMax }, (_, index) => put('Cleo', index + 1))
     for (const request of [...flood, emil]) node.receiveMessage(request.client, { type: 'request', request })
     prePrepare(executed)
@@ -168,7 +168,7 @@ describe('a backup in the normal case (§4.2)', () => {
     expect(node.state.machine).toMatchObject({ pairs: [{ key: 'a', value: 'CleoEmil' }] })
   })
 
-  test('still knows after a crash what it has promised', () => {
+  test('remembers its votes after a crash', () => {
     prePrepare(cleo)
     prepare(n2, cleo)
     node.restart()
@@ -176,7 +176,7 @@ describe('a backup in the normal case (§4.2)', () => {
     expect(node.state.durable.log[0]).toMatchObject({ accepted: { request: cleo }, prepared: { request: cleo } })
   })
 
-  test('has the state of a checkpoint that it has signed again after a crash, as a new view may begin after it', () => {
+  test('restores the state of a signed checkpoint after a crash', () => {
     node = start(n3, { checkpointInterval: 1 })
     prePrepare(cleo)
     prepare(n2, cleo)
@@ -199,25 +199,25 @@ describe('a backup in the normal case (§4.2)', () => {
   })
 })
 
-describe('a view change (§4.4, §4.5.2)', () => {
+describe('a replica in a view change (§4.4, §4.5.2)', () => {
   beforeEach(() => {
     node = start(n2)
   })
 
-  test('is joined when two others want it, but not for one, who may be faulty', () => {
+  test('joins only once f + 1 replicas request it', () => {
     viewChange(n3, 3, [], [])
     expect(node.state.durable).toMatchObject({ view: 0, isViewActive: true })
     viewChange(n4, 2, [], [])
     expect(node.state.durable).toMatchObject({ view: 2, isViewActive: false })
   })
 
-  test('gives the next leader time, also if one of the three who wait has already lost patience with it', () => {
+  test('starts the new-view timer even if one quorum member has moved on to a later view', () => {
     viewChange(n3, 3, [], [])
     viewChange(n4, 2, [], [])
     expect(node.state).toMatchObject({ durable: { view: 2 }, isNewViewTimed: true })
   })
 
-  test('takes no part in a view that has not started, also after a crash', () => {
+  test('takes no part in a view that has not started, even after a crash', () => {
     node = start(n4)
     viewChange(n2, 1, [], [])
     viewChange(n3, 1, [], [])
@@ -243,7 +243,7 @@ describe('a view change (§4.4, §4.5.2)', () => {
     expect(node.state.newView!.assignments.map(({ request }) => request)).toEqual([null, cleo, cleo])
   })
 
-  test('does not end with what others have said before an earlier one', () => {
+  test('rejects a new view built from an earlier view’s view-change messages', () => {
     node = start(n3)
     const startView5 = (saidBefore: number) => {
       const viewChanges = [n1, n2, n4].map(by => signViewChange(by, saidBefore, []))
@@ -255,7 +255,7 @@ describe('a view change (§4.4, §4.5.2)', () => {
     expect(node.state.durable).toMatchObject({ view: 5, isViewActive: true })
   })
 
-  test('asks for the votes on a request that it has executed, as others may need its commit in the new view', () => {
+  test('requests votes for an already executed request, since peers may need its commit in the new view', () => {
     node = start(n4)
     prePrepare(cleo)
     for (const from of [n2, n3]) prepare(from, cleo)
@@ -267,7 +267,7 @@ describe('a view change (§4.4, §4.5.2)', () => {
     expect(node.calls[0]).toMatchObject({ to: n1, message: { type: 'status', view: 1, lastFinished: 0 } })
   })
 
-  test('gives no number again that is before its checkpoint, also if the replica lacks that state and restarts', () => {
+  test('never reuses sequence numbers up to the checkpoint, even after restarting without that state', () => {
     node = start(n4)
     const viewChanges = [n1, n2, n3].map(by => signViewChange(by, 1, [], 4))
     node.receiveMessage(n2, { type: 'newView', view: 1, viewChanges, assignments: [] })
@@ -278,7 +278,7 @@ describe('a view change (§4.4, §4.5.2)', () => {
     expect(sentTypes()).toEqual(['prepare'])
   })
 
-  test('continues after its checkpoint, also if the primary lacks that state and restarts', () => {
+  test('as primary, continues after the checkpoint, even after restarting without that state', () => {
     for (const by of [n3, n4])
       node.receiveMessage(by, { type: 'viewChange', signed: signViewChange(by, 1, [], 4), requests: [] })
     node.restart()
@@ -292,13 +292,13 @@ describe('a view change (§4.4, §4.5.2)', () => {
     expect(node.state.durable.view).toBe(0)
   })
 
-  test('ignores a certificate with the signatures of another request', () => {
+  test('ignores a certificate signed for another request', () => {
     const forged = { ...certify(0, 1, cleo), proposal: proposalOf(0, { sequenceNumber: 1, request: emil }) }
     viewChange(n3, 1, [forged], [emil])
     expect(node.state.viewChanges.size).toBe(0)
   })
 
-  test('ignores a certificate with three signatures of one replica', () => {
+  test('ignores a certificate with three signatures from the same replica', () => {
     const genuine = certify(0, 1, cleo)
     const endorsements = genuine.endorsements.map(() => genuine.endorsements[0]!)
     viewChange(n3, 1, [{ ...genuine, endorsements }], [cleo])
@@ -308,7 +308,7 @@ describe('a view change (§4.4, §4.5.2)', () => {
   })
 })
 
-test('a replica that receives a state slowly begins again when there is a later one (§4.3)', () => {
+test('a slow state transfer restarts when a newer checkpoint is available (§4.3)', () => {
   node = start(n3, { checkpointInterval: 1, stateChunkBytes: 64 })
   prePrepare(cleo)
   for (const from of [n2, n4]) prepare(from, cleo)
@@ -328,7 +328,7 @@ test('a replica that receives a state slowly begins again when there is a later 
   expect(offsetAfterAskingFor(0)).toBe(0)
 })
 
-test('a client believes an answer that two replicas give (§4.1)', () => {
+test('a client accepts a result after two matching replies (§4.1)', () => {
   node = start(peerId('n5'))
   node.request({ type: 'execute', command: { type: 'get', key: 'a' } })
   expect(node.calls).toMatchObject([{ to: n1, message: { type: 'request' } }])
@@ -347,7 +347,7 @@ test('a client believes an answer that two replicas give (§4.1)', () => {
   expect(node.outcome).toEqual({ response: { type: 'value', value: 'Cleo' } })
 })
 
-test('a client that was told a false view asks the right primary again after the next answer', () => {
+test('a client misled about the view finds the real primary after the next reply', () => {
   node = new SteppedNode<Pbft, PbftNode>(pbft({ machine: keyValue, replicas }), peerId('n5'), replicas)
   const result = { type: 'answered', response: { type: 'value', value: 'Cleo' } } as const
   const primaries = [1002, 0, 0].map((view, index) => {

@@ -1,4 +1,4 @@
-// Goal: the diagram tells the truth, also about runs that a reader has changed.
+// Checks that the diagram stays accurate in runs that a user has changed.
 
 import { expect, test } from 'vitest'
 import type { ColumnPart, WeightedVotesPart } from '../../../../src/diagrams/model/parts.ts'
@@ -26,7 +26,7 @@ function votesIn(session: LabSession): readonly string[] {
   })
 }
 
-test('a payee keeps hue and place when a node that is cut off begins another history with an earlier block', () => {
+test('a payee keeps its color and position when an isolated node forks from an earlier block', () => {
   const session = changedBy(([, , n3]) => [
     { type: 'cut', from: n3!, to: null },
     { type: 'cut', from: null, to: n3! },
@@ -39,7 +39,7 @@ test('a payee keeps hue and place when a node that is cut off begins another his
   ])
 })
 
-test('whoever moves to the other history has not voted for both', () => {
+test('a validator that switches forks is not shown as voting for both', () => {
   const session = changedBy(([, , , n4]) => [{ type: 'crash', node: n4!, disk: 'synced' }])
   session.playToEnd(() => false)
   expect(votesIn(session)).toEqual([

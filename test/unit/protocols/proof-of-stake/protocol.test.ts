@@ -1,4 +1,4 @@
-// Goal: a node signs, believes and keeps only what it should. Method: gives one node its inputs one by one.
+// Steps one node to check what it signs, accepts and stores.
 
 import { describe, expect, test } from 'vitest'
 import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'
@@ -33,7 +33,7 @@ function historyWith(payee: string): TestChain {
 }
 
 describe('slashing protection (EIP-3076)', () => {
-  test('[slashing-protection] a validator that has crashed after its vote signs no other one for the same epoch', () => {
+  test('[slashing-protection] a validator does not vote twice in an epoch after a crash', () => {
     const [block] = historyWith('Ana').blocks
     const self = members.find(member => member !== block!.proposer)!
     const node = nodeOf(self)
@@ -53,21 +53,21 @@ describe('evidence', () => {
   chain.extend()
   const votes = [chain.vote(n3), chain.vote(n3, { head: '1'.repeat(64) })]
 
-  test('[slashing-protection] a validator that learns of two own votes for one epoch signs no more: it no longer knows what it has signed', () => {
+  test('[slashing-protection] of its own double vote makes a validator stop signing', () => {
     const node = nodeOf(n3)
     node.receiveMessage(n2, { type: 'votes', votes })
     for (const type of ['startSlot', 'startSlot', 'vote'] as const) node.reachTimer({ type })
     expect(node.events.map(({ type }) => type)).not.toContain('voted')
   })
 
-  test('[equivocation-slashed] counts whoever sends it, and is sent on', () => {
+  test('[equivocation-slashed] is accepted from any sender and forwarded', () => {
     const node = nodeOf(n1)
     node.receiveMessage(n2, { type: 'votes', votes })
     expect(node.events).toEqual([{ type: 'caught', validator: n3 }])
     expect(sentVotes(node)).toEqual(votes)
   })
 
-  test('with a forged signature counts for nothing', () => {
+  test('with a forged signature is ignored', () => {
     const node = nodeOf(n1)
     const forged = votes.map(vote => ({ ...vote, validator: 'n4' }))
     node.receiveMessage(n2, { type: 'votes', votes: forged })
@@ -86,7 +86,7 @@ describe('finality', () => {
     expect(node.state.tree).toEqual(tree)
   })
 
-  test('a block far in the future is not stored: its slot would punish everybody who did not vote', () => {
+  test('a block from the far future is not stored, since it would trigger inactivity penalties', () => {
     const node = nodeOf(n1)
     const chain = new TestChain(members, { leakAfterEpochs: 2_000 })
     chain.state = { ...chain.state, slot: 1_000 }
@@ -100,7 +100,7 @@ describe('weak subjectivity', () => {
   const checkpoint = { type: 'checkpoint', state } as const
   const tipAfter = (node: Node) => node.state.head
 
-  test('a node that was away for too long believes a third of the members, and no fewer', () => {
+  test('a long-offline node accepts a checkpoint only if a third of the members report it', () => {
     const node = nodeOf(n1)
     const [first, second] = node.calls
     node.respond(first!, checkpoint)
@@ -109,14 +109,14 @@ describe('weak subjectivity', () => {
     expect(tipAfter(node)).toBe(state.tip)
   })
 
-  test('or the node that its user trusts', () => {
+  test('a node accepts a checkpoint from a peer that its user trusts', () => {
     const node = nodeOf(n1)
     node.request({ type: 'trust', peer: n3 })
     node.respond(node.calls[0]!, checkpoint)
     expect(tipAfter(node)).toBe(state.tip)
   })
 
-  test('whoever has believed a state follows the next block, which makes one final that is older than the state', () => {
+  test('a node synced from a checkpoint accepts a block that finalizes an older block', () => {
     const node = nodeOf(n1)
     const chain = historyWith('Ana')
     node.request({ type: 'trust', peer: n3 })

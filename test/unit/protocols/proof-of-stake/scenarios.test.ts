@@ -1,5 +1,4 @@
-// Goal: after an action of the reader, a key moment is told only if what it claims has happened. Method: change a scenario,
-// and play it to the end.
+// Changes a scenario with a user action, and checks that key moments are announced only if they really happen.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -29,15 +28,15 @@ function toldAfter(session: LabSession, moment: string, fault: Fault): readonly 
 const crash = (name: string): Fault => ({ type: 'crash', node: peerId(name), disk: 'synced' })
 const twoHistories = begin('two-histories')
 
-test('two thirds have voted only if the four who hear of the payment are there', () => {
+test('does not announce a two-thirds vote if a required validator has crashed', () => {
   expect(toldAfter(twoHistories, 'not-enough', crash('n4'))).not.toContain('two-thirds')
 })
 
-test('both histories are final only if the first one was', () => {
+test('announces conflicting finality only if the first history was finalized', () => {
   expect(toldAfter(twoHistories, 'two-thirds', crash('n1'))).not.toContain('both-final')
   expect(toldAfter(twoHistories, 'final', crash('n1'))).toContain('both-final')
 })
 
-test('it is not said that nothing becomes final once the reader has repaired the network', () => {
+test('does not announce stalled finality after the user repairs the network', () => {
   expect(toldAfter(begin('two-halves'), 'cut-in-half', { type: 'heal' })).not.toContain('nothing-final')
 })

@@ -1,5 +1,4 @@
-// Goal: blocks change stakes, votes and money as the papers say, and no other blocks are valid. Method: extends a chain block
-// by block, without nodes.
+// Extends a chain block by block, to check block validity and changes to stakes, votes and balances against the papers.
 
 import { describe, expect, test } from 'vitest'
 import { blockHashBytes } from '../../../../src/algorithms/blockchain/block-hash.ts'
@@ -56,9 +55,9 @@ describe('Casper §2: slashing', () => {
       { source: early!, target: { ...late!, hash: 'a'.repeat(64) } },
       true,
     ],
-    ['a vote around another', { source: before!, target: after! }, { source: early!, target: late! }, true],
-    ['two votes one after another', { source: before!, target: early! }, { source: early!, target: late! }, false],
-  ])('[equivocation-slashed] %s: evidence that anybody may submit', (_name, first, second, isSlashed) => {
+    ['a surround vote', { source: before!, target: after! }, { source: early!, target: late! }, true],
+    ['two consecutive votes', { source: before!, target: early! }, { source: early!, target: late! }, false],
+  ])('[equivocation-slashed] slashes only for conflicting votes: %s', (_name, first, second, isSlashed) => {
     const chain = chainWithVotes([100])
     const evidence = [{ first: chain.vote('a', first), second: chain.vote('a', second) }]
     const { validators } = chain.extend({ evidence })
@@ -70,14 +69,14 @@ describe('Casper §2: slashing', () => {
     second: chain.vote(name, { head: '1'.repeat(64) }),
   })
 
-  test('[correlation-penalty] a twelfth of the stake loses a quarter of it, and a third loses everything', () => {
+  test('[correlation-penalty] offenders lose a quarter of their stake if they hold 1/12 of the total, and all of it at 1/3', () => {
     const chain = chainWithVotes([300, 100, 300, 100, 200, 200])
     const stakesOf = ({ validators }: ChainState) => ['c', 'd'].map(name => validators.get(name)!.stake)
     expect(stakesOf(chain.extend({ evidence: [doubleVoteOf(chain, 'd')] }))).toEqual([300, 75])
     expect(stakesOf(chain.extend({ evidence: [doubleVoteOf(chain, 'c')] }))).toEqual([0, 0])
   })
 
-  test('votes of two validators are no evidence, and nobody is slashed twice', () => {
+  test('votes from different validators are not evidence, and no validator is slashed twice', () => {
     const chain = chainWithVotes([100])
     const { first } = doubleVoteOf(chain, 'a')
     const { second } = doubleVoteOf(chain, 'b')
@@ -89,7 +88,7 @@ describe('Casper §2: slashing', () => {
 })
 
 describe('Gasper §8.5: inactivity leak', () => {
-  test('[inactivity-leak] absent validators lose their stake until the others have two thirds, and no longer', () => {
+  test('[inactivity-leak] inactive validators lose stake only until the rest hold two thirds', () => {
     const chain = new TestChain(names, { leakQuotient: 50 })
     const present = ['a', 'b', 'c']
     chain.extend()
@@ -141,7 +140,7 @@ describe('deposits and exits', () => {
   })
 })
 
-test('a slot of the far future is entered at once, and a later one, too', () => {
+test('can jump directly to far-future slots', () => {
   const chain = new TestChain(names)
   const slots = [Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER + 1]
   expect(slots.map(slot => enterSlot(chain.state, slot, chain.parameters).currentEpoch.target.epoch)).toEqual(slots)
@@ -162,10 +161,10 @@ describe('a block is invalid', () => {
 
   test.each([
     ['in the slot of its parent', signed({ slot: 1 }), 'wrong-slot'],
-    ['of a validator whose turn it is not', signed({ proposer: another }), 'wrong-proposer'],
-    ['that was changed afterwards', { ...block, graffiti: 1 }, 'wrong-signature'],
+    ['if proposed out of turn', signed({ proposer: another }), 'wrong-proposer'],
+    ['if tampered with', { ...block, graffiti: 1 }, 'wrong-signature'],
     ['with a reveal that its proposer has chosen', signed({ reveal: new Uint8Array(16) }), 'wrong-signature'],
-    ['with a vote twice', signed({ votes: [...votes, ...votes] }), 'wrong-vote'],
+    ['with a duplicate vote', signed({ votes: [...votes, ...votes] }), 'wrong-vote'],
     [
       'with a vote for another chain',
       signed({ votes: [chain.vote('b', { target: { epoch: 1, hash: '1'.repeat(64) } })] }),
@@ -173,7 +172,7 @@ describe('a block is invalid', () => {
     ],
     ['with a vote that somebody else has signed', signed({ votes: [{ ...votes[0]!, validator: 'b' }] }), 'wrong-vote'],
     ['with one vote as evidence', signed({ evidence: [{ first: votes[0]!, second: votes[0]! }] }), 'wrong-evidence'],
-    ['with a transaction twice', signed({ transactions: [...transactions, ...transactions] }), 'wrong-transaction'],
+    ['with a duplicate transaction', signed({ transactions: [...transactions, ...transactions] }), 'wrong-transaction'],
     [
       'with a payment of more than the payer has',
       signed({ transactions: [chain.transaction('a', { type: 'pay', payee: 'Ana', amount: 101 })] }),
@@ -196,7 +195,7 @@ describe('a block is invalid', () => {
 })
 
 describe('the next proposer', () => {
-  test('is drawn as often as its share of the stake', () => {
+  test('is chosen in proportion to its stake', () => {
     const drawn = Array.from({ length: 2_000 }, (_, draw) =>
       drawByStake(
         [

@@ -1,4 +1,4 @@
-// Goal: the diagram of each key moment contains what its caption says.
+// Checks that each key moment's diagram matches its caption.
 
 import { expect, test } from 'vitest'
 import type {
@@ -32,7 +32,7 @@ function drawnAt(moment: string): readonly string[] {
     )
 }
 
-test('each laptop holds the payment that it heard first, and works on the next block', () => {
+test('each miner holds the first payment it received and mines the next block', () => {
   expect(drawnAt('one-coin')).toEqual(['n1 grey, n2 grey, n3 grey, n4 grey, n5 grey'])
   expect(drawnAt('spent-twice')).toEqual(['n1 blue, n2 blue, n3 blue, n4 vermillion, n5 vermillion'])
 })
@@ -48,7 +48,7 @@ test('each block shows its nonce, its hash and the hash of its parent', () => {
   expect(second).toEqual({ prev: first!.hash, ...mined })
 })
 
-test('two blocks, and then one of them is given up', () => {
+test('shows two competing blocks, one of which is then abandoned', () => {
   expect(drawnAt('two-blocks')).toEqual([
     'Ben → Ana, blue, committed',
     'Ben → Cleo, vermillion, committed',
@@ -63,7 +63,7 @@ test('two blocks, and then one of them is given up', () => {
   ])
 })
 
-test('the hashes lead from a payment to the Merkle root that the phone has, unless the payment was changed', () => {
+test('a payment’s Merkle path leads to the light client’s root unless the payment was altered', () => {
   const phone = sessionOf('light-client')
   const drawn = (moment: string) => {
     phone.goToKeyMoment(moment)
@@ -76,7 +76,7 @@ test('the hashes lead from a payment to the Merkle root that the phone has, unle
   expect(drawn('proven')).toEqual({ leadsToHeader: true, hue: 'blue', payment: 'Ana: 1' })
 })
 
-test('of a long chain, only the newest blocks are drawn, and how long the latest ones took', () => {
+test('a long chain shows only its newest blocks and recent block times', () => {
   const miners = sessionOf('five-miners', 2)
   miners.play(6_000)
   const [chain, blockTimes] = (drawSession(miners).diagram as ColumnPart).parts as [BlockchainPart, ChartPart]

@@ -1,5 +1,5 @@
-// Goal: a light client believes what follows from the headers with the most work, and nothing else (§8). Method: gives it
-// the answers of a full node one by one, as they are or changed.
+// Checks that a light client trusts only the header chain with the most work (§8), by feeding it genuine and tampered
+// responses from a full node.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -40,7 +40,7 @@ function waitForAna() {
   return client
 }
 
-test('it follows the announced headers, and is told of a payment once enough blocks confirm it', () => {
+test('follows announced headers and learns of a payment once it has enough confirmations', () => {
   const { full, headers } = payAna(3)
   const client = waitForAna()
   const hear = (header: (typeof headers)[number]) => {
@@ -53,7 +53,7 @@ test('it follows the announced headers, and is told of a payment once enough blo
   expect(client.state.payees).toEqual([])
 })
 
-test('it asks for the headers that it has missed', () => {
+test('requests missed headers', () => {
   const { full, headers } = payAna(3)
   const client = waitForAna()
   client.receiveMessage(laptop, { type: 'headers', headers: headers.slice(2) })
@@ -64,7 +64,7 @@ test('it asks for the headers that it has missed', () => {
   expect(client.state.headers.length).toBe(4)
 })
 
-test('it rejects a proof in which anything was changed, and ignores one for a block that it does not know', () => {
+test('rejects a tampered proof and ignores a proof for an unknown block', () => {
   const { full, headers } = payAna(3)
   const [proof]: readonly PaymentProof[] = full.receiveCall(phone, { type: 'getProofs', payee: 'Ana' })
   expect(proof!.merkleBranch.length).toBe(3)
@@ -82,7 +82,7 @@ test('it rejects a proof in which anything was changed, and ignores one for a bl
   expect(told({ ...proof!, blockHash: '0'.repeat(64) })).toEqual([])
 })
 
-test('it takes no headers without work, and gives up a branch when another has more work', () => {
+test('rejects headers without proof of work, and switches to the branch with the most work', () => {
   const [{ headers }, { full, headers: longer }] = [payAna(3), payAna(0)]
   for (let height = 1; height <= 4; height++) {
     full.request({ type: 'mine' })

@@ -1,5 +1,4 @@
-// Goal: a node stores nothing that breaks a property of Bitcoin, and says which one. Method: gives one node hostile messages;
-// blocks have all the work that they need.
+// Checks that a node rejects messages that break Bitcoin's rules and names the rule, even if a block has enough work.
 
 import { describe, expect, test } from 'vitest'
 import { hashOfHeader, meetsTarget } from '../../../../src/algorithms/blockchain/block-header.ts'
@@ -28,7 +27,7 @@ function withoutWork(header: Block['header']): Block['header'] {
   return isFound ? withoutWork({ ...header, nonce: header.nonce + 1 }) : header
 }
 
-describe('a block is rejected, and not stored,', () => {
+describe('rejects and does not store a block', () => {
   const miner = nodeOf(n2)
   const first = mine(miner)
   miner.request(pay('n2', 'Ana', 10, 1))
@@ -37,13 +36,17 @@ describe('a block is rejected, and not stored,', () => {
   const { header, coinbase } = block
 
   test.each([
-    ['without the work for it', { ...block, header: withoutWork(header) }, 'too-little-work'],
+    ['without enough work', { ...block, header: withoutWork(header) }, 'too-little-work'],
     ['with an easier target', forged(block, {}, { bits: 0x2100ffff }), 'wrong-difficulty'],
-    ['as early as the median of those before', forged(block, {}, { time: first.header.time }), 'wrong-time'],
+    [
+      'with a timestamp no later than the median of its predecessors',
+      forged(block, {}, { time: first.header.time }),
+      'wrong-time',
+    ],
     ['two hours ahead', forged(block, {}, { time: header.time + 7_201 }), 'wrong-time'],
     ['whose payments were changed afterwards', { ...block, payments: [] }, 'wrong-merkle-root'],
     ['that has a payment twice', forged(block, { payments: [payment!, payment!] }), 'spent-coin'],
-    ['whose finder takes too much', forged(block, { coinbase: { ...coinbase, amount: 52 } }), 'too-much-money'],
+    ['with an excessive reward', forged(block, { coinbase: { ...coinbase, amount: 52 } }), 'too-much-money'],
     ['with the reward of another height', forged(block, { coinbase: { ...coinbase, height: 1 } }), 'too-much-money'],
     [
       'with a payment that pays out more than it spends',
@@ -63,14 +66,14 @@ describe('a block is rejected, and not stored,', () => {
       'spent-coin',
     ],
     [
-      'with a payment to somebody else than its payer signed',
+      'with a payment whose payee was changed after signing',
       forged(block, {
         payments: [{ ...payment!, outputs: payment!.outputs.map(output => ({ ...output, owner: 'Mallory' })) }],
       }),
       'wrong-signature',
     ],
     [
-      'with a payment from a coin that is not there',
+      'with a payment from a nonexistent coin',
       forged(block, { payments: [{ ...payment!, inputs: [{ transactionId: header.previousHash, index: 0 }] }] }),
       'spent-coin',
     ],
@@ -86,7 +89,7 @@ describe('a block is rejected, and not stored,', () => {
   })
 })
 
-test('a traitor that writes itself money works for its blocks in vain', () => {
+test('rejects the blocks of a Byzantine miner that overpays itself', () => {
   const faults = lab.attacksOn!(n1, undefined).makeTraitor.map(fault => ({ atMs: 0, fault }))
   const reasons = new Set<string>()
   const onTraceEvent = (event: TraceEvent) => {
@@ -101,10 +104,10 @@ test('a traitor that writes itself money works for its blocks in vain', () => {
 
 test.each([
   ['a negative amount', { outputs: [{ owner: 'Ana', amount: -1 }] }, 'outputs.0.amount'],
-  ['more money than there ever is', { outputs: [{ owner: 'Ana', amount: amountMax + 1 }] }, 'outputs.0.amount'],
+  ['an amount above the total supply', { outputs: [{ owner: 'Ana', amount: amountMax + 1 }] }, 'outputs.0.amount'],
   ['a thousand outputs', { outputs: Array(1_000).fill({ owner: 'Ana', amount: 1 }) }, 'outputs'],
   ['a list in place of a name', { payer: [[[[]]]] }, 'payer'],
-])('a payment with %s is no message, and the error names the field', (_name, changes, field) => {
+])('rejects a payment with %s as malformed, and names the field', (_name, changes, field) => {
   const miner = nodeOf(n1)
   mine(miner)
   miner.request(pay('n1', 'Ana', 1))

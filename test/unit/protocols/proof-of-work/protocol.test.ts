@@ -1,4 +1,4 @@
-// Goal: a node accepts the blocks and payments of Bitcoin's rules. Method: gives one node its inputs one by one.
+// Steps one node to check that it handles blocks and payments according to Bitcoin's rules.
 
 import { describe, expect, test } from 'vitest'
 import { hashOfHeader } from '../../../../src/algorithms/blockchain/block-header.ts'
@@ -22,11 +22,11 @@ test('a node accepts a submitted nonce only for the block that it would mine nex
   expect(tipOf(node).height).toBe(1)
 })
 
-describe('a block without its parent', () => {
+describe('an orphan block', () => {
   const miner = nodeOf(n2)
   const blocks = Array.from({ length: 30 }, () => mine(miner))
 
-  test('waits for it, and its sender is asked once', () => {
+  test('waits for its parent, which is requested once from the sender', () => {
     const node = nodeOf(n1)
     send(node, blocks[1]!)
     expect(node.calls.map(({ message }) => message.type)).toEqual(['getHeaders'])
@@ -36,7 +36,7 @@ describe('a block without its parent', () => {
     expect([tipOf(node).height, node.state.orphans.size]).toEqual([2, 0])
   })
 
-  test('is forgotten when too many wait', () => {
+  test('is evicted when there are too many orphans', () => {
     const node = nodeOf(n1)
     for (const block of blocks.slice(1)) send(node, block)
     expect(node.state.orphans.size).toBe(20)
@@ -55,14 +55,14 @@ function synchronize(node: Node, other: Node): readonly string[] {
   return questions
 }
 
-test('a node that was away gets the headers, and then all blocks, a few at a time', () => {
+test('a returning node downloads headers first, then blocks in batches', () => {
   const [miner, node] = [nodeOf(n2), nodeOf(n1)]
   for (let height = 1; height <= 12; height++) mine(miner)
   expect(synchronize(node, miner)).toEqual(['getHeaders', 'getBlocks', 'getBlocks', 'getBlocks'])
   expect(node.state.blockchain.tip).toBe(miner.state.blockchain.tip)
 })
 
-test('a node does not download the blocks of a branch that will not count', () => {
+test('a node does not download a losing branch’s blocks', () => {
   const [miner, node] = [nodeOf(n2), nodeOf(n1)]
   for (let height = 1; height <= 3; height++) mine(node)
   for (let height = 1; height <= 3; height++) mine(miner)
@@ -71,7 +71,7 @@ test('a node does not download the blocks of a branch that will not count', () =
   expect(synchronize(node, miner)).toEqual(['getHeaders', 'getBlocks'])
 })
 
-test('a payment waits again when its block no longer counts, unless its coin is spent in the other branch (§5)', () => {
+test('a reorg returns a payment to the mempool unless the new branch spends its coin (§5)', () => {
   const [node, other] = [nodeOf(n1), nodeOf(n2)]
   const shared = [mine(node), mine(node)]
   send(other, ...shared)
@@ -89,7 +89,7 @@ test('a payment waits again when its block no longer counts, unless its coin is 
   expect(tipOf(other).chainWork).toBe(tipOf(node).chainWork)
 })
 
-test('of two branches with equal work, a node keeps the one that it heard first (§5)', () => {
+test('a node keeps the first branch it saw when two have equal work (§5)', () => {
   const [node, other] = [nodeOf(n1), nodeOf(n2)]
   const own = mine(node)
   send(node, mine(other))
@@ -98,7 +98,7 @@ test('of two branches with equal work, a node keeps the one that it heard first 
   expect(tipOf(node).height).toBe(2)
 })
 
-test('a block takes the payments with the highest fees, and each after the one that it spends (§6)', () => {
+test('a block includes the highest-fee payments in dependency order (§6)', () => {
   const node = nodeOf(n1)
   mine(node)
   for (let fee = 0; fee < 12; fee++) node.request(pay('n1', `p${fee}`, 1, 0)) // each spends the change of the one before
@@ -129,10 +129,10 @@ test('a new block is sent without the payments that the receiver has', () => {
   expect([node.calls, tipOf(node).block.payments.length]).toEqual([[], 2])
 })
 
-describe('while too many payments wait', () => {
+describe('a full mempool', () => {
   const fees = (node: Node) => node.state.mempool.map(({ fee }) => fee)
 
-  test('those with the highest fees stay, and whoever offers less is refused', () => {
+  test('keeps the highest-fee payments and refuses lower fees', () => {
     const node = nodeOf(n1, { waitingPaymentsMax: 3 })
     for (let height = 0; height < 5; height++) mine(node)
     for (const fee of [2, 1, 3, 1, 4, 0]) node.request(pay('n1', 'Ana', 50 - fee, fee)) // each spends another reward
@@ -140,7 +140,7 @@ describe('while too many payments wait', () => {
     expect(node.events).toEqual([])
   })
 
-  test('none is dropped on which another one depends', () => {
+  test('never evicts a payment that another depends on', () => {
     const node = nodeOf(n1, { waitingPaymentsMax: 2 })
     mine(node)
     for (const fee of [0, 5, 3]) node.request(pay('n1', 'Ana', 1, fee)) // each spends the change of the one before
@@ -148,14 +148,14 @@ describe('while too many payments wait', () => {
   })
 })
 
-test('the reward halves, and whoever has too little is refused', () => {
+test('the block reward halves, and a payment with insufficient funds is refused', () => {
   const node = nodeOf(n1, { halvingBlocks: 2 })
   expect(Array.from({ length: 6 }, () => mine(node).coinbase.amount)).toEqual([50, 25, 25, 12, 12, 6])
   node.request(pay('n1', 'Ana', 131))
   expect(node.state.mempool).toEqual([])
 })
 
-test('chain and waiting payments survive a crash', () => {
+test('the chain and mempool survive a crash', () => {
   const node = nodeOf(n1)
   mine(node)
   node.request(pay('n1', 'Ana', 1))
@@ -164,14 +164,14 @@ test('chain and waiting payments survive a crash', () => {
   expect(node.state).toMatchObject({ blockchain, mempool })
 })
 
-test('signatures can be real', () => {
+test('works with real signatures', () => {
   const node = nodeOf(n1, { signatureScheme: 'ed25519' })
   mine(node)
   node.request(pay('n1', 'Ana', 1))
   expect(mine(node).payments[0]!.signature.length).toBe(64)
 })
 
-test('a selfish miner says nothing while it is ahead, and shows its blocks before it would lose them (algorithm 1)', () => {
+test('a selfish miner withholds blocks while ahead, and publishes them before losing its lead (algorithm 1)', () => {
   const [pool, other] = [nodeOf(n1), nodeOf(n2)]
   pool.request({ type: 'mineSelfishly', isSelfish: true })
   const published = () =>
@@ -185,7 +185,7 @@ test('a selfish miner says nothing while it is ahead, and shows its blocks befor
   expect([findsOwn(), hearsOther(), findsOwn()]).toEqual([[], [4], [5]]) // it has lost its lead, and wins the race
 })
 
-test('a miner that hears of a block gives up its search, and begins the next one', () => {
+test('a miner restarts its search when it receives a new block', () => {
   const searches = { begun: 0, ended: 0, successful: 0 }
   const onTraceEvent = (event: TraceEvent<ProofOfWork>) => {
     if (event.type !== 'step') return

@@ -1,4 +1,4 @@
-// Goal: after an action of the reader, a key moment is told only if what it claims has happened.
+// Checks that after a user action, key moments are announced only if they really happen.
 
 import { expect, test } from 'vitest'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
@@ -6,7 +6,7 @@ import { keyMomentsOf } from '../../../../src/lab/key-moments.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import lab from '../../../../src/protocols/proof-of-work/lab.ts'
 
-test('two blocks at almost the same moment need both miners', () => {
+test('announces a fork only if both miners take part', () => {
   const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: 'spent-twice' }))
   keyMomentsOf(session.run).findAll()
   session.goToKeyMoment('spent-twice')

@@ -1,4 +1,4 @@
-// Goal: a wallet shows what the chain of its node says. Method: two miners, one of whom spends a coin twice.
+// Checks that a wallet reflects its node's chain, using two miners and a double spend.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -13,7 +13,7 @@ import { SteppedNode } from '../stepped-node.ts'
 const [n1, n2] = [peerId('n1'), peerId('n2')]
 const protocol = proofOfWork({ hashesPerSecond: 0, initialWork: 2 }) as Protocol<ProofOfWork, FullNode>
 
-test('who has which coins and found which blocks, and what became of a payment', () => {
+test('shows each owner’s coins and mined blocks, and a payment’s status', () => {
   const [node, other] = [new SteppedNode(protocol, n1, [n2]), new SteppedNode(protocol, n2, [n1])]
   const mine = (miner: typeof node) => {
     miner.request({ type: 'mine' })

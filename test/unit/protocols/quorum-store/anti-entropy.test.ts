@@ -1,4 +1,4 @@
-// Goal: anti-entropy costs what the difference costs, and sloppy quorums lose nothing. Method: whole clusters.
+// Checks on whole clusters that anti-entropy's cost scales with the difference, and that sloppy quorums lose no writes.
 
 import { expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -43,14 +43,14 @@ function compare(changed: readonly string[]): { readonly calls: number; readonly
   return { calls: calls.length, entries }
 }
 
-test('equal servers compare one hash, and a difference costs two more for each level of the tree (§4.7)', () => {
+test('identical replicas compare one hash, and a difference costs two more per tree level (§4.7)', () => {
   expect(compare([])).toEqual({ calls: 1, entries: 0 })
   const { calls, entries } = compare(['train 7'])
   expect(calls).toBe(1 + 2 * treeDepth + 1)
   expect(entries).toBeLessThan(6)
 })
 
-test('what does not depend on overlapping groups holds with a sloppy quorum and short lifetimes, too', () => {
+test('properties that need no quorum overlap hold with sloppy quorums and short tombstone lifetimes', () => {
   const promised = {
     ...lab,
     properties: lab.properties.filter(({ id }) => id !== 'no-stale-reads' && id !== 'no-new-old-inversion'),

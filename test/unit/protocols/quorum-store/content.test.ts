@@ -1,4 +1,5 @@
-// Goal: replicas that have merged the same writes have the same content. Method: random writes at three replicas.
+// Checks that replicas that have merged the same writes have the same content. The tests use random writes at three
+// replicas.
 
 import { expect, test } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
@@ -38,7 +39,7 @@ test.each(conflictResolutions)('merging is commutative, associative and idempote
   }
 })
 
-test('a later write wins, or stands beside the other, or both are elements of a set', () => {
+test('conflicting writes resolve to the latest value, siblings or a set', () => {
   const write = (
     content: Content,
     value: string | null,

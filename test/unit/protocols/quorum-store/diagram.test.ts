@@ -1,4 +1,4 @@
-// Goal: the diagram and the answers stay true when many readers send requests. Method: requests of the forms, in a simulation.
+// Submits the request forms in a simulation, and checks that the diagram and responses stay accurate with many users.
 
 import { expect, test } from 'vitest'
 import type { ColumnPart, NodesPart, QuorumOverlapPart } from '../../../../src/diagrams/model/parts.ts'
@@ -35,7 +35,7 @@ function shown(session: LabSession) {
   return { title, captions: nodes.map(({ caption }) => caption), told: written?.ids, read }
 }
 
-test('answers are sentences, and the forms begin with the train of the scenarios', () => {
+test('responses are sentences, and forms default to the scenario’s key', () => {
   const session = afterScript()
   expect(request(session, n2, 'get')).toBe('The 8:44 leaves from platform 9.')
   expect(request(session, n1, 'put', { value: '12' })).toBe('A write quorum has acknowledged the write.')
@@ -43,14 +43,14 @@ test('answers are sentences, and the forms begin with the train of the scenarios
   expect(request(session, n3, 'get', { key: '9:00' })).toBe('The read quorum has no platform for the 9:00.')
 })
 
-test('a lookup of a train that nobody has told leaves the diagram as it is', () => {
+test('reading an unwritten key leaves the diagram unchanged', () => {
   const session = afterScript()
   const before = shown(session)
   request(session, n2, 'get', { key: '08:44' })
   expect(shown(session)).toEqual(before)
 })
 
-test('each train has its own frame of the servers that were told', () => {
+test('each key shows its own write quorum', () => {
   const session = afterScript()
   request(session, n3, 'put', { key: '9:00' })
   expect(shown(session)).toMatchObject({
@@ -62,7 +62,7 @@ test('each train has its own frame of the servers that were told', () => {
   expect(shown(session)).toMatchObject({ title: 'Platform for the 8:44 train (N = 3)', told: [n1, n2] })
 })
 
-test('a lookup that is refused does not keep the frame of an earlier one, and is announced as a refusal', () => {
+test('a refused read clears the previous read quorum and is announced as refused', () => {
   const session = afterScript()
   session.perform({ type: 'fault', fault: { type: 'partition', groups: [[n1, n2], [n3]] } })
   request(session, n2, 'get')
@@ -73,7 +73,7 @@ test('a lookup that is refused does not keep the frame of an earlier one, and is
   expect(effects).toContainEqual({ type: 'emit', event: { type: 'refusedRead', key: '8:44' } })
 })
 
-test('of two lookups at once, the frame has the name of the one that is answered', () => {
+test('with two concurrent reads, the quorum is labeled with the client that gets a response', () => {
   const session = afterScript()
   session.perform({ type: 'fault', fault: { type: 'partition', groups: [[n1, n2], [n3]] } })
   request(session, n2, 'get', { client: 'Phoebe' }, 1)
@@ -84,7 +84,7 @@ test('of two lookups at once, the frame has the name of the one that is answered
   })
 })
 
-test('with three to tell, Otto gets no answer if the last server crashes, and Ana reads the new platform', () => {
+test('with W = 3, a crash leaves a write’s outcome unknown although a read sees it', () => {
   const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: 'tell-three-ask-one' }))
   session.goToKeyMoment('one-is-missing')
   session.perform({ type: 'fault', fault: { type: 'crash', node: n3, disk: 'synced' } })

@@ -1,4 +1,4 @@
-// Goal: a server does what the Dynamo paper says. Method: one server, which coordinates requests for its own key.
+// Checks one server against the Dynamo paper, as the coordinator for its own key.
 
 import { describe, expect, test } from 'vitest'
 import { emptyVersionVector } from '../../../../src/algorithms/crdt/version-vector.ts'
@@ -36,7 +36,7 @@ describe('execution of requests (§4.5)', () => {
     ['one', 0],
     ['quorum', 2],
     ['all', 3],
-  ] as const)('with consistency %s a write is done after %i answers besides the own copy', (consistency, responses) => {
+  ] as const)('a write with consistency %s completes after %i remote acknowledgments', (consistency, responses) => {
     const server = serverWith({ replicas: 4 })
     put(server, '9', consistency)
     const { calls } = server
@@ -48,7 +48,7 @@ describe('execution of requests (§4.5)', () => {
     expect(server.outcome).toMatchObject({ response: { siblings: [{ value: '9' }] } })
   })
 
-  test('whether a write took effect is unknown if too few answer', () => {
+  test('a write has an unknown outcome if too few replicas respond', () => {
     const server = serverWith({ replicas: 3, writeQuorum: 3 })
     put(server)
     const [toSecond, toThird] = server.calls
@@ -68,7 +68,7 @@ describe('execution of requests (§4.5)', () => {
     expect(server.outcome).toEqual({ response: contentWith('9', 1) })
   })
 
-  test.each(['9', null])('a replica that a read finds out of date gets the newest version: %s (read repair)', value => {
+  test.each(['9', null])('a read updates a stale replica: %s (read repair)', value => {
     const server = serverWith({ readRepair: 'background' })
     get(server)
     const [toSecond, toThird] = server.calls
@@ -79,7 +79,7 @@ describe('execution of requests (§4.5)', () => {
 })
 
 describe('hinted handoff (§4.6)', () => {
-  test('a stand-in gets the copy for a replica that does not answer, and counts only in a sloppy quorum', () => {
+  test('a fallback node stores an unresponsive replica’s write, and counts only toward a sloppy quorum', () => {
     for (const doHintsCount of [false, true]) {
       const server = serverWith({ doHintsCount })
       put(server)
@@ -102,7 +102,7 @@ describe('hinted handoff (§4.6)', () => {
     expect(server.state.saved.hints).toEqual([])
   })
 
-  test('newer content that came for the owner meanwhile stays', () => {
+  test('a newer hint that arrives during the handoff is kept', () => {
     const server = serverWith({}, standIn)
     const hold = (content: Content) => server.receiveCall(first, { type: 'store', key, content, owner: second })
     hold(contentWith('4', 1))
@@ -115,7 +115,7 @@ describe('hinted handoff (§4.6)', () => {
 })
 
 describe('versions (§4.4)', () => {
-  test('a server never gives out a number twice, also after a restart', () => {
+  test('a server never reuses a version number, even after a restart', () => {
     const server = serverWith({ conflictResolution: 'siblings' })
     put(server, '4')
     server.restart()
@@ -126,7 +126,7 @@ describe('versions (§4.4)', () => {
     ])
   })
 
-  test('who is no replica lets one give out the number, and asks the next one if it does not answer', () => {
+  test('a non-replica forwards a write to a replica, and tries the next on timeout', () => {
     const server = serverWith({ conflictResolution: 'siblings' }, standIn)
     put(server)
     expect(server.calls.map(({ to, message }) => [to, message.type])).toEqual([[first, 'write']])
@@ -146,7 +146,7 @@ test('a tombstone is dropped after its lifetime, and not before', () => {
   expect(server.state.saved.entries.has(key)).toBe(false)
 })
 
-test('who has nothing answers a call for it', () => {
+test('fetching an unknown key returns empty content', () => {
   expect(serverWith().receiveCall(second, { type: 'fetch', key })).toEqual(emptyContent)
 })
 
@@ -158,7 +158,7 @@ test('[no-stale-reads] a replica refuses a sibling that a later merge might have
   expect([server.refusal, server.isSaving, server.calls]).toEqual(['too many versions', false, []])
 })
 
-test('a client can add only a few invented servers to a context, and then still those that exist', () => {
+test('limits unknown servers in a client’s context while still accepting real ones', () => {
   const server = serverWith({ conflictResolution: 'siblings' })
   const refusalAfterReading = (actors: readonly string[]) => {
     const context = new Map(actors.map(actor => [actor, 1]))

@@ -1,4 +1,5 @@
-// Goal: the diagram shows the logs as soon as they have something to show. Method: servers that start with logs of different lengths.
+// Checks that the diagram shows the logs as soon as they have something to show. The tests use servers that start with
+// logs of different lengths.
 
 import { expect, test } from 'vitest'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
@@ -24,7 +25,7 @@ test.each([
 test.each([
   ['replaced-voters', [[2, 2]]],
   ['newcomers', [[3, 2]]],
-])('the majority is one of voters, not of all servers: %s', (scenario, quorums) => {
+])('computes the majority from voters only: %s', (scenario, quorums) => {
   const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario }))
   session.run.advanceTo(1)
   session.goToTime(1)

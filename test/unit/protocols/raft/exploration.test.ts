@@ -1,5 +1,5 @@
-// Goal: state space exploration finds violations in mutants of Raft, and none in the correct protocol. Method: explore all
-// event orders of three servers up to a depth, and check the properties of the lab.
+// Explores all event orders of three servers up to a depth, which must reveal violations in Raft's mutants and none in
+// the correct protocol.
 
 // @module-tag ci
 
@@ -41,7 +41,7 @@ describe('all event orders of three servers', { timeout: 30_000 }, () => {
 describe('the default bounds', { timeout: 60_000 }, () => {
   const options = { preVote: false, checkQuorum: false }
 
-  test('reach a second leader after the crash of one that had committed an entry', () => {
+  test('reach a second leader after the first commits an entry and crashes', () => {
     const noSecondLeader = safety({
       id: 'X1',
       description: 'No leader follows one that crashed after a commit.',

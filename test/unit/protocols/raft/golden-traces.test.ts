@@ -1,5 +1,5 @@
-// Goal: changes to the behaviour of Raft are visible in review. Method: compare traces with golden files in test/unit/stories;
-// `npx vitest run test/unit/protocols/raft/golden-traces -u` updates them.
+// Compares Raft's traces with golden files in test/unit/stories, so that behavior changes show up in review. Update
+// them with `npx vitest run test/unit/protocols/raft/golden-traces -u`.
 
 import { expect, test } from 'vitest'
 import { formatTraceTitle, TracePrinter } from '../../../../src/engine/trace/printer.ts'

@@ -1,4 +1,4 @@
-// Goal: servers that join a cluster with an empty disk are no voters until the cluster adds them.
+// Checks that servers that join with an empty disk cannot vote until the cluster adds them.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -13,20 +13,20 @@ import { n1, n2, n3 } from './node-harness.ts'
 const newcomers = ['n4', 'n5', 'n6', 'n7'].map(peerId)
 const joins = newcomers.map(node => ({ atMs: 900, fault: { type: 'join', node } }) as const)
 
-test('[leader-completeness] [state-machine-safety] four newcomers elect no leader of their own beside a cluster of three', () => {
+test('[leader-completeness] [state-machine-safety] four new servers cannot elect a rival leader to a cluster of three', () => {
   const experiment: Experiment = { lab, seed: 1, scenario: 'laggard', faults: joins }
   const { report, trace } = recordExperiment(experiment)
   expect(report.properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])
   expect(new RecordedRun(lab, trace).divergence).toBeNull()
 })
 
-test('without options, the initial voters are the servers with which the cluster starts', () => {
+test('the initial voters default to the cluster’s initial members', () => {
   const simulator = new Simulator<any, RaftNode>({ protocol: lab.protocol({}), members: 3, seed: 1, script: joins })
   simulator.runTo(1_000)
   for (const newcomer of newcomers) expect(simulator.node(newcomer)!.configuration.incoming).toEqual([n1, n2, n3])
 })
 
-test('servers that start with logs have the initial voters that the options name', () => {
+test('servers with preloaded logs use the configured initial voters', () => {
   const disk = { term: 1, log: [1] }
   const protocol = lab.protocol({ initialLogs: [disk, disk, disk], initialVoters: [n1, n2] })
   const simulator = new Simulator<any, RaftNode>({ protocol, members: 3, seed: 1 })
@@ -34,7 +34,7 @@ test('servers that start with logs have the initial voters that the options name
   for (const server of [n1, n2, n3]) expect(simulator.node(server)!.configuration.incoming).toEqual([n1, n2])
 })
 
-test('of ten servers, each starts with its own log', () => {
+test('each of ten servers starts with its own log', () => {
   const terms = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
   const protocol = lab.protocol({ initialLogs: terms.map(term => ({ term, log: [term] })) })
   const simulator = new Simulator<any, RaftNode>({ protocol, members: terms.length, seed: 1 })

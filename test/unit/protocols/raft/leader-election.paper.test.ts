@@ -59,13 +59,21 @@ describe('§5.1 terms', () => {
     expect(server.node.term).toBe(5)
   })
   const messagesWithTerm = Object.entries(schema.messages).filter(([, fields]) => 'term' in fields)
-  it.each(messagesWithTerm)('[monotonic-terms] also that of %s, which gets no vote', (type, fields) => {
-    const server = new RaftServerHarness(n1, { term: 5 }, plainly)
-    const refusal = 'voteGranted' in fields ? { voteGranted: false } : {}
-    server.receive(n2, { ...record(fields).sample(new SeededRandom(1)), ...refusal, type, term: termMax + 1 } as never)
-    expect(server.node.term).toBe(5)
-    expect([...server.sent('preVote'), ...server.sent('vote')].filter(({ voteGranted }) => voteGranted)).toEqual([])
-  })
+  it.each(messagesWithTerm)(
+    '[monotonic-terms] a term above the limit in %s is ignored and wins no vote',
+    (type, fields) => {
+      const server = new RaftServerHarness(n1, { term: 5 }, plainly)
+      const refusal = 'voteGranted' in fields ? { voteGranted: false } : {}
+      server.receive(n2, {
+        ...record(fields).sample(new SeededRandom(1)),
+        ...refusal,
+        type,
+        term: termMax + 1,
+      } as never)
+      expect(server.node.term).toBe(5)
+      expect([...server.sent('preVote'), ...server.sent('vote')].filter(({ voteGranted }) => voteGranted)).toEqual([])
+    },
+  )
 })
 
 describe('§5.2 leader election', () => {
@@ -182,7 +190,7 @@ describe('§5.4.1 election restriction', () => {
     },
   )
 
-  it('[leader-completeness] a compacted log counts with the last index and term of its snapshot', () => {
+  it('[leader-completeness] a compacted log is compared by its snapshot’s last index and term', () => {
     const server = new RaftServerHarness(n1, { snapshot: { index: 8, term: 3 } }, plainly).receive(n2, ballot(4, 7, 3))
     expect(server.sent('vote', n2)).toEqual([{ type: 'vote', term: 4, voteGranted: false }])
   })

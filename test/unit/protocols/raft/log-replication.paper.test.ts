@@ -20,7 +20,7 @@ describe('§5.3 log replication: the follower', () => {
     ])
   })
 
-  it('[log-matching] rejects entries after one that it lacks, and replies where its log ends', () => {
+  it('[log-matching] rejects an append whose previous entry is missing, and reports where its log ends', () => {
     const server = new RaftServerHarness(n1, { log: entries(1) }, plainly)
     server.receive(n2, append({ term: 2, prevLogIndex: 4, prevLogTerm: 2, entries: entries(2) }))
     expect(server.terms).toEqual([1])
@@ -29,7 +29,7 @@ describe('§5.3 log replication: the follower', () => {
     ])
   })
 
-  it('[log-matching] rejects entries after one of another term, and replies where that term begins', () => {
+  it('[log-matching] rejects an append whose previous term conflicts, and reports where that term begins', () => {
     const server = new RaftServerHarness(n1, { log: entries(1, 2, 2, 2), term: 3 }, plainly)
     server.receive(n2, append({ term: 3, prevLogIndex: 4, prevLogTerm: 3, entries: entries(3) }))
     expect(server.terms).toEqual([1, 2, 2, 2])
@@ -38,7 +38,7 @@ describe('§5.3 log replication: the follower', () => {
     ])
   })
 
-  it('[stale-responses-ignored] answers an append of an earlier term in its own term, but confirms no round of it', () => {
+  it('[stale-responses-ignored] replies to a stale append with its current term, without confirming the heartbeat round', () => {
     const server = new RaftServerHarness(n1, { log: entries(1), term: 5 }, plainly)
     server.receive(n2, append({ term: 4, prevLogIndex: 1, prevLogTerm: 1, entries: [], round: 7 }))
     expect(server.sent('appendEntriesRejected', n2)).toMatchObject([{ term: 5, round: 0 }])
@@ -119,13 +119,13 @@ describe('§5.3 log replication: the leader', () => {
     expect(server.sent('appendEntries', n5)).toMatchObject([{ leaderCommit: 1 }])
   })
 
-  it('[majority-commit] a delayed acknowledgement does not decrease the match index', () => {
+  it('[majority-commit] a delayed acknowledgment does not decrease the match index', () => {
     const server = new RaftServerHarness(n1, {}, plainly).leadWith(n2)
     server.acknowledge(n2, 0)
     expect(server.leader.followers.get(n2)).toMatchObject({ matchIndex: 1, nextIndex: 2 })
   })
 
-  it('[majority-commit] a delayed acknowledgement does not decrease the next index of a probe', () => {
+  it('[majority-commit] a delayed acknowledgment does not decrease the next index of a probe', () => {
     const server = new RaftServerHarness(n1, { log: entries(1, 1) }, plainly).leadWith(n2)
     server.request({ type: 'openSession' })
     server.fire('heartbeat').acknowledge(n2, 3).fire('heartbeat')
@@ -135,7 +135,7 @@ describe('§5.3 log replication: the leader', () => {
     expect(server.fire('heartbeat').sent('appendEntries', n2)).toMatchObject([{ prevLogIndex: 3 }])
   })
 
-  it('[majority-commit] an acknowledgement beyond the end of the log is ignored', () => {
+  it('[majority-commit] an acknowledgment beyond the end of the log is ignored', () => {
     const server = new RaftServerHarness(n1, {}, plainly).lead(n2).acknowledge(n3, 99)
     expect(server.node.commitIndex).toBe(0)
     expect(server.leader.followers.get(n3)?.matchIndex).toBe(0)
@@ -172,14 +172,14 @@ describe('§5.3 log replication: the leader', () => {
     expect(server.sent('appendEntries', n3)).toMatchObject([{ prevLogIndex: 0, entries: [{ term: 1 }, { term: 1 }] }])
   })
 
-  it('[bounded-state] does not repeat a probe to a follower that answers no heartbeat, until it answers one', () => {
+  it('[bounded-state] stops probing an unresponsive follower until it answers a heartbeat', () => {
     const server = new RaftServerHarness(n1, { log: entries(1) }, plainly).lead(n2).fire('heartbeat')
     expect(server.fire('heartbeat').sent('appendEntries', n3)).toMatchObject([{ prevLogIndex: 0, entries: [] }])
     server.acknowledge(n3, 0)
     expect(server.fire('heartbeat').sent('appendEntries', n3)).toMatchObject([{ prevLogIndex: 1, entries: entries(2) }])
   })
 
-  it('[log-matching] an answer to a heartbeat does not end a probe, as it says nothing about the entry that is probed', () => {
+  it('[log-matching] a heartbeat reply does not end a probe', () => {
     const server = new RaftServerHarness(n1, { log: entries(1, 1, 1) }, plainly).lead(n2).fire('heartbeat')
     expect(server.acknowledge(n3, 0).sent('appendEntries', n3)).toEqual([])
     expect(server.leader.followers.get(n3)).toMatchObject({ state: { type: 'probe' }, nextIndex: 4 })
@@ -218,7 +218,7 @@ describe('§5.3 log replication: the leader', () => {
     expect(server.sent('appendEntries', n2)).toMatchObject([{ prevLogIndex: 2, entries: [] }])
   })
 
-  it('[progress] entries sent directly before a heartbeat are not considered lost at it', () => {
+  it('[progress] entries sent just before a heartbeat are not treated as lost', () => {
     const server = new RaftServerHarness(n1, {}, plainly).leadWith(n2).fire('heartbeat')
     server.request({ type: 'openSession' })
     server.acknowledge(n2, 1).fire('heartbeat')

@@ -1,4 +1,4 @@
-// Goal: the indices of a log stay right when it is truncated and compacted. Method: apply random changes to a log and to a list.
+// Applies random changes to a log and to a plain list, to check that indices survive truncation and compaction.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

@@ -1,5 +1,5 @@
-// Goal: election times and split-vote rates of this implementation match the thesis. Method: simulated runs by seed,
-// compared within 3 % or within three standard errors.
+// Checks that election times and split-vote rates of this implementation match the thesis. The tests use simulated runs
+// by seed, compared within 3 % or within three standard errors.
 
 import { describe, expect, test } from 'vitest'
 import lab from '../../../../src/protocols/raft/lab.ts'

@@ -1,4 +1,4 @@
-// Goal: each scenario shows what its description says. Method: run it with several seeds, and check leaders, logs and events.
+// Checks that each scenario matches its description, with several seeds.
 
 import { describe, expect, test } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
@@ -238,7 +238,7 @@ describe('a leader that replaces all voters and is partitioned', () => {
   })
 
   test.each([true, false])(
-    '[leader-stickiness] n2, which never receives the configuration without it, deposes no leader: pre-vote %s (thesis §4.2.3)',
+    '[leader-stickiness] n2 deposes no leader although it never learns of its removal: pre-vote %s (thesis §4.2.3)',
     preVote => {
       for (const seed of seeds) {
         const change = play('replaced-voters', seed, { options: { preVote } })

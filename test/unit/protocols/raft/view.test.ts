@@ -5,7 +5,7 @@ import { english } from '../../../../src/locales/translator.ts'
 import { view } from '../../../../src/protocols/raft/view.ts'
 import { entries, n1, n2, RaftServerHarness } from './node-harness.ts'
 
-test('the log is compacted up to the last entry that is no longer there, not up to the snapshot', () => {
+test('shows the log as compacted up to the last discarded entry, not the snapshot index', () => {
   const options = { preVote: false, checkQuorum: false, snapshotThreshold: 4, trailingEntries: 2 }
   const { node } = new RaftServerHarness(n1, { log: entries(1, 1, 1, 1) }, options).lead(n2).acknowledge(n2)
   expect(node).toMatchObject({ snapshot: { index: 5 }, log: { compactedIndex: 3 } })

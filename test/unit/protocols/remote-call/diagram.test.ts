@@ -49,7 +49,7 @@ test.each([
   ['everybody-asks-again', 'sells-nothing', 40, 0],
   ['wait-longer-each-time', 'queue-runs-dry', 10, 10],
   ['circuit-breaker', 'sells-again', 10, 10],
-])('%s: calls sent and calls that succeeded in the last second', (scenario, moment, asked, sold) => {
+])('%s: shows sent and successful calls in the last second', (scenario, moment, asked, sold) => {
   const { series } = partsAt(scenario, moment).at(-1) as ChartPart
   expect(series.map(({ points }) => points.at(-1)![1])).toEqual([asked, sold])
 })

@@ -42,12 +42,12 @@ test('the server charges again without a key, and rejects a wrong price', () => 
 })
 
 test.each([
-  ['no JSON', '{"jsonrpc"'],
+  ['invalid JSON', '{"jsonrpc"'],
   ['a batch with a long response', `[${Array(90).fill(1)}]`],
-  ['an id that is no valid text', pay('7.1').replace('7.1', '\\ud800')],
+  ['an ID that is not valid Unicode', pay('7.1').replace('7.1', '\\ud800')],
   ['an unknown parameter', pay('7.1').replace('amount', '__proto__')],
   ['a response', response(1, '7.1')],
-])('the server repeats its reply to a known key without charging, even after a restart', (_, text) => {
+])('the server charges nothing and keeps serving after receiving %s', (_, text) => {
   const bank = nodeOf(server)
   bank.receiveMessage(n2, { type: 'request', text })
   expect(bank.isSaving).toBe(false)
@@ -58,7 +58,7 @@ test.each([
   ['atMostOnce', []],
   ['atLeastOnce', [pay('7.2'), pay('7.3')]],
   ['exactlyOnce', [pay('7.2', 7), pay('7.3', 7)]],
-] as const)('%s: what a client sends after silence, until it gives up', (semantics, repeated) => {
+] as const)('%s: a client follows its retry policy until it gives up', (semantics, repeated) => {
   const client = nodeOf(n2, { semantics, attemptsMax: 3 })
   client.request({ type: 'pay', order: 7 })
   for (const [index, text] of repeated.entries()) {
@@ -102,7 +102,7 @@ test('the circuit breaker opens after five failures in a row, and closes when on
   expect(client.outcome).toEqual({ response: 1 })
 })
 
-test('without a key, “sold out” after a second attempt is no refusal: the first one may have got the last seat', () => {
+test('without a key, “sold out” on a retry is not a refusal, since the first attempt may have succeeded', () => {
   const client = nodeOf(n2, { semantics: 'atLeastOnce' })
   client.request({ type: 'pay', order: 7 })
   client.reachTimer({ type: 'timeout', id: '7.1' })

@@ -1,4 +1,4 @@
-// Goal: questions go where each method sends them, and no farther. Method: gives one node its inputs one by one.
+// Steps one node to check where each search method forwards a query.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -16,7 +16,7 @@ function nodeWith(options: Partial<SearchOptions>): SteppedNode<Search, SearchNo
 }
 const receivers = (node: SteppedNode<Search, SearchNode>) => node.calls.map(({ to }) => to).toSorted()
 
-test('with flooding, a question goes to all neighbors but those that know it, once and not beyond its limit', () => {
+test('flooding forwards a query once, within its hop limit, to neighbors that have not seen it', () => {
   const node = nodeWith({ method: 'flooding' })
   node.receiveMessage(n2, question)
   expect(node.calls).toEqual([{ type: 'send', to: n3, message: { ...question, hopsLeft: 1 } }])
@@ -26,13 +26,13 @@ test('with flooding, a question goes to all neighbors but those that know it, on
   expect(node.calls).toEqual([])
 })
 
-test('a question that claims more hops than the limit goes no farther than others', () => {
+test('caps a query’s claimed hop count at the limit', () => {
   const node = nodeWith({ method: 'random-walks', hopLimit: 5 })
   node.receiveMessage(n2, { ...question, hopsLeft: 100 })
   expect(node.calls).toEqual([{ type: 'send', to: n3, message: { ...question, hopsLeft: 4 } }])
 })
 
-test('several random walks begin at once, and each goes to one neighbor at a time', () => {
+test('random walks start in parallel, and each visits one neighbor at a time', () => {
   const node = nodeWith({ method: 'random-walks', walkerCount: 3 })
   node.request({ type: 'get', key: 'Rosa' })
   expect(node.calls.length).toBe(3)
@@ -40,7 +40,7 @@ test('several random walks begin at once, and each goes to one neighbor at a tim
   expect(receivers(node)).toEqual([n3])
 })
 
-test('duplicates do not multiply without end: walks are passed on as often as they have hops, also among many searches', () => {
+test('bounds the forwarding of duplicate walks, even across many searches', () => {
   const node = nodeWith({ method: 'random-walks', walkerCount: 3, hopLimit: 10 })
   const searchCount = 100
   let sentCount = 0
@@ -52,14 +52,14 @@ test('duplicates do not multiply without end: walks are passed on as often as th
   expect(sentCount).toBe(searchCount * 3 * 10)
 })
 
-test('the index passes a question on to the node that has announced the value', () => {
+test('the index forwards a query to the node that announced the value', () => {
   const node = nodeWith({ method: 'central-index' })
   node.receiveMessage(n3, { type: 'announce', key: 'Rosa' })
   node.receiveMessage(n4, question)
   expect(receivers(node)).toEqual([n3])
 })
 
-test('a node whose central index does not help asks its neighbors, and so do these', () => {
+test('a search falls back to flooding when the central index fails', () => {
   const node = nodeWith({ method: 'central-index' })
   node.receiveMessage(n2, question)
   expect(receivers(node)).toEqual([n3])

@@ -10,7 +10,7 @@ const keys = Array.from({ length: 2_000 }, (_, index) => `photo ${index}`)
 const members = Array.from({ length: 10 }, (_, index) => `n${index + 1}`) as PeerId[]
 
 test.each(['ring', 'slots'] as const)(
-  'by %s, an eleventh member gets a fair share, and nothing else moves',
+  'with %s, an eleventh member gets a fair share and no other keys move',
   partitioning => {
     const ownersOf = partitionerOf({ partitioning, virtualNodes: 64, copies: 1 })
     const more = [...members, 'n11' as PeerId]
@@ -22,7 +22,7 @@ test.each(['ring', 'slots'] as const)(
   },
 )
 
-test.each(partitionings)('by %s, copies are on different members', partitioning => {
+test.each(partitionings)('with %s, replicas are on distinct members', partitioning => {
   const ownersOf = partitionerOf({ partitioning, virtualNodes: 12, copies: 3 })
   for (const key of keys.slice(0, 100)) expect(new Set(ownersOf(key, members)).size).toBe(3)
   expect(ownersOf('Mia', members.slice(0, 2))).toHaveLength(2)

@@ -33,12 +33,12 @@ test('markers in flight point to where they will arrive', () => {
   expect(calls.map(({ to }) => arrivals.find(({ id }) => id === to)!.time)).toEqual([7_200, 5_000])
 })
 
-test('in a narrow diagram, each message has a text of one character, which covers no other arrow', () => {
+test('a narrow diagram uses one-character message labels that cover no other arrow', () => {
   const { balances } = drawnAt('coins-overtake-the-call', 'counted-twice')
   expect(balances.messages!.map(({ text, shortText = text }) => shortText).sort()).toEqual(['3', '4', 'M', 'M'])
 })
 
-test('what a rollback has undone stays crossed out while the nodes go on', () => {
+test('rolled-back events stay crossed out as the run continues', () => {
   const { parts } = drawKeyMoment(lab, 'copies-without-a-plan', 'from-the-beginning', 1).diagram as ColumnPart
   const kept = (parts[0] as LanesPart).lanes.map(({ spans }) =>
     spans!.filter(({ status }) => status !== 'deleted').map(({ text }) => text),

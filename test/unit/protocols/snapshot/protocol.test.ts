@@ -1,4 +1,4 @@
-// Goal: a node records what the papers say. Method: gives one node its inputs one by one.
+// Steps one node to check each snapshot algorithm against its paper.
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -16,7 +16,7 @@ const marker = (number: number) => ({ type: 'marker', number, round: 1, epoch: 0
 
 testGroundTruth('the example of Chandy and Lamport', snapshots)
 
-test('Chandy and Lamport: a node counts at the first marker and sends its own, then notes each channel until its marker', () => {
+test('Chandy-Lamport: a node records its state and sends markers at the first marker, then records each channel until its marker', () => {
   const node = nodeWith('chandyLamport')
   node.receiveMessage(n2, marker(1))
   expect(node.events).toEqual([{ type: 'counted', coins: 10 }])
@@ -28,7 +28,7 @@ test('Chandy and Lamport: a node counts at the first marker and sends its own, t
   expect(node.state.saved.coins).toBe(16)
 })
 
-test('a channel that keeps the order: what comes too early is not received, and comes again', () => {
+test('a FIFO channel ignores an out-of-order message until it is retransmitted', () => {
   const node = nodeWith('chandyLamport')
   node.receiveMessage(n2, payment(2, 0))
   expect(node.state.saved.coins).toBe(10)
@@ -42,7 +42,7 @@ test('a channel that keeps the order: what comes too early is not received, and 
   ])
 })
 
-test('Lai and Yang: coins that were paid after the count make a node count first, and late ones from before are noted', () => {
+test('Lai-Yang: a post-snapshot payment triggers a local snapshot, and late pre-snapshot payments are recorded', () => {
   const node = nodeWith('laiYang')
   node.receiveMessage(n2, payment(3, 1))
   expect(node.events).toMatchObject([
@@ -56,7 +56,7 @@ test('Lai and Yang: coins that were paid after the count make a node count first
   expect(node.calls.map(({ message }) => message.coins)).toEqual([13, 13])
 })
 
-test('whoever asks gets the sum of all reports', () => {
+test('the requester gets the sum of all reports', () => {
   const node = nodeWith('laiYang')
   node.request({ type: 'count' })
   for (const peer of [n2, n3]) {
@@ -67,7 +67,7 @@ test('whoever asks gets the sum of all reports', () => {
   expect(node.outcome).toEqual({ response: 24 })
 })
 
-test('copies without a plan: one that has a coin from nobody is left out, and with it all that depend on it', () => {
+test('uncoordinated checkpoints: a rollback skips a checkpoint with an orphan message, and all that depend on it', () => {
   const [node, other] = [nodeWith('chandyLamport'), new SteppedNode(snapshot(), n2, [n1, n3])]
   node.request({ type: 'saveCopy' })
   node.receiveMessage(n2, payment(1, 0))
@@ -85,7 +85,7 @@ test('copies without a plan: one that has a coin from nobody is left out, and wi
   })
 })
 
-test('a copy includes a payment that has overtaken another, so it is left out if that payment is undone', () => {
+test('a checkpoint that includes an out-of-order payment is skipped if that payment is undone', () => {
   const node = nodeWith('laiYang')
   node.receiveMessage(n2, payment(2, 0))
   node.request({ type: 'saveCopy' })
@@ -94,7 +94,7 @@ test('a copy includes a payment that has overtaken another, so it is left out if
   expect(node.outcome).toEqual({ response: new Map([n1, n2, n3].map(peer => [peer, 0])) })
 })
 
-test('a rollback restores the purse, with the coins that were on their way to it at the copies', () => {
+test('a rollback restores the balance, including payments in flight at the checkpoint', () => {
   const [node, other] = [new SteppedNode(snapshot(), n1, [n2]), new SteppedNode(snapshot(), n2, [n1])]
   other.request({ type: 'pay', to: n1, coins: 3 })
   other.request({ type: 'saveCopy' })
@@ -106,7 +106,7 @@ test('a rollback restores the purse, with the coins that were on their way to it
   expect([node.saved!.coins, other.saved!.coins]).toEqual([13, 7])
 })
 
-test('many counts in a row do not fill a channel, although nothing is sent again', () => {
+test('repeated snapshots do not fill a channel, even without retransmission', () => {
   const node = new SteppedNode(snapshot(), n1, [n2])
   for (let round = 1; round <= unconfirmedMax; round++) {
     const number = 2 * round - 1

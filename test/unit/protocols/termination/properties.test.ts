@@ -9,7 +9,7 @@ import lab from '../../../../src/protocols/termination/lab.ts'
 test.each<Fault>([
   { type: 'crash', node: peerId('n2'), disk: 'synced' },
   { type: 'join', node: peerId('n5') },
-])('no property breaks with $type', fault => {
+])('no property is violated by a late $type', fault => {
   for (let atMs = 8_000; atMs < 9_000; atMs += 100) {
     const { properties } = runExperiment({ lab, seed: 1, scenario: 'who-counts-calls', faults: [{ atMs, fault }] })
     expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])

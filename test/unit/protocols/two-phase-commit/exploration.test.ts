@@ -1,5 +1,5 @@
-// Goal: the protocol implements Transaction Commit (Gray & Lamport, "Consensus on Transaction Commit", 2006). Method: the
-// participants reach the same states as in the model, whose published number of states `npm run conformance` checks.
+// Checks that the participants reach the same states as Transaction Commit (Gray & Lamport, "Consensus on Transaction
+// Commit", 2006). `npm run conformance` checks that model against its published state count.
 
 import { expect, test } from 'vitest'
 import { propertiesFor } from '../../../../src/engine/checkers/properties/property.ts'

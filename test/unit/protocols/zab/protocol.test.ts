@@ -1,4 +1,4 @@
-// Goal: one server keeps to the three phases. Method: steps it, with the messages of two others.
+// Steps one server through ZAB's three phases with messages from two peers.
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'
@@ -55,13 +55,13 @@ describe('a leader', () => {
   }
   beforeEach(() => elect())
 
-  test('chooses an epoch later than all that a majority has accepted', () => {
+  test('chooses an epoch higher than any accepted by its quorum', () => {
     connect(n1, 6)
     expect(leader.calls).toMatchObject([{ to: n1, message: { type: 'newEpoch', epoch: 7 } }])
     expect(leader.saved).toMatchObject({ acceptedEpoch: 7, currentEpoch: 0 })
   })
 
-  test('does not count a follower that has promised this epoch to somebody else', () => {
+  test('does not count a follower that promised this epoch to another leader', () => {
     connect(n1)
     promise(n1, false)
     expect(leader.state.role).toMatchObject({ phase: 'discovery' })
@@ -70,13 +70,13 @@ describe('a leader', () => {
     expect(leader.state.role).toMatchObject({ phase: 'synchronization' })
   })
 
-  test('gives way to a follower that has more', () => {
+  test('steps down if a follower has a more recent history', () => {
     connect(n1)
     promise(n1, true, { currentEpoch: 0, lastZxid: { epoch: 0, counter: 1 } })
     expect(leader.state.role.type).toBe('looking')
   })
 
-  test('gives way if a follower has promised to follow a later leader', () => {
+  test('steps down if a follower has promised a later epoch', () => {
     establish()
     connect(n2, 1)
     expect(leader.calls).toMatchObject([{ to: n2, message: { type: 'newEpoch', epoch: 1 } }])
@@ -85,7 +85,7 @@ describe('a leader', () => {
     expect(leader.saved).toMatchObject({ acceptedEpoch: 5 })
   })
 
-  test('takes commands only once a majority has its history', () => {
+  test('accepts commands only once a majority has its history', () => {
     connect(n1)
     promise(n1)
     order()
@@ -102,7 +102,7 @@ describe('a leader', () => {
     expect(leader.outcome).toEqual({ response: { type: 'done' } })
   })
 
-  test('sends a follower all that is proposed after its history, before it has acknowledged that', () => {
+  test('sends new proposals to a follower that has not yet acknowledged its history', () => {
     establish()
     connect(n2)
     promise(n2)
@@ -111,7 +111,7 @@ describe('a leader', () => {
     expect(typesSentTo(n2)).toEqual(['propose'])
   })
 
-  test('begins a new epoch when its counter is at the end', () => {
+  test('starts a new epoch when its counter is exhausted', () => {
     elect({ proposalsPerEpochMax: 1 })
     establish()
     order()
@@ -132,7 +132,7 @@ describe('a follower', () => {
   const receive = (number: number, message: object) =>
     follower.receiveMessage(n3, { ...message, connection, number } as Message<Zab>)
 
-  test('saves its promise, and gives it once', () => {
+  test('saves its promise and makes it only once', () => {
     receive(1, { type: 'newEpoch', epoch: 1 })
     expect(follower.saved).toMatchObject({ acceptedEpoch: 1, currentEpoch: 0 })
     expect(follower.calls).toMatchObject([{ message: { type: 'ackEpoch', isPromise: true } }])
@@ -140,7 +140,7 @@ describe('a follower', () => {
     expect(follower.calls).toMatchObject([{ message: { type: 'ackEpoch', isPromise: false } }])
   })
 
-  test('ignores a message that comes twice, and connects again if one is missing', () => {
+  test('ignores a duplicate message and reconnects after a gap', () => {
     receive(1, { type: 'ping' })
     receive(1, { type: 'ping' })
     expect(follower.calls).toEqual([])

@@ -136,7 +136,7 @@ test('an unstaked amount is returned when the countdown ends', longSimulation, a
   await expectFinalityToAdvance(ann, bob)
 })
 
-test('a payment whose coins a pending one is spending says so', async () => {
+test('a payment reports that a pending one is already spending its coins', async () => {
   const [ann, bob] = await peers.open('ann', 'bob')
   const payer = ann.cluster.ownNode!
   const request = ann.wallet.requestFor({ payer, payee: bob.cluster.ownNode!, amount: 60, fee: 0 })

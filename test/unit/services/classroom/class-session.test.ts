@@ -184,7 +184,7 @@ it('keeps the run when the instructor changes the lesson before any student has 
   for (const { lesson } of [reloaded, ann]) expect(lesson).toMatchObject({ shown: live, mayExplore: true })
 })
 
-it('lets the lesson that the class holds win over early changes on a device that has not seen it', async () => {
+it("prefers the class's current lesson to edits made on a device that has not synced it yet", async () => {
   const [instructor, ann] = [await join('instructor', key), await join('ann')]
   await vi.advanceTimersByTimeAsync(5000)
   instructor.change({ shown: live })

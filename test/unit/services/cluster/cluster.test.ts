@@ -288,7 +288,7 @@ describe('a peer that leaves', () => {
     expect(await keep(ann, n2, 1)).toEqual(answered(1))
   })
 
-  it('does not take its old node for a new one if it loses its disk and then finds an outdated manifest', async () => {
+  it('does not mistake its old node for a new one after losing its disk and finding an outdated manifest', async () => {
     const [ann, bob] = await start('ann bob', { nodes: 2, acceptsJoins: true })
     await settle(bob.room.leave())
     await settle(pages.open('cyd', options))

@@ -9,41 +9,38 @@ import { effectsProtocol } from '../../engine/host/effects-on-request-protocol.t
 
 const dayMs = 86_400_000
 
-it.each([false, true])(
-  'delayed messages above the limit are lost, until others have arrived (in order: %s)',
-  isFifo => {
-    vi.useFakeTimers()
-    onTestFinished(() => void vi.useRealTimers())
-    const [from, to] = memberIds(2) as [PeerId, PeerId]
-    const counts = { forwarded: 0, lost: 0 }
-    const environment = new LiveHostEnvironment(
-      effectsProtocol,
-      { isFifo },
-      {
-        nowUs: () => 1000 * performance.now(),
-        seed: 1,
-        firstRequestId: 1,
-        members: () => new MemberList([from, to]),
-        appendToLog: ({ type }) => void (type === 'lost' && counts.lost++),
-        forwardMessage() {
-          counts.forwarded++
-          return 'sent'
-        },
-        saveDisk: () => null,
-        failed: () => expect.unreachable(),
-        callbackFailed: () => expect.unreachable(),
+it.each([false, true])('drops delayed messages over the limit until earlier ones arrive (FIFO: %s)', isFifo => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const [from, to] = memberIds(2) as [PeerId, PeerId]
+  const counts = { forwarded: 0, lost: 0 }
+  const environment = new LiveHostEnvironment(
+    effectsProtocol,
+    { isFifo },
+    {
+      nowUs: () => 1000 * performance.now(),
+      seed: 1,
+      firstRequestId: 1,
+      members: () => new MemberList([from, to]),
+      appendToLog: ({ type }) => void (type === 'lost' && counts.lost++),
+      forwardMessage() {
+        counts.forwarded++
+        return 'sent'
       },
-    )
-    environment.startNode(from, undefined, null)
-    environment.applyFault({ type: 'delay', from: null, to: null, lowMs: dayMs, highMs: dayMs }, 0)
-    const message = { type: 'told', total: 0, padding: new Uint8Array(0.3 * delayedBytesMax) } as const
-    const sendAndWait = (count: number) => {
-      for (let number = 0; number < count; number++) environment.send(environment.hosts.get(from)!, to, message, 0)
-      vi.advanceTimersByTime(dayMs + 1000)
-    }
-    sendAndWait(5)
-    expect(counts).toEqual({ forwarded: 3, lost: 2 })
-    sendAndWait(3)
-    expect(counts).toEqual({ forwarded: 6, lost: 2 })
-  },
-)
+      saveDisk: () => null,
+      failed: () => expect.unreachable(),
+      callbackFailed: () => expect.unreachable(),
+    },
+  )
+  environment.startNode(from, undefined, null)
+  environment.applyFault({ type: 'delay', from: null, to: null, lowMs: dayMs, highMs: dayMs }, 0)
+  const message = { type: 'told', total: 0, padding: new Uint8Array(0.3 * delayedBytesMax) } as const
+  const sendAndWait = (count: number) => {
+    for (let number = 0; number < count; number++) environment.send(environment.hosts.get(from)!, to, message, 0)
+    vi.advanceTimersByTime(dayMs + 1000)
+  }
+  sendAndWait(5)
+  expect(counts).toEqual({ forwarded: 3, lost: 2 })
+  sendAndWait(3)
+  expect(counts).toEqual({ forwarded: 6, lost: 2 })
+})

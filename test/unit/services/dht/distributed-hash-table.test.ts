@@ -178,7 +178,7 @@ const knowsOnly =
       : null
 
 describe.concurrent('a distributed hash table with hostile members', () => {
-  it('times out when one member drops questions, and returns the answer of the others a little later', async () => {
+  it("times out on a member that drops requests, and then returns the others' answer", async () => {
     const table = new Table()
     const keeper = await table.seat()
     await keeper.dht.put('lesson', bytesOf('raft'))
@@ -205,7 +205,7 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     await keeper.dht.put('lesson', bytesOf('raft'))
     expect(await asker.dht.get('lesson', { timeoutMs: 1000 })).toEqual(bytesOf('raft'))
   })
-  it('accepts no version from the far future, which nobody could replace', async () => {
+  it('rejects a version from the far future, which nobody could replace', async () => {
     const table = new Table()
     const victim = await table.seat()
     const { send } = await table.seatLiar(knowsOnly())

@@ -1,4 +1,4 @@
-// Goal: values are found after many members have joined. Method: rooms in memory, in simulated time.
+// Values must still be found after many members have joined. This test uses in-memory rooms and simulated time.
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds } from '../../../../src/engine/core/ids.ts'
@@ -8,7 +8,7 @@ import { advanceTimeUntilSettled as settled } from '../../network/simulated-time
 
 afterEach(leaveRooms)
 
-it('newcomers find the values of a member that is no longer among the closest', async () => {
+it('newcomers find values held by a member that is no longer among the closest', async () => {
   const network = new InMemoryNetwork()
   const [first, ...others] = memberIds(20)
   const keys = Array.from({ length: 10 }, (_, index) => `key ${index}`)

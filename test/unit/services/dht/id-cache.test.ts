@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest'
 import { idOf, knownIdsMax } from '../../../../src/protocols/shared/distributed-hash-tables/hashed-id.ts'
 
-it('the id of a name is computed once, also after as many keys as the cache holds', () => {
+it("a name's ID is computed only once, even after the cache has filled up", () => {
   for (let number = 0; number < knownIdsMax; number++) idOf(`key ${number}`)
   const readWord = vi.spyOn(DataView.prototype, 'getUint32')
   const wordsReadFor = (name: string) => {

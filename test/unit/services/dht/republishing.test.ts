@@ -31,7 +31,7 @@ it('large values that belong elsewhere are handed over slowly, and a small one d
   expect(new Set(page.copiedKeys())).toEqual(new Set(keys))
 })
 
-it('the rate also limits the copies that are due after five to ten minutes', async () => {
+it('the rate limit also applies to republishing after five to ten minutes', async () => {
   const page = await startPage()
   for (let key = 0; key < 300; key++) page.store(`${key}`, large, members[key % 3])
   await vi.advanceTimersByTimeAsync(7 * 60_000)

@@ -1,5 +1,5 @@
-// Goal: real editing sessions lead to the recorded documents. Method: replay recorded edits, of one author and of several
-// concurrent ones. Each of these receives the edits of the others when the recorded author did.
+// Replays real editing sessions, with one author or several concurrent ones, and expects the recorded documents. Each
+// author receives the others' edits at the same point as in the recording.
 
 // @module-tag ci
 

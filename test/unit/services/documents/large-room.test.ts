@@ -25,7 +25,7 @@ const count = 17
 /** Three seconds on an idle machine. */
 const timeout = { timeout: 60_000 }
 
-it('all readers get the long document of the only writer, who is connected with half of them', {
+it('all readers get a long document from a sole writer that is connected to only half of them', {
   timeout: 120_000,
 }, async () => {
   const all = await enter(new PartialMeshNetwork(), count)
@@ -66,7 +66,7 @@ it('an edit made just before closing does not reach the document that is opened 
 })
 
 it(
-  'the last edit before closing arrives over a link that is slower than the way through others',
+  'the last edit before closing arrives even if the direct link is slower than the indirect route',
   longSimulation,
   async () => {
     vi.useFakeTimers()
@@ -93,7 +93,7 @@ it(
   },
 )
 
-it('an open document does not keep the connections of a page that is connected with all members', async () => {
+it('an open document does not keep a page connected to every member', async () => {
   vi.useFakeTimers()
   const keepConnected = vi.fn(() => true)
   const rooms = new InMemoryRooms(adapter => (adapter.self === 'n1' ? { ...adapter, keepConnected } : adapter))

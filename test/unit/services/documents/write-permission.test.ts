@@ -41,7 +41,7 @@ describe('a writer proof', () => {
       expect(mayWrite(identity, ann, { ...writerProof, [field]: changed.subarray(1) })).toBe(false)
     }
   })
-  it('needs no grant for the owner only', () => {
+  it('requires a grant for everyone but the owner', () => {
     expect(mayWrite(identity, ann, createWriterProof(identity, ann, { secretKey: owner.secretKey }))).toBe(true)
     expect(() => createWriterProof(identity, ann, { secretKey: writer.secretKey })).toThrow(PermissionError)
   })
@@ -88,7 +88,7 @@ describe('in a room', () => {
     )
     expect(members[0]!.document.mayWrite(-1)).toBe(false)
   })
-  it('the edits of a reader are not shared, which is reported', async () => {
+  it("a reader's edits are not shared, and the reader is warned", async () => {
     const rooms = new InMemoryRooms()
     const [member, reader] = [rooms.join('ann', ownerOptions), rooms.join('bob', readerOptions)]
     insertText(member, 'text')

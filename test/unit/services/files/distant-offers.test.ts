@@ -24,7 +24,7 @@ async function shareInLargeRoom() {
   return { network, ann, bob, id }
 }
 
-it('an earlier file is listed, and listed again when its seeder returns from a silence', {
+it('an earlier file is listed, and relisted when its unresponsive seeder returns', {
   ...longSimulation,
   tags: ['ci'],
 }, async () => {

@@ -1,5 +1,5 @@
-// Goal: a file reaches several members about as soon as one, and nobody waits for a member that is gone. Method: uplinks of
-// 2 MB/s in virtual time, as the uplink of the owner is the limit in a classroom.
+// A file should reach several members about as fast as one, and nobody should wait for a member that has left. The
+// owner's uplink is the bottleneck in a classroom, so this test simulates 2 MB/s uplinks in virtual time.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
@@ -51,7 +51,7 @@ async function beginDownload(receivers: readonly PeerId[]): Promise<Download> {
   return { network, begunMs, bytesAt: member => files.get(member)!.bytes, longestPauseMs: () => longestPauseMs }
 }
 
-it('a file reaches four members about as soon as one, without a pause, although one of them leaves halfway', {
+it('a file reaches four members about as fast as one, and does not stall when one leaves halfway', {
   tags: ['ci'],
 }, async () => {
   const single = await beginDownload([leaving])

@@ -21,7 +21,7 @@ const firstOf = <Value>(pieces: ReadonlyMap<number, Value>, count: number) => ne
 afterEach(leaveRooms)
 
 describe('a shared file', () => {
-  it('arrives intact at everybody who downloads it, under a safe name, and everybody sees how many have it', async () => {
+  it('arrives intact under a safe name, and everyone sees how many members have it', async () => {
     const network = new InMemoryNetwork()
     const rooms = [join(network, ann), join(network, bob), join(network, carol)] as const
     const lists = rooms.map(watchFiles)
@@ -40,14 +40,14 @@ describe('a shared file', () => {
     ['application/vnd.openxmlformats-officedocument.theme+xml', ''],
     ['text/html', ''],
     ['image/svg+xml', ''],
-  ])('of the type %s arrives as one of the type "%s", so that no script of the sender runs', async (type, received) => {
+  ])('of type %s arrives as type "%s", so the sender cannot run scripts', async (type, received) => {
     const network = new InMemoryNetwork()
     const [from, to] = [join(network, ann), join(network, bob)]
     const id = await from.files.share(new Blob(['a'], { type }))
     expect((await offerIn(to)).type).toBe(received)
     expect((await to.files.download(id)).type).toBe(received || 'application/octet-stream')
   })
-  it('ends the download of a member that shares the same content meanwhile', async () => {
+  it('stops downloading if the member shares the same content in the meantime', async () => {
     const network = new InMemoryNetwork()
     const [from, to] = [join(network, ann), join(network, bob)]
     const file = testFile(1000)
@@ -58,7 +58,7 @@ describe('a shared file', () => {
     await to.files.share(file)
     expect(await bytesIn(await download)).toEqual(await bytesIn(file))
   })
-  it('is refused once the page shares as many files as its record holds, and others list all of those', async () => {
+  it("is refused once the page's record is full, and all earlier files stay listed", async () => {
     const network = new InMemoryNetwork()
     const [from, to] = [join(network, ann), join(network, bob)]
     const share = (number: number) =>
@@ -129,7 +129,7 @@ describe('a shared file', () => {
     await offerIn(second)
     expect(await bytesIn(await second.files.download(id))).toEqual(await bytesIn(file))
   })
-  it('with one member is unknown to the others, and they cannot get its pieces', async () => {
+  it('that is private to one member can be neither seen nor fetched by others', async () => {
     const network = new InMemoryNetwork()
     const [from, to, other] = [join(network, ann), join(network, bob), join(network, carol)]
     const listOfOther = watchFiles(other)
@@ -139,7 +139,7 @@ describe('a shared file', () => {
     await from.files.share(testFile(2000), { name: 'lesson' })
     await eventually(() => listOfOther().map(({ name }) => name)).toEqual(['lesson'])
   })
-  it('disappears for those who do not have it when it is removed', async () => {
+  it('disappears on removal for members that have not downloaded it', async () => {
     const network = new InMemoryNetwork()
     const [from, to] = [join(network, ann), join(network, bob)]
     const list = watchFiles(to)
@@ -149,7 +149,7 @@ describe('a shared file', () => {
     await eventually(list).toEqual([])
     await expect(to.files.download(id)).rejects.toThrow('no member shares this file')
   })
-  it('disappears when the last receiver has removed it at once, while its pieces were still to be announced', async () => {
+  it('disappears even if its last receiver removed it before announcing its pieces', async () => {
     const network = new InMemoryNetwork()
     const [from, to] = [join(network, ann), join(network, bob)]
     const list = watchFiles(from)
@@ -196,7 +196,7 @@ describe('a shared file', () => {
 })
 
 describe('after a reload', () => {
-  it('a member goes on with the pieces that it has, and requests only the others', async () => {
+  it('a member resumes its download, and requests only the missing pieces', async () => {
     const network = new InMemoryNetwork()
     const store = browserFileStore('room bob')
     const file = testFile(12 * pieceBytes)

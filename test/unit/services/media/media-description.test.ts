@@ -1,4 +1,4 @@
-// Compact descriptions of media: what is taken from the SDP of a browser, and what is given to another one.
+// Tests compact media descriptions: what is extracted from one browser's SDP, and what is passed to the other browser.
 
 import { expect, it } from 'vitest'
 import { compactOffer, expandOffer } from '../../../../src/services/media/media-description.ts'

@@ -1,4 +1,4 @@
-// Goal: several workers find what one loop finds. Method: real workers in Chromium.
+// A pool of real workers in Chromium must find the same nonce as a single loop.
 
 import { afterAll, describe, expect, test } from 'vitest'
 import { noBlockHash } from '../../../../src/algorithms/blockchain/block-hash.ts'
@@ -26,7 +26,7 @@ describe('a pool of three workers', () => {
     }
   })
 
-  test('says how far it is, stops when it is told to, and then mines again', async () => {
+  test('reports progress, stops on request, and can mine again', async () => {
     const stop = new AbortController()
     const progress: number[] = []
     const onProgress = (triedNonces: number) => {
@@ -39,7 +39,7 @@ describe('a pool of three workers', () => {
     expect(await pool.mine(headerOf(0, 50))).not.toBeNull()
   })
 
-  test('rests after a range for as long as it should', async () => {
+  test('pauses for the requested time after each range', async () => {
     const resting = new MiningPool(1, () => 1_000)
     let ranges = 0
     const isFirstOver = new Promise<void>(resolve => {
@@ -52,7 +52,7 @@ describe('a pool of three workers', () => {
     resting.close()
   })
 
-  test('goes on with one search while another one lasts', async () => {
+  test('makes progress on one search while another is running', async () => {
     const stop = new AbortController()
     const endless = pool.mine(headerOf(0, 2 ** 50), { signal: stop.signal })
     const header = headerOf(1, 300_000)

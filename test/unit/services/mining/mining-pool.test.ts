@@ -21,7 +21,7 @@ function poolWhoseWorker(behaviour: 'works' | 'fails'): MiningPool {
   return new MiningPool(1)
 }
 
-it('all searches are rejected when a worker fails, also later ones', async () => {
+it('a worker failure rejects all current and future searches', async () => {
   const pool = poolWhoseWorker('fails')
   const results = await Promise.allSettled([pool.mine(header), pool.mine(header)])
   expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected'])

@@ -1,4 +1,4 @@
-// Goal: a page mines for its nodes as long as it should. Method: real workers in Chromium.
+// Tests when a page mines for its nodes, using real workers in Chromium.
 
 import { expect, test, vi } from 'vitest'
 import { noBlockHash } from '../../../../src/algorithms/blockchain/block-hash.ts'
@@ -28,7 +28,7 @@ test('mines for several nodes at once, and gives up a search when the node begin
   expect(results).toEqual([])
 })
 
-test('takes less of the processor while its page is hidden', () => {
+test('uses less CPU while the page is hidden', () => {
   const miner = new PageMiner()
   expect(miner.isThrottled).toBe(false)
   vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
@@ -36,7 +36,7 @@ test('takes less of the processor while its page is hidden', () => {
   vi.restoreAllMocks()
 })
 
-test('tries no nonce while it is stopped, and then goes on with the same searches', async () => {
+test('tries no nonces while stopped, and then resumes the same searches', async () => {
   const miner = new PageMiner()
   miner.stop('user')
   const search = miner.findNonce({}, headerOf(0, 1_000))

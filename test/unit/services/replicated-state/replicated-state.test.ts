@@ -118,7 +118,7 @@ describe('commands', () => {
     expect(ann.state).toEqual(['first', 'sent', 'last'])
   })
 
-  it('needs one round trip from a learner to an only voter', async () => {
+  it('needs one round trip from a learner to a sole voter', async () => {
     const [ann, bob] = await peers.start('ann', 'bob')
     await settled(bob.dispatch('first'))
     await peers.settle()
@@ -264,7 +264,7 @@ describe('always-on peers', () => {
     expect(await settled(servers[0]!.dispatch('first'))).toBe(0)
   })
 
-  it.each([1, 2, 3])('hold the state from the moment that one of %i tabs says so', async count => {
+  it.each([1, 2, 3])('really hold the state once any of %i tabs reports the handover', async count => {
     const names = range(count).map(index => `tab${index}`)
     const creator = (await peers.start(...names))[0]!
     await settled(creator.dispatch('first'))

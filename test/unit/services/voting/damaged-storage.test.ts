@@ -54,7 +54,7 @@ it('with an unreadable replica, a page keeps its key and both results, and start
   expect((await saved.load())?.current?.replica).toBe('unreadable') // a new one saves when it starts
 })
 
-it('an unreadable accepted state costs only its own vote', async () => {
+it('an unreadable accepted state affects only its own vote', async () => {
   const { reloadWithDamaged } = await saveTwoVotes()
   const { vote, previousVote } = await reloadWithDamaged('accepted')
   expect([previousVote?.result.counts, vote]).toEqual([[1, 0], null])

@@ -59,7 +59,7 @@ it("a member that sends another voter's key or a false signature is left off the
   expect(ann.session.vote!.voters.map(({ id }) => id)).toEqual(['ann', 'ben'])
 })
 
-it('a latecomer with the key of a voter, whose ballot it could copy, is not admitted', () => {
+it("a latecomer cannot join with a voter's key, which would let it copy that ballot", () => {
   const ann = createVoter(peerId('ann'), 'Ann')
   const election = { ...zooOrSea, chair: ann.voter.id, startedMs: 1, voters: [ann.voter] }
   const box = new BallotBox({ election, acceptances: [] })
@@ -71,7 +71,7 @@ it('a latecomer with the key of a voter, whose ballot it could copy, is not admi
   ])
 })
 
-it('a member cannot ask for admission with the key of a latecomer, which would lock that one out', async () => {
+it('a member cannot lock a latecomer out by requesting admission with its key', async () => {
   const { network, pages } = await openPages('ann')
   const { room, session } = pages[0]!
   await session.start(zooOrSea, [])
@@ -104,7 +104,7 @@ it('a page signs only a roll with the key that it has sent to this chair', async
   expect(await channel.request(ann, { type: 'sign', election: genuine })).toMatchObject({ type: 'signed' })
 })
 
-it('a voter that only says that it has passed on the ballot of a latecomer cannot suppress it', async () => {
+it("a voter cannot suppress a latecomer's ballot by pretending to forward it", async () => {
   const { network, pages } = await openPages('ann', 'ben', 'cleo', 'dan')
   const [ann] = pages as [(typeof pages)[0]]
   expect(await ann.session.start(zooOrSea, [...ann.room.peers.keys()])).toBe(true)
@@ -119,7 +119,7 @@ it('a voter that only says that it has passed on the ballot of a latecomer canno
   await eventually(() => pages.map(countsOn)).toEqual(pages.map(() => [0, 1]))
 })
 
-it('nobody outside of the roll can end a vote, replace it, or vote in it', async () => {
+it('nobody outside the roll can end a vote, replace it, or vote in it', async () => {
   const { network, pages } = await openPages('ann', 'ben', 'cleo', 'dan')
   const [ann] = pages as [(typeof pages)[0]]
   expect(await ann.session.start(zooOrSea, [...ann.room.peers.keys()])).toBe(true)

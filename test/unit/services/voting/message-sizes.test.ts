@@ -26,7 +26,7 @@ function certify(state: CertifiedState['state']) {
   return { stable, state }
 }
 
-it('the state of the largest vote is below the limit, whatever numbers its voters give their requests', () => {
+it("the largest vote's state fits the limit, whatever request numbers its voters use", () => {
   const sequenceNumber = Number.MAX_SAFE_INTEGER
   const opening = { choice: 0, salt: new Uint8Array(32) }
   const machine = {

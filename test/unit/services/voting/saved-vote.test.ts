@@ -1,4 +1,4 @@
-// The saved votes of a page, in a store that is slower than members can begin votes.
+// Tests saving votes when members start them faster than the store can write.
 
 import { expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -8,7 +8,7 @@ import { SavedVote } from '../../../../src/services/voting/saved-vote.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { zooOrSea } from './in-memory-votes.ts'
 
-it('of the votes that begin during a write only the latest is written, and its state after it', async () => {
+it('saves only the latest of the votes that start during a write, followed by its state', async () => {
   vi.useFakeTimers()
   const store = memoryClusterStore()
   const reset = vi.fn((name: string, cluster: StoredCluster) => sleep(100).then(() => store.reset(name, cluster)))

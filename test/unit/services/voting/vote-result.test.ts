@@ -54,7 +54,7 @@ const problemIn = (text: string) => {
   return checked.type === 'genuine' ? null : checked.problem
 }
 
-it('a genuine file is accepted, and people can read it', () => {
+it('a genuine file is accepted, and is human-readable', () => {
   expect(problemIn(file)).toBeNull()
   expect(JSON.parse(file)).toMatchObject({
     question: 'Zoo or sea?',
@@ -76,16 +76,16 @@ it.each([
   expect(problemIn(file.replace(before, after))).toEqual({ type: 'changed', field })
 })
 
-it('a file with a further field that all objects inherit is rejected', () => {
+it('a file with an extra field named after an Object.prototype property is rejected', () => {
   expect(problemIn(file.replace('{', '{"__proto__": {},'))).toEqual({ type: 'unreadable' })
 })
 
-it('a file cannot put a sentence into the reason for its rejection', () => {
+it('a file cannot inject text into its rejection message', () => {
   const forged = file.replace('"question"', '"name”. That is harmless, and the result is “Sea": 1, "question"')
   expect(problemIn(forged)).toEqual({ type: 'unreadable' })
 })
 
-it('a file that shows people a field which a later one of the same name replaces is rejected', () => {
+it('a file with a duplicate field is rejected', () => {
   expect(problemIn(file.replace('"question"', '"question": "Sea or zoo?", "question"'))).toEqual({ type: 'unreadable' })
   expect(problemIn(file.replaceAll('\n', '\r\n'))).toBeNull()
 })
@@ -95,7 +95,7 @@ it('a state that only some of the committee have signed is rejected', () => {
   expect(problemIn(resultFileText(signedRecord(finalState, voters.slice(0, 3))))).toBeNull()
 })
 
-it('a changed state is rejected, because the signatures of the committee are for another one', () => {
+it("a modified state is rejected because the committee's signatures do not match", () => {
   const ballots = finalState.ballots.slice(1)
   const certified = { ...record.certified, state: { machine: { ...finalState, ballots }, clients: [] } }
   expect(problemIn(resultFileText({ ...record, certified }))).toEqual({ type: 'committee' })
@@ -115,7 +115,7 @@ it('a ballot that its voter has not signed is rejected, although the whole commi
   })
 })
 
-it('a latecomer with the key and a copied signature of a voter is rejected, although chair and committee have signed', () => {
+it("a latecomer with a voter's key and copied signature is rejected, even if the chair and committee signed", () => {
   const voter = { ...voters[1]!.voter, id: peerId('eve'), name: 'Eve' }
   const electionId = box.electionId
   const chairsKey = voters[0]!.secretKey

@@ -1,4 +1,5 @@
-// Votes among the pages of in-memory rooms: all agree, also when some leave, come late, vote twice or start at the same time.
+// Pages in in-memory rooms must agree on a vote, even if some leave, join late, vote twice or start votes at the same
+// time.
 
 // @module-tag ci
 
@@ -56,7 +57,7 @@ describe('a vote among four pages', () => {
       expect(checkResultFile(resultFileText(session.vote!.record!))).toMatchObject({ type: 'genuine' })
   })
 
-  it('goes on without the page that leads, and without one that leaves before it votes', async () => {
+  it('continues without its leader, and without a page that leaves before voting', async () => {
     const { pages } = await openPages('ann', 'ben', 'cleo', 'dan')
     await begin(pages)
     await pages[0]!.room.leave() // the first primary, and the chair
@@ -80,7 +81,7 @@ describe('a vote among four pages', () => {
     expect(pages[0]!.session.vote!.ownChoice).toBe(0)
   })
 
-  it('shows itself to a latecomer, who can vote once the chair has admitted it', async () => {
+  it('is visible to a latecomer, who can vote once the chair admits it', async () => {
     const { network, pages } = await openPages('ann', 'ben', 'cleo', 'dan')
     const [ann] = pages as [VotingPage]
     await begin(pages)
@@ -97,7 +98,7 @@ describe('a vote among four pages', () => {
     await expectResult([...pages, eve], [4, 1])
   })
 
-  it('keeps secret ballots closed until all are there', async () => {
+  it('keeps secret ballots sealed until all are cast', async () => {
     const { pages } = await openPages('ann', 'ben', 'cleo', 'dan')
     await begin(pages, { ...zooOrSea, isSecret: true })
     await Promise.all(pages.slice(1).map(page => vote(page, 1)))
@@ -134,7 +135,7 @@ describe('a vote among four pages', () => {
     expect(pages.map(({ session }) => session.vote?.isVoter)).toEqual(pages.map(() => true))
   })
 
-  it('begins once when two start it at the same time', async () => {
+  it('starts only once if two members start it at the same time', async () => {
     const { pages } = await openPages('ann', 'ben', 'cleo', 'dan')
     const [ann, , , dan] = pages as [VotingPage, VotingPage, VotingPage, VotingPage]
     const begun = await Promise.all([start(dan), start(ann)])
@@ -143,7 +144,7 @@ describe('a vote among four pages', () => {
   })
 })
 
-it('a committee drawn by lot agrees on the ballots of twelve', longSimulation, async () => {
+it("a randomly drawn committee agrees on twelve voters' ballots", longSimulation, async () => {
   vi.useFakeTimers() // twelve pages share one thread, and in real time would replace a primary that is only waiting for it
   const { pages } = await openPages(...'abcdefghijkl')
   await begin(pages)
@@ -154,8 +155,8 @@ it('a committee drawn by lot agrees on the ballots of twelve', longSimulation, a
   await expectResult(pages, [6, 6])
 })
 
-describe('traitors vote twice, and tell half of the others another story', () => {
-  it('one of four cannot change the result, wherever it stands', async () => {
+describe('traitors that vote twice and equivocate', () => {
+  it('one of four cannot change the result, whatever its position', async () => {
     for (const traitor of ['ann', 'dan']) {
       const { pages } = await openPages('ann', 'ben', 'cleo', 'dan')
       await begin(pages, { ...zooOrSea, traitors: [peerId(traitor)] })
@@ -181,7 +182,7 @@ describe('traitors vote twice, and tell half of the others another story', () =>
   })
 })
 
-it('a vote begins although an option is cut after a space', async () => {
+it('a vote starts even if an option is truncated after a space', async () => {
   const { pages } = await openPages('ann', 'ben')
   await begin(pages, { ...zooOrSea, options: [`${'x'.repeat(optionBytesMax - 1)} and more`, 'Sea'] })
 })

@@ -12,7 +12,7 @@ const copy = (from: PeerId | null, atMs: number) => ({ from, via: 'push', atMs }
 test.for([
   [581, 'Reaching them took 282 ms, and the last duplicate arrived after 581 ms.'],
   [200, 'That took 282 ms.'],
-] as const)('a duplicate that arrives after %i ms', ([duplicateMs, expected]) => {
+] as const)('the caption accounts for a duplicate that arrives after %i ms', ([duplicateMs, expected]) => {
   const copies = new Map([
     [ann, [copy(null, 0), copy(bob, duplicateMs)]],
     [bob, [copy(ann, 100)]],

@@ -30,7 +30,7 @@ const currentVoteOn = ({ session }: VotingPage, isPresent = view.isPresent): str
     ),
   )
 
-it('a vote whose chair stays and never ends it can be left, and followed by another', async () => {
+it('a user can leave a vote that its chair never ends, and start another', async () => {
   const { pages } = await openPages('ann', 'ben', 'eve')
   const [ann, ben, eve] = pages as [VotingPage, VotingPage, VotingPage]
   await eve.session.start(zooOrSea, [ann.room.self, ben.room.self])
@@ -41,7 +41,7 @@ it('a vote whose chair stays and never ends it can be left, and followed by anot
   expect(await ann.session.start(zooOrSea, [ben.room.self])).toBe(true)
 })
 
-it('a closed vote can be left for one that began before it, and its result stays, with its warning', async () => {
+it('leaving a closed vote for an earlier one keeps its result and warning', async () => {
   const { pages } = await openPages('ann', 'ben', 'eve')
   const [ann, ben, eve] = pages as [VotingPage, VotingPage, VotingPage]
   await ann.session.start(zooOrSea, [])
@@ -58,7 +58,7 @@ it('a closed vote can be left for one that began before it, and its result stays
   )
 })
 
-it('a latecomer is told that the chair is away, instead of being offered to ask it', async () => {
+it('a latecomer is told that the chair is away, and is not prompted to request admission', async () => {
   const { pages } = await openPages('ann', 'eve')
   const [ann, eve] = pages as [VotingPage, VotingPage]
   await eve.session.start(zooOrSea, [])
@@ -70,7 +70,7 @@ it('a latecomer is told that the chair is away, instead of being offered to ask 
   expect(withoutChair).not.toContain('Ask to vote')
 })
 
-it('a latecomer whose ballot no replica confirms is told so', async () => {
+it('a latecomer is told when no replica confirms their ballot', async () => {
   const { pages } = await openPages('ann', 'eve')
   const [ann, eve] = pages as [VotingPage, VotingPage]
   await eve.session.start(zooOrSea, [])

@@ -9,7 +9,7 @@ import {
 import { availabilityTables } from '../../../../conformance/availability.ts'
 import { testGroundTruth } from '../../../../support/ground-truth.ts'
 
-test('at least k of n machines work as often as all combinations together say', () => {
+test('k-of-n availability matches an enumeration of all combinations', () => {
   const [count, needed, availability] = [6, 4, 0.9]
   let sum = 0
   for (let states = 0; states < 2 ** count; states++) {
@@ -19,9 +19,9 @@ test('at least k of n machines work as often as all combinations together say', 
   expect(atLeastWorking(count, needed, availability)).toBeCloseTo(sum, 12)
 })
 
-test('each part that is needed makes the whole worse, and a machine that is repaired sooner better', () => {
+test('each required component lowers availability, and faster repairs raise it', () => {
   expect(inSeries([0.99, 0.99, 0.99])).toBeCloseTo(0.970299, 12)
   expect(machineAvailability(99, 1)).toBe(0.99)
 })
 
-testGroundTruth('tables of availability', availabilityTables)
+testGroundTruth('availability tables', availabilityTables)

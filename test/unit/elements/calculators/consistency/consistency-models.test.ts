@@ -1,4 +1,5 @@
-// Consistency models: each example separates its model from all weaker ones, and a reader can only tell possible stories.
+// Each example separates its consistency model from all weaker ones, and a reader's edits always leave a well-formed
+// history.
 
 import { expect, test } from 'vitest'
 import {
@@ -15,12 +16,12 @@ import { clients } from '../../../../../src/elements/calculators/consistency/tim
 
 const sessionGuarantees = consistencyModels.slice(3)
 
-test.each(consistencyModels)('the example of %s breaks it and stronger models, and nothing else', name => {
+test.each(consistencyModels)('the example for %s violates only that model and stronger ones', name => {
   const stronger = consistencyModels.slice(0, Math.min(3, consistencyModels.indexOf(name)))
   expect(consistencyModels.filter(model => !allowedBy(examples[name]).has(model))).toEqual([...stronger, name])
 })
 
-test('any two models are separated by a history, and by none with fewer operations', () => {
+test('finds a minimal history that separates any two models', () => {
   const verdictsOn = (operations: readonly ReadOrWrite[]) =>
     new Set<ComparedModel>(allowedBy(operations)).add('eventual')
   const shortHistories = historiesUpTo(4).map(operations => ({
@@ -55,7 +56,7 @@ function historiesUpTo(size: number, before: readonly ReadOrWrite[] = []): reado
   return [before, ...next.flatMap(operation => historiesUpTo(size, [...before, operation]))]
 }
 
-test('what overlaps may take effect in any order', () => {
+test('overlapping operations may take effect in any order', () => {
   const [write, read] = examples.linearizable as [ReadOrWrite, ReadOrWrite]
   const overlapping = [write, { ...read, start: write.end }]
   expect(allowedBy(overlapping).size).toBe(consistencyModels.length)
@@ -69,7 +70,7 @@ test('a bar stays between its neighbors, however far it is moved or stretched', 
   expect(resized([first, second], 1, -100)[1]).toMatchObject({ start: 12, end: 13 })
 })
 
-test('a read returns any value in turn, and a write stays as it is', () => {
+test('cycling values changes a read, but not a write', () => {
   const changed = withNextValue(examples.readYourWrites, 1)
   expect(changed[1]!.value).toBe(1)
   expect(withNextValue(changed, 1)).toEqual(examples.readYourWrites)

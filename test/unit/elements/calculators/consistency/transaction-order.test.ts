@@ -1,4 +1,5 @@
-// Goal: the orders and cycles that explain transactions are those of the checkers. Method: all values and many times of each example.
+// The orders and cycles that explain transactions must agree with the checkers. These tests try each example with all
+// values and many timings.
 
 import { expect, test } from 'vitest'
 import { timeMax } from '../../../../../src/elements/calculators/consistency/timed-operation.ts'
@@ -21,7 +22,7 @@ type Transactions = readonly Transaction[]
 const examples = Object.entries(transactionExamples) as [Region, Transactions][]
 const regionOfAll = (transactions: Transactions) => regionOf(analyze(transactions))
 
-test.each(examples)('the example of “%s” belongs there', (region, transactions) => {
+test.each(examples)('the example for “%s” is classified correctly', (region, transactions) => {
   expect(regionOfAll(transactions)).toBe(region)
 })
 
@@ -51,7 +52,7 @@ const onlyWith = (transactions: Transactions, key: 'x' | 'y') =>
     ({ type, values }) => ({ f: type, value: values[key]! }),
   )
 
-test('all verdicts are those of the checkers, whatever a reader does', () => {
+test('verdicts match the checkers after any edit', () => {
   const random = new SeededRandom(1)
   const regions = new Set<Region>()
   for (let round = 0; round < 100; round++) {
@@ -78,7 +79,7 @@ test('all verdicts are those of the checkers, whatever a reader does', () => {
   expect(regions.size).toBe(examples.length)
 })
 
-test('no smaller history separates the two: without any one value, each example belongs elsewhere', () => {
+test('each example is minimal: removing any value changes its classification', () => {
   for (const [region, transactions] of examples.filter(([region]) => region !== 'strictlySerializable'))
     for (const [index, one] of transactions.entries())
       for (const removed of Object.keys(one.values)) {
@@ -89,7 +90,7 @@ test('no smaller history separates the two: without any one value, each example 
       }
 })
 
-test('an order names those who access a number, and a cycle says why there is none', () => {
+test('an order lists the clients that access a key, and a cycle explains why no order exists', () => {
   const { linearizable, serializable } = analyze(transactionExamples.linearizable)
   expect(linearizable).toEqual({
     x: { type: 'order', clients: ['Ana', 'Ben'] },

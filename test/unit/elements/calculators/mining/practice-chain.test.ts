@@ -1,4 +1,4 @@
-// Goal: a change to an old payment makes its block and all later ones invalid, until each is mined again.
+// Changing an old payment invalidates its block and all later ones until each is mined again.
 
 import { expect, test } from 'vitest'
 import { findNonce } from '../../../../../src/algorithms/blockchain/nonce-search.ts'
@@ -15,7 +15,7 @@ const problems = (chain: readonly PracticeBlock[]) => chain.map((_, index) => pr
 const mined = (chain: readonly PracticeBlock[], index: number) =>
   chain.with(index, { ...chain[index]!, header: findNonce(headerToMine(chain, index, work))! })
 
-test('who changes an old payment has to mine its block and all later ones again', () => {
+test('changing an old payment requires mining its block and all later ones again', () => {
   let chain = initialChain(['a', 'b', 'c'], work)
   expect(problems(chain)).toEqual([null, null, 'tooLittleWork'])
   chain = mined(chain, 2)

@@ -26,11 +26,11 @@ async function buttonsIfUp(runningNodes: readonly string[]): Promise<string[]> {
   return [...wallet.renderRoot.querySelectorAll('button')].map(button => button.textContent)
 }
 
-it('the wallet is that of a node that runs, if the first one of the page has crashed', async () => {
+it("the wallet switches to a running node if the page's first node has crashed", async () => {
   expect(await buttonsIfUp(['n2'])).toEqual(['Stop mining', 'Pay'])
 })
 
-it('a miner can be stopped although the cluster shows no running node of the page', async () => {
+it("a miner can be stopped even if the cluster shows none of the page's nodes as running", async () => {
   expect(await buttonsIfUp([])).toEqual([])
   vi.spyOn(pageMiner, 'hasSearches', 'get').mockReturnValue(true)
   expect(await buttonsIfUp([])).toEqual(['Stop mining'])

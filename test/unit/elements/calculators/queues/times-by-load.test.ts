@@ -1,10 +1,10 @@
-// Times at busy servers agree with the formula of a single queue, of which each server has one if requests take any.
+// With random routing, each server is an independent queue, so response times must match the single-queue formula.
 
 import { expect, test } from 'vitest'
 import { anyServer } from '../../../../../src/algorithms/load-balancing/strategies.ts'
 import { measureTimesByLoad } from '../../../../../src/elements/calculators/queues/times-by-load.ts'
 
-test('a request at any server takes 1 / (1 - load) times as long as its service', () => {
+test('with random routing, response time is 1 / (1 - load) times the service time', () => {
   const seen: number[] = []
   for (const measured of measureTimesByLoad(anyServer)) {
     if (measured === null) continue

@@ -1,4 +1,4 @@
-// Goal: what <swarm-shard-keys> shows follows from where the orders are. Method: the orders of one day, under each key.
+// Shards one day's orders by each key, and checks that what <swarm-shard-keys> shows follows from their placement.
 
 import { expect, test } from 'vitest'
 import {
@@ -17,7 +17,7 @@ test('writes are balanced by customer, never by date, and by product only withou
   expect(busiestShares(50)).toEqual([near(1 / 4), 1, near(1 / 2 + 1 / 8)])
 })
 
-test('a query asks exactly the shards that can have an order which it looks for', () => {
+test('a query contacts exactly the shards that could hold a matching order', () => {
   const orders = ordersOfToday(0).map((order, index) => ({ ...order, date: index % 28 }))
   for (const field of shardKeys)
     for (const key of shardKeys) {

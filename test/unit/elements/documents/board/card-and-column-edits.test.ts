@@ -48,7 +48,7 @@ test('cards inserted concurrently at one position are both kept, and another fit
   expect(shown(bob!.doc).todo![2]).toBe('between')
 })
 
-test('concurrent edits of a card text are merged', () => {
+test("concurrent edits to a card's text are merged", () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('buy milk', { column: 'todo', index: 0 })
   exchange([ann!, bob!])
@@ -60,7 +60,7 @@ test('concurrent edits of a card text are merged', () => {
   expect(shown(bob!.doc).todo).toEqual(['please buy milk today'])
 })
 
-test('an edit of a card text keeps what others have typed inside the part that it replaces, and is one undo step', () => {
+test('a card edit keeps what others typed inside the replaced range, and is one undo step', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('buy 1 2 today', { column: 'todo', index: 0 })
   exchange([ann!, bob!])
@@ -74,7 +74,7 @@ test('an edit of a card text keeps what others have typed inside the part that i
   expect(shown(ann!.doc).todo).toEqual(['buy 1 fresh 2 today'])
 })
 
-test('a replacement in a card text precedes what another member has appended meanwhile', () => {
+test('replacement text in a card comes before text that was appended concurrently', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('Meet at 5', { column: 'todo', index: 0 })
   exchange([ann!, bob!])
@@ -85,7 +85,7 @@ test('a replacement in a card text precedes what another member has appended mea
   expect(shown(ann!.doc).todo).toEqual(['Meet at 6pm'])
 })
 
-test('an edit is kept although its card was removed and restored while it was typed', () => {
+test('an edit is kept even if its card is removed and restored during typing', () => {
   const [ann] = replicas(1)
   const id = ann!.edits.addCard('buy milk', { column: 'todo', index: 0 })
   const save = ann!.edits.startCardTextEdit(id)
@@ -95,7 +95,7 @@ test('an edit is kept although its card was removed and restored while it was ty
   expect(shown(ann!.doc).todo).toEqual(['buy eggs'])
 })
 
-test('an edit that another member has already saved is not doubled', () => {
+test('an edit that another member has already saved is not applied twice', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('mlk', { column: 'todo', index: 0 })
   exchange([ann!, bob!])
@@ -118,7 +118,7 @@ test.each([
   expect(mergeTexts({ original: 'To do', current, typed })).toBe(merged)
 })
 
-test('undo reverts one edit of its own replica: a move, a text edit, a deletion', () => {
+test('undo reverts one local move, text edit or deletion', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('milk', { column: 'todo', index: 0 })
   exchange([ann!, bob!])
@@ -154,7 +154,7 @@ test('columns renamed and added concurrently are all kept, without duplicates', 
 test.each([
   { written: 'an invalid column', column: 0, before: defaultColumns },
   { written: 'the last possible order', column: { title: '', order: 'z'.repeat(100) }, before: ['todo'] },
-])('a column is added after the others although a peer has written $written', ({ column, before }) => {
+])('a new column goes last even if a peer has written $written', ({ column, before }) => {
   const { doc, edits } = replicas(1)[0]!
   doc.getMap('columns').set('todo', column)
   edits.addColumn('Later')

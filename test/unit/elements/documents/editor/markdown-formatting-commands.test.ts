@@ -35,6 +35,6 @@ test('a list prefix is added to all selected lines that lack it', () => {
   expect(apply('o[ne\n- two\nth]ree', 'list', 'list')).toBe('o[ne\ntwo\nth]ree')
 })
 
-test('emphasis inside of strong text keeps both', () => {
+test('emphasis inside strong text keeps both', () => {
   expect(apply('[b]', 'strong', 'emphasis')).toBe('**_[b]_**')
 })

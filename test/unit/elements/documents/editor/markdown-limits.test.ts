@@ -34,7 +34,7 @@ describe('the editor', () => {
     expect(process.cpuUsage().user - startUs).toBeLessThan(500_000) // it would take seconds
   })
 
-  it('does not parse the inside of embedded HTML', () => {
+  it('does not parse the inside embedded HTML', () => {
     expect(parser.parse('<div\nonclick="(">').resolveInner(8).name).toBe('HTMLBlock')
   })
 
@@ -56,7 +56,7 @@ describe('the preview', () => {
     expect(parseMarkdownBlocks('> > a quote\n> > goes on\n\n- an item\n\n'.repeat(2700)).isTruncated).toBe(false)
   })
 
-  it('does not repeat a very long address for each use of its reference', () => {
+  it('does not repeat a very long URL for each use of its reference', () => {
     const linkCount = (length: number) =>
       parseMarkdownBlocks(`[a]: ${'https://example.org/'.padEnd(length, 'x')}\n\n[a] [a]`)
         .blocks.flatMap(({ tokens }) => tokens.flatMap(({ children }) => children ?? []))
@@ -64,7 +64,7 @@ describe('the preview', () => {
     expect([linkCount(addressLengthMax), linkCount(addressLengthMax + 1)]).toEqual([2, 0])
   })
 
-  it('stops before thousands of images that each repeat their address', () => {
+  it('stops before thousands of images that each repeat their URL', () => {
     const { blocks, isTruncated } = parseMarkdownBlocks(
       `[a]: https://example.org\n\n${'![a]\n\n'.repeat(2 * imagesMax)}`,
     )

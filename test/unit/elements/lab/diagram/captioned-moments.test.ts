@@ -1,4 +1,4 @@
-// Goal: the diagram of a key moment shows what its caption says. Method: moments in which the two once differed.
+// A key moment's diagram must match its caption. These regression tests cover moments where they once differed.
 
 import { expect, test } from 'vitest'
 import type { ColumnPart, NetworkPart } from '../../../../../src/diagrams/model/parts.ts'
@@ -16,7 +16,7 @@ test.each([
   ['two-phase-commit', 'agent-crashes', 'agent-is-back', ['n1 n2 COMMIT', 'n1 n3 COMMIT', 'n1 n4 COMMIT']],
   ['concurrent-updates', 'version-number', 'second-refused', ['n1 n2 OK', 'n1 n3 rejected']],
   ['cap', 'rather-no-answer', 'cut-in-two', ['n3 n4 RESERVE', 'n3 n5 RESERVE']],
-])('%s, %s: the messages at %s', (lab, scenario, moment, expected) => {
+])('%s, %s: draws the captioned messages at %s', (lab, scenario, moment, expected) => {
   const { messages = [] } = partsAt(lab, scenario, moment)[0] as NetworkPart
   expect(messages.map(({ from, to, text }) => `${from} ${to} ${text}`).sort()).toEqual(expected)
 })

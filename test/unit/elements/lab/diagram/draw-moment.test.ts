@@ -1,4 +1,5 @@
-// Goal: every lab can be drawn at any moment. Method: all scenarios of a sample of labs at several times, and the two leaders of Raft in detail.
+// Every lab must be drawable at any moment. These tests draw all scenarios of a sample of labs at several times, and
+// check Raft's two-leader scenario in detail.
 
 import { expect, test } from 'vitest'
 import type { CellsPart, NetworkPart, RowPart } from '../../../../../src/diagrams/model/parts.ts'
@@ -36,7 +37,7 @@ test.each(sampleLabFolders.map(({ lab }) => [lab.name, withoutRules(lab)] as con
   },
 )
 
-test('a crashed leader keeps its row, with a badge, and is not said to lead', () => {
+test('a crashed leader keeps its row and gets a badge, but is not labeled as leader', () => {
   const session = new LabSession(new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders' }))
   session.goToKeyMoment('two-leaders')
   const before = (drawSession(session).diagram as CellsPart).rows[0]
@@ -47,7 +48,7 @@ test('a crashed leader keeps its row, with a badge, and is not said to lead', ()
   expect((diagram as CellsPart).rows[0]).toMatchObject({ cells: before && 'cells' in before ? before.cells : null })
 })
 
-test('in ping, a crash is not known to the node from which the diagram is seen', () => {
+test('in ping, the observing node does not know about a crash', () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 1, scenario: 'closed-lid' }))
   session.goToKeyMoment('all-there')
   session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[2]!, disk: 'synced' } })
@@ -70,7 +71,7 @@ test('a leader that is isolated after the first election is the only isolated no
   ])
 })
 
-test('an isolated node stands behind a cut of its own, with a badge', () => {
+test('an isolated node is drawn in its own partition, with a badge', () => {
   const session = new LabSession(new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders' }))
   session.goToKeyMoment('one-log')
   const node = session.members[1]!
@@ -82,7 +83,7 @@ test('an isolated node stands behind a cut of its own, with a badge', () => {
   expect((diagram as CellsPart).rows.filter(row => 'partition' in row)).toHaveLength(1)
 })
 
-test('links that are cut in one direction end in a cross, also between the rows of a table', () => {
+test('one-way link cuts end in a cross, even between table rows', () => {
   const session = new LabSession(new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders' }))
   session.goToKeyMoment('one-log')
   session.perform({ type: 'fault', fault: { type: 'cut', from: session.members[1]!, to: null } })
@@ -90,7 +91,7 @@ test('links that are cut in one direction end in a cross, also between the rows 
   expect(cut?.map(({ to }) => to)).toEqual(['n1', 'n3', 'n4', 'n5'])
 })
 
-test('two leaders: what the minority wrote is pending, and the conflicting entries are emphasised', () => {
+test("with two leaders, the minority's writes are pending and conflicting entries are highlighted", () => {
   const session = new LabSession(new SimulatedRun({ lab: raft, seed: 1, scenario: 'two-leaders' }))
   session.goToKeyMoment('two-leaders')
   const { nodes, diagram } = drawSession(session, ['Cleo', 'Emil'])

@@ -1,5 +1,5 @@
-// Goal: each kind of traitor that a reader can choose does what its name says. Method: chooses it for one of four replicas that
-// sell one seat.
+// Each Byzantine behavior that a reader can choose must do what its name says. These tests apply it to one of four
+// replicas that are selling a seat.
 
 import { describe, expect, test } from 'vitest'
 import { adversaryActions, injectFaults } from '../../../../../src/elements/lab/faults/node-fault-actions.ts'
@@ -49,14 +49,14 @@ function sellSeat(lab: Lab, adversary: string | null, isLeaderReplaced = false) 
 }
 
 describe.each<Lab>([pbft, hotstuff])('$name', lab => {
-  test('offers all kinds for an honest node, and none for a traitor', () => {
+  test('offers every behavior for an honest node, and none for a traitor', () => {
     const { session } = sellSeat(lab, 'silence')
     const labels = adversaryActions(session, n2, formatter).map(({ label }) => label)
     expect(labels).toEqual(names.map(name => formatter.name(prefix + name)))
     expect(adversaryActions(session, n1, formatter)).toEqual([])
   })
 
-  test.each(names.filter(name => name !== 'collusion'))('%s changes the run, and breaks no property', name => {
+  test.each(names.filter(name => name !== 'collusion'))('%s changes the run without violating a property', name => {
     const isAboutViewChanges = lab === pbft && (name.endsWith('Certificates') || name === 'replays')
     const { sent, violated, answeredAtMs } = sellSeat(lab, name, isAboutViewChanges)
     expect(sent).not.toEqual(sellSeat(lab, null, isAboutViewChanges).sent)
@@ -64,7 +64,7 @@ describe.each<Lab>([pbft, hotstuff])('$name', lab => {
     expect(violated).toEqual([])
   })
 
-  test('a barely slow leader keeps the client waiting, and stays', () => {
+  test('a slightly slow leader delays the client without being replaced', () => {
     const { answeredAtMs, isLeaderGivenUp } = sellSeat(lab, 'slowLeader')
     expect(answeredAtMs).toBeGreaterThan(sellSeat(lab, null).answeredAtMs! + 600)
     expect(isLeaderGivenUp).toBe(false)

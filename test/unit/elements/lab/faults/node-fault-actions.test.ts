@@ -1,5 +1,5 @@
-// Goal: the reader is offered what is possible now, such as the return of a node that cannot reach anybody. Method: lost writes,
-// whose scenario isolates n1 from 1.0 s to 2.5 s, and Kademlia.
+// A node's menu offers the actions that are currently possible, such as reconnecting an isolated node. These tests use
+// Kademlia and the lost-writes lab, whose scenario isolates n1 from 1.0 s to 2.5 s.
 
 import { expect, test } from 'vitest'
 import { injectFaults, nodeFaultActions } from '../../../../../src/elements/lab/faults/node-fault-actions.ts'
@@ -39,7 +39,7 @@ test('a node that the scenario isolated can be connected again', () => {
   expectReturnOffered(openAt(1_500))
 })
 
-test('false nodes can surround a node once, if it has a value, and are one action to the reader', () => {
+test('a node that holds a value can be surrounded with Sybil nodes once, as a single action', () => {
   const session = new LabSession(new SimulatedRun({ lab: kademlia, seed: 1, scenario: 'phone-book' }))
   session.play(4_900)
   const surround = (node: PeerId) =>

@@ -1,4 +1,4 @@
-// Goal: whoever moves through the pending events with arrow keys finds each action of each event.
+// The arrow keys must reach every action of every pending event.
 
 import { expect, test } from 'vitest'
 import { actionForKey } from '../../../../../src/elements/lab/faults/pending-event-list.ts'
@@ -6,7 +6,7 @@ import { actionForKey } from '../../../../../src/elements/lab/faults/pending-eve
 /** Messages have four actions, timers one, and other events none. */
 const lengths = [4, 0, 1, 4]
 
-test('arrow keys lead from action to action, and past events that have none', () => {
+test('arrow keys move between actions, and skip events that have none', () => {
   const place = { row: 0, column: 3 }
   expect(actionForKey('ArrowLeft', place, lengths)).toEqual({ row: 0, column: 2 })
   expect(actionForKey('ArrowRight', place, lengths)).toBeNull()
@@ -14,7 +14,7 @@ test('arrow keys lead from action to action, and past events that have none', ()
   expect(actionForKey('ArrowUp', { row: 2, column: 0 }, lengths)).toEqual({ row: 0, column: 0 })
 })
 
-test('at the ends of the list, and with other keys, the focus stays', () => {
+test('the focus does not move past the ends of the list, or on other keys', () => {
   expect(actionForKey('ArrowUp', { row: 0, column: 1 }, lengths)).toBeNull()
   expect(actionForKey('ArrowDown', { row: 3, column: 1 }, lengths)).toBeNull()
   expect(actionForKey('Enter', { row: 0, column: 1 }, lengths)).toBeNull()

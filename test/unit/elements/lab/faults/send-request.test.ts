@@ -1,4 +1,4 @@
-// Goal: a reader writes requests in the terms of the scenario, and reads what has become of them.
+// A reader sends requests in the scenario's own terms, and sees their outcomes.
 
 import { describe, expect, test } from 'vitest'
 import { describeOutcome } from '../../../../../src/elements/lab/faults/request-outcomes.ts'
@@ -53,7 +53,7 @@ function refusalsIn(part: unknown): readonly string[] {
   return caption?.endsWith(': seat taken') ? [caption] : [...new Set(Object.values(part).flatMap(refusalsIn))]
 }
 
-test('a replica refuses an edit in its first instant, and accepts it once it is synchronized', () => {
+test('a replica refuses an edit at startup, and accepts it once synchronized', () => {
   const session = sessionAt(0, crdt, 'manual-sync')
   const add = () => statusOf(sendRequest(session, n1, 'add', { element: 'milk' })!, session)
   expect(add()).toEqual({ type: 'refused', reason: 'the replica is new and not synchronized with all peers yet' })
@@ -72,7 +72,7 @@ test('a crashed node refuses requests', () => {
 test.each([
   ['each laptop learns from what is drawn on it', allReduce, n2],
   ['only the master serves requests', masterWorker, n1],
-])('a reader first asks their own node, if it can be any: %s', (_, lab, node) => {
+])("requests default to the reader's own node if any node can serve them: %s", (_, lab, node) => {
   const run = new SimulatedRun({ lab, seed: 1 })
   expect(nodeToAsk(new LabSession(run, () => n2))).toBe(node)
   expect(nodeToAsk(new LabSession(run))).toBe(n1)
@@ -82,12 +82,12 @@ test.each([
   [null, n4],
   [n2, n1],
   [n3, n4],
-])('of two leaders, a reader with the node %s first asks %s', (own, leader) => {
+])('with two leaders, requests from a reader on %s default to %s', (own, leader) => {
   const session = sessionAt(1_900, raft, 'two-leaders', own)
   expect(nodeToAsk(session, requestFormsOf(session).sellSeat)).toBe(leader)
 })
 
-test('the requests of the scenario come first', () => {
+test("the scenario's requests come first", () => {
   const forms = requestFormsOf(sessionAt(0, crdt, 'manual-sync'))
   expect(Object.keys(forms).slice(0, 3)).toEqual(['increment', 'add', 'insertText'])
 })
@@ -146,7 +146,7 @@ test.each([
   ]).toEqual(sentences)
 })
 
-test('a form that is derived from a request of the protocol keeps spaces', () => {
+test('a form generated from a protocol request preserves spaces', () => {
   const sent = sendRequest(sessionAt(100, crdt, 'manual-sync'), n1, 'insertText', { at: 0, text: ' and ' })!
   expect(sent.action.request).toMatchObject({ text: ' and ' })
 })
@@ -159,7 +159,7 @@ test('both leaders of a partitioned cluster count as leaders, and one that has c
   expect(leadersOf(session)).toEqual([n1])
 })
 
-test('ZAB takes an order, and tells who has ordered a dish', () => {
+test('ZAB accepts an order, and reports who ordered a dish', () => {
   const session = sessionAt(4_000, zab, 'leader-faints')
   const order = sendRequest(session, n2, 'order', { dish: 'stew', guest: 'Pia' })!
   session.play(500)
@@ -169,7 +169,7 @@ test('ZAB takes an order, and tells who has ordered a dish', () => {
 })
 
 describe('a sale in Raft', () => {
-  test('is one action and one log entry, also before any session is open', () => {
+  test('is one action and one log entry, even before a session is open', () => {
     const session = sessionAt(500, raft, 'two-leaders')
     sell(session, n1, '12', 'Pia')
     expect(readerActionsOf(session.run)).toHaveLength(1)
@@ -186,7 +186,7 @@ describe('a sale in Raft', () => {
     )
   })
 
-  test('has its outcome from the moment of the answer on, and none before it is sent or once it is undone', async () => {
+  test('shows its outcome once answered, but not before it is sent or after it is undone', async () => {
     const session = sessionAt(950, raft, 'two-leaders')
     const sent = sell(session, n1, '12', 'Pia')
     const sentAt = session.position
@@ -204,7 +204,7 @@ describe('a sale in Raft', () => {
     expect(statusOf(sent, session)).toBe(null)
   })
 
-  test('through the leader of the minority waits, and then has no answer', () => {
+  test("through the minority's leader stays pending, and is never answered", () => {
     const session = sessionAt(1_600, raft, 'two-leaders')
     const sent = sell(session, n1, '12', 'Pia')
     session.play(350)
@@ -221,7 +221,7 @@ describe('a sale in Raft', () => {
     expect(refusalsIn(drawSession(session).diagram)).toEqual(['Emil'])
   })
 
-  test('that has left the diagram is named by those that were refused, and counted in the first column', () => {
+  test('that has scrolled out of the diagram is still cited by refused sales, and counted in the first column', () => {
     const session = sessionAt(3_000, raft, 'two-leaders')
     for (let buyer = 0; buyer < 15; buyer++) sell(session, n4, 'F', `Fan${buyer}`)
     session.play(200)

@@ -18,7 +18,7 @@ describe('the configuration of a live cluster', () => {
     expect([read.scenario.name, read.nodesMin, read.mutant]).toEqual(['calm', 7, raft.mutants[0]!.name])
     expect(new LabClusterConfigReader(raft).write({}).nodesMin).toBe(openingScenarioOf(raft).nodeCount)
   })
-  test('begins with a coordinator and a worker, where each further participant adds a worker', () => {
+  test('starts with a coordinator and a worker, and adds a worker per additional participant', () => {
     expect(new LabClusterConfigReader(mapReduce).write({})).toMatchObject({ nodesMin: 2, options: { slowFactor: 1 } })
   })
   test.each([
@@ -57,7 +57,7 @@ describe('the configuration of a live cluster', () => {
   ])('%s', (_, text, why) => {
     expect(() => new LabClusterConfigReader(raft).read(text)).toThrow(why)
   })
-  test('is rejected by the lab of another protocol', () => {
+  test("is rejected by another protocol's lab", () => {
     expect(() => new LabClusterConfigReader(ping).read(new LabClusterConfigReader(raft).write({}).text)).toThrow(
       'protocol',
     )

@@ -85,7 +85,7 @@ test('gossip needs no quorum, and a closed tab is named once rather than on each
   expect(crashed.map(({ caption }) => caption)).toEqual([undefined, 'crashed', 'crashed', 'crashed'])
 })
 
-test('a recording that starts late says that it is catching up until it has', async () => {
+test('a recording that starts late shows a notice until it has caught up', async () => {
   await openTab('ann', gossip)
   const bob = await openTab('bob', gossip)
   await wait(10_000)
@@ -184,7 +184,7 @@ test.each([
   expect(diagramOf(reloaded)).toMatch(shown)
 })
 
-test('a tab says which nodes closing it would crash, and only its own node is highlighted', async () => {
+test('a tab lists the nodes that would crash if it closed, and highlights only its own', async () => {
   const lab = await requireLab('pbft')
   await openTab('ann', lab)
   const bob = await openTab('bob', lab)

@@ -27,7 +27,7 @@ describe('with many operations', () => {
     expect([drawn.firstIndex, drawn.operations]).toEqual([1_000 - operationsShownMax, many.slice(-operationsShownMax)])
   })
 
-  test.each([0, 7, 500, 999])('number %i is drawn if it is the unexplained one', unexplainedIndex => {
+  test.each([0, 7, 500, 999])('operation %i is drawn if it is the unexplained one', unexplainedIndex => {
     const drawn = ganttChartLayoutOf(many, { ...here, unexplainedIndex })
     expect(drawn.operations[unexplainedIndex - drawn.firstIndex]).toBe(many[unexplainedIndex])
     expect(drawn.operations).toHaveLength(operationsShownMax)
@@ -41,7 +41,7 @@ describe('with many operations', () => {
   })
 })
 
-test.each([1, 360, 1_400])('at %i pixels all operations are inside of the chart, whose width is limited', width => {
+test.each([1, 360, 1_400])('at %i pixels, all operations fit inside a chart of bounded width', width => {
   for (const count of [1, 2, 30, 1_000]) {
     const drawn = ganttChartLayoutOf(many.slice(0, count), {
       atMs: 10 * count,

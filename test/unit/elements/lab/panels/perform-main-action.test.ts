@@ -58,7 +58,7 @@ describe.each(labs)('$name', lab => {
       expect([1, 2, 3], scenario.name).toContain(mainActions.filter(action => appliesIn(action, scenario)).length)
   })
 
-  it('can perform its first action at the moment at which it opens', async () => {
+  it('can perform its first action as soon as it opens', async () => {
     const session = await openFromAttributes(name, {})
     expect(perform(mainActionsOf(session)[0]!, session)).not.toBe(false)
   })

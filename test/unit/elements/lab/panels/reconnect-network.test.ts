@@ -1,4 +1,4 @@
-// The button between two partitions, in the scenario with two leaders.
+// Tests the button that heals a partition, in the two-leader scenario.
 
 import { expect, test } from 'vitest'
 import { reconnectNetwork } from '../../../../../src/elements/lab/panels/reconnect-network.ts'
@@ -17,13 +17,13 @@ function reconnectAt(keyMoment: string) {
   return { session, wasCut: groups !== null, isPlayed }
 }
 
-test('the scenario goes on if it repairs the network next', () => {
+test('reconnecting plays the scenario if its next step heals the network', () => {
   const { session, ...rest } = reconnectAt('two-leaders')
   expect(rest).toEqual({ wasCut: true, isPlayed: true })
   expect(session.run.actions).toEqual([])
 })
 
-test('otherwise the reader repairs it', () => {
+test('reconnecting is a reader action if the scenario does not heal the network next', () => {
   const { session, ...rest } = reconnectAt('the-cut')
   expect(rest).toEqual({ wasCut: true, isPlayed: true })
   expect(session.run.actions).toMatchObject([{ action: { fault: { type: 'heal' } } }])

@@ -1,5 +1,5 @@
-// Goal: a scenario plays in about half a minute, rests at its moments, and plays again from its end. Method: frames of a
-// controlled clock.
+// A scenario plays in about half a minute, pauses at its key moments, and can be replayed from its end. These tests
+// drive the frames with a fake clock.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { reconnectNetwork } from '../../../../../src/elements/lab/panels/reconnect-network.ts'
@@ -72,7 +72,7 @@ test.each([
   expect(seconds - readingSeconds).toBeLessThan(40)
 })
 
-test('playback rests at each key moment, ends at the last one, and then starts again', () => {
+test('playback pauses at each key moment, stops at the last one, and can then restart', () => {
   const opened = open({ lab: raft, scenario: 'two-leaders' })
   const positions = momentsOf(opened.session.run).map(({ position }) => position)
   expect(playOut(opened).rests).toEqual(positions.slice(0, -1))
@@ -82,7 +82,7 @@ test('playback rests at each key moment, ends at the last one, and then starts a
   expect(opened.session.position).toBe(0)
 })
 
-test('after an action of the reader playback rests at what still happens as planned, and plays to the end', () => {
+test("after a reader's action, playback pauses at the moments that still occur and plays to the end", () => {
   const opened = open({ lab: ping, scenario: 'closed-lid' })
   const { session } = opened
   session.goToKeyMoment('all-there')
@@ -95,7 +95,7 @@ test('after an action of the reader playback rests at what still happens as plan
   expect(session.atMs).toBe(8_000)
 })
 
-test('after an action of the reader playback hurries through what has nothing new', () => {
+test("after a reader's action, playback speeds through uneventful stretches", () => {
   const opened = open({ lab: ping, scenario: 'closed-lid' })
   opened.session.goToKeyMoment('there-again')
   opened.session.perform({ type: 'fault', fault: { type: 'crash', node: opened.session.members[1]!, disk: 'synced' } })
@@ -105,7 +105,7 @@ test('after an action of the reader playback hurries through what has nothing ne
   expect(seconds).toBeLessThan((15 * (run.endMs! - atMs)) / run.endMs!) // half the time that it takes with news
 })
 
-test('after a repair at the end of a run playback goes on from there, until the replicas have converged', () => {
+test('after a repair at the end of a run, playback continues until the replicas converge', () => {
   const opened = open({ lab: lostWrites, scenario: 'last-writer-wins' })
   const { session, playback } = opened
   session.goToKeyMoment('two-carts')
@@ -121,13 +121,13 @@ test('after a repair at the end of a run playback goes on from there, until the 
   expect(violationsOf(session.run).map(({ property }) => property)).not.toContain('convergence')
 })
 
-test('playback rests where a property breaks, although nobody knew before', () => {
+test('playback pauses at a violation that was not known in advance', () => {
   const opened = open({ lab: ping, scenario: 'slow-answers', mutant: 'takesOldAnswers' })
   const { rests } = playOut(opened)
   expect(rests).toContain(violationsOf(opened.session.run)[0]!.position)
 })
 
-test('a live run, which goes on by itself, is looked at ten times a second and not with each frame', () => {
+test('a live run is polled ten times a second rather than on every frame', () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const { session, playback } = open({ lab: ping })
   vi.spyOn(session, 'isLive', 'get').mockReturnValue(true)

@@ -14,7 +14,7 @@ function stepsFrom(session: LabSession, isForward: boolean): readonly number[] {
   return positions
 }
 
-test('from the setup to each moment of the scenario, and back to the setup', () => {
+test('steps from the setup through each moment of the scenario, and back', () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 1, scenario: 'closed-lid' }))
   const moments = keyMomentsOf(session.run)
     .findAll()
@@ -29,7 +29,7 @@ test('from the setup to each moment of the scenario, and back to the setup', () 
   ])
 })
 
-test('without a story, from one key event to the next', () => {
+test('steps between key events when there is no story', () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 2, scenario: 'calm' }))
   const keyEvents = stepsFrom(session, true)
   expect(keyEvents.length).toBeGreaterThan(3)

@@ -1,4 +1,4 @@
-// Goal: the track of the player spans the whole scenario, with its key moments equally far apart.
+// The player's track spans the whole scenario, with evenly spaced key moments.
 
 import { expect, test } from 'vitest'
 import {
@@ -13,7 +13,7 @@ import { trackMomentsOf } from '../../../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'
 import ping from '../../../../../src/protocols/ping/lab.ts'
 
-test('key moments are evenly spaced after the setup, and a drag back gives their time', () => {
+test('key moments are evenly spaced after the setup, and their positions map back to their times', () => {
   const run = new SimulatedRun({ lab: ping, seed: 1, scenario: 'closed-lid' })
   const found = keyMomentsOf(run).findAll()
   expect(found).toHaveLength(4)
@@ -29,13 +29,13 @@ test('key moments are evenly spaced after the setup, and a drag back gives their
   ])
 })
 
-test('a scenario without key moments has the scale of its clock', () => {
+test('a scenario without key moments uses a linear time scale', () => {
   const run = new SimulatedRun({ lab: ping, seed: 2, scenario: 'calm' })
   expect(fractionOf({ run, position: 0, atMs: 3_000 })).toBeCloseTo(0.25)
   expect(timeAtFraction(run, 0.5)).toBeCloseTo(6_000)
 })
 
-test('a drag into the future lets the simulation run on', () => {
+test('dragging into the future advances the simulation', () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 2, scenario: 'calm' }))
   seekToFraction(session, 0.5)
   expect(session.atMs).toBeCloseTo(6_000)
@@ -44,14 +44,14 @@ test('a drag into the future lets the simulation run on', () => {
   expect(session.run.nowMs).toBeCloseTo(6_000)
 })
 
-test('a drag that ends beside a key moment ends at it', () => {
+test('a drag snaps to a nearby key moment', () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 1, scenario: 'closed-lid' }))
   const found = keyMomentsOf(session.run).findAll()
   seekToFraction(session, 0.67)
   expect(session.position).toBe(found[2]!.position)
 })
 
-test('after an action of the reader the run does not seem to reach a key moment that no longer happens', () => {
+test("the track does not reach a key moment that a reader's action has prevented", () => {
   const session = new LabSession(new SimulatedRun({ lab: ping, seed: 1, scenario: 'closed-lid' }))
   const [answered] = keyMomentsOf(session.run).findAll()
   session.goTo(answered!.position)

@@ -1,4 +1,4 @@
-// Goal: the summary line does not contradict a caption that tells of a failure.
+// The summary line must not contradict a caption that describes a failure.
 
 import { expect, test } from 'vitest'
 import { propertiesFailingAtEnd } from '../../../../../src/elements/lab/property-verdicts/undecided-reasons.ts'
@@ -6,7 +6,7 @@ import { LabSession } from '../../../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'
 import failureModels from '../../../../../src/protocols/failure-models/lab.ts'
 
-test('a failure that only the end of the run decides is announced from the last key moment until then', () => {
+test('a violation that is decided only at the end of the run is announced from the last key moment on', () => {
   const session = new LabSession(new SimulatedRun({ lab: failureModels, seed: 1, scenario: 'lost-messages' }))
   const failing = () => propertiesFailingAtEnd(session.run, session.position)
   session.goToKeyMoment('two-sleep-on')

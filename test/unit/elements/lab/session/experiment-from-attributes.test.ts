@@ -10,7 +10,7 @@ import { worstFaultScheduleOf } from '../../../../../src/lab/define-lab.ts'
 import ping from '../../../../../src/protocols/ping/lab.ts'
 
 describe('attributes', () => {
-  test('that are missing or empty use the defaults of the lab, and the scenario with which it opens', () => {
+  test("that are missing or empty fall back to the lab's defaults and opening scenario", () => {
     const expected = { lab: ping, seed: 1, scenario: 'closed-lid', faultSchedule: null, options: {} }
     expect(experimentFromAttributes(ping, {})).toEqual(expected)
     expect(experimentFromAttributes(ping, { scenario: '', seed: null, nodes: '', mutant: '', options: '' })).toEqual(

@@ -19,7 +19,7 @@ it('opens at the setup with all nodes running and all steps known', () => {
   expect(momentsOf(session.run)).toHaveLength(keyMomentsOf(session.run).declared.length)
 })
 
-it('includes in the setup what the script does before the request that leads to the first key moment', () => {
+it("treats the scripted steps before the first key moment's request as setup", () => {
   const when = { receives: 'put', fields: { value: '9' } }
   const scenario = {
     ...openingScenarioOf(quorumStore),

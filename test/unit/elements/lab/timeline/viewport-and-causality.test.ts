@@ -54,7 +54,7 @@ describe('time scale', () => {
     expect(timeScale.yOfPosition(4, 79)).toBeLessThan(timeScale.yOf(4))
   })
 
-  test('it extends incrementally for the same trace, and starts again for another', () => {
+  test('it grows incrementally for the same trace, and resets for a different one', () => {
     const events = at(0, 1)
     const timeScale = new TimeScale(2).extendTo(events)
     const before = timeScale.yOf(1)
@@ -152,7 +152,7 @@ test('lanes fill the width, or scroll if there are too many, and only visible on
   expect(new Lanes(played(), 700).diagramWidth).toBeCloseTo(700)
 })
 
-test('events of clients and links have no lane', () => {
+test('client and link events have no lane', () => {
   const begun: TraceEvent = {
     type: 'invoked',
     index: 0,

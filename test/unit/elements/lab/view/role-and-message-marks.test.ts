@@ -102,7 +102,7 @@ describe('the palette', () => {
     expect(contrast(at('on-accent'), at('accent'))).toBeGreaterThanOrEqual(4.5)
   })
 
-  test('the checks reject unsuitable colours', () => {
+  test('the checks reject unsuitable colors', () => {
     const grey = okLab(times(eyes.deutan!, linear('#808080')))
     const green = okLab(times(eyes.deutan!, token('green')[0]))
     expect(apart(grey, green)).toBeLessThan(0.08)

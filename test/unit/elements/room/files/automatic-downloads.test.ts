@@ -15,7 +15,7 @@ it('downloads each file once, and none that the user has removed', () => {
   expect(downloads.begin(file('b', 1000, ann))).toBe(false)
 })
 
-it('small files of others still come after a member has offered all that it can', () => {
+it("other members' small files still download after one member has offered all it can", () => {
   const downloads = new AutomaticDownloads()
   let bytes = 0
   for (let size = automaticBytesMax; size >= 1; size /= 2) {
@@ -26,20 +26,20 @@ it('small files of others still come after a member has offered all that it can'
   expect(downloads.begin(file('slides', 50_000_000, bob))).toBe(true)
 })
 
-it('who offers the files of others, too, does not keep them from coming', () => {
+it("a member cannot block other members' files by offering them too", () => {
   const downloads = new AutomaticDownloads()
   downloads.begin(file('large', automaticBytesMax / 2, eve))
   expect(downloads.begin(file('notes', 1000, eve))).toBe(false)
   expect(downloads.begin(file('notes', 1000, eve, ann))).toBe(true)
 })
 
-it('tiny files are limited in number', () => {
+it('limits the number of tiny files', () => {
   const downloads = new AutomaticDownloads()
   const begun = Array.from({ length: 1_000 }, (_, number) => downloads.begin(file(`${number}`, 1, eve)))
   expect(begun.filter(Boolean)).toHaveLength(256)
 })
 
-it('a resumed download counts once, with the bytes that it lacks, unless it needed a click', () => {
+it('a resumed download counts its missing bytes once, unless it was started manually', () => {
   const downloads = new AutomaticDownloads()
   const halfDone = { id: 'half', size: automaticBytesMax / 2, bytes: automaticBytesMax / 4 }
   for (const resumed of [halfDone, halfDone, { id: 'clicked', size: automaticBytesMax, bytes: 0 }])

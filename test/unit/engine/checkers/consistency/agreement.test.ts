@@ -1,4 +1,4 @@
-// Goal: the checkers decide what the definitions say. Method: compare them with brute force on small random histories.
+// Compares the consistency checkers with brute force on small random histories.
 
 import { describe, expect, test } from 'vitest'
 import { causal } from '../../../../../src/engine/checkers/consistency/causal-memory.ts'
@@ -35,7 +35,7 @@ describe.each([...models] as [RandomHistoryKind, Model][])('%s', (kind, model) =
     }
   })
 
-  test('a counterexample is a legal order of all before the first operation that has no place in one', () => {
+  test('a counterexample linearizes everything before the first operation that cannot be linearized', () => {
     for (const seed of seeds) {
       const history = randomHistory(new SeededRandom(seed), kind)
       const verdict = verdictOf(linearizable(history, model))

@@ -1,4 +1,4 @@
-// Goal: causal memory as the literature defines it. Method: examples of Ahamad et al. 1995 and Bouajjani et al. 2017.
+// Tests causal memory on examples from Ahamad et al. 1995 and Bouajjani et al. 2017.
 
 import { describe, expect, test } from 'vitest'
 import { causal } from '../../../../../src/engine/checkers/consistency/causal-memory.ts'
@@ -40,23 +40,23 @@ describe('not causal', () => {
     })
   })
 
-  test('a process returns to a value after it saw it overwritten', () => {
+  test('a process reads a value after seeing it overwritten', () => {
     const reads = [call('c', 'read', 1), call('c', 'read', 2), call('c', 'read', 1)].flat()
     expect(verdict(call('a', 'write', 1), call('b', 'write', 2), reads).type).toBe('violated')
   })
 
-  test('a value is read that nobody wrote, or only later', () => {
+  test('a read returns a value that is written later or never', () => {
     expect(verdict(call('a', 'read', 1)).type).toBe('violated')
     expect(verdict(call('a', 'read', 1), call('a', 'write', 1)).type).toBe('violated')
   })
 
-  test('two compare-and-sets of one process replace the same value, the first with an unknown outcome', () => {
+  test('one process replaces the same value with two CAS operations, the first with an unknown outcome', () => {
     const first = [invoke('a', 'cas', [null, 1]), info('a', 'cas')]
     expect(verdict(first, call('b', 'read', 1)).type).toBe('holds')
     expect(verdict(first, call('b', 'read', 1), call('a', 'cas', [null, 3], true)).type).toBe('violated')
   })
 
-  test('two processes each read what the other writes only afterwards', () => {
+  test('two processes each read the other’s future write', () => {
     const reads = [call('a', 'x read', 1), call('b', 'y read', 2)]
     expect(verdict(...reads, call('b', 'x write', 1), call('a', 'y write', 2))).toMatchObject({
       type: 'violated',
@@ -69,23 +69,23 @@ describe('not causal', () => {
 })
 
 describe('unknown', () => {
-  test('which of two equal writes was read', () => {
+  test('a read could have seen either of two equal writes', () => {
     expect(verdict(call('a', 'write', 1), call('b', 'write', 1), call('c', 'read', 1))).toEqual({
       type: 'unknown',
       reason: 'line 6: the value was written more than once',
     })
   })
 
-  test('whether a cas of unknown outcome happened, if another wrote the same value', () => {
+  test('a CAS with an unknown outcome writes the same value as another operation', () => {
     const events = [invoke('a', 'cas', [3, 2]), invoke('b', 'write', 2), call('c', 'read', 2)]
     expect(verdict(...events).type).toBe('unknown')
   })
 
-  test('what an append wrote', () => {
+  test('the history contains an append', () => {
     expect(verdictOf(causal(historyOf(call('a', 'append', 'x')), keyValue)).type).toBe('unknown')
   })
 
-  test('what a failed cas observed, unless the other operations are inconsistent', () => {
+  test('a CAS fails in an otherwise consistent history', () => {
     const failed = call('b', 'cas', [3, 4], false)
     expect(verdict(call('a', 'write', 1), failed).type).toBe('unknown')
     expect(verdict(call('a', 'write', 1), failed, call('a', 'read', null)).type).toBe('violated')

@@ -1,4 +1,4 @@
-// Goal: the verdicts that others found for histories of real systems: etcd, a key-value store, and Knossos' own tests.
+// Compares our verdicts with published ones for histories from etcd, a key-value store and Knossos's tests.
 
 import { histories } from '../../../../conformance/histories.ts'
 import { testGroundTruth } from '../../../../support/ground-truth.ts'

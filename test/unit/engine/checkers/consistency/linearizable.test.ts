@@ -1,5 +1,4 @@
-// Goal: verdicts that a person can follow, counterexamples that explain them, and limits that hold. Method: small
-// histories.
+// Tests the linearizability checker's verdicts, counterexamples and limits on small histories.
 
 import { describe, expect, test } from 'vitest'
 import { linearizable } from '../../../../../src/engine/checkers/consistency/linearizable.ts'
@@ -29,7 +28,7 @@ describe('linearizable', () => {
     expect(verdict(call('a', 'write', 1), call('b', 'cas', [1, 3], false), call('a', 'read', 1))).toBe('violated')
   })
 
-  test('each key is a register of its own', () => {
+  test('each key is an independent register', () => {
     expect(verdict(call('a', 'x write', 1), call('a', 'y read', null), call('a', 'x read', 1))).toBe('holds')
   })
 
@@ -45,7 +44,7 @@ describe('not linearizable', () => {
     expect(verdict(call('a', 'write', 1), call('a', 'write', 2), call('b', 'read', 1))).toBe('violated')
   })
 
-  test('reads return to a value after they saw it overwritten', () => {
+  test('a read returns the old value after another read saw the new one', () => {
     const writes = [invoke('a', 'write', 1), invoke('b', 'write', 2)]
     const reads = [call('c', 'read', 1), call('c', 'read', 2), call('c', 'read', 1)].flat()
     expect(verdict(writes, reads, ok('a', 'write', 1), ok('b', 'write', 2))).toBe('violated')
@@ -84,7 +83,7 @@ describe('the counterexample', () => {
   const history = historyOf(call('a', 'x write', 1), call('a', 'x write', 2), call('b', 'x read', 1))
   const found = verdictOf(linearizable(history, casRegister))
 
-  test('has the longest prefix with a legal order, the operation after it, and the state there', () => {
+  test('contains the longest linearizable prefix, its state and the next operation', () => {
     const [first, second, inexplicable] = history.operations
     const state = 'the register holds 2'
     expect(found).toMatchObject({
@@ -121,13 +120,13 @@ describe('limits', () => {
     expect(found).toEqual({ type: 'unknown', reason: 'the memory limit was reached on 1 of 1 objects' })
   })
 
-  test('an object that is too hard does not hide the counterexample of another', () => {
+  test('an intractable object does not hide another object’s counterexample', () => {
     const violated = call('r', 'y get', 'never written')
     expect(verdictOf(linearizable(historyOf(hard, violated), keyValue, 1_000_000)).type).toBe('violated')
   })
 })
 
-test('a write that restores a value may explain why another had no effect', () => {
+test('a concurrent write that restores a value can mask another write', () => {
   const begun = [invoke('a', 'append', 'a'), invoke('b', 'put', 'b'), invoke('c', 'put', ''), ok('a', 'append', 'a')]
   const history = historyOf(begun, ok('b', 'put', 'b'), call('b', 'get', 'a'))
   expect(verdictOf(linearizable(history, keyValue))).toEqual({ type: 'holds' })

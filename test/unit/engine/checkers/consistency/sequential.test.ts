@@ -1,4 +1,4 @@
-// Goal: sequential consistency as the literature defines it. Method: its examples.
+// Tests sequential consistency on examples from the literature.
 
 import { expect, test } from 'vitest'
 import { linearizable } from '../../../../../src/engine/checkers/consistency/linearizable.ts'
@@ -30,7 +30,7 @@ test('all processes see two writes in the same order', () => {
   expect(verdict(...events, call('d', 'read', 1), call('d', 'read', 2))).toBe('holds')
 })
 
-test('sequential consistency is not local: store buffering is fine on each key alone, and not on both', () => {
+test('sequential consistency is not composable: store buffering passes per key but fails overall', () => {
   const first = [call('a', 'x write', 1), call('a', 'y read', null)]
   const second = [call('b', 'y write', 1), call('b', 'x read', null)]
   const on = (key: string) => [...first, ...second].filter(([invocation]) => invocation!.key === key)
@@ -39,7 +39,7 @@ test('sequential consistency is not local: store buffering is fine on each key a
   expect(verdict(...first, ...second)).toBe('violated')
 })
 
-test('an operation of unknown outcome comes after earlier operations of its process, and before none', () => {
+test('an operation with an unknown outcome follows its process’s earlier operations, but need not precede later ones', () => {
   const lost = [call('a', 'read', null), invoke('a', 'write', 1), info('a', 'write')]
   expect(verdict(...lost, call('b', 'read', 1))).toBe('holds')
   expect(verdict(...lost, call('a', 'read', null), call('a', 'read', 1))).toBe('holds')

@@ -1,5 +1,5 @@
-// Goal: the session guarantees are what Terry et al. 1994 define. Method: on random histories, compare them with a
-// search for an order of the writes that keeps the causal order and explains the reads.
+// Compares the session guarantee checkers with the definitions in Terry et al. 1994. On random histories, the reference
+// searches for a causally consistent write order that explains the reads.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

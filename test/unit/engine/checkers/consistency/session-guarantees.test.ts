@@ -1,4 +1,4 @@
-// Goal: the four session guarantees are independent of each other. Method: for each, a history that violates it alone.
+// Checks that the four session guarantees are independent, using histories that each violate exactly one.
 
 import { describe, expect, test } from 'vitest'
 import { causal } from '../../../../../src/engine/checkers/consistency/causal-memory.ts'
@@ -32,7 +32,7 @@ const violations = {
 describe.each(Object.keys(violations) as (keyof typeof violations)[])('%s', name => {
   const history = violations[name]
 
-  test('is violated alone', () => {
+  test('can be violated independently of the others', () => {
     const verdicts = Object.entries(guarantees).map(([each, check]) => [
       each,
       verdictOf(check(history, casRegister)).type,
@@ -54,7 +54,7 @@ describe.each(Object.keys(violations) as (keyof typeof violations)[])('%s', name
 })
 
 describe('a session', () => {
-  test('may have missed a write in a failed compare-and-set, which does not tell what it observed', () => {
+  test('may have missed a write in a failed compare-and-set, whose observed value is unknown', () => {
     expect(verdict(readYourWrites, call('a', 'write', 1), call('a', 'cas', [1, 2], false))).toBe('unknown')
   })
 
@@ -82,7 +82,7 @@ describe('a session', () => {
     expect(verdict(monotonicWrites, ...events)).toBe('holds')
   })
 
-  test('that reads a value that nobody wrote is not judged', () => {
+  test('gets no verdict if it reads a value that was never written', () => {
     expect(verdict(monotonicReads, call('a', 'read', 9))).toBe('unknown')
   })
 })

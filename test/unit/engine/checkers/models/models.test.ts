@@ -1,4 +1,4 @@
-// Goal: each model permits what its object can do, and refuses histories that do not fit it.
+// Checks that each model accepts its object's legal behavior and rejects malformed histories.
 
 import { describe, expect, test } from 'vitest'
 import { linearizable } from '../../../../../src/engine/checkers/consistency/linearizable.ts'
@@ -20,7 +20,7 @@ const verdictBy =
     judge(historyOf(...events), model)
 
 describe('cas-register', () => {
-  test('with an initial value, a read of null is a read whose result was not recorded', () => {
+  test('treats a null read as unrecorded if there is an initial value', () => {
     const history = historyOf(call('a', 'read', null))
     expect(judge({ ...history, initial: 0 }, casRegister)).toBe('holds')
     expect(judge({ ...history, initial: null }, casRegister)).toBe('holds')
@@ -31,7 +31,7 @@ describe('cas-register', () => {
 describe('key-value', () => {
   const verdict = verdictBy(keyValue)
 
-  test('a key that was never put holds the empty string', () => {
+  test('an unwritten key holds the empty string', () => {
     expect(verdict(call('a', 'x get', ''))).toBe('holds')
     expect(verdict(call('a', 'x get', null))).toBe('violated')
   })
@@ -59,7 +59,7 @@ describe('mutex', () => {
     expect(verdict(call('a', 'acquire', null), call('b', 'acquire', null))).toBe('violated')
   })
 
-  test('it is free at first, unless the header says otherwise', () => {
+  test('starts unlocked unless the header says otherwise', () => {
     const history = historyOf(call('a', 'release', null))
     expect(judge(history, mutex)).toBe('violated')
     expect(judge({ ...history, initial: 'held' }, mutex)).toBe('holds')
@@ -92,14 +92,14 @@ describe('queue', () => {
     expect(verdict(filled, call('b', 'dequeue', 2), invoke('c', 'dequeue'))).toBe('violated')
   })
 
-  test('it may begin with elements', () => {
+  test('may have initial elements', () => {
     const history = historyOf(call('a', 'dequeue', 2), call('a', 'dequeue', 1))
     expect(judge({ ...history, initial: [2, 1] }, queue)).toBe('holds')
     expect(judge({ ...history, initial: [1, 2] }, queue)).toBe('violated')
   })
 })
 
-describe('a history that does not fit the model is refused by line and field', () => {
+describe('reports the line and field where a history does not fit the model', () => {
   test.each([
     [
       casRegister,

@@ -1,4 +1,4 @@
-// Goal: a client that is not served is found, and one that a fault explains is not. Method: hand-written events.
+// Checks that an unserved client is reported unless a fault explains the delay.
 
 import { expect, test } from 'vitest'
 import {
@@ -28,7 +28,7 @@ function after(...events: object[]) {
   return progress
 }
 
-test('a request is open until it has an outcome or its node crashes or leaves, and patience counts from the latest fault', () => {
+test('a request is pending until it completes or its node crashes or leaves, and a fault resets its deadline', () => {
   expect(overdueRequest(after(request(1)), cluster, 4_500)?.peer).toBe(n1)
   expect(overdueRequest(after(request(1), fault(600, 'heal')), cluster, 4_500)).toBeUndefined()
   expect(overdueRequest(after(request(1, 'refuse')), cluster)).toBeUndefined()
@@ -37,7 +37,7 @@ test('a request is open until it has an outcome or its node crashes or leaves, a
   expect(overdueRequest(after(request(1)), { ...cluster, livenessCore: [] })).toBeUndefined()
 })
 
-test('a node fails if its latest three requests have, without a fault since', () => {
+test('reports a node whose last three requests failed with no fault since', () => {
   const failures = [1, 2, 3].map(atMs => request(atMs, 'abandon'))
   expect(nodeWithFailingRequests(after(...failures), cluster)).toBe(n1)
   expect(nodeWithFailingRequests(after(...failures.slice(1)), cluster)).toBeUndefined()
@@ -45,7 +45,7 @@ test('a node fails if its latest three requests have, without a fault since', ()
   expect(nodeWithFailingRequests(after(...failures, fault(4, 'heal')), cluster)).toBeUndefined()
 })
 
-test('nothing is demanded right after a fault', () => {
+test('requires no progress immediately after a fault', () => {
   const progress = after(
     fault(4_000, 'heal'),
     request(4_001),

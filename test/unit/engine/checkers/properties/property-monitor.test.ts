@@ -1,4 +1,4 @@
-// Goal: a verdict for each property as soon as it is known. Method: small properties over an invented run.
+// Checks that each property gets its verdict as soon as it is known, using a synthetic run.
 
 import { describe, expect, test } from 'vitest'
 import { emitted } from '../../../../../src/engine/checkers/properties/completed-step.ts'
@@ -55,7 +55,7 @@ describe('a safety property', () => {
     expect(monitored(violatedAt(9))).toEqual({ firstViolatedProperty: null, verdict: { type: 'holds' } })
   })
 
-  test('is violated by the first event that violates it', () => {
+  test('reports the first violating event', () => {
     const { firstViolatedProperty, verdict } = monitored(violatedAt(2))
     expect(verdict).toEqual({ type: 'violated', explanation: toText('event 2'), at: 2 })
     expect(firstViolatedProperty).toEqual({ id: 'first', description: 'It is so.', type: 'safety', verdict })
@@ -68,17 +68,17 @@ describe('a safety property', () => {
       { type: 'violated', explanation: toText('the history has no order'), at: null },
     ],
     [unknown('the memory ran out'), unknown('the memory ran out')],
-  ])('may have a check at the end that returns %j', (atEnd, verdict) => {
+  ])('may have a final check that returns %j', (atEnd, verdict) => {
     expect(monitored(safety({ ...base, check: () => true, atEnd: () => decided(atEnd) })).verdict).toEqual(verdict)
   })
 
-  test('is not asked about a save that never began, which a trace file or a peer can claim', () => {
+  test('ignores the completion of a save that never began', () => {
     const monitor = new PropertyMonitor([safetyAfterStep({ ...base, check: () => 'checked' })], cluster, {})
     monitor.observe({ type: 'synced', index: 0, atMs: 0, cause: null, node: peerId('n1') })
     expect(monitor.firstViolatedProperty).toBeNull()
   })
 
-  test('stays violated whatever the check at the end returns', () => {
+  test('stays violated regardless of the final check', () => {
     const property = safety({ ...base, check: () => 'at once', atEnd: () => decided(holds) })
     expect(monitored(property).verdict).toMatchObject({ type: 'violated', at: 0 })
   })
@@ -98,7 +98,7 @@ describe('a liveness property', () => {
     expect(monitored(counts(4))).toEqual({ firstViolatedProperty: null, verdict })
   })
 
-  test('has a memory of its own in each monitor', () => {
+  test('has separate memory in each monitor', () => {
     const property = counts(5)
     expect([monitored(property).verdict.type, monitored(property).verdict.type]).toEqual(['holds', 'holds'])
   })
@@ -107,11 +107,11 @@ describe('a liveness property', () => {
 describe('a reachability property', () => {
   const reachedAt = (index: number) => reachability({ ...base, check: (_memory, event) => event.index === index })
 
-  test('holds once it is reached, and tells where', () => {
+  test('holds once reached, and reports where', () => {
     expect(monitored(reachedAt(3)).verdict).toEqual({ type: 'holds', at: 3 })
   })
 
-  test('is unknown if it is not: another run may reach it', () => {
+  test('is unknown if this run does not reach it', () => {
     expect(monitored(reachedAt(9)).verdict).toEqual({ type: 'unknown', reason: 'not reached in this run' })
   })
 })
@@ -129,7 +129,7 @@ test('interim reports: `always` properties hold so far, the others are undecided
   ])
 })
 
-test('final reports do not change the memory of the properties, so that the run may go on', () => {
+test('final reports leave property memory unchanged, so the run can continue', () => {
   const property = liveness({ ...base, check: memory => ++memory.count === 1 || `counted ${memory.count}` })
   const monitor = new PropertyMonitor([property], cluster, {})
   expect(monitor.finalReports()[0]!.verdict).toEqual({ type: 'holds' })
@@ -166,12 +166,12 @@ describe('a property that checks completed steps', () => {
     ['violated', 'holds'],
   ]
 
-  test('sees a step that saves when the save is on disk, and not before', () => {
+  test('sees a step only once its save is durable', () => {
     expect(verdictsAfter([savingStep])).toEqual(unseen)
     expect(verdictsAfter([savingStep, synced])).toEqual(seen)
   })
 
-  test('sees a step that does not save at once', () => {
+  test('sees a step immediately if it does not save', () => {
     expect(verdictsAfter([step])).toEqual(seen)
   })
 
@@ -179,7 +179,7 @@ describe('a property that checks completed steps', () => {
     expect(verdictsAfter([savingStep, crash])).toEqual(unseen)
   })
 
-  test('never sees a step of a node that is not honest', () => {
+  test('never sees a Byzantine node’s steps', () => {
     expect(verdictsAfter([step], { isHonest: false })).toEqual(unseen)
   })
 })
@@ -237,20 +237,20 @@ describe('a property that compares a node with its state before the step', () =>
     return seen
   }
 
-  test('gets a copy of what it selects, and nothing for a node that has just started', () => {
+  test('receives a copy of the selected state, or nothing for a newly started node', () => {
     expect(seenBy(() => stepTo(1, { input: start }))).toEqual([undefined])
     expect(seenBy(() => stepTo(2))).toEqual(['0,1'])
     expect(seenBy(() => stepTo(3))).toEqual(['0,1,2'])
   })
 
-  test('gets it again when the save of the step is on disk', () => {
+  test('receives the previous state again once the save is durable', () => {
     expect(seenBy(() => stepTo(4, { isSaving: true }))).toEqual(['0,1,2,3'])
     expect(seenBy(() => monitor.observe({ type: 'synced', index: 1, atMs: 1, cause: 0, node: n1 }))).toEqual([
       '0,1,2,3',
     ])
   })
 
-  test('gets nothing for a save that is claimed twice', () => {
+  test('receives nothing for a duplicate save completion', () => {
     expect(seenBy(() => monitor.observe({ type: 'synced', index: 2, atMs: 1, cause: 0, node: n1 }))).toEqual([])
   })
 

@@ -1,5 +1,4 @@
-// Goal: the transaction checker finds what Elle finds, and holds only where some order of the transactions explains all
-// reads. Method: the cases of Elle, and brute force on small random histories.
+// Compares the transaction checker with Elle's test cases, and with brute force on small random histories.
 
 import { describe, expect, test } from 'vitest'
 import { verdictOf } from '../../../../../src/engine/checkers/time-slicing.ts'
@@ -55,7 +54,7 @@ describe('agreement with brute force', () => {
   })
 })
 
-test('with read committed, a transaction depends on all that it reads, also on what it did not see at first', () => {
+test('under read committed, every read creates a dependency, not just the first', () => {
   expect(verdict('read-committed', 'ok rxrx1ay1', 'ok ax1ry1')).toBe('violated')
   expect(verdict('read-committed', 'ok ax1rx12', 'ok ax2')).toBe('violated')
 })
@@ -103,7 +102,7 @@ describe('cycles', () => {
     expect(verdict('snapshot-isolation', ...lost)).toBe('violated')
   })
 
-  test('a lost update shows even if nobody reads the result', () => {
+  test('detects a lost update even if the result is never read', () => {
     const lost = ['ok rxax1', 'ok rxax2']
     expect(anomaliesIn(...lost)).toEqual(['lost-update', 'G2-item'])
     expect(verdict('read-committed', ...lost)).toBe('holds')
@@ -128,7 +127,7 @@ describe('cycles', () => {
     expect(verdict('serializable', 'info ax1ay1', 'ok rxry')).toBe('holds')
   })
 
-  test('the evidence is the cycle, and the explanation tells each dependency', () => {
+  test('reports the cycle and explains each dependency', () => {
     const found = judge('strict-serializable', 'p0 ok ax1', 'p1 ok ax2', 'p2 ok rx1', 'p3 ok rx12')
     expect(found).toMatchObject({
       type: 'violated',
@@ -142,25 +141,25 @@ describe('cycles', () => {
   })
 })
 
-test('an element that nobody appended leaves the order of appends open, unless it was there at first', () => {
+test('an element with no known append makes the verdict unknown, unless it could be initial state', () => {
   const reason = 'no known transaction appended 3 to "x"'
   expect(judge('strict-serializable', 'ok ax1', 'ok rx13')).toEqual({ type: 'unknown', reason })
   expect(verdict('strict-serializable', 'ok ax1', 'ok rx31')).toBe('holds')
 })
 
-test('an element that nobody appended was not there at first if a read lacks it', () => {
+test('an element with no known append cannot be initial state if a read lacks it', () => {
   expect(verdict('strict-serializable', 'ok rx7', 'ok rx7')).toBe('holds')
   expect(verdict('strict-serializable', 'ok rx7', 'ok rx')).toBe('unknown')
   expect(verdict('strict-serializable', 'ok rx', 'ok rx7')).toBe('unknown')
 })
 
-test('a long history is checked in several slices for each transaction, so that a page stays responsive', () => {
+test('yields several times per transaction while checking a long history', () => {
   const lines = Array.from({ length: 1000 }, (_, index) => `p0 ok ax${index}`)
   const slices = [...isolated(transactionHistory(...lines), 'strict-serializable')]
   expect(slices.length).toBeGreaterThan(2 * lines.length)
 })
 
-test('a history of hundreds of clients has more dependencies than a call takes arguments', () => {
+test('handles hundreds of clients without exceeding the function argument limit', () => {
   const events = Array.from({ length: 4 }, (_, round) =>
     (['invoke', 'ok'] as const).flatMap(type =>
       Array.from({ length: 400 }, (_, process) => ({
@@ -195,7 +194,7 @@ test('a long chain of write skew is checked in linear time', { timeout: 60_000 }
   expect(verdictOf(isolated(history, 'snapshot-isolation')).type).toBe('holds')
 })
 
-describe('a history that is not one of transactions is refused by line and field', () => {
+describe('reports the line and field of a malformed transaction history', () => {
   const invocation = (value: unknown, f = 'txn') => ({ process: 0, type: 'invoke', f, value })
   test.each([
     [[invocation(1, 'read')], 'line 1: f: expected txn for list-append, got "read"'],

@@ -1,5 +1,5 @@
-// Goal: the search covers every order of events, finds a shortest trace to a violation, and reports incomplete coverage.
-// Method: protocols with few enough states to count by hand, and a mutant of Raft.
+// Checks that the search covers every order of events, finds a shortest trace to a violation, and reports incomplete
+// coverage. The tests use protocols with few enough states to count by hand, and a mutant of Raft.
 
 import { describe, expect, test } from 'vitest'
 import { keyValue } from '../../../../../src/algorithms/replicated-state-machines/key-value-store.ts'
@@ -93,7 +93,7 @@ function search(starts: Starts, properties: readonly ExplorationProperty[], boun
 }
 
 describe('the explored state space', () => {
-  test('has every order of two deliveries, and each state once', () => {
+  test('covers both orders of two deliveries and visits each state once', () => {
     // No node started, n1 started, both started; then token 1 or 2 received; then both, in either order.
     const everything = { verdict: { type: 'holds' }, states: 2 + 2 + 2, transitions: 2 + 2 + 2 }
     expect(search('at once', [])).toMatchObject(everything)
@@ -108,12 +108,12 @@ describe('the explored state space', () => {
       [7],
       { byzantineNodes: 1, byzantineActions: () => [[{ ...lie, value: 7 }]] },
     ],
-  ])('has %s only if the bounds allow it', (_, heard, allowed) => {
+  ])('includes %s only if the bounds allow it', (_, heard, allowed) => {
     expect(search('at once', [neverHears(...heard)], allowed).verdict.type).toBe('violated')
     expect(search('at once', [neverHears(...heard)]).verdict).toEqual({ type: 'holds' })
   })
 
-  test('has no malformed message of a Byzantine node: real peers reject it', () => {
+  test('excludes malformed Byzantine messages, which real peers reject', () => {
     const verdictOf = (value: any, ...heard: readonly any[]) =>
       search('at once', [neverHears(...heard)], {
         byzantineNodes: 1,
@@ -126,7 +126,7 @@ describe('the explored state space', () => {
     ])
   })
 
-  test('shows properties a node before it crashes, and before it restarts', () => {
+  test('lets properties see a node’s state just before a crash or restart', () => {
     const seen = new Set<string>()
     const observer: ExplorationProperty = {
       ...neverHears(),
@@ -140,14 +140,14 @@ describe('the explored state space', () => {
     expect([...seen].sort()).toEqual(['crash up', 'restart down'])
   })
 
-  test('cannot have replayed messages: the search refuses that action', () => {
+  test('does not support the Byzantine replay action', () => {
     const byzantineActions = () => [[{ type: 'replay', message: null, to: null }] as const]
     expect(() => search('at once', [], { byzantineNodes: 1, byzantineActions })).toThrow(
       'does not support the replay action',
     )
   })
 
-  test('has lost messages only if the bounds allow them', () => {
+  test('includes message loss only if the bounds allow it', () => {
     const lostFirst: ExplorationProperty = {
       ...neverHears(),
       checkEvent: (_, { type }) => type !== 'lost' || 'a message was lost',
@@ -156,24 +156,24 @@ describe('the explored state space', () => {
     expect(search('at once', [lostFirst]).verdict).toEqual({ type: 'holds' })
   })
 
-  test('has every choice of lost messages where more are in flight than the network holds', () => {
+  test('covers every choice of dropped messages when the network is over capacity', () => {
     const verdictOf = (...heard: readonly number[]) =>
       search('at once', [neverHears(...heard)], { messagesInFlightMax: 1 }).verdict.type
     expect([verdictOf(1), verdictOf(2), verdictOf(1, 2)]).toEqual(['violated', 'violated', 'holds'])
   })
 
-  test('ends in states that violate the state constraint, and properties are checked there', () => {
+  test('checks but does not expand states that violate the state constraint', () => {
     const verdictOf = (...heard: readonly number[]) =>
       search('at once', [neverHears(...heard)], { stateConstraint: node => node.heard.length === 0 }).verdict.type
     expect([verdictOf(1), verdictOf(1, 2)]).toEqual(['violated', 'holds'])
   })
 
-  test('has timers in any order, or in the order of their delays if rounds are synchronous', () => {
+  test('covers all timer orders, or only delay order if rounds are synchronous', () => {
     expect(search('by timers', [neverHears(2)]).verdict.type).toBe('violated')
     expect(search('by timers', [neverHears(2)], { isSynchronous: true }).verdict).toEqual({ type: 'holds' })
   })
 
-  test('has crashes and restarts', () => {
+  test('includes crashes and restarts', () => {
     const { verdict } = search('at once', [neverBegins('n2', 2)], { crashes: 1 })
     expect(verdict).toMatchObject({
       type: 'violated',
@@ -232,7 +232,7 @@ test('a node that restarts gets no answer to a call from before its crash', () =
   expect([...answeredCalls].sort()).toEqual(['1: 1', '2: 2'])
 })
 
-test('an effect that the search does not know is an error, and not ignored', () => {
+test('the search throws on an unknown effect', () => {
   const protocol = tokens('at once')
   const start: typeof protocol.start = (ctx, durable) => {
     ;(ctx as StepContext<typeof schema>).effects.push({ type: 'shout' } as never)
@@ -264,7 +264,7 @@ describe('the result', () => {
     expect(search('at once', [], bounds).verdict).toEqual({ type: 'unknown', reason })
   })
 
-  test('is unknown if the search was cancelled, and progress is reported', () => {
+  test('is unknown if the search was canceled, and progress is reported', () => {
     const told: ExplorationProgress[] = []
     const called = {
       isCancelled: () => told.length > 2,
@@ -312,7 +312,7 @@ describe('in Raft', () => {
     expect(verdict).toMatchObject({ type: 'violated', trace: { length: 11 } })
   })
 
-  test('the correct protocol elects no two leaders', () => {
+  test('the correct protocol never elects two leaders', () => {
     expect(elect(raft({ machine: keyValue, preVote: false }), { depth: 7 }).verdict).toEqual({
       type: 'unknown',
       reason: 'depth',
@@ -320,7 +320,7 @@ describe('in Raft', () => {
   })
 })
 
-describe('a node that keeps tokens in a set, in the order of arrival', () => {
+describe('a node that depends on a set’s insertion order', () => {
   const firstIsOne: Protocol<typeof schema, Set<number>> = {
     name: 'queue',
     schema,
@@ -339,7 +339,7 @@ describe('a node that keeps tokens in a set, in the order of arrival', () => {
   const search = (bounds: Partial<ExplorationBounds>) =>
     exploreProtocol({ protocol: firstIsOne, nodes: 2, properties: [], bounds })
 
-  test('is explored in both orders, and an exception of its handler has a trace', () => {
+  test('is explored in both orders, with a trace if its handler throws', () => {
     expect(search({}).verdict).toMatchObject({
       type: 'threw',
       explanation: expect.stringMatching(/^n2 threw at .*"first".*the first token is served first/),
@@ -347,14 +347,14 @@ describe('a node that keeps tokens in a set, in the order of arrival', () => {
     })
   })
 
-  test('has a verdict if its start throws, also with symmetry', () => {
+  test('gets a verdict if it throws on start, even with symmetry reduction', () => {
     const protocol = { ...firstIsOne, start: (): Set<number> => JSON.parse('') }
     expect(exploreProtocol({ protocol, nodes: 2, properties: [], bounds: { isSymmetric: true } }).verdict.type).toBe(
       'threw',
     )
   })
 
-  test('is explored in one order if it is declared not to matter', () => {
+  test('is explored in one order if order is declared irrelevant', () => {
     expect(search({ ignoresInsertionOrder: true }).verdict).toEqual({ type: 'holds' })
   })
 })

@@ -1,4 +1,5 @@
-// Goal: symmetry reduction hides no violation. Method: a lock that nodes get in the order of their requests.
+// Checks that symmetry reduction hides no violation. The tests use a lock that nodes get in the order of their
+// requests.
 
 import { expect, test } from 'vitest'
 import type { PeerId } from '../../../../../src/engine/core/ids.ts'
@@ -63,7 +64,7 @@ test.each([
   [true, false],
   [false, true],
   [false, false],
-])('symmetry reduction: %s; that the first node is marked: %s, is possible', (isSymmetric, isMarked) => {
+])('finds the violation (symmetry reduction: %s, first node marked: %s)', (isSymmetric, isMarked) => {
   const result = exploreProtocol({
     protocol: firstComeLock,
     nodes: 3,

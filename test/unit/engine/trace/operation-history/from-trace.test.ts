@@ -1,4 +1,5 @@
-// Goal: client operations of a trace become a history for the checkers and for Jepsen. Method: hand-made events.
+// Checks that client operations of a trace become a history for the checkers and for Jepsen. The tests use hand-written
+// events.
 
 import { expect, test } from 'vitest'
 import { linearizable } from '../../../../../src/engine/checkers/consistency/linearizable.ts'
@@ -52,7 +53,7 @@ test('the result of a transaction replaces its argument', () => {
   ])
 })
 
-test('answers that are sets, maps or bytes keep their content, and equal ones are equal', () => {
+test('preserves the content and equality of set, map and byte responses', () => {
   const completionWith = (response: unknown) =>
     resultOf(historyFromTrace([begun('c1', read), ended('c1', read, { type: 'answered', response })])).operations[0]!
       .completion
@@ -87,7 +88,7 @@ test('a client continues as a new process after an unknown outcome', () => {
 })
 
 test.each(['jepsen', 'json-lines'] as const)(
-  'exported as %s with numbered processes it can be read and checked',
+  'a history exported as %s with numbered processes can be parsed and checked',
   format => {
     const text = serializeHistory(withNumberedProcesses(resultOf(historyFromTrace(events, 'cas-register'))), format)
     const history = parseHistory(text)

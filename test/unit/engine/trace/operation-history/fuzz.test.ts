@@ -1,5 +1,5 @@
-// Goal: a damaged history file is read or refused with line and field, without other errors or hangs.
-// Method: random damage to histories in both formats.
+// Randomly corrupts history files in both formats. The parser must accept each file or report a line and field, and
+// never crash or hang.
 
 import { describe, expect, test } from 'vitest'
 import { linearizable } from '../../../../../src/engine/checkers/consistency/linearizable.ts'
@@ -52,7 +52,7 @@ const shards = [
 ]
 
 describe.each<HistoryFormat>(['json-lines', 'jepsen'])('%s', format => {
-  test('a damaged file is either read and checked, or refused with line and field', () => {
+  test('a corrupted file is either checked or rejected with a line and field', () => {
     let refused = 0
     for (const seed of seeds) {
       const random = new SeededRandom(seed)

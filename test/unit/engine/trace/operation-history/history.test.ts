@@ -19,7 +19,7 @@ const deep = '['.repeat(100_000) + ']'.repeat(100_000)
 const invoked = '{"process":3,"type":"invoke","f":"cas","value":[0,2]}'
 
 describe('JSON Lines', () => {
-  test('an operation has its invocation and its completion, each with its line', () => {
+  test('pairs each invocation with its completion and records their lines', () => {
     const text = lines(invoked, '', '{"process":3,"type":"ok","f":"cas","value":[0,2],"result":false}')
     expect(parseHistory(text)).toEqual({
       line: 1,
@@ -51,11 +51,11 @@ describe('JSON Lines', () => {
     expect(parseHistory(invoked)).toMatchObject({ model: null, operations: [{ f: 'cas' }] })
   })
 
-  test('Windows line ends and a byte order mark are accepted', () => {
+  test('accepts CRLF line endings and a byte order mark', () => {
     expect(parseHistory(`\ufeff${header}\r\n${invoked}\r\n`)).toEqual(parseHistory(lines(invoked)))
   })
 
-  test('a field name inside of a value does not count as a field of the event', () => {
+  test('does not mistake a field name inside a value for an event field', () => {
     const value = '["process", "\\"process\\":1", "type"]'
     expect(parseHistory(invoked.replace('[0,2]', value)).operations[0]!.value).toEqual(JSON.parse(value))
   })
@@ -65,7 +65,7 @@ describe('JSON Lines', () => {
   })
 })
 
-describe('a malformed history is refused with line and field', () => {
+describe('reports the line and field of a malformed history', () => {
   const completed = '{"process":3,"type":"ok","f":"cas","value":[0,2]}'
   test.each([
     ['{"process":3,', 'line 2: event: expected a JSON object, got "{\\"process\\":3,"'],

@@ -13,7 +13,7 @@ const read = [
 
 describe('the parser reads', () => {
   test.each([
-    ['one map a line', '{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0 :type :ok :f :read :value 3}'],
+    ['one map per line', '{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0 :type :ok :f :read :value 3}'],
     ['a vector', '[{:process 0 :type :invoke :f :read :value nil}\n {:process 0 :type :ok :f :read :value 3}]'],
     [
       'records with more fields than a history needs',
@@ -21,7 +21,7 @@ describe('the parser reads', () => {
         '#jepsen.history.Op{:index 1, :time 2.5M, :type :ok, :process 0, :f :read, :value 3}',
     ],
     [
-      'a list, with what is said about its forms, and forms hidden at its end',
+      'a list with metadata and trailing discarded forms',
       '^{:made "by hand"} ({:process 0 :type #_ :ok :invoke :f :read} {:process 0 :type :ok :f :read :value 3} #_ #_ 1 2)',
     ],
     [
@@ -30,11 +30,11 @@ describe('the parser reads', () => {
         '{:process 0, :type :ok, :f :read, :value 3, :latency ##Inf}',
     ],
     [
-      'comments and what is commented out',
+      'comments and discarded forms',
       '; a run\n{:process 0 :type :invoke :f :read :value nil #_ :was #_ 9}\n{:process 0 :type :ok :f :read :value 3}',
     ],
     [
-      'between the deeds of the nemesis',
+      'operations interleaved with nemesis events',
       '{:process :nemesis :type :info :f :start :value {:cut #{"n1" "n2"}}}\n' +
         '{:process 0 :type :invoke :f :read :value nil}\n' +
         '{:process :nemesis :type :info :f :start :value :done}\n' +
@@ -57,7 +57,7 @@ describe('the parser reads', () => {
     ['a vector', '[', ']'],
     ['a vector with metadata', '^{:seeds [1]} [', ']'],
     ['a vector with a tag', '#jepsen/history [', ']\n#_ [hidden]'],
-  ])('the line of each map, also within %s', (_name, start, end) => {
+  ])('each map’s line number, even inside %s', (_name, start, end) => {
     const text = `${start}\n{:process 0 :type :invoke\n :f :read}\n{:process 0 :type :ok :f :read :value 3}${end}`
     const [operation] = parseHistory(text).operations
     expect(operation).toMatchObject({
@@ -88,13 +88,13 @@ describe('the parser reads', () => {
     expect(parseHistory(text).operations[0]!.value).toEqual(['a', 'é', ' '])
   })
 
-  test('a cas without keys as its expected and its new value', () => {
+  test('a keyless CAS as its expected and new values', () => {
     const text = '{:process 0 :type :invoke :f :cas :value [3 4]}'
     expect(historyEventsOf(parseHistory(text))).toEqual([{ process: 0, type: 'invoke', f: 'cas', value: [3, 4] }])
   })
 })
 
-describe('refused with line and field', () => {
+describe('reports the line and field of malformed EDN', () => {
   test.each([
     ['[{:process 0', 'line 1: event: expected }, got "the end"'],
     ['\n{:process 0 :type :invoke :f}', 'line 2: event: expected a value for every key of the map'],
@@ -129,7 +129,7 @@ test('a cas that did not match is written as :fail, as Jepsen does', () => {
   )
 })
 
-test('where all invocations have keys, a timeout without a value has that of its invocation, and a result must have one', () => {
+test('in a keyed history, a timeout without a value inherits its invocation’s key, but a result needs its own', () => {
   const invocation = '{:process 0 :type :invoke :f :write :value [:a 1]}\n'
   const timeout = '{:process 0 :type :info :f :write :error :timeout}'
   expect(historyEventsOf(parseHistory(invocation + timeout))).toMatchObject(Array(2).fill({ key: 'a', value: 1 }))

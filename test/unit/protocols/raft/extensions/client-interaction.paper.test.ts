@@ -73,7 +73,7 @@ describe('§8, thesis §6.3 client sessions', () => {
     expect(server.node.machine).toBe(2)
   })
 
-  it('[bounded-state] commands of a client that acknowledges no answers are refused above the limit', () => {
+  it('[bounded-state] a client’s commands are refused once it has too many unacknowledged responses', () => {
     const server = leaderWithSession({ responsesPerSessionMax: 2 })
     committed(server, () => server.request(add(2, 1, 1)))
     committed(server, () => server.request(add(2, 2, 1)))
@@ -81,7 +81,7 @@ describe('§8, thesis §6.3 client sessions', () => {
     expect(server.node.machine).toBe(2)
   })
 
-  it('[bounded-state] a command is refused, and not applied, if its answer and those that are not acknowledged are too large together', () => {
+  it('[bounded-state] a command is refused without effect if unacknowledged responses would exceed the size limit', () => {
     const apply = (state: number) => ({ state: state + 1, response: new Uint8Array(40_000) })
     const server = leaderWithSession({ machine: { ...sumMachine, apply } })
     expect(committed(server, () => server.request(add(2, 1, 1)))).toMatch('answer')

@@ -180,7 +180,7 @@ describe('thesis §3.10 leadership transfer', () => {
     expect(server.fire('transferTimeout').outcome(requestId)).toBe('abandon the transferee did not take over in time')
   })
 
-  it('[transfer-target-current] a transfer is refused during a membership change, also one that an earlier leader started', () => {
+  it('[transfer-target-current] a transfer is refused during a membership change, even one started by an earlier leader', () => {
     const changing = new RaftServerHarness(n1, {}, { preVote: false }).leadWith(n2)
     changing.request({ type: 'reconfigure', voters: [n1, n2], learners: [] })
     const joint = { incoming: [n1, n2], outgoing: [n1, n2, n3], learners: [] }
@@ -191,12 +191,15 @@ describe('thesis §3.10 leadership transfer', () => {
       )
   })
 
-  it.each([n1, n4])('[transfer-target-current] a transfer to %s, the leader itself or no voter, is refused', to => {
-    const server = new RaftServerHarness(n1, { learners: [n4] }).leadWith(n2)
-    expect(server.outcome(server.request({ type: 'transferLeadership', to }))).toBe(
-      'refuse the transferee must be another voter',
-    )
-  })
+  it.each([n1, n4])(
+    '[transfer-target-current] a transfer to the leader itself or to a non-voter is refused: %s',
+    to => {
+      const server = new RaftServerHarness(n1, { learners: [n4] }).leadWith(n2)
+      expect(server.outcome(server.request({ type: 'transferLeadership', to }))).toBe(
+        'refuse the transferee must be another voter',
+      )
+    },
+  )
 
   it('[leader-stickiness] a TimeoutNow of an earlier term is ignored', () => {
     const server = new RaftServerHarness(n2, { term: 5 }).receive(n1, { type: 'timeoutNow', term: 4 })

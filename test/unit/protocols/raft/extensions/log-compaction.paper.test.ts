@@ -53,7 +53,7 @@ describe('§7 log compaction', () => {
     expect(() => server.acknowledge(n2)).toThrow('state of the state machine: expected at most 65536 bytes')
   })
 
-  it('[bounded-state] more trailing entries than half of the threshold are not kept, or each entry would need a snapshot', () => {
+  it('[bounded-state] trailing entries are capped at half the compaction threshold', () => {
     const options = { ...plainly, snapshotThreshold: 4, trailingEntries: 100 }
     const server = new RaftServerHarness(n1, { log: entries(1, 1, 1, 1) }, options).lead(n2).acknowledge(n2)
     expect(server.node.log.compactedIndex).toBe(3)
@@ -125,7 +125,7 @@ describe('§7 log compaction', () => {
     expect(server.sent('appendEntries', n3)).toMatchObject([{ prevLogIndex: 6, prevLogTerm: 2, entries: entries(3) }])
   })
 
-  it('[snapshot-installed] if a chunk is missing before the last one, the follower keeps what it has, and asks for the next', () => {
+  it('[snapshot-installed] a follower keeps its received chunks and requests the missing one', () => {
     const options = { ...plainly, snapshotChunkBytes: 6 }
     const sender = new RaftServerHarness(n1, { snapshot: { index: 6, term: 2, machine: 9 } }, options).lead(n2)
     const taker = new RaftServerHarness(n3, null, options)
@@ -198,7 +198,7 @@ describe('§7 log compaction', () => {
     expect(server.node).toMatchObject({ commitIndex: 3, machine: 4 })
   })
 
-  it('[exactly-once] a follower takes over the client sessions of a snapshot', () => {
+  it('[exactly-once] a follower restores client sessions from a snapshot', () => {
     const sessions = [
       { id: 1, lastUsedIndex: 2, lowestOutstanding: 0, responses: [{ sequenceNumber: 1, response: 7 }] },
     ]
@@ -207,7 +207,7 @@ describe('§7 log compaction', () => {
     expect(server.node.sessions).toEqual(sessions)
   })
 
-  it('[majority-commit] of an AppendEntries that starts within its snapshot, a follower stores the entries that follow it', () => {
+  it('[majority-commit] a follower stores the new entries of an AppendEntries that overlaps its snapshot', () => {
     const server = new RaftServerHarness(n1, { snapshot: { index: 3, term: 1 } }, plainly)
     server.receive(n2, append({ term: 3, prevLogIndex: 1, prevLogTerm: 1, entries: entries(1, 1, 2, 3) }))
     expect(server.saved?.log).toEqual(createLog({ index: 3, term: 1 }, entries(2, 3)))

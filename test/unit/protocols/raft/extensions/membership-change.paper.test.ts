@@ -205,7 +205,7 @@ describe('thesis §4.2 learners and new servers', () => {
     expect(server.node.configuration.incoming).toEqual([n1, n2, n3, n4])
   })
 
-  it('[progress] a new server may take any time for its first round, as long as it answers', () => {
+  it('[progress] a new server’s first catch-up round has no time limit as long as it responds', () => {
     const server = new RaftServerHarness(n1, {}, { ...plainly, catchUpRoundsMax: 3 }).leadWith(n2)
     const requestId = server.request(reconfigure(n1, n2, n3, n4))
     for (let timeout = 0; timeout < 9; timeout++) server.fire('heartbeat').acknowledge(n4, 0).fire('catchUpTimeout')

@@ -1,4 +1,4 @@
-// Goal: functions on configurations agree with the majorities of joint consensus.
+// Checks that functions on configurations agree with the majorities of joint consensus.
 
 import { expect, test } from 'vitest'
 import { isSingleVoter } from '../../../../../src/protocols/raft/extensions/membership.ts'

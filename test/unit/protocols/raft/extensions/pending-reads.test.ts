@@ -1,4 +1,4 @@
-// Goal: a leader answers a read on its own only while a lease is valid.
+// Checks that a leader answers a read on its own only while a lease is valid.
 
 import { expect, test } from 'vitest'
 import { entries, n1, n2, RaftServerHarness } from '../node-harness.ts'

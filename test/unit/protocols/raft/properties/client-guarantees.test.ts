@@ -1,4 +1,4 @@
-// Goal: a property without a verdict says why. Method: an operation that no key-value store has, as from another page.
+// Checks that a property explains an unknown verdict, using an invalid operation such as another page might send.
 
 import { expect, test } from 'vitest'
 import { PropertyMonitor } from '../../../../../src/engine/checkers/properties/property-monitor.ts'

@@ -1,4 +1,4 @@
-// Goal: the properties on commitment accept a step that commits twice. Method: with a single remaining voter, the step that
+// Checks that the commitment properties accept a step that commits twice. With a single remaining voter, the step that
 // commits the joint configuration also commits the new one.
 
 import { expect, test } from 'vitest'

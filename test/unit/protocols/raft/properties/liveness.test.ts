@@ -1,5 +1,4 @@
-// Goal: liveness properties account for paused servers and long election timeouts. Method: check the same run with a running
-// leader and with a leader whose page is closed.
+// Checks that liveness properties account for paused servers and long election timeouts.
 
 import { describe, expect, test } from 'vitest'
 import { defaultFaultSchedule } from '../../../../../src/engine/faults/fault-schedule.ts'

@@ -1,4 +1,4 @@
-// Goal: a write replaces what clients read before it, whatever sequence numbers other peers send.
+// Checks that a write replaces what clients read before it, whatever sequence numbers other peers send.
 
 import { expect, test } from 'vitest'
 import { uintMax } from '../../../../../src/engine/core/schema.ts'
@@ -26,11 +26,11 @@ test('a write after the largest sequence number is also newer than the versions 
   expect(isNewerVersion({ value, sequence: next }, { value, sequence: nowMs - 1 })).toBe(true)
 })
 
-test('the first write has the time, or a small number if the clock was set back', () => {
+test('the first write’s sequence number is the current time, or 1 if the clock is negative', () => {
   expect([nextSequence(null, nowMs), nextSequence(null, -7)]).toEqual([nowMs, 1])
 })
 
-test('of two versions with one sequence number, all nodes choose the same', () => {
+test('breaks sequence number ties deterministically', () => {
   const [left, right] = ['a', 'b'].map(value => ({ value, sequence: 1 }))
   expect([isNewerVersion(left!, right!), isNewerVersion(right!, left!)]).toEqual([false, true])
 })

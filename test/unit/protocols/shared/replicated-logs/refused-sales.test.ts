@@ -1,4 +1,5 @@
-// Goal: a sale is found to be refused exactly if its seat was taken, and by whom, also across retries and snapshots.
+// Checks that a sale is reported as refused exactly when its seat was taken, and by whom, even across retries and
+// snapshots.
 
 import { expect, test } from 'vitest'
 import {
@@ -28,7 +29,7 @@ function refusals(all: readonly KeyValueCommand[], { snapshotIndex = 0, compacte
 
 test.each([
   ['a second buyer is refused', [ana, cleo, ben], ['3 Ana']],
-  ['so is a second sale to the same buyer', [ana, { ...ana }], ['2 Ana']],
+  ['a second sale to the same buyer is refused', [ana, { ...ana }], ['2 Ana']],
   ['a retry has the result of its original', [ana, ben, ana, giveBack, ben], ['2 Ana', '5 Ana']],
   ['a seat that was given back is sold again', [ana, giveBack, ben], []],
 ])('%s', (_, commands, refused) => expect(refusals(commands)).toEqual(refused))

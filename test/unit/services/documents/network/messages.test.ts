@@ -7,7 +7,7 @@ import { compactUpdate } from '../../../../../src/services/documents/network/mes
 import { documentMessages } from '../../../../conformance/document-messages.ts'
 import { testGroundTruth } from '../../../../support/ground-truth.ts'
 
-testGroundTruth('updates, compared with recorded yjs output', documentMessages)
+testGroundTruth('updates match recorded yjs output', documentMessages)
 
 it('a compact update adds three bytes to its yjs update', () => {
   const update = { alias: 0xff_02_01, bytes: fromHex('abcd') }

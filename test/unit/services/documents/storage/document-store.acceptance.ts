@@ -7,7 +7,7 @@ import type { DocumentStore } from '../../../../../src/services/documents/storag
 /** `createDatabase` creates an empty database, and returns a function that opens a store on it. */
 export function documentStoreAcceptance(name: string, createDatabase: () => () => Promise<DocumentStore>): void {
   describe(name, () => {
-    it('[S1] loads the appended updates, the oldest first, also after it was reopened', async () => {
+    it('[S1] loads appended updates oldest first, even after reopening', async () => {
       const open = createDatabase()
       const [updates, store] = [updatesOfTyping('abc'), await open()]
       expect(await store.load()).toEqual([])
@@ -33,7 +33,7 @@ export function documentStoreAcceptance(name: string, createDatabase: () => () =
       expect(await stores[2]!.load()).toHaveLength(2)
       for (const store of stores) store.close()
     })
-    it('[S4] replaces all updates by one, while another tab appends', async () => {
+    it('[S4] compacts all updates into one while another tab appends', async () => {
       const open = createDatabase()
       const [left, right] = await Promise.all([open(), open()])
       const updates = updatesOfTyping('hello')

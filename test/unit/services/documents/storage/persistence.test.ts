@@ -1,5 +1,5 @@
-// Goal: updates that are reported as saved survive the page, and a failing store never stops the document. Method: stores in
-// memory, with injected errors.
+// Updates that are reported as saved must outlive the page, and a failing store must never stop the document. These
+// tests inject errors into in-memory stores.
 
 import 'fake-indexeddb/auto'
 import { describe, expect, it, vi } from 'vitest'
@@ -90,7 +90,7 @@ describe('an edit', () => {
     const stored = await storedText(database)
     for (const part of ['tab 0. ', 'tab 1. ', 'tab 2. ']) expect(stored).toContain(part)
   })
-  it('of a peer is saved too, together with others', async () => {
+  it('from a peer is also saved, in a batch with others', async () => {
     vi.useFakeTimers()
     const database = new MemoryDatabase()
     let appended = 0
@@ -215,7 +215,7 @@ describe('a store', () => {
     expect(await document.flush()).toBe(true)
     expect(await storedText(database)).toBe('one two three')
   })
-  it('also saves edits that are made during a successful attempt', async () => {
+  it('also saves edits made during a successful retry', async () => {
     vi.useFakeTimers()
     const database = new MemoryDatabase()
     const store = database.open()
@@ -367,7 +367,7 @@ describe('export and import', () => {
   })
 })
 
-it('a document that is opened again while it closes has its last edits', async () => {
+it('a document that is reopened while closing keeps its last edits', async () => {
   const first = openDocument(null, 'reopened')
   await first.loaded
   for (const word of ['two', 'one ']) first.doc.getText().insert(0, word)

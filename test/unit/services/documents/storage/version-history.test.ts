@@ -26,7 +26,7 @@ describe('a version', () => {
     expect(await again.versions.list()).toEqual([])
     await expect(again.versions.read(id)).rejects.toThrow(`id: expected the id of a stored version, got ${id}`)
   })
-  it('has a limited name, and the number of versions is limited', async () => {
+  it('is subject to limits on name length and version count', async () => {
     const document = openUnshared()
     await expect(document.versions.save('x'.repeat(versionNameLengthMax + 1))).rejects.toThrow(
       'name: expected at most 200',
@@ -106,7 +106,7 @@ describe('restoring a version', () => {
     await eventually(() => [textOf(ann), textOf(bob)]).toEqual(['BOB old', 'BOB old'])
     expect(encodedStateOf(ann.document.doc)).toBe(encodedStateOf(bob.document.doc))
   })
-  it('that another tab has saved adds the edits which this one lacks', async () => {
+  it('saved by another tab adds the edits that this tab lacks', async () => {
     const database = new MemoryDatabase()
     const [one, other] = [openUnshared(database), openUnshared(database)]
     await Promise.all([one.loaded, other.loaded])

@@ -21,7 +21,7 @@ function recordedRooms() {
   return { rooms, sent }
 }
 
-it('text, cards and their keys that only the undo history keeps are not shared until the deletion is undone', async () => {
+it('deleted text, cards and keys in the undo history are not shared until the deletion is undone', async () => {
   const { rooms, sent } = recordedRooms()
   const ann = rooms.join('ann')
   const { doc } = ann.document

@@ -1,10 +1,10 @@
-// Merging by halves gives what yjs gives at once.
+// Merging updates recursively in halves must give the same result as a single yjs merge.
 
 import { expect, it } from 'vitest'
 import { Doc, mergeUpdates } from 'yjs'
 import { mergeManyUpdates } from '../../../../../src/services/documents/sync/merge-updates.ts'
 
-it.each([1, 64, 65, 301])('%i updates are merged to the same bytes', count => {
+it.each([1, 64, 65, 301])('merging %i updates gives the same bytes as yjs', count => {
   const doc = new Doc()
   const updates: Uint8Array[] = []
   doc.on('update', update => updates.push(update))

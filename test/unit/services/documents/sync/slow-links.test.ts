@@ -58,7 +58,7 @@ it('a reader gets an edit that was made during a download of more than half a mi
   expect([bob.document.status.sync, textOf(bob).length]).toEqual(['synced', length + 4])
 })
 
-it('a newcomer that opens many large documents at once gets them without being taken for one that does not read', async () => {
+it('a newcomer can open many large documents at once without being mistaken for a stalled reader', async () => {
   const { rooms, unsent } = roomsWithLinksOf(5000)
   const names = Array.from({ length: 40 }, (_, number) => `document ${number}`)
   const text = 'x'.repeat(250_000)
@@ -96,7 +96,7 @@ it.each(['closing', 'giving up the permit'])(
   },
 )
 
-describe('the last edit of a writer arrives', () => {
+describe("a writer's last edit arrives", () => {
   it('if it is large, and the document is closed at once', async () => {
     const { ann, bob } = await writerAndReader()
     insertText(ann, largeText)
@@ -150,7 +150,7 @@ it('a document that is opened again while its last edit is being sent stays open
   expect(bob.document.status.writerCount).toBe(1)
 })
 
-it('a reader that is too slow for the last edit delays the closing by a limited time', async () => {
+it('a slow reader delays closing only for a bounded time', async () => {
   const { ann } = await writerAndReader(10)
   insertText(ann, largeText)
   const startMs = performance.now()

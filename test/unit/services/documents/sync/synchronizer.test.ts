@@ -70,7 +70,7 @@ describe('an edit', () => {
     await eventually(() => members.map(textOf)).toEqual(['hello', 'hello', 'hello'])
     expect(count(isUpdate)).toBe(2)
   })
-  it('is sent to other peers of the room only if one that has the document open has no direct link', async () => {
+  it('goes to uninvolved peers only if a peer with the document open has no direct link', async () => {
     const { wrap, sent } = recordMessages()
     const rooms = new InMemoryRooms(wrap)
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
@@ -87,7 +87,7 @@ describe('an edit', () => {
     await eventually(() => textOf(bob)).toBe('ba')
     expect(receivers().sort()).toEqual(['bob', 'bob', 'eve'])
   })
-  it('reaches a peer that was met by broadcasts over the link that they have got since', async () => {
+  it('uses a new direct link to a peer that was first met through broadcasts', async () => {
     const rooms = new InMemoryRooms()
     const [annsRoom, bobsRoom] = [rooms.room('ann'), rooms.room('bob')]
     await eventually(() => annsRoom.peers.size).toBe(1)
@@ -117,7 +117,7 @@ describe('an edit', () => {
     await vi.advanceTimersByTimeAsync(100)
     expect([textOf(bob).length, count(isUpdate)]).toEqual([51, 2])
   })
-  it('of an observer in response to a remote one is sent like other local edits', async () => {
+  it('made by an observer in response to a remote edit is sent like any local edit', async () => {
     const rooms = new InMemoryRooms()
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     await allSynced(ann, bob).toEqual(['synced', 'synced'])
@@ -131,7 +131,7 @@ describe('an edit', () => {
     await eventually(() => textOf(bob)).toBe('oh hello!')
     expect(encodedStateOf(ann.document.doc)).toBe(encodedStateOf(bob.document.doc))
   })
-  it('for which an observer in the page throws is applied nevertheless, and its sender stays connected', async () => {
+  it('is applied even if an observer throws, and its sender stays connected', async () => {
     const rooms = new InMemoryRooms()
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     await allSynced(ann, bob).toEqual(['synced', 'synced'])
@@ -184,7 +184,7 @@ describe('a peer that joins later', () => {
     const responses = sent.filter(({ to, message }) => to === 'eve' && isResponse(message))
     expect(responses.map(({ from }) => from)).toEqual(['bob'])
   })
-  it('gets the stored update as it is, and a new encoding after an edit', async () => {
+  it('gets the stored update verbatim, or a fresh encoding after an edit', async () => {
     const { wrap, sent } = recordMessages()
     const rooms = new InMemoryRooms(wrap)
     const typed: Uint8Array[] = []
@@ -225,7 +225,7 @@ describe('a peer that joins later', () => {
     expect(bytes).not.toEqual([])
     expect(bytes.reduce((sum, length) => sum + length, 0)).toBeLessThan(100)
   })
-  it('with edits of its own gets a request for them', async () => {
+  it('is asked for its own edits', async () => {
     const rooms = new InMemoryRooms()
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     insertText(ann, 'here ')
@@ -284,7 +284,7 @@ describe('a lost message', () => {
     await vi.advanceTimersByTimeAsync(diffTimeoutMs)
     expect([textOf(bob), bob.document.status.sync]).toEqual(['lost', 'synced'])
   })
-  it.each(['insertion', 'deletion'])('with a lost %s is repaired even if edits never pause', async edit => {
+  it.each(['insertion', 'deletion'])('carrying one %s is repaired even if edits never pause', async edit => {
     vi.useFakeTimers()
     let isDropping = false
     const { wrap } = recordMessages((_, __, message) => isDropping && isUpdate(message))
@@ -304,7 +304,7 @@ describe('a lost message', () => {
     }
     expect(textOf(bob)).toBe(textOf(ann))
   })
-  it('is also requested if so many have written that their clocks do not fit into one message', {
+  it('is requested even if the state vector is too large for one message', {
     tags: ['ci'],
   }, async () => {
     const rooms = new InMemoryRooms()
@@ -421,7 +421,7 @@ describe('a peer', () => {
     await vi.advanceTimersByTimeAsync(2000)
     expect([textOf(notes), textOf(pad!)]).toEqual(['', 'pad'])
   })
-  it('keeps documents apart that two copies of this package have open', async () => {
+  it('keeps documents separate when two copies of this package open them', async () => {
     const rooms = new InMemoryRooms()
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     const bobsDrawing = rooms.open(bob.room, {}, 'drawing')
@@ -456,7 +456,7 @@ function updateOfClients(count: number): Uint8Array {
   return update.finish()
 }
 
-it('all documents that may be open in one room are shared, and a further one is refused', async () => {
+it('shares the maximum number of documents per room, and refuses one more', async () => {
   const rooms = new InMemoryRooms()
   const [ann, bob] = [rooms.room('ann'), rooms.room('bob')]
   const names = Array.from({ length: openDocumentsPerPeerMax }, (_, index) => `notes ${index}`)
@@ -466,7 +466,7 @@ it('all documents that may be open in one room are shared, and a further one is 
   expect(() => rooms.open(ann, {}, 'further')).toThrow('128 are open')
 })
 
-it('a presence that is too large is refused, and the one before stays', () => {
+it('refuses oversized presence and keeps the previous value', () => {
   const { awareness } = new InMemoryRooms().join('ann').document
   awareness.setLocalState({ name: 'Ann' })
   expect(() => awareness.setLocalStateField('avatar', 'x'.repeat(70_000))).toThrow('awareness: expected at most')

@@ -73,7 +73,7 @@ describe('the validator', () => {
     const integerInList = [1, 1, 7, 0, 8, 1, 1, 97, 1, 125, ...number, 0]
     expect(() => validateUpdate(Uint8Array.from(integerInList))).toThrow(MalformedUpdate)
   })
-  it('accepts no corrupted update that yjs cannot apply, or only slowly', { timeout: 60_000 }, () => {
+  it('rejects corrupted updates that yjs would fail on or apply slowly', { timeout: 60_000 }, () => {
     const seed = 20_261_121
     const random = new SeededRandom(seed)
     const sources = updatesOfAllKinds()

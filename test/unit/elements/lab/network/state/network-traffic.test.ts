@@ -142,7 +142,7 @@ test('the epoch text prefers a term over a sequence number, and is null if there
 })
 
 describe('diagram geometry', () => {
-  test.each([320, 360, 700, 1_400, 2_400])('at %i pixels all nodes and labels are inside of the diagram', width => {
+  test.each([320, 360, 700, 1_400, 2_400])('at %i pixels all nodes and labels are inside the diagram', width => {
     for (const count of [1, 3, 5, 9, 12, 20, 30, 100, 1_000]) {
       const geometry = diagramGeometryOf(width, layoutFor(count))
       geometry.nodePositions.forEach(({ x, y }, index) => {
