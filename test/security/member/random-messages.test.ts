@@ -1,7 +1,7 @@
 // Guarantee: a member cannot impersonate others. No sequence of well-formed messages, sent under changing IDs, separates
 // honest members or changes what they write. For a longer search, run `SECURITY_SEEDS=2000 npx vitest run random-messages`.
 
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
 import type { Schema } from '../../../src/engine/core/schema.ts'
 import { SeededRandom } from '../../../src/engine/core/seeded-random.ts'
@@ -31,6 +31,7 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
     room.on('peer-leave', ({ id }) => left.push(id))
     withServices(room).files.watch(() => {})
   }
+  await vi.dynamicImportSettled() // File sharing loads on demand, and must be there to receive the messages.
   insertText(ann, 'lesson')
   await eventually(() => textOf(bob)).toBe('lesson')
   let visits = 0

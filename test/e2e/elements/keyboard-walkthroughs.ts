@@ -1,21 +1,9 @@
 // Every lab's main insight must be reachable without a mouse. Each lab needs a keyboard script that relies only on what
 // its page shows.
 
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { sectionButton } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
-
-/** The labs share most of their code, which the browser then compiles once; and nobody looks at the pixels. */
-test.use({ reuseContext: true, deviceScaleFactor: 0.5 })
-
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
 
 interface Script {
   readonly insight: string
@@ -518,18 +506,14 @@ async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
   throw new Error(`no way by ${key} to ${target}`)
 }
 
-test('every lab has a script', () => {
-  const folders = readdirSync(join(import.meta.dirname, '../../../src/protocols'), { withFileTypes: true })
-  const labs = folders.filter(folder => folder.isDirectory() && folder.name !== 'shared').map(({ name }) => name)
-  expect(Object.keys(scripts).sort()).toEqual(labs.sort())
-})
+export const labsWithWalkthrough: readonly string[] = Object.keys(scripts)
 
-for (const [protocol, { insight, query, follow }] of Object.entries(scripts))
-  test(`${protocol}, by keyboard alone: ${insight}`, async ({ page }) => {
-    await page.goto(`${pages.origin}demo/lab.html?protocol=${protocol}&${query}`)
-    const lab = page.locator('swarm-lab')
-    await openByKey(page, lab, 'Messages')
-    await expect(lab.locator('swarm-event-log .now')).toBeVisible()
-    await stepToHighlight(page, lab)
-    await follow(page, lab)
-  })
+export async function followWalkthrough(page: Page, origin: string, protocol: string): Promise<void> {
+  const { insight, query, follow } = scripts[protocol]!
+  await page.goto(`${origin}demo/lab.html?protocol=${protocol}&${query}`)
+  const lab = page.locator('swarm-lab')
+  await openByKey(page, lab, 'Messages')
+  await expect(lab.locator('swarm-event-log .now')).toBeVisible()
+  await stepToHighlight(page, lab)
+  await test.step(insight, () => follow(page, lab))
+}
