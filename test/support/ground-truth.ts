@@ -21,7 +21,7 @@ export function testGroundTruth<Case>(
     const files = existsSync(folder) ? filesOf(folder).filter(path => topic.files.test(path)) : []
     if (files.length === 0) test('external facts', context => context.skip('absent: ../shared/ground-truth'))
     for (const path of files) {
-      test(path, { tags: longChecks.test(path) ? ['ci'] : [] }, async () => {
+      test(path, { tags: longChecks.test(path) ? ['full'] : [] }, async () => {
         const report = await checkFile({ ...topic, check: cases => topic.check(sample(cases)) }, folder, path)
         const results = report.type === 'checked' ? report.results : []
         expect(report).toMatchObject({ type: 'checked' })

@@ -1,6 +1,8 @@
 // Timers of hidden tabs: Chromium throttles them to one a minute after five minutes; here a flag makes that begin at once.
 // The tabs are connected over a BroadcastChannel, because an open data channel would exempt them from throttling.
 
+// @module-tag full
+
 import { expect, test } from '@playwright/test'
 import { type DevTools, type DevToolsTab, openDevTools } from './chromium-devtools.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'

@@ -1,5 +1,7 @@
 // Files among real tabs that help each other, while some of them leave and reload.
 
+// @module-tag full
+
 import { expect, test } from '@playwright/test'
 import { expectPeers, joinRoomIn, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'

@@ -1,5 +1,7 @@
 // Invitations between separate browser processes without a server: the test transfers the texts.
 
+// @module-tag full
+
 import { type Browser, chromium, expect, test } from '@playwright/test'
 import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'

@@ -1,5 +1,7 @@
 // Acceptance suite of network adapters for the libp2p adapter in a real browser, direct and tunnelled.
 
+// @module-tag full
+
 import { expect, test } from '@playwright/test'
 import { adapterAcceptance } from '../../unit/network/network-adapters/network-adapter.acceptance.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'

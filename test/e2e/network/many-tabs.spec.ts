@@ -1,6 +1,8 @@
 // Many tabs of one browser that join a room at once, far more than there are cores: fourteen by default, the fewest that
 // use gossip; `TABSWARM_CROWD=30` for thirty.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -14,7 +16,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('tabs that join at once discover each other, and receive a broadcast once @full', async ({ context }) => {
+test('tabs that join at once discover each other, and receive a broadcast once', async ({ context }) => {
   test.setTimeout(3 * timeoutMs)
   const tabs = await Promise.all(
     Array.from({ length: crowd }, async () => {

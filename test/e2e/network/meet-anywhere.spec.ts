@@ -1,5 +1,7 @@
 // Visitors of a static page meet over Nostr relays. Each browser context is a computer: it shares no channel with the others.
 
+// @module-tag full
+
 import { type Browser, expect, test } from '@playwright/test'
 import { startNostrRelay, type TestNostrRelay } from '../../unit/network/nostr/nostr-relay.ts'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'

@@ -1,5 +1,7 @@
 // Rooms between computers behind two different home routers with NAT.
 
+// @module-tag full
+
 import { expect, test } from '@playwright/test'
 import type { JoinOptions } from '../../../src/network/join-room.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'

@@ -1,5 +1,7 @@
 // Rooms during network outages, between computers in network namespaces whose links are taken down and up again.
 
+// @module-tag full
+
 import { expect, test } from '@playwright/test'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import {

@@ -1,6 +1,8 @@
 // This smoke test meets through a third-party Nostr relay, so that a misreading of NIP-01 that our client and our own test
 // relay share cannot go unnoticed.
 
+// @module-tag full
+
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { EventRepository } from '@nostr-relay/common'

@@ -1,5 +1,7 @@
 // Rooms whose WebRTC connections go through a real TURN server, coturn. Skipped where it is not installed.
 
+// @module-tag full
+
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'

@@ -2,6 +2,8 @@
 // after it left. The attacker is a relay client without WebRTC that signs each page's session description as its own
 // (RFC 8844).
 
+// @module-tag full
+
 import type { PrivateKey } from '@libp2p/interface'
 import { expect, type Page, test } from '@playwright/test'
 import { WebSocket } from 'ws'

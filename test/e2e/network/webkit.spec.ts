@@ -1,5 +1,7 @@
 // This smoke test uses the site in WebKit, the engine of Safari. Debian's build has no WebRTC, so the relay carries its data.
 
+// @module-tag full
+
 import { expect as baseExpect } from '@playwright/test'
 import { findProgram } from '../../support/find-chromium.ts'
 import { test as journey } from '../journeys/visitor.ts'

@@ -1,5 +1,7 @@
 // A sweep reports a failure through its exit code and prints the seed. These tests run small sweeps of the ping lab.
 
+// @module-tag full
+
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -9,7 +11,7 @@ import { runSweepTask } from './task.ts'
 const run = promisify(execFile)
 const root = join(import.meta.dirname, '../../..')
 
-describe('a sweep', { tags: ['ci'], timeout: 60_000 }, () => {
+describe('a sweep', { timeout: 60_000 }, () => {
   test('prints the kill table and succeeds if no property is violated', async () => {
     const { stdout } = await sweep('ping', '20')
     expect(stdout).toContain('20 seeds of ping with random faults: nothing broke')

@@ -41,6 +41,7 @@ describe('this checkout', () => {
     const { include, exclude } = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8'))
     expect(include).toContain('test')
     expect(exclude).toEqual([
+      'test/bench', // `npm run types:bench` installs its libraries and checks it.
       'test/support/impure.types.ts',
       // These have their own configuration, test/support/solutions.tsconfig.json.
       'src/assignments/*/starter.ts',

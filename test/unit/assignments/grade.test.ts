@@ -1,5 +1,7 @@
 // Tests the grader and the TypeScript runtime with a tiny assignment.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { gradeAssignment } from '../../../src/assignments/grade.ts'
 import type { SolutionNode } from '../../../src/assignments/stage-lab.ts'

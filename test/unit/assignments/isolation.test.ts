@@ -1,5 +1,7 @@
 // Tests that a node can learn about requests only from its own inputs: not by guessing, and not from shared variables.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { assignmentLoaders } from '../../../src/assignments/catalog.ts'
 import gossip from '../../../src/assignments/gossip-broadcast/assignment.ts'
@@ -121,7 +123,7 @@ describe('TypeScript', () => {
   })
 })
 
-describe('Python', { tags: ['ci'], timeout: 120_000 }, () => {
+describe('Python', { timeout: 120_000 }, () => {
   test.each(['solution', '__main__', 'tabswarm', 'builtins'])('each node has its own %s module', async name => {
     const source = `from tabswarm import Node
 class Solution(Node):

@@ -1,5 +1,7 @@
 // Grades correct and wrong solutions of the quorum register assignment.
 
+// @module-tag ci
+
 import assignment from '../../../src/assignments/quorum-register/assignment.ts'
 import { editedReference, testSolutions } from './test-solutions.ts'
 

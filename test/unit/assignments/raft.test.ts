@@ -1,5 +1,7 @@
 // Grades correct and wrong solutions of the Raft assignment.
 
+// @module-tag ci
+
 import { expect, test } from 'vitest'
 import assignment from '../../../src/assignments/raft/assignment.ts'
 import { failuresOf, grade } from './grading.ts'
@@ -215,7 +217,7 @@ testSolutions(assignment, { alternatives, mistakes: {} })
 
 // An earlier stage may catch a mistake by chance, so each one faces only the stage that is designed to expose it.
 for (const [mistake, { edits, stage, failure }] of Object.entries(mistakes))
-  test(`${stage} catches a solution that ${mistake}`, { timeout: 120_000, tags: ['ci'] }, async () => {
+  test(`${stage} catches a solution that ${mistake}`, { timeout: 120_000, tags: ['full'] }, async () => {
     const result = await grade(assignment, editedReference(assignment, edits), 'ts', { stages: [stage] })
     expect(failuresOf(result)).toEqual([expect.stringMatching(failure)])
   })

@@ -19,9 +19,9 @@ export default class Idle extends Node {}`
 export const editedReference = (assignment: Assignment, edits: Edits): string =>
   edits.reduce((source, [before, after]) => edited(source, before, after), referenceOf(assignment, 'ts'))
 
-/** Python is slow to start, and every wrong solution passes some stages first, so only the basics run in `npm test`. */
+/** Python is slow to start, and every wrong solution passes some stages first, so only the basics run in CI. */
 const basic = { timeout: 120_000 }
-const extended = { ...basic, tags: ['ci'] }
+const slow = { ...basic, tags: ['full'] }
 
 export function testSolutions(assignment: Assignment, { alternatives, mistakes }: Solutions): void {
   const earnsEverything = (source: string, extension: Extension) => async () => {
@@ -36,7 +36,7 @@ export function testSolutions(assignment: Assignment, { alternatives, mistakes }
   }
 
   for (const extension of ['ts', 'py'] as const) {
-    const options = extension === 'ts' ? basic : extended
+    const options = extension === 'ts' ? basic : slow
     test(
       `reference.${extension} earns 100 points`,
       options,
@@ -50,10 +50,10 @@ export function testSolutions(assignment: Assignment, { alternatives, mistakes }
   }
   test('an idle node earns nothing', basic, earnsNothing(idleNode, 'ts'))
   for (const [design, source] of Object.entries(alternatives))
-    test(`${design} earns 100 points`, extended, earnsEverything(source, 'ts'))
+    test(`${design} earns 100 points`, slow, earnsEverything(source, 'ts'))
 
   for (const [mistake, { edits, failure }] of Object.entries(mistakes))
-    test(`catches a solution that ${mistake}`, extended, async () => {
+    test(`catches a solution that ${mistake}`, slow, async () => {
       const source = editedReference(assignment, edits)
       let first: string | undefined
       for (const { name } of assignment.stages)

@@ -31,7 +31,7 @@ describe('in the checkout', limit, () => {
     })
   })
 
-  test('a long command can report progress, and exits cleanly when interrupted', async () => {
+  test('a long command can report progress, and exits cleanly when interrupted', { tags: ['full'] }, async () => {
     const typed = [main, 'simulate', 'ping', '--seeds', '1000000', '--faults', 'random', '--progress']
     const ended = await call(process.execPath, ['--import', 'tsx', ...typed], root, /\d+ of 1000000 seeds/)
     expect(ended.err).toMatch(/interrupted after \d+ of 1000000 seeds\n$/)

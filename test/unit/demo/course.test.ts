@@ -1,6 +1,8 @@
 // Checks that chapters and lesson plans have the same outline in every language, refer only to labs that exist, and
 // have solvable exercises.
 
+// @module-tag ci
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'

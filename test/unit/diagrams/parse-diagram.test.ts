@@ -8,8 +8,9 @@ import { MessageArrivalTimes } from '../../../src/elements/lab/network/state/mes
 import { labNames } from '../../../src/elements/lab/protocol-loaders.ts'
 import { openFromAttributes } from '../../../src/elements/lab/session/open-from-attributes.ts'
 import { englishLabTexts } from '../../../src/lab/texts.ts'
+import { isInSample } from '../../support/tiers.ts'
 
-it.each(labNames)('accepts the diagrams of the %s lab', { tags: ['ci'] }, async name => {
+it.each(labNames.filter(isInSample))('accepts the diagrams of the %s lab', { tags: ['ci'] }, async name => {
   const session = await openFromAttributes(name, {})
   const options = { session, labTexts: englishLabTexts(session.lab), language: 'en', selected: null }
   for (const position of [session.position, 0, session.history.length]) {

@@ -1,6 +1,8 @@
 // Checks that a failing run with random faults is reduced to a few events that break the same property. The tests use
 // mutants, mostly of ping.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { defaultFaultSchedule } from '../../../src/engine/faults/fault-schedule.ts'

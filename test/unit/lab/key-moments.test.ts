@@ -1,5 +1,7 @@
 // Checks that every scenario's key moments occur in its run. Endurance runs use two seeds.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import type { Fault } from '../../../src/engine/faults/fault.ts'

@@ -1,6 +1,8 @@
 // A live run reports a violation unless its recording has a gap that the property does not tolerate, and its monitors
 // survive the sliding of the window. The tests use real clusters in memory, under fake timers.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import type { TraceEvent } from '../../../src/engine/trace/event.ts'

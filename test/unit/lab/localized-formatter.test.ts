@@ -1,5 +1,7 @@
 // Checks that views show no code identifiers: every name that a lab sends, stores or offers needs a display name.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { isRecord } from '../../../src/engine/core/schema.ts'
 import type { TraceEvent } from '../../../src/engine/trace/event.ts'

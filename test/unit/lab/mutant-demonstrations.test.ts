@@ -1,7 +1,7 @@
 // Checks that <swarm-lab> opens each mutant at its first violation. If a change to the simulator or the fault schedules
 // breaks a demonstration, the failure suggests another seed.
 
-// @module-tag ci
+// @module-tag full
 
 import { describe, expect, test } from 'vitest'
 import { experimentFromAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'

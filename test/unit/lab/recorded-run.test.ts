@@ -1,6 +1,8 @@
 // Checks that a run loaded from a trace file has the original's history and verdicts, and that errors name the line and
 // field. Liveness is excluded because it depends on the end time, and a trace ends at its last event.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import type { TraceEvent } from '../../../src/engine/trace/event.ts'
 import { serializeTrace } from '../../../src/engine/trace/json-lines.ts'

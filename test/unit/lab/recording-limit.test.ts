@@ -1,5 +1,7 @@
 // Checks that recording stops at its limit and reports that. The tests use a full mesh of 1,000 nodes.
 
+// @module-tag full
+
 import { expect, test } from 'vitest'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { recordedItemsMax, SimulatedRun } from '../../../src/lab/simulated-run.ts'
@@ -8,7 +10,6 @@ import ping from '../../../src/protocols/ping/lab.ts'
 const crash = { type: 'fault', fault: { type: 'heal' } } as const
 
 test('a run of 1,000 nodes is recorded up to the limit, and playing stops there', {
-  tags: ['ci'],
   timeout: 60_000,
 }, () => {
   const run = new SimulatedRun({ lab: ping, seed: 1, nodeCount: 1_000 })

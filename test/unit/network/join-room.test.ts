@@ -1,5 +1,7 @@
 // Rooms of real libp2p nodes in one process, tunnelled over a BroadcastChannel, as between tabs without WebRTC.
 
+// @module-tag ci
+
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
@@ -107,7 +109,7 @@ describe('joinRoom', () => {
   })
   it('lets all members of a large room see each other, in either Unicode spelling of its name', {
     timeout: 120_000,
-    tags: ['ci'],
+    tags: ['full'],
   }, async () => {
     const name = `lección ${crypto.randomUUID()}`
     const spellings = Array.from({ length: 15 }, (_, index) => name.normalize(index === 0 ? 'NFD' : 'NFC'))

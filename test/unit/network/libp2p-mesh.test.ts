@@ -1,6 +1,8 @@
 // A room with more libp2p nodes than a full mesh allows, each with its own noise, yamux and gossipsub, in one process.
 // The signaling network is in memory, so that it can be partitioned.
 
+// @module-tag full
+
 import { afterEach, describe, it } from 'vitest'
 import { libp2pNetworkAdapter } from '../../../src/network/connections/libp2p-network-adapter.ts'
 import { openGossipNetwork } from '../../../src/network/gossip/gossipsub.ts'
@@ -68,7 +70,7 @@ async function expectAllHeard(all: readonly Guest[]): Promise<void> {
   }
 }
 
-describe('sixteen nodes', { tags: ['ci'], timeout: testTimeoutMs }, () => {
+describe('sixteen nodes', { timeout: testTimeoutMs }, () => {
   it('see each other in a room with a password, with twelve connections at most, and receive broadcasts once', async () => {
     await expectAllHeard(await enterLarge(new InMemoryNetwork(), new Uint8Array(32).fill(7)))
   })

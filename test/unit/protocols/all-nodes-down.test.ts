@@ -4,11 +4,11 @@
 import { expect, test } from 'vitest'
 import { memberIds } from '../../../src/engine/core/ids.ts'
 import { runExperiment } from '../../../src/lab/experiment.ts'
-import { labFolders } from './all-labs.ts'
+import { sampleLabFolders } from './all-labs.ts'
 
 const crashMs = 3_000
 
-test.each(labFolders)('the properties of $folder give a verdict on a cluster that is down', ({ lab }) => {
+test.each(sampleLabFolders)('the properties of $folder give a verdict on a cluster that is down', ({ lab }) => {
   const scenario = lab.scenarios.find(({ name }) => name === lab.baseScenario)!
   const faults = memberIds(scenario.nodeCount).map(
     node => ({ atMs: crashMs, fault: { type: 'crash', node, disk: 'synced' } }) as const,

@@ -1,7 +1,7 @@
 // Explores every event order in the smallest clusters of the coordination protocols. Each lab's bounds must reveal no
 // violation, yet be wide enough to find a mutant.
 
-// @module-tag ci
+// @module-tag full
 
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../src/lab/define-lab.ts'

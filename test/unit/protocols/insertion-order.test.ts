@@ -1,6 +1,8 @@
 // Verifies labs that declare independence from insertion order. It reverses every map, set and record in the states of
 // random walks, and compares the successors.
 
+// @module-tag full
+
 import { expect, test } from 'vitest'
 import { memberIds } from '../../../src/engine/core/ids.ts'
 import { SeededRandom } from '../../../src/engine/core/seeded-random.ts'
@@ -13,7 +15,7 @@ const walkLengthMax = 30
 
 const unorderedLabs = labFolders.filter(({ lab }) => lab.explorationBounds?.ignoresInsertionOrder)
 
-test.each(unorderedLabs)('$folder', { tags: ['ci'] }, ({ lab }) => {
+test.each(unorderedLabs)('$folder', ({ lab }) => {
   const { startedState, successors, successorFingerprints } = stateSpaceOf(lab, memberIds(4), { skipsViolations: true })
   const random = new SeededRandom(1)
   let stateCount = 0

@@ -1,5 +1,7 @@
 // Messages that grow with history must stay within the size limit of real peers, and nodes must still catch up.
 
+// @module-tag full
+
 import { expect, test } from 'vitest'
 import { monitorProperties } from '../../../src/engine/checkers/properties/property-monitor.ts'
 import { encodedLength, isWellFormed, messageBytesMax, schemasOf } from '../../../src/engine/core/codec.ts'

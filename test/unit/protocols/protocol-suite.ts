@@ -39,7 +39,7 @@ const samplesPerSchema = 50
 const truncationsMax = 100
 
 export function describeContract(folder: string): void {
-  describe(folder, { timeout: limitMs }, async () => {
+  describe(folder, { timeout: limitMs, tags: ['ci'] }, async () => {
     const lab = await loadLab(folder)
     // Absolute, because a relative path would be resolved from the test file that called this function.
     const sourceFolder = join(import.meta.dirname, '../../../src/protocols', folder)

@@ -1,5 +1,7 @@
 // Checks that a live lab can draw its diagram as nodes leave one by one, from either end of the member list.
 
+// @module-tag ci
+
 import { expect, it } from 'vitest'
 import { loadLazyParts, renderDiagram } from '../../../src/diagrams/render-diagram.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'

@@ -1,6 +1,8 @@
 // Verifies labs that declare their nodes interchangeable. It renames the nodes in each state of a small search, takes
 // every step, and compares the results with the renamed successors.
 
+// @module-tag full
+
 import { describe, expect, test } from 'vitest'
 import { memberIds } from '../../../src/engine/core/ids.ts'
 import { type NodeRenaming, renameNodes } from '../../../src/engine/core/state-digest.ts'
@@ -23,7 +25,7 @@ const permutations = [
 
 const symmetricLabs = labFolders.filter(({ lab }) => lab.explorationBounds?.isSymmetric)
 
-describe.each(symmetricLabs)('$folder', { tags: ['ci'] }, ({ lab }) => {
+describe.each(symmetricLabs)('$folder', ({ lab }) => {
   const { bounds, firstStates, successorFingerprints } = stateSpaceOf(lab, members)
   const renamings = permutations.map(
     (positions, index): Renaming => ({

@@ -1,6 +1,6 @@
 // These tests run the documented deployment: nginx terminates TLS and hashes rooms over two relays.
 
-// @module-tag ci
+// @module-tag full
 
 import { once } from 'node:events'
 import { createServer, type IncomingMessage } from 'node:http'

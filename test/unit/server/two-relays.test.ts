@@ -1,5 +1,7 @@
 // A room that uses two relays: peers meet at either one, and the room survives the loss of one.
 
+// @module-tag ci
+
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { joinRoom } from '../../../src/network/join-room.ts'

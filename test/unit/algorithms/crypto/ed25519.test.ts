@@ -1,5 +1,7 @@
 // Tests Ed25519 signing and verification, including forgeries and malformed input.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { publicKeyOf, type SignatureClaim, sign, verifySignature } from '../../../../src/algorithms/crypto/ed25519.ts'
 import { utf8Encode } from '../../../../src/engine/core/bytes.ts'

@@ -1,6 +1,8 @@
 // Checks that a history with too many possible orders stays within the checker's limits, in a process with a small
 // heap.
 
+// @module-tag full
+
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -28,7 +30,6 @@ function tangled(): string {
 }
 
 test('the check gives up before it exhausts a small heap', {
-  tags: ['ci'],
   timeout: 60_000,
 }, async () => {
   const main = join(root, 'src/cli/main.ts')

@@ -135,7 +135,10 @@ describe('a submission gets a valid result if it', { timeout }, () => {
   })
 })
 
-test('a stage can be chosen by number, and its complete counterexample written to a file', { timeout }, async () => {
+test('a stage can be chosen by number, and its complete counterexample written to a file', {
+  tags: ['full'],
+  timeout,
+}, async () => {
   const numbers = JSON.stringify(Array.from({ length: 20 }, (_, index) => index))
   const chatty = uniqueIdsInTypeScript(`this.broadcast({ type: 'Hello', numbers: ${numbers} })`)
   const source = edited(chatty, 'this.save(++this.count)', '++this.count')

@@ -50,7 +50,7 @@ test.each(['index', 'node-api'])('%s has the same sections and code in every lan
 })
 
 test('the editor finds no type error in a starter or in the API example, but finds a misused API', {
-  tags: ['ci'],
+  tags: ['full'],
 }, async () => {
   const project = new ProtocolProject(await protocolDeclarations())
   const errorsIn = (code: string) =>
@@ -61,15 +61,19 @@ test('the editor finds no type error in a starter or in the API example, but fin
   expect(errorsIn(example.replace("'tick', 100", "100, 'tick'"))).toEqual([expect.stringContaining('not assignable')])
 })
 
-test.each(builtIn)('$name: the lab shows the violations that the grader found', { tags: ['ci'] }, async assignment => {
-  const { stages } = await grade(assignment, starterOf(assignment, 'ts'), 'ts', { minimizes: true })
-  const violations = stages.flatMap(({ violation }) => violation ?? [])
-  expect(violations).not.toEqual([])
-  for (const violation of violations) {
-    const session = replayViolation(violation)
-    expect(session.history.divergence).toBeNull()
-    expect(session.propertyReports).toMatchObject([
-      { id: violation.property, verdict: { type: 'violated', explanation: violation.explanation } },
-    ])
-  }
-})
+test.each(builtIn)(
+  '$name: the lab shows the violations that the grader found',
+  { tags: ['full'] },
+  async assignment => {
+    const { stages } = await grade(assignment, starterOf(assignment, 'ts'), 'ts', { minimizes: true })
+    const violations = stages.flatMap(({ violation }) => violation ?? [])
+    expect(violations).not.toEqual([])
+    for (const violation of violations) {
+      const session = replayViolation(violation)
+      expect(session.history.divergence).toBeNull()
+      expect(session.propertyReports).toMatchObject([
+        { id: violation.property, verdict: { type: 'violated', explanation: violation.explanation } },
+      ])
+    }
+  },
+)

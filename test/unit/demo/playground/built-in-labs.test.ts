@@ -14,11 +14,12 @@ import { runExperiment } from '../../../../src/lab/experiment.ts'
 import { labNames } from '../../../../src/tooling/lab-names.ts'
 import { readLabSources } from '../../../../src/tooling/lab-sources-plugin.ts'
 import { protocolDeclarations } from '../../../../src/tooling/protocol-declarations.ts'
+import { isInSample } from '../../../support/tiers.ts'
 import { compile, perform } from './compile.ts'
 
 const digestOf = (lab: Lab) => runExperiment({ lab, seed: defaultSeed, scenario: openingScenarioOf(lab).name }).digest
 
-test.each(labNames())('%s compiles, links and runs', async name => {
+test.each(labNames().filter(isInSample))('%s compiles, links and runs', async name => {
   const program = compile(readLabSources(name), `${name}/lab.ts`)
   const lab = evaluateLab(program, new ExecutionMeter(), { lit })
   await Promise.all([lab.nodeView?.(), lab.papers?.(), lab.exercises?.()]) // These link their modules on demand.
@@ -27,7 +28,9 @@ test.each(labNames())('%s compiles, links and runs', async name => {
   expect(perform('run', program)).toMatchObject({ type: 'running', scenario, violated: { length: breaks.length } })
 })
 
-test('the editor resolves imports of the API, shared files and Lit, and reports only real type errors', async () => {
+test('the editor resolves imports of the API, shared files and Lit, and reports only real type errors', {
+  tags: ['full'],
+}, async () => {
   const project = new ProtocolProject(await protocolDeclarations())
   const files = { ...readLabSources('raft'), 'protocol.ts': await loadStarter('ping') }
   expect(Object.keys(files).flatMap(file => project.findErrors(files, file))).toEqual([])

@@ -68,7 +68,9 @@ async function openGroups(studentCount: number, protocol: string, size: number) 
   return opened
 }
 
-it('runs Raft in ten groups of five, each of which elects a leader, commits, and replaces a crashed leader', async () => {
+it('runs Raft in ten groups of five, each of which elects a leader, commits, and replaces a crashed leader', {
+  tags: ['full'],
+}, async () => {
   const record = vi.spyOn(RoomCluster.prototype, 'record')
   const { instructor, students } = await openGroups(50, 'raft', 5)
   const leaders = () => summariesOn(instructor).map(summary => summary!.leaders)
@@ -104,7 +106,7 @@ it.each([
   // The default scenario only pushes rumors, which can die out before they reach every node.
   ['gossip', 'write', 'read', '{"antiEntropyIntervalMs":2000}'],
   ['kademlia', 'put', 'get', null],
-])('runs %s with 30 students as nodes', async (protocol, write, read, options) => {
+])('runs %s with 30 students as nodes', { tags: ['full'] }, async (protocol, write, read, options) => {
   const { instructor, students, startRun } = await openClass(30, protocol, { isLarge: true })
   instructor.lab.options = options
   await startRun(30)

@@ -1,5 +1,7 @@
 // Tests a whole class over the in-memory network: who becomes a peer, who records, what the audience sees, and what it costs.
 
+// @module-tag ci
+
 import { expect, it, vi } from 'vitest'
 import { parseDiagram } from '../../../../src/diagrams/parse-diagram.ts'
 import {
@@ -26,7 +28,7 @@ const standingsOf = (pages: readonly ClassPage[]) => pages.map(({ session }) => 
 const leadersIn = ({ session }: ClassPage) => session.summary!.nodes.filter(({ role }) => role === 'leader')
 
 it('has one link per student and idle traffic that grows linearly', {
-  tags: ['ci'],
+  tags: ['full'],
   timeout: 300_000,
 }, async () => {
   const perStudent: number[] = []

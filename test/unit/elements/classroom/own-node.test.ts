@@ -18,6 +18,7 @@ import { english } from '../../../../src/locales/translator.ts'
 import type { RunAttributes } from '../../../../src/services/classroom/lesson.ts'
 import { EventLog } from '../../../../src/services/cluster/recording/event-log.ts'
 import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
+import { isInSample } from '../../../support/tiers.ts'
 import { InMemoryClass } from './in-memory-class.ts'
 
 const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms)
@@ -63,22 +64,26 @@ function answer(run: ClassCluster, label: string): string {
   return formatterOf(run).t(question.prompt)
 }
 
-it.each(labNames)('follows a node of %s, and sends its actions to no other', { tags: ['ci'] }, async name => {
-  const { ofInstructor, ofAnn, ofBob } = await startClass(name, { nodes: null })
-  for (const run of [ofAnn, ofBob]) {
-    const own = run.cluster.ownNode!
-    for (const [index, action] of ownActionsOf(run.localSession).entries()) {
-      const isPossible = targetsOf(action, latest(run)).length > 0
-      expect(perform(run, index)).toEqual(isPossible && [expect.objectContaining({ formName: action.request })])
-      if (isPossible) expect(run.localSession.run.actions.at(-1)!.action).toMatchObject({ node: own })
+it.each(labNames.filter(isInSample))(
+  'follows a node of %s, and sends its actions to no other',
+  { tags: ['ci'] },
+  async name => {
+    const { ofInstructor, ofAnn, ofBob } = await startClass(name, { nodes: null })
+    for (const run of [ofAnn, ofBob]) {
+      const own = run.cluster.ownNode!
+      for (const [index, action] of ownActionsOf(run.localSession).entries()) {
+        const isPossible = targetsOf(action, latest(run)).length > 0
+        expect(perform(run, index)).toEqual(isPossible && [expect.objectContaining({ formName: action.request })])
+        if (isPossible) expect(run.localSession.run.actions.at(-1)!.action).toMatchObject({ node: own })
+      }
+      await wait(500)
+      ofInstructor.cluster.injectFault({ type: 'pause', node: own })
+      await wait(500)
+      expect(latest(run).replayedNode(own).node).toEqual(run.cluster.node(own))
+      expect(run.cluster.node(own)).toBeDefined()
     }
-    await wait(500)
-    ofInstructor.cluster.injectFault({ type: 'pause', node: own })
-    await wait(500)
-    expect(latest(run).replayedNode(own).node).toEqual(run.cluster.node(own))
-    expect(run.cluster.node(own)).toBeDefined()
-  }
-})
+  },
+)
 
 it('reads no log of another device, and lists a stream of heartbeats once', async () => {
   const { ofAnn, ofBob } = await startClass('raft')

@@ -1,5 +1,7 @@
 // A caption must describe what is on screen, name the nodes involved, and never be false.
 
+// @module-tag ci
+
 import { expect, test } from 'vitest'
 import { openRunOfInstructor } from '../../../../src/elements/classroom/shown-run.ts'
 import {

@@ -1,5 +1,7 @@
 // Tests the byte utilities, and compares the UTF-8 codec with the platform's.
 
+// @module-tag ci
+
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {

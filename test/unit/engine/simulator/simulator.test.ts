@@ -1,5 +1,7 @@
 // Compares digests of whole runs to check that the seed determines a run, including faults, clients and large clusters.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { withCalls } from '../../../../src/engine/core/calls.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -233,7 +235,7 @@ describe('a fault schedule', () => {
     ['at any time', {}],
     ['during saves', { saveMs: [5, 5], crashWhileSavingPerMille: 500 }],
     ['by failing disks', failingDisks],
-  ] as const)('respects the limit on simultaneous crashes when it crashes nodes %s', { tags: ['ci'] }, (_, change) => {
+  ] as const)('respects the limit on simultaneous crashes when it crashes nodes %s', (_, change) => {
     const most = (downMax: number) => {
       let down = 0
       const { simulator } = countingCluster({
@@ -254,7 +256,7 @@ describe('a fault schedule', () => {
     expect([most(2), most(4)]).toEqual([2, 4])
   })
 
-  test('ends by permanently repairing a majority, even while saves are failing', { tags: ['ci'] }, () => {
+  test('ends by permanently repairing a majority, even while saves are failing', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { simulator, heard } = stormy(seed, { ...defaultFaultSchedule, ...failingDisks })
       const faults = heard.flatMap(event => (event.type === 'fault' ? [event.fault] : []))

@@ -14,7 +14,7 @@ import { worstFaultScheduleOf } from '../../../../src/lab/define-lab.ts'
 import { protocolFromTraceHeader } from '../../../../src/lab/experiment-from-trace.ts'
 import { withFaultSchedule } from '../../../../src/lab/find-counterexample.ts'
 import { schema } from '../../../../src/protocols/ping/protocol.ts'
-import { labFolders } from '../../protocols/all-labs.ts'
+import { sampleLabFolders } from '../../protocols/all-labs.ts'
 import { pingExperiments, type RecordedExperiment, recordExperiment } from './record-trace.ts'
 
 function expectRoundTrip({ trace, report, experiment }: RecordedExperiment): void {
@@ -38,7 +38,7 @@ test.each(pingExperiments.map((experiment, index) => [index, experiment] as cons
 /** By then random faults have led to all kinds of events. */
 const recordedMs = 1_500
 
-test.each(labFolders.map(({ folder, lab }) => [folder, lab] as const))(
+test.each(sampleLabFolders.map(({ folder, lab }) => [folder, lab] as const))(
   'a trace of %s survives a round trip and can be replayed',
   (_folder, lab) =>
     expectRoundTrip(

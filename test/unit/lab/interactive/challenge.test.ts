@@ -1,6 +1,6 @@
 // Plays every challenge to check that it can be solved within its budget, and only with the intended actions.
 
-// @module-tag ci
+// @module-tag full
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'

@@ -1,5 +1,7 @@
 // Compares the time series for ping and Raft with counts taken from their histories.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../../src/lab/experiment.ts'
 import {

@@ -1,5 +1,7 @@
 // Which connections the connection manager opens, keeps and closes. Fake ports stand in for WebRTC connections.
 
+// @module-tag ci
+
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../../../src/engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'

@@ -1,5 +1,7 @@
 // Peer connector over signaling adapters that can fail: choice of routes, retries and reported errors.
 
+// @module-tag ci
+
 import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { nextTask } from '../../../../src/network/async/sleep.ts'

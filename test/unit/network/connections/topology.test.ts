@@ -1,6 +1,8 @@
 // Topology of large rooms: one graph for all members, with bounded degree, connected, with a small diameter, and
 // stable. Each claim is checked for several random rooms.
 
+// @module-tag ci
+
 import { describe, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'

@@ -2,6 +2,8 @@
 // text made of JSON's significant characters. Colliding strings do not slow Node down, so a browser test measures the
 // time.
 
+// @module-tag ci
+
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import { nativeStringsMax, parseUntrustedJson } from '../../../../src/network/encoding/untrusted-json.ts'

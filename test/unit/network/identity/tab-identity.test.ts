@@ -1,5 +1,7 @@
 // Tab identities across reloads, duplicated and additional tabs, without Web Locks, as on plain http.
 
+// @module-tag ci
+
 import 'fake-indexeddb/auto'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import {

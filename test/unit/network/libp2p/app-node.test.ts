@@ -1,5 +1,7 @@
 // Tests `room.libp2p` between members whose only route is a relay, and between a member and an unmodified libp2p node.
 
+// @module-tag ci
+
 import { randomBytes } from 'node:crypto'
 import { generateKeyPair } from '@libp2p/crypto/keys'
 import type { Stream } from '@libp2p/interface'
@@ -125,7 +127,7 @@ describe('between members', () => {
   })
 })
 
-it('dials a member of a large room that is not a neighbor', { tags: ['ci'], timeout: 90_000 }, async () => {
+it('dials a member of a large room that is not a neighbor', { timeout: 90_000 }, async () => {
   onTestFinished(leaveLargeRooms)
   const network = new PartialMeshNetwork()
   const members = []

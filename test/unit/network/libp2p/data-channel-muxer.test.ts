@@ -1,5 +1,7 @@
 // Data channel muxer over an in-memory port: order, flow control, and protocol violations.
 
+// @module-tag ci
+
 import type { StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'

@@ -1,5 +1,7 @@
 // Tests JSON-RPC 2.0 calls between two members over an in-memory network.
 
+// @module-tag ci
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'

@@ -1,5 +1,7 @@
 // Encrypting adapter: the guarantees L1 to L8, and what a server on the way can do.
 
+// @module-tag ci
+
 import { generateKeyPair as generateLibp2pKeyPair, publicKeyFromRaw } from '@libp2p/crypto/keys'
 import { peerIdFromPublicKey } from '@libp2p/peer-id'
 import { describe, expect, it } from 'vitest'

@@ -1,5 +1,7 @@
 // Acceptance suite of network adapters for all implementations that need no browser.
 
+// @module-tag ci
+
 import { describe, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'

@@ -1,6 +1,8 @@
 // In a large room without a relay, all members must discover each other and their connections must settle. This test
 // runs connection managers and message forwarders in simulated time, with a fixed dial latency.
 
+// @module-tag full
+
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'
 import { ConnectionManager } from '../../../../src/network/connections/connection-manager.ts'
@@ -125,7 +127,6 @@ function expectToSettle(): void {
 
 it('a class of 36 settles after all have joined, and after all hosts have left', {
   ...longSimulation,
-  tags: ['ci'],
 }, () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())

@@ -1,6 +1,8 @@
 // Nostr adapter: the guarantees of network adapters over relays that refuse, delay, drop, repeat and reorder, and how many
 // events a room sends.
 
+// @module-tag ci
+
 import { once } from 'node:events'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
@@ -197,7 +199,7 @@ describe('the Nostr adapter', () => {
     }).toContain('bob 5')
   })
 
-  it('lets newcomers connect with three hosts only, and hosts with everybody', { tags: ['ci'] }, async () => {
+  it('lets newcomers connect with three hosts only, and hosts with everybody', async () => {
     vi.useFakeTimers({ toFake: ['performance'] }) // on a busy machine, newcomers would go on to further hosts
     undo.push(() => vi.useRealTimers())
     const relays = await start({})

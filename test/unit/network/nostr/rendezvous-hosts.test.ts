@@ -1,5 +1,7 @@
 // Which members of a connected room stay on the Nostr relays, and announce it. The relay is in memory, and time is simulated.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, expect, it, type Mock, onTestFinished, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'

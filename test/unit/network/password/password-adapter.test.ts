@@ -1,5 +1,7 @@
 // Password adapter: the guarantees L1 to L8 for peers with the password, and nothing for others.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'

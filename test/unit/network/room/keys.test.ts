@@ -1,5 +1,7 @@
 // Names and keys of a room.
 
+// @module-tag ci
+
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { deriveRoomKeys } from '../../../../src/network/room/keys.ts'
 import { siteOfPage } from '../../../../src/network/room/site.ts'

@@ -1,6 +1,6 @@
 // Tests connections, delivery and failure detection in rooms that are too large for a full mesh.
 
-// @module-tag ci
+// @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'

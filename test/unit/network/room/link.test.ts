@@ -1,5 +1,7 @@
 // Room links: creating them in Node and in a page, and refusing those that cannot work.
 
+// @module-tag ci
+
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { joinRoom } from '../../../../src/network/join-room.ts'
 import { joinOptionsOfLink, parseRoomLink, roomLink } from '../../../../src/network/room/link.ts'

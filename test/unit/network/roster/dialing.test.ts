@@ -30,7 +30,10 @@ it('connects each member of the audience to the owner and to nobody else', longS
   expect(negotiated).toHaveLength(2 * students.length) // Each connection has two ends.
 })
 
-it('tunnels to a large audience at once, and tries WebRTC only up to a limit', longSimulation, async () => {
+it('tunnels to a large audience at once, and tries WebRTC only up to a limit', {
+  ...longSimulation,
+  tags: ['full'],
+}, async () => {
   const { place, host } = await openClass(directAudienceMax - 1, true)
   const routesOfNewcomer = async () => {
     const { room } = await place.join(newSeed(), 'student', { owner: key.id })
@@ -63,7 +66,10 @@ it.each([4, 16])(
   },
 )
 
-it('drops a removed member from a room that is too large for a full mesh', longSimulation, async () => {
+it('drops a removed member from a room that is too large for a full mesh', {
+  ...longSimulation,
+  tags: ['full'],
+}, async () => {
   const { place, host, students } = await openClass(15, false)
   const [eve, ...others] = students as [Room, ...Room[]]
   const heard: unknown[] = []

@@ -1,5 +1,7 @@
 // An owner with two devices that do not hear from each other: `host` has an outdated roster, and `desktop` has moved on.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { type Roster, takeoverMs } from '../../../../src/network/roster/roster.ts'

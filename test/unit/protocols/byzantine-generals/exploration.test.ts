@@ -1,6 +1,8 @@
 // Checks that the theorems of the paper hold for small clusters. The tests use exhaustive exploration of every choice
 // of traitors, every Byzantine action for each message, and every order of arrival.
 
+// @module-tag ci
+
 import { expect, test } from 'vitest'
 import { exploreLab } from '../../../../src/lab/state-space-exploration.ts'
 import lab from '../../../../src/protocols/byzantine-generals/lab.ts'
@@ -29,7 +31,7 @@ test('[agreement] [validity] [termination] [message-complexity] four generals to
 })
 
 test('[agreement] [validity] four generals cannot tolerate two traitors with oral messages', {
-  tags: ['ci'],
+  tags: ['full'],
 }, () => {
   expect(exploreLab(lab, { nodeCount: 4, byzantineNodes: 2, depth }).verdict.type).toBe('violated')
 })
@@ -39,7 +41,7 @@ test('[agreement] [validity] with signed messages three generals tolerate one tr
 })
 
 test('[agreement] [validity] with signed messages four generals tolerate two traitors if m = 2, but not if m = 0 (theorem 2)', {
-  tags: ['ci'],
+  tags: ['full'],
 }, () => {
   const two = { nodeCount: 4, byzantineNodes: 2, ...signed }
   expect(exploreLab(lab, { ...two, options: { algorithm: 'signed', m: 2 } }).verdict).toEqual({ type: 'holds' })

@@ -1,5 +1,7 @@
 // Checks that each scenario matches its description, in all replication modes, with several seeds.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { encode, schemasOf } from '../../../../src/engine/core/codec.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -97,7 +99,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('the loss of a disk during the edits violates no property', { tags: ['ci'] }, () => {
+  test('the loss of a disk during the edits violates no property', { tags: ['full'] }, () => {
     for (const seed of seeds) {
       const node = peerId(`n${1 + (seed % 5)}`)
       const atMs = 300 * seed
@@ -110,7 +112,7 @@ describe.each(replicationModes)('replication by %s', { timeout: timeoutMs }, rep
     }
   })
 
-  test('random faults violate no property', { tags: ['ci'] }, () => {
+  test('random faults violate no property', { tags: ['full'] }, () => {
     for (const seed of seeds) {
       const { properties } = runExperiment({ ...withFaultSchedule(lab, worstFaultScheduleOf(lab), seed), options })
       expect(properties.filter(({ verdict }) => verdict.type === 'violated')).toEqual([])

@@ -1,5 +1,7 @@
 // Checks the balances that clients see in each scenario, and that a commit survives a crash of any node at any time.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
 import { type Experiment, runExperiment } from '../../../../src/lab/experiment.ts'

@@ -1,5 +1,7 @@
 // Checks that each key moment's diagram matches its caption, with several seeds.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import type { Diagram } from '../../../../src/diagrams/model/parts.ts'
 import lab from '../../../../src/protocols/gossip/lab.ts'

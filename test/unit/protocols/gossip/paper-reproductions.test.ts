@@ -1,6 +1,8 @@
 // Checks that simulated runs reproduce the tables in Demers et al. 1987, to within three standard errors and half of
 // the last printed digit.
 
+// @module-tag full
+
 import { describe, expect, test } from 'vitest'
 import lab from '../../../../src/protocols/gossip/lab.ts'
 import { type DemersFigures, demers } from '../../../../src/protocols/gossip/paper-reproductions.ts'
@@ -26,14 +28,14 @@ const published: readonly (readonly [RumorMongeringVariant, k: number, agrees: r
 describe('the tables of the paper', { timeout: limitMs }, () => {
   for (const [variant, k, figures] of published) {
     const settings = { variant, k, n, fanout: 1 }
-    test(`${variant} with k = ${k}: ${figures.join(', ')} (tables 1 to 3)`, { tags: ['ci'] }, () => {
+    test(`${variant} with k = ${k}: ${figures.join(', ')} (tables 1 to 3)`, () => {
       const paper = demers.published(settings) as DemersFigures
       const published = Object.fromEntries(figures.map(figure => [figure, paper[figure]]))
       expect(checkEpidemics([{ settings, published }]).filter(({ type }) => type !== 'right')).toEqual([])
     })
   }
 
-  test('the comparison detects a difference of one cycle, or of one contact in ten', { tags: ['ci'] }, () => {
+  test('the comparison detects a difference of one cycle, or of one contact in ten', () => {
     const settings = { variant: 'push-feedback-counter', k: 3, n, fanout: 1 } as const
     const published = { lastArrival: 18.4, traffic: 4.1, residue: 0.0036 }
     expect(checkEpidemics([{ settings, published }]).map(({ type }) => type)).toEqual(['wrong', 'wrong', 'wrong'])
@@ -54,7 +56,7 @@ describe('the tables of the paper', { timeout: limitMs }, () => {
 
 testGroundTruth('table 1, as others wrote it down', epidemics, cases => cases.slice(0, 1))
 
-describe('every variant', { tags: ['ci'], timeout: limitMs }, () => {
+describe('every variant', { timeout: limitMs }, () => {
   const few = (variant: RumorMongeringVariant, k: number, fanout = 1): DemersFigures => {
     const all = [1, 2, 3].map(seed => demers.measure({ variant, k, n: 300, fanout }, seed))
     return { ...all[0]!, residue: mean(all, 'residue'), traffic: mean(all, 'traffic') }

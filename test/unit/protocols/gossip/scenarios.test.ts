@@ -1,5 +1,7 @@
 // Checks that each scenario shows what it describes, with several seeds.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import type { ReachabilityProperty } from '../../../../src/engine/checkers/properties/property.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'

@@ -1,5 +1,7 @@
 // Seeds that once failed.
 
+// @module-tag ci
+
 import { expect, test } from 'vitest'
 import lab from '../../../../src/protocols/hotstuff/lab.ts'
 import { failuresOfProperty } from '../run-many-seeds.ts'

@@ -1,5 +1,7 @@
 // Checks chain replication's repairs in the scripted scenarios, and its guarantees under random faults.
 
+// @module-tag ci
+
 import { expect, test } from 'vitest'
 import type { ColumnPart } from '../../../../src/diagrams/model/parts.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'

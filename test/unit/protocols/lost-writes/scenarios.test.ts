@@ -1,5 +1,7 @@
 // Runs every scenario with ten seeds, to check that each conflict resolution strategy has its documented result.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { prepareExperiment, runExperiment } from '../../../../src/lab/experiment.ts'
 import lab from '../../../../src/protocols/lost-writes/lab.ts'

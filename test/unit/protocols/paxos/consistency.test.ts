@@ -10,7 +10,7 @@ const limitMs = 300_000
 const onlyConsistency = { ...lab, properties: lab.properties.filter(({ id }) => id === 'agreement') }
 
 test('[agreement] two proposers choose one value in the whole state space', {
-  tags: ['ci'],
+  tags: ['full'],
   timeout: limitMs,
 }, () => {
   const { verdict, states, transitions } = exploreLab(onlyConsistency, { nodeCount: 5 })
@@ -19,7 +19,7 @@ test('[agreement] two proposers choose one value in the whole state space', {
 })
 
 test('[agreement] the exploration finds the proposer that ignores what was accepted', {
-  tags: ['ci'],
+  tags: ['full'],
   timeout: limitMs,
 }, () => {
   const { verdict } = exploreLab(onlyConsistency, { nodeCount: 5, mutant: 'ignoresWhatWasAccepted' })

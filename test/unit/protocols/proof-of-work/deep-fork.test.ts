@@ -44,7 +44,7 @@ test('a full node and a light client switch from 205 blocks to 230', () => {
   expectForkToHeal({ shared: 0, shorter: 205, longer: 230 })
 })
 
-test('header sync continues past a batch of shared blocks caused by a sparse locator', { tags: ['ci'] }, () => {
+test('header sync continues past a batch of shared blocks caused by a sparse locator', { tags: ['full'] }, () => {
   expectForkToHeal({ shared: 210, shorter: 360, longer: 365 })
 })
 

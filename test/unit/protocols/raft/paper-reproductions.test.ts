@@ -1,6 +1,8 @@
 // Checks that election times and split-vote rates of this implementation match the thesis. The tests use simulated runs
 // by seed, compared within 3 % or within three standard errors.
 
+// @module-tag full
+
 import { describe, expect, test } from 'vitest'
 import lab from '../../../../src/protocols/raft/lab.ts'
 import {
@@ -27,7 +29,7 @@ const thesis: ElectionSettings = {
 }
 const formula: SplitVoteSettings = { servers: 5, down: 0, electionTimeoutMs: [150, 300], latencyMs: 15 }
 
-describe('election time (thesis §9.3)', { tags: ['ci'], timeout: 60_000 }, () => {
+describe('election time (thesis §9.3)', { timeout: 60_000 }, () => {
   test.each([0, 1])('differs by at most three percent from the thesis with %i of five servers down', down => {
     const settings = { ...thesis, down }
     const meanMs = elections.published(settings).meanMs!
@@ -59,7 +61,7 @@ describe('election time (thesis §9.3)', { tags: ['ci'], timeout: 60_000 }, () =
 })
 
 describe('split-vote rate (thesis §9.3)', { timeout: 60_000 }, () => {
-  test('is within three standard errors of the formula', { tags: ['ci'] }, () => {
+  test('is within three standard errors of the formula', () => {
     expect(checkSplitVotes(splitVoteCases).filter(({ type }) => type !== 'right')).toEqual([])
   })
 

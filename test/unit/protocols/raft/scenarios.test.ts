@@ -1,5 +1,7 @@
 // Checks that each scenario matches its description, with several seeds.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { healthyNetwork } from '../../../../src/engine/faults/network-conditions.ts'

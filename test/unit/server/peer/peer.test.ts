@@ -45,7 +45,9 @@ async function join(options: JoinOptions) {
   return { room, document, text: document.doc.getText('text'), leave, alwaysOn: () => document.status.alwaysOn }
 }
 
-it('loses nothing that it confirmed when it is killed, and is still admitted while the owner is away', async () => {
+it('loses nothing that it confirmed when it is killed, and is still admitted while the owner is away', {
+  tags: ['full'],
+}, async () => {
   const { relays } = await relayOn()
   const password = 'open sesame'
   const ann = await join({ room: 'team', site: 'notes', relays, password, owner: ownerKey() })
@@ -85,6 +87,7 @@ it('loses nothing that it confirmed when it is killed, and is still admitted whi
 
 it.runIf(process.platform === 'linux')(
   'reports a full disk, recovers, and exits with 1 if edits are unsaved',
+  { tags: ['full'] },
   async () => {
     const { relays } = await relayOn()
     const ann = await join({ room: 'team', relays })

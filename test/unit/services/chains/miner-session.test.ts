@@ -1,5 +1,7 @@
 // These tests run miners on the in-memory network: mining, forks, and peers that come and go.
 
+// @module-tag ci
+
 import { expect, test, vi } from 'vitest'
 import { MinerSession } from '../../../../src/services/chains/miner-session.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'

@@ -1,5 +1,7 @@
 // These tests run validators on the in-memory network: finality, slashing, and peers that come and go.
 
+// @module-tag ci
+
 import { expect, test, vi } from 'vitest'
 import { stakeCaption, stakeText } from '../../../../src/elements/activities/chains/stake-captions.ts'
 import { refusalText } from '../../../../src/elements/activities/wallet/refusal-text.ts'
@@ -160,7 +162,7 @@ test('the quorum is two thirds of the stake, and a restart restores it', async (
 })
 
 // The longer absence outlasts the blocks that the other nodes store.
-test.for([10_000, 60_000])('a validator that was offline for %i ms catches up', { tags: ['ci'] }, async offlineMs => {
+test.for([10_000, 60_000])('a validator that was offline for %i ms catches up', { tags: ['full'] }, async offlineMs => {
   const sessions = await peers.open('ann', 'bob', 'cat', 'dan', 'eve', 'fay', 'gus')
   peers.cut('ann')
   await vi.advanceTimersByTimeAsync(offlineMs)

@@ -1,6 +1,6 @@
 // Some properties are still checked after a gap in the recording. A partition and a reload must not make them look violated.
 
-// @module-tag ci
+// @module-tag full
 
 import { expect, it, vi } from 'vitest'
 import { baseScenarioOf, type Lab } from '../../../../src/lab/define-lab.ts'

@@ -1,5 +1,7 @@
 // Faults injected into a live cluster, which must take effect on every peer even if nobody records the run.
 
+// @module-tag ci
+
 import { expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import type { Fault } from '../../../../src/engine/faults/fault.ts'

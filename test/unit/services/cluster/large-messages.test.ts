@@ -1,5 +1,7 @@
 // Messages over 64 KiB between nodes on different pages.
 
+// @module-tag ci
+
 import { expect, test, vi } from 'vitest'
 import { durableBytesMax, messageBytesMax } from '../../../../src/engine/core/codec.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -17,7 +19,7 @@ const pages = pagesWithFakeTimers()
 // With 70 commands, the log entry for a Promise also outgrows one room message.
 test.for([17, 70])(
   'Multi-Paxos recovers %i large commands, and both a host and a latecomer replay the recovery',
-  { ...longSimulation, tags: ['ci'] },
+  { ...longSimulation, tags: ['full'] },
   async count => {
     const options = { nodes: 6, protocol: paxos.protocol({ variant: 'log', checksDisks: true }) }
     const all = await advanceTimeUntilSettled(pages.start<any, any>(['ann', 'bob', 'cyd'], options))

@@ -1,5 +1,7 @@
 // Recording a live cluster: merging the peers' logs, and sliding the windows over them.
 
+// @module-tag ci
+
 import { describe, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import type { AnyProtocol } from '../../../../src/engine/core/protocol.ts'

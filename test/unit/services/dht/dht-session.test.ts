@@ -1,5 +1,7 @@
 // The DHT widget's table finds values in several hops among a few peers, and keeps two replicas as peers come and go.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'

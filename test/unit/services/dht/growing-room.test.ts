@@ -1,5 +1,7 @@
 // Values must still be found after many members have joined. This test uses in-memory rooms and simulated time.
 
+// @module-tag ci
+
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'

@@ -1,5 +1,7 @@
 // Values are republished to the closest members, at a pace that leaves the page's uplink usable.
 
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { decode, encode } from '../../../../src/engine/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'

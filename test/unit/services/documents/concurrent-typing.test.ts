@@ -1,5 +1,7 @@
 // Thirty peers that type concurrently over a slow network converge within two seconds of the last key.
 
+// @module-tag full
+
 import { afterEach, expect, it, vi } from 'vitest'
 import { repetitions } from '../../../support/tiers.ts'
 import { measureConvergence, typistCount } from './concurrent-typing.ts'
@@ -11,7 +13,6 @@ const keysEach = repetitions(40)
 afterEach(() => void vi.useRealTimers())
 
 it('thirty peers have the same document two seconds after the last key', {
-  tags: ['ci'],
   timeout: 180_000,
 }, async () => {
   vi.useFakeTimers() // simulated network delays, independent of the speed of this machine

@@ -157,7 +157,7 @@ it("serves a document with an owner only with a permit, and never stores a reade
 })
 
 it('keeps more documents than can be open at once, and closes those that nobody uses', {
-  tags: ['ci'],
+  tags: ['full'],
 }, async () => {
   const rooms = new InMemoryRooms()
   const { room, keeper, errors } = startKeeper(rooms)

@@ -1,6 +1,6 @@
 // Documents in a room that is too large for a full mesh.
 
-// @module-tag ci
+// @module-tag full
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds } from '../../../../src/engine/core/ids.ts'

@@ -1,5 +1,7 @@
 // Files of members that a page is not connected to, in a room too large for a full mesh.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { generateKeyPair } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { viaOtherPeers } from '../../../../src/network/network-adapters/network-adapter.ts'
@@ -26,7 +28,7 @@ async function shareInLargeRoom() {
 
 it('an earlier file is listed, and relisted when its unresponsive seeder returns', {
   ...longSimulation,
-  tags: ['ci'],
+  tags: ['full'],
 }, async () => {
   const { network, ann, bob } = await shareInLargeRoom()
   const files = watchFiles(bob)

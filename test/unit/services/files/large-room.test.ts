@@ -1,6 +1,6 @@
 // A file in a room that is too large for a full mesh: each member is connected with eight others.
 
-// @module-tag ci
+// @module-tag full
 
 import { afterEach, expect, it } from 'vitest'
 import { eventually } from '../../network/eventually.ts'

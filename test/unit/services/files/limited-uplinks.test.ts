@@ -1,6 +1,8 @@
 // A file should reach several members about as fast as one, and nobody should wait for a member that has left. The
 // owner's uplink is the bottleneck in a classroom, so this test simulates 2 MB/s uplinks in virtual time.
 
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
@@ -51,9 +53,7 @@ async function beginDownload(receivers: readonly PeerId[]): Promise<Download> {
   return { network, begunMs, bytesAt: member => files.get(member)!.bytes, longestPauseMs: () => longestPauseMs }
 }
 
-it('a file reaches four members about as fast as one, and does not stall when one leaves halfway', {
-  tags: ['ci'],
-}, async () => {
+it('a file reaches four members about as fast as one, and does not stall when one leaves halfway', {}, async () => {
   const single = await beginDownload([leaving])
   const singleMs = (await virtualTimeOf(() => single.bytesAt(leaving) === file.size)) - single.begunMs
   const { network, begunMs, bytesAt, longestPauseMs } = await beginDownload(receivers)

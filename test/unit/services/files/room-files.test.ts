@@ -1,5 +1,7 @@
 // Files of rooms over in-memory adapters: what arrives, who learns of it, and what survives departures and reloads.
 
+// @module-tag ci
+
 import 'fake-indexeddb/auto'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'

@@ -1,5 +1,7 @@
 // Gossip sessions spread messages among in-memory rooms, by rumor mongering and over the real gossipsub.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { traceSpread } from '../../../../src/elements/activities/gossip/spread.ts'
 import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'

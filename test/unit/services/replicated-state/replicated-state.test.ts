@@ -1,5 +1,7 @@
 // Tests replicated state through its public interface, on in-memory rooms with fake timers.
 
+// @module-tag ci
+
 import { describe, expect, expectTypeOf, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { keepAliveIntervalMs, unansweredKeepAlivesMax } from '../../../../src/network/network-adapters/relay.ts'
@@ -73,7 +75,7 @@ describe('commands', () => {
     expect([ann.state, await settled(bob.read())]).toEqual(Array(2).fill(['first', 'second']))
   })
 
-  it('opens a new session if its old one has expired', { tags: ['ci'], timeout: 120_000 }, async () => {
+  it('opens a new session if its old one has expired', { timeout: 120_000 }, async () => {
     const [ann] = await peers.start('ann')
     await settled(ann.dispatch('first'))
     for (const index of range(128)) {

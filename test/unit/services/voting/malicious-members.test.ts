@@ -1,5 +1,7 @@
 // Members that break the voting protocol's rules are refused, and the others vote without them.
 
+// @module-tag ci
+
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'

@@ -1,5 +1,7 @@
 // What <swarm-vote> offers to a user who is stuck in a vote, using pages in memory.
 
+// @module-tag ci
+
 import { expect, it } from 'vitest'
 import {
   renderBallotStatus,

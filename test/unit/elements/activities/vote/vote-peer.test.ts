@@ -1,5 +1,7 @@
 // Tests the peers behind <swarm-vote> in memory: preset ballots, traitors, the recorded PBFT rounds and the captions.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { PbftRounds, roundsMax } from '../../../../../src/elements/activities/vote/pbft-rounds.ts'
 import { stepsOf } from '../../../../../src/elements/activities/vote/rounds-view.ts'

@@ -13,6 +13,7 @@ import {
 import type { Experiment } from '../../../../../src/lab/experiment.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'
 import { labNames } from '../../../../../src/tooling/lab-names.ts'
+import { isInSample } from '../../../../support/tiers.ts'
 
 const loadCode = async (name: string): Promise<LabCode> => ({
   ...(await loadInstrumentedLab(name))!,
@@ -38,7 +39,7 @@ async function stepsOf(name: string, experiment: Partial<Experiment> = {}) {
 const executedText = ({ lines }: CalledFunction): string =>
   lines.map(({ tokens }) => tokens.map(({ text, hasRun }) => (hasRun ? text : '')).join('')).join('\n')
 
-describe.each(labNames())('%s', name => {
+describe.each(labNames().filter(isInSample))('%s', name => {
   test('replays steps with their recorded effects, and highlights code for every step that had any', async () => {
     const steps = await stepsOf(name)
     const oneOfEachKind = new Map(steps.map(one => [`${one.input} ${one.step.effects.at(-1)?.type}`, one]))

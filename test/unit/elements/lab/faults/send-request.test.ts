@@ -1,5 +1,7 @@
 // A reader sends requests in the scenario's own terms, and sees their outcomes.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { describeOutcome } from '../../../../../src/elements/lab/faults/request-outcomes.ts'
 import {

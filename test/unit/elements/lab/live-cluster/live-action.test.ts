@@ -1,5 +1,7 @@
 // Presses a main action once, at each stage of another tab's arrival.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { statusOf } from '../../../../../src/elements/lab/faults/send-request.ts'
 import { type ActionProgress, performLiveAction } from '../../../../../src/elements/lab/live-cluster/live-action.ts'

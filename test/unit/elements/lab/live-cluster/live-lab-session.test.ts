@@ -1,5 +1,7 @@
 // Labs run live on in-memory rooms here, as they would in the tabs of one browser.
 
+// @module-tag ci
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { captionOf } from '../../../../../src/elements/lab/caption.ts'
 import { LiveLabSession } from '../../../../../src/elements/lab/live-cluster/live-lab-session.ts'

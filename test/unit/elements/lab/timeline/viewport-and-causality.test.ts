@@ -1,6 +1,8 @@
 // Space-time diagram: only the visible range is rendered, and causality agrees with vector clocks. Checked on simulated
 // runs.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { HappensBefore } from '../../../../../src/elements/lab/timeline/happens-before.ts'
 import { eventIndexForKey } from '../../../../../src/elements/lab/timeline/keyboard-navigation.ts'

@@ -1,5 +1,7 @@
 // Compares the transaction checker with Elle's test cases, and with brute force on small random histories.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { verdictOf } from '../../../../../src/engine/checkers/time-slicing.ts'
 import type { IsolationLevel } from '../../../../../src/engine/checkers/transactions/anomaly.ts'

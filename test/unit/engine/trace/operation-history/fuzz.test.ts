@@ -1,6 +1,8 @@
 // Randomly corrupts history files in both formats. The parser must accept each file or report a line and field, and
 // never crash or hang.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { linearizable } from '../../../../../src/engine/checkers/consistency/linearizable.ts'
 import type { Model } from '../../../../../src/engine/checkers/models/model.ts'

@@ -1,5 +1,7 @@
 // Tests of the history parser and serializer in the EDN format of Jepsen.
 
+// @module-tag ci
+
 import { describe, expect, test } from 'vitest'
 import { historyTextValueLengthMax } from '../../../../../src/engine/trace/operation-history/field-validation.ts'
 import { historyEventsOf, pairHistoryEvents } from '../../../../../src/engine/trace/operation-history/history.ts'

@@ -1,5 +1,7 @@
 // We turn off the cleanup of redundant formats through a private field of yjs. The first test fails if that field changes.
 
+// @module-tag ci
+
 import { expect, it, vi } from 'vitest'
 import { applyUpdate, Doc, decodeUpdate, encodeStateAsUpdate } from 'yjs'
 import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'

@@ -1,5 +1,7 @@
 // Replicas converge after random edits, lost messages, partitions and reopened documents.
 
+// @module-tag ci
+
 import { expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
 import { documentHeartbeatIntervalMs } from '../../../../../src/services/documents/limits.ts'

@@ -1,5 +1,7 @@
 // Edits that wait for a slow link survive the closing of their document, and do not overload the room.
 
+// @module-tag ci
+
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { sleep } from '../../../../../src/network/async/sleep.ts'
 import { messageBudgetBytes } from '../../../../../src/network/connections/peer-stream.ts'

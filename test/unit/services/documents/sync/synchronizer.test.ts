@@ -1,5 +1,7 @@
 // Edits reach every peer that has the document open, including peers that join late or miss a message.
 
+// @module-tag ci
+
 import { describe, expect, it, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { ByteWriter } from '../../../../../src/engine/core/byte-reader-writer.ts'
@@ -304,9 +306,7 @@ describe('a lost message', () => {
     }
     expect(textOf(bob)).toBe(textOf(ann))
   })
-  it('is requested even if the state vector is too large for one message', {
-    tags: ['ci'],
-  }, async () => {
+  it('is requested even if the state vector is too large for one message', {}, async () => {
     const rooms = new InMemoryRooms()
     const members = ['ann', 'bob'].map(name => rooms.join(name))
     const edits = updateOfClients(40_000)

@@ -1,5 +1,7 @@
 // Validator of yjs updates: it accepts what yjs writes, and no corrupted update that yjs cannot apply.
 
+// @module-tag ci
+
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   applyUpdate,
