@@ -32,7 +32,7 @@ try {
   console.error(error) // The steps that need a browser will fail, but the others can still run.
 }
 
-if (tier !== 'quick' && steps.some(({ name }) => ['unit', 'e2e', 'exclusive'].includes(name))) {
+if (tier === 'full' && steps.some(({ name }) => ['unit', 'e2e', 'exclusive'].includes(name))) {
   const missing = installTestTools()
   if (missing.length > 0) console.log(`Some tests may be skipped. To run them: apt-get install ${missing.join(' ')}`)
 }

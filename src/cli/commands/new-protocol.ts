@@ -44,7 +44,9 @@ export const newProtocol: Command = {
     assertNameIsFree(name, protocol)
     if (isCheckout) createFolder(folder, name, protocol)
     else writeFiles(folder, renameTemplate(projectFiles(protocol), name))
-    const nextStep = isCheckout ? 'Begin with its README; then: npm test' : `cd ${name} && npm install && npm start`
+    const nextStep = isCheckout
+      ? `Begin with its README; then: npx vitest run test/unit/protocols/${name}`
+      : `cd ${name} && npm install && npm start`
     io.writeOutput(args.has('json') ? JSON.stringify({ name, folder }) : `${folder}\n${nextStep}`)
     return 0
   },

@@ -1,4 +1,4 @@
-// <swarm-editor> must stay usable when a peer sends malicious text or presence.
+// The editor must stay usable when a peer sends malicious text or presence.
 
 import { expect, type Page } from '@playwright/test'
 import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/documents/editor/split-long-text.ts'

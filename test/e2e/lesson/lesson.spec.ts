@@ -1,6 +1,8 @@
 // Follows the Raft lesson plan from the README's command to the saved files. An instructor and five students use the
 // site served by `tabswarm relay`, each in their own browser, and one student is disconnected along the way.
 
+// @module-tag full
+
 import { spawnSync } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { expect as baseExpect, type Page, test } from '@playwright/test'

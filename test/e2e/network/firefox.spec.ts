@@ -1,5 +1,7 @@
 // Rooms in Firefox: between its own tabs, and with Chromium through a relay. Skipped where Firefox is not installed, or too old.
 
+// @module-tag full
+
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
