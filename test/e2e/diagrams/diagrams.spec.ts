@@ -1,5 +1,7 @@
 // Tests diagrams in a real browser: text layout at every width, node highlighting and animation.
 
+// @module-tag full
+
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import type { Diagram } from '../../../src/diagrams/model/parts.ts'
 import type { SwarmDiagram } from '../../../src/diagrams/swarm-diagram.ts'

@@ -227,7 +227,7 @@ test('work survives a language switch, a reload, a second tab and a reset, and c
   expect(readFileSync(await download.path(), 'utf8')).toBe('// my TypeScript')
 })
 
-test('on a phone, in Spanish, a chapter leads to its assignment', async ({ page }) => {
+test('on a phone, in Spanish, a chapter leads to its assignment @full', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 })
   await page.goto(`${site.origin}demo/course/es/calls-and-queues.html`)
   await page.locator('#assignment + p a').press('Enter') // Labs that load while the page scrolls would move the link.

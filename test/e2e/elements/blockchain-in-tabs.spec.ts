@@ -1,6 +1,8 @@
 // Tabs mine a blockchain with real workers. They fork during a partition, converge again, pay each other, and lose
 // nothing when they close.
 
+// @module-tag full
+
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import type { SwarmWallet } from '../../../src/elements/activities/wallet/swarm-wallet.ts'
 import { openWindow } from '../open-window.ts'

@@ -1,5 +1,7 @@
 // Tests <swarm-board> with mouse, touch, keyboard and concurrent users, under a strict Content Security Policy.
 
+// @module-tag full
+
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { LitElement } from 'lit'
 import { expectAccessible } from './accessibility-checks.ts'

@@ -1,5 +1,7 @@
 // Tests a run's charts and their data table in the built site, including seeking from either one.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'

@@ -1,5 +1,7 @@
 // Three tabs count words, draw a fractal and learn digits together, and go on when one of them is closed.
 
+// @module-tag full
+
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
 import { enterName, openSection } from './lab-sections.ts'

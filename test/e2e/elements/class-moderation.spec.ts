@@ -1,5 +1,7 @@
 // An instructor deals with a disruptive student, over a real relay. Each browser context stands for a separate device.
 
+// @module-tag full
+
 import { expect as baseExpect, type Page, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { builtSiteFolder } from '../build-pages.ts'

@@ -1,5 +1,7 @@
 // The instructor splits a small class in real tabs into groups, injects faults into all of them, and projects one.
 
+// @module-tag full
+
 import { expect as impatientExpect, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'

@@ -181,7 +181,7 @@ test('a removed student stays out, and the instructor decides about newcomers', 
   await expectAccessible(instructor)
 })
 
-test('the audience follows the instructor to a second tab and back', async ({ context }) => {
+test('the audience follows the instructor to a second tab and back @full', async ({ context }) => {
   const { instructor: first, student } = await startClass(context)
   await expect(first.locator('.seat.here')).toHaveCount(1)
   await first.getByLabel('New students').selectOption('Lock the class')
@@ -210,7 +210,7 @@ test('a share link from a class opens its run for someone outside the class', as
   expect(await shownBy(reader)).toEqual(await shownBy(instructor))
 })
 
-test("an instructor's tab keeps its class and records after visiting another class", async ({ context }) => {
+test("an instructor's tab keeps its class and records after visiting another class @full", async ({ context }) => {
   const { instructor, student } = await startClass(context)
   const url = instructor.url()
   const code = (await instructor.locator('.class-code').textContent())!
@@ -278,7 +278,9 @@ test('a restart needs confirmation, and the previous recording can still be save
   }
 })
 
-test('a latecomer gets a node in the next run, and a run without a quorum offers a restart', async ({ context }) => {
+test('a latecomer gets a node in the next run, and a run without a quorum offers a restart @full', async ({
+  context,
+}) => {
   const { instructor, student } = await startClass(context, '?protocol=raft&nodes=3')
   const nodesOf = (page: Page) => page.getByText(/^This device (runs|has no node)/)
   await expect(instructor.locator('.seat.here')).toHaveCount(1)
@@ -299,7 +301,7 @@ test('a latecomer gets a node in the next run, and a run without a quorum offers
   await expect(nodesOf(latecomer)).toContainText('n1, n2 (bot), n3 (bot)')
 })
 
-test('a link in the URL changes the lesson only after the instructor confirms', async ({ context }) => {
+test('a link in the URL changes the lesson only after the instructor confirms @full', async ({ context }) => {
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
   const { instructor, student } = await startClass(context, hash)
   const offer = instructor.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
@@ -405,7 +407,7 @@ test("an element that is detached and moved keeps the instructor's records, and 
   await expect(seats).toHaveCount(seatCount)
 })
 
-test('a page that joined by a class link mines only after a click', async ({ context }) => {
+test('a page that joined by a class link mines only after a click @full', async ({ context }) => {
   const { instructor, student } = await startClass(context, '?protocol=proof-of-work')
   const miningWorkers = () => student.workers().filter(worker => worker.url().includes('mining-worker'))
   await expect(instructor.locator('swarm-lab .player')).toBeVisible()

@@ -1,5 +1,7 @@
 // The course, in the built pages: its languages, questions and exercises, and the elements that need no lab.
 
+// @module-tag full
+
 import { expect, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { expectAccessible } from './accessibility-checks.ts'

@@ -1,6 +1,8 @@
 // The views of replicated data types: replicas are synchronized by drag and drop or by keyboard, and the values are shown in
 // three languages.
 
+// @module-tag full
+
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'

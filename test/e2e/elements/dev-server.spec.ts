@@ -1,5 +1,7 @@
 // `npm run dev`: the site and the relay work when Vite serves the sources unbundled, starting from an empty cache.
 
+// @module-tag full
+
 import { mkdtemp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'

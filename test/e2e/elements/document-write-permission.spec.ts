@@ -1,5 +1,7 @@
 // Tests how elements show and report write permission for a document with an owner.
 
+// @module-tag full
+
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type {} from '../../../src/elements/documents/events.ts'
 import type { DocumentWarning, SharedDocument } from '../../../src/services/documents/public-types.ts'

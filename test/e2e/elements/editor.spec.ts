@@ -135,7 +135,7 @@ test('syncs offline edits through a relay', async ({ browser, pages }) => {
   await relay.stop()
 })
 
-test('two browsers share a document by invitation, without a server', async ({ context }) => {
+test('two browsers share a document by invitation, without a server @full', async ({ context }) => {
   const other = await chromium.launch()
   const elsewhere = await other.newContext()
   const ann = await openAs(context, 'Ann')
@@ -339,7 +339,7 @@ test('a version diff is recomputed when the version, text or language changes, b
   await expect(older).toHaveAttribute('title', spanish('Deleted since this version'))
 })
 
-test('remote cursor labels do not leak into the text on a slow computer', async ({ context }) => {
+test('remote cursor labels do not leak into the text on a slow computer @full', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const devTools = await context.newCDPSession(bob)
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: 8 })
@@ -450,7 +450,7 @@ test('the toolbar, indentation, leaving the editor and read-only mode work by ke
   await expect(tool(page, 'Bold')).toHaveCount(0)
 })
 
-test('passes axe in both color schemes and in translation, with every panel open', async ({ context }) => {
+test('passes axe in both color schemes and in translation, with every panel open @full', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(bob, '# Title\n\n[a link](https://example.org) and `code`\n\n> quoted')
   await expect(editorIn(ann).locator('.peer-name')).toHaveCount(1)

@@ -1,5 +1,7 @@
 // The element <swarm-files> in real tabs: a dropped file reaches the others, who save it, by keyboard and in three languages.
 
+// @module-tag full
+
 import { readFile, utimes, writeFile } from 'node:fs/promises'
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { automaticBytesMax } from '../../../src/elements/room/files/automatic-downloads.ts'

@@ -170,7 +170,7 @@ test('the page or the reader can turn keyboard shortcuts off and on', async ({ p
   await expect(place).toHaveText(after!)
 })
 
-test('the footer stays in place while panels load and open', async ({ page }) => {
+test('the footer stays in place while panels load and open @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   const session = await page.context().newCDPSession(page)
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 })
@@ -204,7 +204,7 @@ test('the seek bar marks elections, faults and violations', async ({ page }) => 
   await expect(lab.locator('.ticks .decision')).not.toHaveCount(0)
 })
 
-test('a thousand all-to-all nodes leave the page usable, and it reports its recording and drawing limits', async ({
+test('a thousand all-to-all nodes leave the page usable, and it reports its recording and drawing limits @full', async ({
   page,
 }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&nodes=1000`)
@@ -489,7 +489,7 @@ test.describe('accessibility', () => {
       }
     })
 
-  test('every section of a lab passes axe', async ({ page }) => {
+  test('every section of a lab passes axe @full', async ({ page }) => {
     await openLab(page, 'protocol=raft&scenario=busy')
     const lab = page.locator('swarm-lab')
     for (const section of ['Messages', 'State', 'Timeline', 'More faults'] as const) {

@@ -1,5 +1,7 @@
 // What a reader is told when a live cluster cannot be joined or restarted.
 
+// @module-tag full
+
 import { expect, type Locator, test } from '@playwright/test'
 import type { SwarmLiveCluster } from '../../../src/elements/lab/live-cluster/swarm-live-cluster.ts'
 import type { LabAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'

@@ -1,5 +1,7 @@
 // Live runs add an owner's label to each node, so their diagrams need more room than simulated ones.
 
+// @module-tag full
+
 import { expect } from '@playwright/test'
 import { test } from '../journeys/visitor.ts'
 import { enterName, runOn } from './lab-sections.ts'

@@ -118,7 +118,7 @@ test('closing a tab crashes its node', async ({ context }) => {
   await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
 })
 
-test('loyal Byzantine generals in two tabs report no violation, even if messages miss their round', async ({
+test('loyal Byzantine generals in two tabs report no violation, even if messages miss their round @full', async ({
   context,
 }) => {
   const open = async (name: string) => {
@@ -150,7 +150,7 @@ test('loyal Byzantine generals in two tabs report no violation, even if messages
   await expect(ann.locator('swarm-properties')).toContainText('synchronous rounds of 1000 ms, but a message from n1')
 })
 
-test('a restart with new settings applies to everyone, and each page keeps the previous recording', async ({
+test('a restart with new settings applies to everyone, and each page keeps the previous recording @full', async ({
   context,
 }) => {
   const [ann, bob] = [await joinAs('Ann', context), await joinAs('Bob', context)]
@@ -202,7 +202,7 @@ test('a violated property is shown, but becomes undecided after a gap in the rec
   ).toContainText('earlier steps are missing')
 })
 
-test('confirming applies every changed option except canceled ones', async ({ context }) => {
+test('confirming applies every changed option except canceled ones @full', async ({ context }) => {
   await joinAs('Ann', context)
   const bob = await joinAs('Bob', context)
   await openSection(bob, 'More faults')
@@ -324,7 +324,7 @@ test.describe('on laptops', () => {
     await relay.stop()
   })
 
-  test('a latecomer on another device is a client until the next run, and a reload restarts its nodes', async () => {
+  test('a latecomer on another device is a client until the next run, and a reload restarts its nodes @full', async () => {
     const origin = `http://127.0.0.1:${relay.port}/`
     const ann = await openLab(await browsers[0]!.newContext(), 'protocol=raft', origin)
     await runOn(ann, 'Other devices')

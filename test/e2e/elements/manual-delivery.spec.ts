@@ -1,6 +1,8 @@
 // Tests manual message delivery in the built site, where the reader holds, delivers and drops messages by mouse or
 // keyboard.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection, sectionButton } from './lab-sections.ts'

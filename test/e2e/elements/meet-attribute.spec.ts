@@ -1,5 +1,7 @@
 // Elements with meet="anywhere" and a local Nostr relay. Each browser context is a computer: it shares no channel with the others.
 
+// @module-tag full
+
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Browser, expect, type Page, test } from '@playwright/test'

@@ -1,5 +1,7 @@
 // Mining by hand, in the built pages: real workers, under a strict content security policy.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'

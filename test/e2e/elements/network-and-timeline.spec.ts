@@ -1,6 +1,8 @@
 // Tests <swarm-network> and <swarm-timeline> under a strict Content Security Policy. Everything they draw must be
 // readable and operable by pointer and keyboard, without unwanted motion.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { serveTestPages, type TestPageServer } from '../network/test-page-server.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'

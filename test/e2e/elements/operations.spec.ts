@@ -1,6 +1,8 @@
 // Tests the client operations panel in the built site: the chart, the current verdict, its evidence and the equivalent
 // list.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'

@@ -1,6 +1,8 @@
 // Diagram labels must not overlap or be clipped at any width. These tests compare bounding boxes rather than pixels, so
 // they work with any fonts.
 
+// @module-tag full
+
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'

@@ -1,5 +1,7 @@
 // Students play nodes by hand: alone by keyboard on a phone-sized screen, and together in two browser tabs.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'

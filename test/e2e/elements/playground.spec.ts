@@ -35,7 +35,7 @@ async function runFromLink(page: Page, code: string): Promise<void> {
   await expect(statusOf(page)).toContainText('The protocol is running', compiling)
 }
 
-test('a reader writes a protocol, breaks it and shares it by link', async ({ page, browser }) => {
+test('a reader writes a protocol, breaks it and shares it by link @full', async ({ page, browser }) => {
   await page.goto(`${pages.origin}demo/playground.html`)
   await expect(statusOf(page)).toContainText('The protocol is running', compiling)
   await expect(labOf(page).locator('p.verdict')).toHaveText('All properties hold')
@@ -96,7 +96,7 @@ test('text typed immediately after focusing the editor goes to the linked line',
   await expect(page.locator('.cm-activeLine')).toHaveText(/^if \(false\).*'pong'/)
 })
 
-test('editing a built-in protocol yields a counterexample, and the edit survives a reload', async ({ page }) => {
+test('editing a built-in protocol yields a counterexample, and the edit survives a reload @full', async ({ page }) => {
   const file = await openAtPong(page)
   await page.getByRole('textbox').focus()
   await page.keyboard.insertText('if (false)') // Pings now go unanswered.

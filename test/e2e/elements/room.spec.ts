@@ -1,5 +1,7 @@
 // Tests the Rooms page and <swarm-room> in real tabs: lazy loading, the member list and markup injection.
 
+// @module-tag full
+
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
 import { chatMessagesMax } from '../../../src/elements/room/chat-history.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'

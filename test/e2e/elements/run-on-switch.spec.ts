@@ -1,5 +1,7 @@
 // A lab's "Run on" switch: what shows while a tab joins, how tabs move together, and the switch in an embedded lab.
 
+// @module-tag full
+
 import { expect, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
 import { enterName, runOn } from './lab-sections.ts'

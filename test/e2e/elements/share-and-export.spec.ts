@@ -287,7 +287,7 @@ test('two option changes both apply if they are made before the next run loads',
   await expect(lab).toHaveAttribute('options', '{"readMode":"lease","heartbeatIntervalMs":100}')
 })
 
-test('a message budget challenge fails by default, and passes with tuned options', async ({ page }) => {
+test('a message budget challenge fails by default, and passes with tuned options @full', async ({ page }) => {
   test.setTimeout(150_000) // ten simulated seconds, twice, which take long on a busy machine
   const lab = await beginChallengeOfThrift(page)
   const challenge = lab.locator('.challenge')
@@ -304,7 +304,7 @@ test('a message budget challenge fails by default, and passes with tuned options
 })
 
 for (const [language, colorScheme] of languagesAndColorSchemes) {
-  test(`everything fits on a phone and passes axe: ${language}, ${colorScheme}`, async ({ page }) => {
+  test(`everything fits on a phone and passes axe: ${language}, ${colorScheme} @full`, async ({ page }) => {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' }) // a section that scrolls into view moves the next button
     await page.setViewportSize({ width: 360, height: 740 })
     await page.goto(`${pages.origin}demo/lab.html?protocol=raft&lang=${language}`)

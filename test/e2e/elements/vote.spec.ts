@@ -1,6 +1,8 @@
 // Tests <swarm-vote> in real tabs. They agree on a result even if one is closed and another lies, and a saved result is
 // accepted only if it is unchanged.
 
+// @module-tag full
+
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
 import type { SwarmVote } from '../../../src/elements/activities/vote/swarm-vote.ts'

@@ -1,5 +1,7 @@
 // The always-on peer, started with the command that the Documents page shows.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import type {} from '../../../src/elements/documents/events.ts'
 import { PeerProcess } from '../../support/peer-process.ts'

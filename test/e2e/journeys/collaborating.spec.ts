@@ -15,7 +15,7 @@ async function joinRoom(visit: Visit, room: string, name: string): Promise<Page>
 
 const connectedPeers = (page: Page) => page.locator('swarm-room .peers li').filter({ hasText: '·' })
 
-test('chat between two devices', async ({ newDevice }) => {
+test('chat between two devices @ci', async ({ newDevice }) => {
   const ann = await joinRoom(newDevice, 'chat', 'Ann')
   const bob = await joinRoom(newDevice, 'chat', 'Bob')
   await expect(connectedPeers(bob)).toContainText('Ann')
@@ -24,7 +24,7 @@ test('chat between two devices', async ({ newDevice }) => {
   await expect(ann.locator('.talk li')).toHaveText('Bob Hello!')
 })
 
-test('send a file to another device', async ({ newDevice }) => {
+test('send a file to another device @ci', async ({ newDevice }) => {
   const ann = await joinRoom(newDevice, 'files', 'Ann')
   const bob = await joinRoom(newDevice, 'files', 'Bob')
   const chooser = ann.waitForEvent('filechooser')
@@ -35,7 +35,7 @@ test('send a file to another device', async ({ newDevice }) => {
   expect(await readFile(await (await download).path(), 'utf8')).toBe('Read chapter 3.')
 })
 
-test('hold a vote among four tabs', async ({ newTab }) => {
+test('hold a vote among four tabs @ci', async ({ newTab }) => {
   test.slow()
   const chair = await joinRoom(newTab, 'vote', 'Ann')
   const voters = [chair]
@@ -66,7 +66,7 @@ test('write a document in two tabs and come back to it later', async ({ newTab }
   await expect(textOn(await newTab('Documents'))).toContainText('Quorums')
 })
 
-test('share a board between two devices', async ({ newDevice }) => {
+test('share a board between two devices @ci', async ({ newDevice }) => {
   const [ann, bob] = [await newDevice('Documents'), await newDevice('Documents')]
   for (const page of [ann, bob]) {
     await page.getByRole('textbox', { name: 'Room', exact: true }).fill('project')

@@ -1,5 +1,7 @@
 // These journeys follow a developer who reads the documentation and searches the site.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
 import { test } from './visitor.ts'

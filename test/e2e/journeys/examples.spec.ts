@@ -1,5 +1,7 @@
 // These journeys try each example app the way a first-time visitor does.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import { PeerProcess } from '../../support/peer-process.ts'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'

@@ -19,7 +19,7 @@ async function openFromCatalog(page: Page, protocol: string): Promise<void> {
 
 const captionOn = (page: Page) => page.locator('swarm-lab .sentences > p').first()
 
-test('play the lab on the home page, pause it and rewind', async ({ newTab }) => {
+test('play the lab on the home page, pause it and rewind @ci', async ({ newTab }) => {
   const page = await showHomeLab(await newTab())
   const position = async () => Number(await page.locator('.player').getByRole('slider').inputValue())
   const start = await position()
@@ -30,7 +30,7 @@ test('play the lab on the home page, pause it and rewind', async ({ newTab }) =>
   await expect(page.locator('swarm-lab .clock').first()).toHaveText(/^0(\.0+)?\s/)
 })
 
-test('pick a lab from the catalog and watch a mutant violate a property', async ({ newTab }) => {
+test('pick a lab from the catalog and watch a mutant violate a property @ci', async ({ newTab }) => {
   const page = await newTab()
   await openFromCatalog(page, 'ping')
   await openSection(page, 'More faults')
@@ -38,7 +38,7 @@ test('pick a lab from the catalog and watch a mutant violate a property', async 
   await expect(captionOn(page)).toContainText('A node starts trusting a peer only after')
 })
 
-test('step from the setup to a stale read, and fix it', async ({ newTab }) => {
+test('step from the setup to a stale read, and fix it @ci', async ({ newTab }) => {
   const page = await newTab()
   await openFromCatalog(page, 'quorum-store')
   const step = page.locator('.player [aria-current=step]')
@@ -65,7 +65,7 @@ test('step from the setup to a stale read, and fix it', async ({ newTab }) => {
   await expect(page.locator('swarm-lab')).not.toHaveAttribute('options')
 })
 
-test('crash a node and send the run to a friend', async ({ newTab, newDevice }) => {
+test('crash a node and send the run to a friend @ci', async ({ newTab, newDevice }) => {
   const page = await showHomeLab(await newTab())
   const nodeOn = (page: Page) => page.locator('swarm-lab .node[data-node="n4"]').first()
   await expect(page.getByRole('button', { name: 'More faults' })).toBeVisible() // The controls load after the diagram.
@@ -81,7 +81,7 @@ test('crash a node and send the run to a friend', async ({ newTab, newDevice }) 
   await expect(nodeOn(friend)).toHaveAccessibleName(/down|crashed/)
 })
 
-test('filter the catalog, open a lab and look up a term', async ({ newTab }) => {
+test('filter the catalog, open a lab and look up a term @ci', async ({ newTab }) => {
   const page = await newTab('Labs')
   await page.getByRole('searchbox', { name: 'Filter' }).fill('no such lab')
   await expect(page.getByRole('status')).toHaveText('Nothing matches.')
@@ -95,7 +95,7 @@ test('filter the catalog, open a lab and look up a term', async ({ newTab }) => 
   await expect(page.getByRole('tooltip')).toBeHidden()
 })
 
-test('switch to Spanish and stay in it from page to page', async ({ newTab }) => {
+test('switch to Spanish and stay in it from page to page @ci', async ({ newTab }) => {
   const page = await newTab('Español')
   await expect(page.locator('html')).toHaveAttribute('lang', 'es')
   await openFromCatalog(page, 'ping')
@@ -125,7 +125,7 @@ test('read a chapter of the course, answer a question, and find the progress sav
   await expect(page.locator('.done:visible')).toHaveCount(0)
 })
 
-test('introduce a bug in the playground and have the checker find it', async ({ newTab }) => {
+test('introduce a bug in the playground and have the checker find it @ci', async ({ newTab }) => {
   const page = await newTab('Playground')
   await expect(page.getByRole('status')).toContainText('The protocol is running')
   await page.locator('.cm-scroller').hover()

@@ -1,5 +1,7 @@
 // A student takes the Raft lab live over three tabs and closes the leader's tab.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import { enterName, runOn } from '../elements/lab-sections.ts'
 import { test } from './visitor.ts'

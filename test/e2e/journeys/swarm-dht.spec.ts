@@ -1,5 +1,7 @@
 // A visitor stores a value in the home page's DHT, closes a peer that holds it, and still finds it from another tab.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
 import { test } from './visitor.ts'

@@ -1,5 +1,7 @@
 // This journey edits the home page's shared document in two tabs, with one peer offline for a while.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
 import { test } from './visitor.ts'

@@ -1,5 +1,7 @@
 // A visitor spreads messages between two tabs of the home page, by rumor mongering and over gossipsub.
 
+// @module-tag ci
+
 import { expect } from '@playwright/test'
 import { cardOf, expectFullMesh, widgetOn } from './swarm.ts'
 import { test } from './visitor.ts'

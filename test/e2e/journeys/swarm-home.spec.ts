@@ -35,7 +35,7 @@ test('a second tab joins by itself, and peers can be added, disconnected and clo
   await expect(widgetOn(first).locator('.graph .member .name')).toHaveText(['Elk', 'Fox', 'Yak', 'Lynx'])
 })
 
-test('the swarm stays private until the visitor invites a device', async ({ newTab, newDevice }) => {
+test('the swarm stays private until the visitor invites a device @ci', async ({ newTab, newDevice }) => {
   const host = await newTab()
   const sockets: string[] = []
   host.on('websocket', socket => sockets.push(socket.url()))

@@ -1,5 +1,7 @@
 // A second tab joins the running chain, is paid, stakes the coins and is slashed.
 
+// @module-tag ci
+
 import { expect } from '@playwright/test'
 import { cardOf, openWidget } from './swarm.ts'
 import { test } from './visitor.ts'

@@ -1,5 +1,7 @@
 // A visitor mines, pays a peer in a second tab, forks the chain with a partition and heals it.
 
+// @module-tag ci
+
 import { expect } from '@playwright/test'
 import { cardOf, openWidget } from './swarm.ts'
 import { test } from './visitor.ts'

@@ -1,5 +1,7 @@
 // These journeys hold Byzantine votes on the home page, with as many traitors as PBFT tolerates and with one more.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
 import { test } from './visitor.ts'

@@ -1,5 +1,7 @@
 // An instructor captions their own run of a lab, and a student on another device steps through it.
 
+// @module-tag ci
+
 import { expect, type Page } from '@playwright/test'
 import { openShareDialog } from '../elements/lab-sections.ts'
 import { test } from './visitor.ts'

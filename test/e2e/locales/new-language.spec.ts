@@ -1,5 +1,7 @@
 // Adding a language takes only catalogs, course files and one line of configuration, and leaves no English behind.
 
+// @module-tag full
+
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
