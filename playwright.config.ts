@@ -11,7 +11,7 @@ const shell = findHeadlessShell()
 const journeys = 'e2e/journeys/*.spec.ts'
 const network = 'e2e/{documents,network}/**/*.spec.ts'
 /** These measure CPU time or saturate the machine, so nothing else should run at the same time. */
-const exclusive = '{loading-time,many-tabs,lesson}.spec.ts'
+const exclusive = '{loading-time,many-tabs,overloaded-tabs,lesson}.spec.ts'
 const laterFiles = filesOutsideTier(currentTier)
 
 export default defineConfig({

@@ -52,3 +52,13 @@ export async function enterName(page: Page, name: string): Promise<void> {
   await field.fill(name)
   await field.press('Enter')
 }
+
+/** Each participant and its nodes, with bots abbreviated: `Ann (you) n1 n3*`. */
+export const hostsOf = (page: Page): Promise<string[]> =>
+  page
+    .locator('swarm-live-cluster .hosts li')
+    .evaluateAll(hosts =>
+      hosts.map(host =>
+        [...host.querySelectorAll('span')].map(part => part.textContent?.trim().replace(' (bot)', '*')).join(' '),
+      ),
+    )

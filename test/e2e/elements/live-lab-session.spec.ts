@@ -7,7 +7,7 @@ import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
-import { enterName, openSection, openShareDialog, runOn } from './lab-sections.ts'
+import { enterName, hostsOf, openSection, openShareDialog, runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 let pages: ServedSite
@@ -28,16 +28,6 @@ async function joinAs(name: string, context: BrowserContext, more = ''): Promise
   await enterName(page, name)
   return page
 }
-
-/** Each participant and its nodes, with bots abbreviated: `Ann (you) n1 n3*`. */
-const hostsOf = (page: Page): Promise<string[]> =>
-  page
-    .locator('swarm-live-cluster .hosts li')
-    .evaluateAll(hosts =>
-      hosts.map(host =>
-        [...host.querySelectorAll('span')].map(part => part.textContent?.trim().replace(' (bot)', '*')).join(' '),
-      ),
-    )
 
 const noticeOf = (page: Page) => page.locator('swarm-live-cluster .notice')
 const restartNoticeOf = (page: Page) => page.locator('.restart-notice span')
@@ -240,76 +230,6 @@ test('a cluster error is shown as a translated message without technical details
   await expect(page.locator('swarm-live-cluster .error')).toHaveText(
     /^Se produjo un error\. Una parte de la ejecución[^:]*$/,
   )
-})
-
-/** Halves the speed of a page, and blocks its main thread again and again. Returns a function that ends both. */
-async function overload(page: Page, blockMs: number): Promise<() => Promise<void>> {
-  const devTools = await page.context().newCDPSession(page)
-  await devTools.send('Emulation.setCPUThrottlingRate', { rate: 2 })
-  const timer = await page.evaluate(
-    ms =>
-      window.setInterval(() => {
-        for (const endMs = performance.now() + ms; performance.now() < endMs; );
-      }, 3 * ms),
-    blockMs,
-  )
-  return async () => {
-    await devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 })
-    await page.evaluate(id => clearInterval(id), timer)
-  }
-}
-
-const raftRecordingOf = (page: Page) =>
-  page.locator('swarm-lab').evaluate(({ session }: SwarmLab) => {
-    const { history, run, members } = session!
-    const reports = run.propertyVerdicts.reportsAt(history.length)
-    return {
-      violatedProperties: reports.filter(({ verdict }) => verdict.type === 'violated').map(({ id }) => id),
-      nodes: members.map(member => {
-        const { status, node } = history.nodeAt(member, history.length)
-        const { term = 0, commitIndex = 0 } = (node ?? {}) as { term?: number; commitIndex?: number }
-        return { status, term, commitIndex }
-      }),
-    }
-  })
-
-test('five overloaded tabs show no violation of correct Raft, and none of its nodes freezes @full', async ({
-  context,
-}) => {
-  test.setTimeout(480_000)
-  const blocksMs = [200, 700, 1500, 3500, 4500] // some exceed the timeouts of elections and of the merged log
-  const [loadMs, patiently] = [45_000, { timeout: 90_000 }]
-  const errors: string[] = []
-  const warnings: string[] = []
-  context.on('weberror', error => errors.push(error.error().message))
-  context.on('console', message => void (message.type() === 'warning' && warnings.push(message.text())))
-  const tabs: Page[] = []
-  for (const _ of blocksMs) tabs.push(await openLab(context, 'protocol=raft&scenario=handover')) // it has clients
-  const stopFunctions: (() => Promise<void>)[] = []
-  for (const [index, tab] of tabs.entries()) {
-    await runOn(tab, 'Browser tabs') // restarts the run with tabs that are already overloaded
-    await enterName(tab, `Tab ${index}`)
-    stopFunctions.push(await overload(tab, blocksMs[index]!))
-  }
-  await tabs[0]!.waitForTimeout(loadMs)
-  await Promise.all(stopFunctions.map(stop => stop()))
-
-  const { nodes } = await raftRecordingOf(tabs[0]!)
-  const [term, commitIndex] = [
-    Math.max(...nodes.map(node => node.term)),
-    Math.max(...nodes.map(node => node.commitIndex)),
-  ]
-  for (const tab of tabs) {
-    const advancedNodes = async () =>
-      (await raftRecordingOf(tab)).nodes.filter(
-        node => node.status === 'up' && node.term >= term && node.commitIndex > commitIndex,
-      )
-    await expect.poll(advancedNodes, patiently).toHaveLength(5)
-    await expect.poll(() => hostsOf(tab), patiently).toEqual(tabs.map(() => expect.stringMatching(/[\d)] n\d$/)))
-    expect((await raftRecordingOf(tab)).violatedProperties).toEqual([])
-    expect(await tab.locator('.error').allTextContents(), warnings.join('\n')).toEqual([])
-  }
-  expect(errors).toEqual([])
 })
 
 test.describe('on laptops', () => {
