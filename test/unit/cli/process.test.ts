@@ -70,6 +70,7 @@ describe('a protocol made by `new`', limit, () => {
     // The acceptance suite, without the protocols of this checkout.
     for (const file of readdirSync(join(root, 'test/unit/protocols')).filter(name => name.endsWith('.ts')))
       cpSync(join(root, 'test/unit/protocols', file), join(copy, 'test/unit/protocols', file))
+    writeFileSync(join(copy, 'vitest.config.js'), "export default { test: { tags: [{ name: 'ci' }] } }")
     symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'))
     expect(await run('new', names[0])).toMatchObject({ code: 0, err: '' })
     expect(await run('new', names[1], '--calls')).toMatchObject({ code: 0, err: '' })
