@@ -10,6 +10,9 @@ import { findChromium } from '../../support/find-chromium.ts'
 import { loopbackLaunch, serveTestPages, type TestPageServer } from '../network/test-page-server.ts'
 import type {} from './pages/document.ts'
 
+// Playwright fails the test if it tries to collect a trace or a screenshot from a browser that was just killed.
+test.use({ trace: 'off', screenshot: 'off' })
+
 let pages: TestPageServer
 let profile: string
 test.beforeAll(async () => {

@@ -1,6 +1,6 @@
 // Guarantee: a node operator cannot corrupt other runs. Events that it invents must not make any view of a lab throw.
 
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, inject, it, onTestFinished } from 'vitest'
 import { page } from 'vitest/browser'
 import { loadElement } from '../../../../src/elements/element-loaders.ts'
 import type { SwarmLab } from '../../../../src/elements/lab/swarm-lab.ts'
@@ -13,12 +13,12 @@ const labLoaders = import.meta.glob<Lab>('../../../../src/protocols/*/lab.ts', {
 const commonViews = ['network', 'timeline', 'state', 'properties', 'faults', 'operations', 'charts', 'event-log']
 const inventionsPerRun = 60
 
-it.for(Object.keys(labLoaders))('%s', async path => {
+it.for(inject('labNames'))('%s', async name => {
   const errors: unknown[] = []
   const collect = ({ reason }: PromiseRejectionEvent) => errors.push(reason)
   addEventListener('unhandledrejection', collect)
   onTestFinished(() => removeEventListener('unhandledrejection', collect))
-  const invented = new InventedRun(await labLoaders[path]!(), 1)
+  const invented = new InventedRun(await labLoaders[`../../../../src/protocols/${name}/lab.ts`]!(), 1)
   const session = new LabSession(invented.run, () => invented.run.history.membersAt(0)[0]!)
   const views = await showAllViews(session)
   for (let count = 0; count < inventionsPerRun; count++) {
