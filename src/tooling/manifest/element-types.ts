@@ -23,10 +23,10 @@ export function elementTypes(): string {
     .map(([name, path]) => `import type { ${name} } from '${path}'`)
     .join('\n')}
 import type { ClassroomEventMap } from './classroom/events.ts'
-import type { DocumentEventMap } from './document/events.ts'
+import type { DocumentEventMap } from './documents/events.ts'
 import type { LabEventMap } from './lab/events.ts'
 import type { RoomEventMap } from './room/events.ts'
-import type { VoteEventMap } from './vote/events.ts'
+import type { VoteEventMap } from './activities/vote/events.ts'
 
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
