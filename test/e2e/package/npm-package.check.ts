@@ -1,6 +1,8 @@
 // Packs the npm package, installs it into new projects, and uses it as the docs describe. This needs the npm registry:
 // `npm run test:full package`.
 
+// @module-tag full
+
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
