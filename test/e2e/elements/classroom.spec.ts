@@ -240,7 +240,7 @@ test("an instructor's tab keeps its class and records after visiting another cla
     await instructor.goto(url)
     await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
   }
-  await instructor.goto(`${url}?class=${code}${'A'.repeat(24)}`) // the own code, with another key
+  await instructor.goto(`${url}?class=${code}${'A'.repeat(24)}`) // The same class code, with a different key.
   await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
   expect(await stored()).toContain('"option":1')
 
