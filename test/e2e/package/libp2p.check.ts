@@ -2,11 +2,11 @@
 
 import { expect, inject, onTestFinished, test } from 'vitest'
 import { Project } from './project.ts'
-import { stockLibp2pPackages } from './stock-libp2p.ts'
+import { stockLibp2pNames } from './stock-libp2p.ts'
 
 const main = `
   import { generateKeyPair } from '@libp2p/crypto/keys'
-  import { gossipsub } from '@libp2p/gossipsub'
+  import { gossipsub } from '@chainsafe/libp2p-gossipsub'
   import { identify } from '@libp2p/identify'
   import { noise } from '@libp2p/noise'
   import { peerIdFromString } from '@libp2p/peer-id'
@@ -76,9 +76,9 @@ test('`tabswarm/libp2p` and the relay work with stock packages, and their types 
   // The declarations of libp2p itself do not pass a library check.
   const compilerOptions = { target: 'ES2023', module: 'NodeNext', strict: true, noEmit: true, skipLibCheck: true }
   const files = { 'main.js': main, 'types.ts': types, 'tsconfig.json': JSON.stringify({ compilerOptions }) }
-  const packages = [...stockLibp2pPackages, 'typescript', 'ws']
-  const project = await Project.create({ tarball: inject('tarball'), packages, files })
+  const project = await Project.createOffline(inject('tarball'), [...stockLibp2pNames, '@typescript/native'])
   onTestFinished(() => project.remove())
-  await project.run('npx', ['tsc'])
+  project.write(files)
+  await project.run('node', ['node_modules/@typescript/native/bin/tsc'])
   expect(await project.run('node', ['main.js'])).toBe('hello from a member\nhello from outside\nnumber\n')
 })

@@ -1,7 +1,7 @@
 // Creates projects outside the repository and installs the packed package into them, as a user would.
 
-import { execFile } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { type ExecFileException, execFile } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -13,10 +13,17 @@ import { chromiumFlags, findChromium } from '../../support/find-chromium.ts'
 
 const execute = promisify(execFile)
 
-/** Without what npm and Vitest tell their own processes: it would change what a build contains. */
-export const environment: NodeJS.ProcessEnv = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !/^(npm_(?!config_(cache|registry)$)|NODE_ENV$|VITEST)/.test(name)),
-)
+/** Shorter than a test's timeout, so that a command that hangs is named and its output is shown. */
+const commandTimeoutMs = 240_000
+
+export const environment: NodeJS.ProcessEnv = {
+  // The variables that npm and Vitest set for their own processes would change what a build contains.
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(npm_(?!config_(cache|registry)$)|NODE_ENV$|VITEST)/.test(name)),
+  ),
+  // By default, npm waits five minutes before it retries a stalled request.
+  npm_config_fetch_timeout: '45000',
+}
 
 export interface ProjectOptions {
   readonly tarball: string
@@ -25,13 +32,37 @@ export interface ProjectOptions {
   readonly files?: Readonly<Record<string, string>>
 }
 
+const manifest = '{ "private": true, "type": "module" }'
+
 export class Project {
   readonly folder = mkdtempSync(join(tmpdir(), 'tabswarm-project-'))
 
   static async create({ tarball, packages = [], files = {} }: ProjectOptions): Promise<Project> {
     const project = new Project()
-    project.write({ 'package.json': '{ "private": true, "type": "module" }', ...files })
+    project.write({ 'package.json': manifest, ...files })
     await project.install(tarball, ...packages)
+    return project
+  }
+
+  /**
+   * Unpacks the tarball, and links its declared dependencies and the named packages from the repository. Unlike
+   * `create`, this needs no registry and uses the versions in our lockfile.
+   */
+  static async createOffline(tarball: string, packageNames: readonly string[]): Promise<Project> {
+    const project = new Project()
+    project.write({ 'package.json': manifest })
+    const unpacked = join(project.folder, 'node_modules/tabswarm')
+    mkdirSync(unpacked, { recursive: true })
+    await project.run('tar', ['-xzf', tarball, '--strip-components=1'], unpacked)
+    const { dependencies, peerDependencies, peerDependenciesMeta } = JSON.parse(
+      readFileSync(join(unpacked, 'package.json'), 'utf8'),
+    )
+    const requiredPeers = Object.keys(peerDependencies).filter(name => !peerDependenciesMeta[name]?.optional)
+    for (const name of new Set([...Object.keys(dependencies), ...requiredPeers, ...packageNames])) {
+      const link = join(project.folder, 'node_modules', name)
+      mkdirSync(dirname(link), { recursive: true })
+      symlinkSync(join(import.meta.dirname, '../../../node_modules', name), link, 'junction')
+    }
     return project
   }
 
@@ -51,11 +82,17 @@ export class Project {
   /** Throws an error with the output if the command fails. */
   async run(command: string, args: readonly string[], folder = this.folder): Promise<string> {
     try {
-      const { stdout, stderr } = await execute(command, args, { cwd: folder, env: environment, maxBuffer: 2 ** 26 })
+      const { stdout, stderr } = await execute(command, args, {
+        cwd: folder,
+        env: environment,
+        maxBuffer: 2 ** 26,
+        timeout: commandTimeoutMs,
+        killSignal: 'SIGKILL',
+      })
       return stdout + stderr
     } catch (error) {
-      const { stdout, stderr } = error as { readonly stdout: string; readonly stderr: string }
-      throw new Error(`${command} ${args.join(' ')}\n${stdout}${stderr}`)
+      const { stdout, stderr, killed } = error as ExecFileException
+      throw new Error(`${command} ${args.join(' ')} ${killed ? 'timed out' : 'failed'}\n${stdout}${stderr}`)
     }
   }
 
