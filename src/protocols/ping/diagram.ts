@@ -39,6 +39,7 @@ const [lanesMax, exchangesMax, roundsMax, questionedMax, roundTripsMax] = [6, 20
 interface Round {
   readonly atMs: number
   readonly sequenceNumber: number
+  readonly pinged: ReadonlySet<PeerId>
   /** The round-trip time of each peer that replied before the next round. */
   readonly answered: Map<PeerId, number>
 }
@@ -66,11 +67,11 @@ export const diagram: ProtocolDiagram<Ping, PingNode, Memory> = {
     if (input.type === 'message' && input.message.type === 'pong')
       if (input.message.sequenceNumber === round?.sequenceNumber && !round.answered.has(input.from))
         round.answered.set(input.from, atMs - round.atMs)
-    for (const effect of effects) {
-      if (effect.type !== 'send' || effect.message.type !== 'ping') continue
-      const { sequenceNumber } = effect.message
-      roundsByNode.set(node, [...rounds.slice(1 - roundsMax), { atMs, sequenceNumber, answered: new Map() }])
-    }
+    const pings = effects.filter(effect => effect.type === 'send').filter(({ message }) => message.type === 'ping')
+    if (pings.length === 0) return
+    const { sequenceNumber } = pings[0]!.message
+    const pinged = new Set(pings.map(({ to }) => to))
+    roundsByNode.set(node, [...rounds.slice(1 - roundsMax), { atMs, sequenceNumber, pinged, answered: new Map() }])
   },
   draw,
 }
@@ -171,7 +172,9 @@ function draw(moment: ClusterMoment<Ping, PingNode, Memory>): MomentDiagram<Ping
       now: atMs - startMs,
       lanes: others.slice(0, lanesMax).map(({ id }) => ({
         header: id,
-        events: rounds.map(({ atMs, answered }) => ({ time: atMs - startMs, hue: 'blue', ...resultOf(answered, id) })),
+        events: rounds
+          .filter(({ pinged }) => pinged.has(id))
+          .map(({ atMs, answered }) => ({ time: atMs - startMs, hue: 'blue', ...resultOf(answered, id) })),
       })),
     }
   }

@@ -1,7 +1,8 @@
 // Checks that the diagram separates what the observer can know from the actual state.
 
 import { expect, test } from 'vitest'
-import type { Diagram, NetworkPart, NodesPart } from '../../../../src/diagrams/model/parts.ts'
+import type { Diagram, LanesPart, NetworkPart, NodesPart } from '../../../../src/diagrams/model/parts.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import lab from '../../../../src/protocols/ping/lab.ts'
@@ -38,6 +39,19 @@ test('the diagram shows the state of two suspected nodes', () => {
     part.type === 'nodes' ? [part.nodes[0]!.id] : [],
   )
   expect(asked).toEqual(['n3', 'n2'])
+})
+
+test('rounds from before a peer joined do not count as missed', () => {
+  const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: 'closed-lid' }))
+  session.goToKeyMoment('all-there')
+  session.perform({ type: 'fault', fault: { type: 'join', node: peerId('n4') } })
+  session.run.advanceTo(4_200)
+  session.goToTime(4_200)
+  const { lanes } = partsOf(drawSession(session).diagram).find((part): part is LanesPart => part.type === 'lanes')!
+  const resultsOf = (node: string) =>
+    new Set(lanes.find(({ header }) => header === node)!.events!.map(({ result }) => result))
+  expect(resultsOf('n3')).toContain('failed')
+  expect(resultsOf('n4')).toEqual(new Set(['ok']))
 })
 
 test('both peers are trusted once the network recovers', () => {
