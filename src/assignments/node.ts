@@ -25,7 +25,7 @@ export interface Node<
   onStart(saved: Saved | null): void
   onMessage(sender: string, message: Message): void
   onTimer(name: string): void
-  /** Handles a client's request. Pass `id` to `respond` or `refuse`, now or in a later handler. */
+  /** Handles a client's request. Pass `id` to `respond` or `refuse`, now or later. IDs are unique but unordered. */
   onRequest(id: number, request: Request): void
 
   /** Sends a copy of the message. The recipient may be this node. */

@@ -14,6 +14,7 @@ import type { Experiment } from '../lab/experiment.ts'
 import type { Assignment, Stage } from './define-assignment.ts'
 import { type NodeEffect, type NodeInput, ProgramError, type ProgramFailure, programFailure } from './program.ts'
 import { atLine, isMessageType, type Stepper } from './recording.ts'
+import { requestIdShuffler } from './shared/random-values.ts'
 
 /** The simulator's view of a node. It is plain data, so a replay can be rewound like any other run. */
 export interface SolutionNode {
@@ -22,8 +23,8 @@ export interface SolutionNode {
   readonly runtime: {
     readonly incarnation: string
     steps: number
-    /** The type of each request that is still open. */
-    readonly requests: Map<number, string>
+    /** The open requests, by the ID that the solution sees. */
+    readonly requests: Map<number, { readonly type: string; readonly id: RequestId<any> }>
   }
 }
 
@@ -61,7 +62,7 @@ export function stageExperiment(
   stepper: Stepper,
   messageTypes: readonly string[] = [],
 ): Experiment {
-  const protocol = solutionProtocol(assignment, stepper, messageTypes)
+  const protocol = solutionProtocol(assignment, seed, stepper, messageTypes)
   const { name, title, description, scenario, faultSchedule = null } = stage
   const lab: Lab = {
     name: labNameOf(assignment),
@@ -80,9 +81,15 @@ export function stageExperiment(
   return { lab, seed, scenario: name, faultSchedule }
 }
 
-function solutionProtocol(assignment: Assignment, stepper: Stepper, messageTypes: readonly string[]): AnyProtocol {
+function solutionProtocol(
+  assignment: Assignment,
+  runSeed: number,
+  stepper: Stepper,
+  messageTypes: readonly string[],
+): AnyProtocol {
   const { requests, events } = assignment.schema
   const eventSchema = variantOf(events)
+  const shuffleId = requestIdShuffler(runSeed)
 
   function run(node: SolutionNode, input: NodeInput, ctx: Context<any>): SolutionNode {
     const { effects, failure, logs, state } = stepper(node.runtime.incarnation, node.runtime.steps++, input)
@@ -113,10 +120,10 @@ function solutionProtocol(assignment: Assignment, stepper: Stepper, messageTypes
       case 'respond':
       case 'refuse': {
         // As on a closed connection, nobody hears a second answer, or an answer to a request from before a crash.
-        const type = runtime.requests.get(effect.id)
-        if (type === undefined) return
+        const open = runtime.requests.get(effect.id)
+        if (open === undefined) return
         runtime.requests.delete(effect.id)
-        const id = effect.id as RequestId<any>
+        const { type, id } = open
         if (effect.type === 'refuse') return ctx.refuse(id, effect.reason)
         const { response } = requests[type]
         const value = effect.response === null && accepts(response, undefined) ? undefined : effect.response
@@ -128,9 +135,10 @@ function solutionProtocol(assignment: Assignment, stepper: Stepper, messageTypes
   const onMessage = (node: SolutionNode, { type, body }: any, sender: PeerId, ctx: Context<any>) =>
     void run(node, { type: 'message', now: ctx.nowMs, sender, message: { type, ...body } }, ctx)
 
-  const onRequest = (node: SolutionNode, request: any, id: number, ctx: Context<any>) => {
-    node.runtime.requests.set(id, request.type)
-    run(node, { type: 'request', now: ctx.nowMs, id, request }, ctx)
+  const onRequest = (node: SolutionNode, request: any, id: RequestId<any>, ctx: Context<any>) => {
+    const visibleId = shuffleId(id)
+    node.runtime.requests.set(visibleId, { type: request.type, id })
+    run(node, { type: 'request', now: ctx.nowMs, id: visibleId, request }, ctx)
   }
 
   return {

@@ -58,6 +58,10 @@ const mistakes = {
     failure:
       /^reads-and-writes: linearizability: .* \d+ is the older value, because the .* finished before the .* began/,
   },
+  'uses request IDs as timestamps': {
+    edits: [['newest.counter + 1', 'id']],
+    failure: /^reads-and-writes: linearizability: /,
+  },
   'does not break ties between counters': {
     edits: [['writeId: id', 'writeId: 0']],
     failure: /^concurrent-writes: linearizability: /,
