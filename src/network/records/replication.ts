@@ -65,6 +65,8 @@ export class RecordReplication {
   readonly #links = new Map<PeerId, Link>()
   /** When we asked for each version that has not arrived yet. */
   readonly #wantedMs = new Map<string, number>()
+  /** Cancels each pending `#refetchFromAuthor`. */
+  readonly #refetches = new Map<string, () => void>()
   readonly #stopReconciling = startInterval(reconcileIntervalMs, () => this.#reconcile())
   #cancelFlush: (() => void) | null = null
   #flushedMs = Number.NEGATIVE_INFINITY
@@ -89,6 +91,7 @@ export class RecordReplication {
   close(): Promise<LastMessage>[] {
     this.#stopReconciling()
     this.#cancelFlush?.()
+    for (const cancel of this.#refetches.values()) cancel()
     const unsent = [...this.#links].flatMap(([to, { pushing, toPush }]) =>
       [...(pushing ? [pushing] : []), ...this.#take(to, toPush, Infinity)]
         .filter(({ author }) => author === this.#room.self || author === ownerAuthor)
@@ -149,11 +152,25 @@ export class RecordReplication {
     const names: RecordName[] = []
     for (const header of headers) {
       const key = `${keyOf(header)} ${header.version}`
-      if (nowMs - (this.#wantedMs.get(key) ?? -refetchMs) < refetchMs || !this.#store.wants(header)) continue
+      if (!this.#store.wants(header)) continue
+      if (nowMs - (this.#wantedMs.get(key) ?? -refetchMs) < refetchMs) {
+        if (from === header.author) this.#refetchFromAuthor(key, header)
+        continue
+      }
       if (this.#wantedMs.size < headersPerMessage) this.#wantedMs.set(key, nowMs)
       names.push({ author: header.author, topic: header.topic })
     }
     if (names.length > 0) void this.#channel.send(from, { type: 'want', names })
+  }
+
+  /** The neighbor that we asked first may have left or dropped the record, and the author will not announce it again. */
+  #refetchFromAuthor(key: string, header: RecordHeader): void {
+    if (this.#refetches.has(key)) return
+    const cancel = startTimeout(refetchMs, () => {
+      this.#refetches.delete(key)
+      if (this.#links.has(header.author)) this.#fetchMissing(header.author, [header])
+    })
+    this.#refetches.set(key, cancel)
   }
 
   #spread({ cause, ...name }: RecordChange): void {

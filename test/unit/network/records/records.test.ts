@@ -7,6 +7,7 @@ import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-mem
 import { reconcileIntervalMs } from '../../../../src/network/records/replication.ts'
 import { absentBytesMax, RecordStore, recordBytesMax } from '../../../../src/network/records/store.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
+import { delayed } from '../network-adapters/delayed-adapter.ts'
 import { join, leaveRooms } from '../room/in-memory-rooms.ts'
 
 const [ann, bob, cleo, dan] = ['ann', 'bob', 'cleo', 'dan'].map(peerId) as [PeerId, PeerId, PeerId, PeerId]
@@ -109,6 +110,21 @@ it('repairs a lost push by comparing digests', async () => {
   expect(second.records.get(ann)).toBeUndefined()
   await vi.advanceTimersByTimeAsync(reconcileIntervalMs)
   expect(second.records.get(ann)).toBe('hello')
+})
+
+it('asks the author for a record that a neighbor announced but never sent', async () => {
+  const inner = network.adapter(bob)
+  motto(bob, {
+    ...inner,
+    send: (to, bytes) => (Buffer.from(bytes).includes('hello') ? undefined : inner.send(to, bytes)),
+  })
+  motto(ann, delayed(network.adapter(ann), 20)).records.publish('hello')
+  await settle()
+  const newcomer = motto(cleo)
+  await settle()
+  expect(newcomer.records.get(ann)).toBeUndefined()
+  await vi.advanceTimersByTimeAsync(reconcileIntervalMs / 2)
+  expect(newcomer.records.get(ann)).toBe('hello')
 })
 
 it('gives an author its record back after a reload', async () => {
