@@ -19,8 +19,8 @@ import {
 export interface ChannelRegistryOptions {
   readonly charge: ChannelTransport['charge']
   readonly request: (to: PeerId, channel: string, question: Uint8Array, options: RequestOptions) => Promise<Uint8Array>
-  readonly send: (to: PeerId, channel: string, message: Uint8Array) => Promise<void> | undefined
-  readonly broadcast: (channel: string, message: Uint8Array) => Promise<void>
+  readonly send: (to: PeerId, channel: string, message: Uint8Array, isTransient: boolean) => Promise<void> | undefined
+  readonly broadcast: (channel: string, message: Uint8Array, isTransient: boolean) => Promise<void>
 }
 
 export const untypedMessage = jsonOrBytesUpTo(channelPayloadBytesMax - 1)
@@ -45,8 +45,8 @@ export class ChannelRegistry {
         charge,
         request: (to, question, options) => request(to, name, question, options),
         setRequestHandler: handler => this.#setRequestHandler(name, handler),
-        send: (to, message) => send(to, name, message),
-        broadcast: message => broadcast(name, message),
+        send: (to, message, isTransient) => send(to, name, message, isTransient),
+        broadcast: (message, isTransient) => broadcast(name, message, isTransient),
         addMessageListener: listener => this.#messageListeners.on(name, received => listener(...received)),
       },
       {
@@ -54,6 +54,7 @@ export class ChannelRegistry {
         response: options.response ?? jsonOrBytesUpTo(multipartBytesMax - 8),
         message: options.message ?? untypedMessage,
         mayBeBroadcast: options.mayBeBroadcast ?? (() => true),
+        isTransient: options.isTransient ?? (() => false),
       },
     )
   }

@@ -20,6 +20,8 @@ export interface RoomPeer<Presence = unknown> {
   readonly presence: Presence | null
   /** How data reaches the member, such as `direct` or `relay`. */
   readonly route: PeerRoute
+  /** False after a few seconds of silence. Messages to the member are kept until it is reachable again or leaves. */
+  readonly isReachable: boolean
   /** The measured round-trip time, or null before the first measurement. */
   readonly roundTripMs: number | null
   /** When this page first saw the member, according to the page's own clock. */

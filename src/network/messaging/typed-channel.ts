@@ -11,8 +11,8 @@ export interface ChannelTransport {
   charge<Result>(member: PeerId, work: () => Result): Promise<Result>
   request(to: PeerId, question: Uint8Array, options: RequestOptions): Promise<Uint8Array>
   setRequestHandler(handler: PeerRequestHandler): () => void
-  send(to: PeerId, message: Uint8Array): Promise<void> | undefined
-  broadcast(message: Uint8Array): Promise<void>
+  send(to: PeerId, message: Uint8Array, isTransient: boolean): Promise<void> | undefined
+  broadcast(message: Uint8Array, isTransient: boolean): Promise<void>
   addMessageListener(listener: PeerMessageListener): () => void
 }
 
@@ -29,6 +29,11 @@ export interface ChannelOptions<Request, Response, Message> {
    * broadcasting one would make every member connect to the sender.
    */
   readonly mayBeBroadcast?: (message: Message) => boolean
+  /**
+   * Decides which messages are dropped rather than kept for an unreachable member. By default, none is. Use it for messages
+   * that the next one supersedes, or that your protocol retries by itself.
+   */
+  readonly isTransient?: (message: Message) => boolean
 }
 
 export type PeerRequestHandler = (from: PeerId, question: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>
@@ -95,7 +100,9 @@ export class Channel<Request, Response, Message = Uint8Array> {
   send(to: PeerId, message: Message): Promise<void> {
     // Not `async`, because each call suspended on a stalled member would take far more memory than a small message.
     try {
-      return Promise.resolve(this.#transport.send(to, this.#encode('message', message)))
+      return Promise.resolve(
+        this.#transport.send(to, this.#encode('message', message), this.#options.isTransient(message)),
+      )
     } catch (error) {
       return Promise.reject(error)
     }
@@ -105,7 +112,7 @@ export class Channel<Request, Response, Message = Uint8Array> {
   async broadcast(message: Message): Promise<void> {
     const bytes = this.#encode('message', message)
     assert(this.#options.mayBeBroadcast(message), 'the channel allows this message to be broadcast')
-    await this.#transport.broadcast(bytes)
+    await this.#transport.broadcast(bytes, this.#options.isTransient(message))
   }
 
   /** Throws a `MalformedError` that names the invalid field. */

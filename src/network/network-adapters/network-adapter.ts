@@ -38,6 +38,8 @@ export interface NetworkAdapterListener {
   receive(from: PeerId, bytes: Uint8Array): void
   /** Called with all other members whenever they change. */
   peersChanged(peers: readonly PeerId[]): void
+  /** The peer has closed its page or left the room, as opposed to losing its connection. Not every adapter can tell. */
+  departed?(peer: PeerId): void
 }
 
 /**
@@ -59,6 +61,8 @@ export interface NetworkAdapter {
   send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined
   /** Starts the adapter, and returns a function that closes it. It must be closed before it is opened again. */
   open(listener: NetworkAdapterListener): () => void
+  /** Checks at once that the connection to the server still works, because a peer has gone silent. */
+  probe?(): void
 }
 
 export function assertMessageFits(bytes: Uint8Array, bytesMax: number = adapterMessageBytesMax): void {

@@ -133,7 +133,7 @@ export class MemberSession {
     const { id, now } = this.#options
     const name = sentName.replace(controlCharacters, '')
     if (this.peer?.name === name && this.#presence === presence) return false
-    const peer = this.peer ?? { id, route: this.#route, roundTripMs: null, firstSeenMs: now() }
+    const peer = this.peer ?? { id, route: this.#route, isReachable: true, roundTripMs: null, firstSeenMs: now() }
     this.#presence = presence
     this.peer = { ...peer, name, presence: parsePresence(presence, this.#options.presenceSchema) }
     return true

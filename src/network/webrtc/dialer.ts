@@ -44,6 +44,8 @@ export interface SignalingAdapter {
 export interface DialerListener {
   /** Called with every peer that a signaling adapter reaches, whenever those peers or the paths to them change. */
   peersChanged(peers: readonly PeerId[]): void
+  /** See `NetworkAdapterListener.departed`. */
+  departed?(peer: PeerId): void
   /** Offers and tunnels from banned peers are refused. */
   isBanned(peer: PeerId): boolean
   /** A peer asks this one to dial it. */
@@ -90,6 +92,7 @@ export class Dialer {
       signaling.adapter.open({
         receive: (from, bytes) => this.#receive(signaling, from, bytes),
         peersChanged: peers => this.#peersChanged(signaling.adapter, peers),
+        departed: peer => this.#listener?.departed?.(peer),
       }),
     )
     return () => {
@@ -101,6 +104,11 @@ export class Dialer {
     const peers = new Set<PeerId>()
     for (const { adapter } of this.#options.signalingAdapters) for (const peer of adapter.peers()) peers.add(peer)
     return [...peers]
+  }
+
+  /** See `NetworkAdapter.probe`. */
+  probe(): void {
+    for (const { adapter } of this.#options.signalingAdapters) adapter.probe?.()
   }
 
   /** The available routes to a peer, best first. */
