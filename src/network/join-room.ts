@@ -24,13 +24,13 @@ import { type SignalingProtection, signalingProtection } from './password/signal
 import { RecordStore } from './records/store.ts'
 import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
-import { lingeringAdapter } from './room/lingering-adapter.ts'
 import type { RoomAddress } from './room/link.ts'
 import { Room } from './room/room.ts'
 import type { Libp2pSetup, RoomLibp2p } from './room/room-libp2p.ts'
 import { baseUrlOfPage, relayMetaName, siteOfPage } from './room/site.ts'
 import type { OwnerKey } from './roster/owner-key.ts'
 import type { Ownership, RosterStorage } from './roster/ownership.ts'
+import { type PeerSessionAdapter, peerSessions } from './sessions/peer-sessions.ts'
 import type { SignalingAdapter } from './webrtc/dialer.ts'
 import {
   type IceOptions,
@@ -229,12 +229,11 @@ async function openRoom<Presence>({
       ...(meeting?.signalingAdapters ?? []),
     ],
   })
-  const adapter = lingeringAdapter(
-    libp2pNetworkAdapter({
-      node,
-      onConnectError: (peer, error) => room?.reportConnectionProblem(peer, error.message, error.failure),
-    }),
-  )
+  const links = libp2pNetworkAdapter({
+    node,
+    onConnectError: (peer, error) => room?.reportConnectionProblem(peer, error.message, error.failure),
+  })
+  const adapter = peerSessions(links)
   const signer = { sign: (statement: Uint8Array) => privateKey.sign(statement), verify: isSignedBy }
   const opened = new Room({
     ...((await ownership?.open({ adapter, roomId, signer })) ?? {
@@ -259,7 +258,7 @@ async function openRoom<Presence>({
   room = opened
   meeting?.start(opened)
   leaveOnPageHide(opened, adapter, identity)
-  reconnectWhenOnline(opened, adapter)
+  reconnectWhenOnline(opened, links)
   opened.signal.addEventListener('abort', () => closingRooms.set(identityScope(keys, options), adapter.closed))
   // Not in a handler of `onLeave`: those of the application run before, and may take long.
   void adapter.closed.then(() => {
@@ -305,7 +304,7 @@ function tabSignalingAdapters(
  * Leaves the room when the page is closed, so that the others need not wait for a timeout. The browser may keep the page for
  * its Back button, but only without connections and locks: it is a member again when it returns.
  */
-function leaveOnPageHide(room: Room, adapter: Libp2pNetworkAdapter, identity: TabIdentity): void {
+function leaveOnPageHide(room: Room, adapter: PeerSessionAdapter, identity: TabIdentity): void {
   const hide = ({ persisted }: PageTransitionEvent) => {
     if (!persisted) void room.leave()
     adapter.suspend() // the page will not run long enough to wait for the others
@@ -314,7 +313,7 @@ function leaveOnPageHide(room: Room, adapter: Libp2pNetworkAdapter, identity: Ta
   const show = async ({ persisted }: PageTransitionEvent) => {
     if (!persisted) return // the first time that the page is shown
     if (!(await identity.reclaim())) return location.reload() // Another tab is this member now.
-    if (room.isConnected) adapter.resume()
+    if (room.isConnected) adapter.resume?.()
   }
   listenWhileJoined(room, 'pagehide', hide)
   listenWhileJoined(room, 'pageshow', show)

@@ -14,9 +14,9 @@ import {
   directAudienceMax,
   directRoute,
   fullMeshNeighborsMax,
-  type NetworkAdapterListener,
   roomMembersMax,
 } from '../network-adapters/network-adapter.ts'
+import type { LinkListener } from '../sessions/peer-sessions.ts'
 import { NeighborSelection } from './neighbor-selection.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol, type RoutePolicy } from './peer-connector.ts'
 import { UnusedConnections } from './unused-connections.ts'
@@ -52,13 +52,15 @@ export const maintenanceIntervalMs = 2500
 /** An on-demand connection is closed after this long without a message. */
 export const onDemandIdleTimeoutMs = 60_000
 
+const probeIntervalMs = 1000
+
 /** How many discovered peers are remembered. */
 const metPeersMax = 8 * roomMembersMax
 
 export class ConnectionManager {
   readonly connectors = new Map<PeerId, PeerConnector>()
   readonly #node: Libp2pNode
-  readonly #listener: NetworkAdapterListener
+  readonly #listener: LinkListener
   readonly #onConnectError: (peer: PeerId, error: ConnectError) => void
   readonly #closeDialer: () => void
   readonly #stopMaintenance: () => void
@@ -69,6 +71,9 @@ export class ConnectionManager {
   readonly #metPeers = new Set<PeerId>()
   /** Peers connected on demand, with the time of their last message. */
   readonly #onDemand = new Map<PeerId, number>()
+  /** Peers whose session is looking for a route. */
+  readonly #stalled = new Set<PeerId>()
+  #probedMs = Number.NEGATIVE_INFINITY
   readonly #unused = new UnusedConnections()
   readonly #connectedSinceMs = new Map<PeerId, number>()
   readonly #selection = new NeighborSelection()
@@ -78,7 +83,7 @@ export class ConnectionManager {
 
   constructor(
     node: Libp2pNode,
-    listener: NetworkAdapterListener,
+    listener: LinkListener,
     onConnectError: (peer: PeerId, error: ConnectError) => void,
     bannedPeers: ReadonlySet<PeerId>,
     dialRuleFor: (peer: PeerId) => DialRule = () => 'topology',
@@ -105,6 +110,7 @@ export class ConnectionManager {
     node.libp2p.addEventListener('connection:open', this.#closeUnusedConnections)
     this.#closeDialer = node.dialer.open({
       peersChanged: peers => this.#peersChanged(peers),
+      departed: peer => listener.departed?.(peer),
       isBanned: peer => this.#bannedPeers.has(peer),
       dialRequested: peer => this.#dialRequested(peer),
       accepted: (peer, route, port) =>
@@ -132,10 +138,10 @@ export class ConnectionManager {
     return this.#metPeers.has(peer)
   }
 
-  /** Keeps a connection to the peer while messages are exchanged. Returns false if there is no route. */
+  /** Keeps a connection to the peer while messages are exchanged. Returns false for a banned or unknown peer. */
   keepConnected(peer: PeerId): boolean {
     const isNew = !this.#onDemand.has(peer)
-    if (this.#bannedPeers.has(peer) || (!this.#isNeeded(peer) && !this.#knownPeers().includes(peer))) return false
+    if (this.#bannedPeers.has(peer) || !(this.hasMet(peer) || this.connectors.has(peer))) return false
     this.#onDemand.set(peer, performance.now())
     if (isNew) this.#connectOrRequestDial(peer)
     return true
@@ -148,7 +154,23 @@ export class ConnectionManager {
     this.#listener.peersChanged(this.peers())
   }
 
+  /** See `LinkAdapter.setStalled`. */
+  setStalled(peer: PeerId, stalledMs: number | null): void {
+    if (stalledMs === null || this.#dialRuleFor(peer) === 'never') {
+      this.#stalled.delete(peer)
+      this.connectors.get(peer)?.setStalled(null)
+      return this.#removeIfUnreachable(peer)
+    }
+    this.#stalled.add(peer)
+    this.#connectorFor(peer)?.setStalled(stalledMs)
+    // Our own address may have changed, and browsers often do not report that.
+    if (performance.now() - this.#probedMs < probeIntervalMs) return
+    this.#probedMs = performance.now()
+    this.#node.dialer.probe()
+  }
+
   retryNow(): void {
+    this.#node.dialer.probe()
     for (const connector of this.connectors.values()) connector.retryNow()
   }
 
@@ -263,7 +285,7 @@ export class ConnectionManager {
   }
 
   #isNeeded(peer: PeerId): boolean {
-    return this.#isNeighbor(peer) || this.#onDemand.has(peer)
+    return this.#isNeighbor(peer) || this.#onDemand.has(peer) || this.#stalled.has(peer)
   }
 
   /** Closes unneeded connections, but keeps one for each needed connection that is not open yet. */
@@ -279,15 +301,16 @@ export class ConnectionManager {
     const up = unneeded.filter(([peer, { route }]) => route !== null && known.has(peer))
     const idle = unneeded.filter(([, { route }]) => route === null)
     const spare = up.slice(missing).filter(([peer]) => (this.#connectedSinceMs.get(peer) ?? 0) <= eldestMs)
-    for (const [peer] of [...idle, ...spare]) this.#disconnect(peer)
-    if (spare.length > 0) this.#listener.peersChanged(this.peers())
+    for (const [peer] of idle) this.#disconnect(peer)
+    for (const [peer, connector] of spare)
+      if (this.#listener.unneeded === undefined) connector.hangUp()
+      else this.#listener.unneeded(peer)
   }
 
   #disconnect(peer: PeerId): void {
     const connector = this.connectors.get(peer)
     this.connectors.delete(peer)
     this.#connectedSinceMs.delete(peer)
-    this.#onDemand.delete(peer)
     connector?.disconnect()
   }
 
@@ -298,7 +321,7 @@ export class ConnectionManager {
     const connector: PeerConnector = new PeerConnector(this.#node, peer, {
       received: bytes => this.#isOpen && this.#listener.receive(peer, bytes),
       routeChanged: route => this.#routeChanged(peer, route),
-      reconnected: () => this.#reportReconnection(peer),
+      receiving: () => this.#listener.receiving?.(peer),
       failed: error => this.#onConnectError(peer, error),
       routePolicy: () => this.#routePolicyFor(peer),
     })
@@ -321,26 +344,23 @@ export class ConnectionManager {
   }
 
   #routeChanged(peer: PeerId, route: string | null): void {
-    if (route === null) {
-      this.#connectedSinceMs.delete(peer)
-      // The other side may have timed the connection out just before we would.
-      if (performance.now() - (this.#onDemand.get(peer) ?? 0) > onDemandIdleTimeoutMs / 2) this.#onDemand.delete(peer)
-      if (!this.#isNeeded(peer)) this.#disconnect(peer)
-      this.#removeIfUnreachable(peer)
-    } else if (!this.#connectedSinceMs.has(peer)) {
+    if (!this.#isOpen) return
+    if (route === null) this.#connectedSinceMs.delete(peer)
+    else if (this.#connectedSinceMs.has(peer)) this.#listener.replaced?.(peer)
+    else {
       this.#connectedSinceMs.set(peer, performance.now())
       this.#evictIfFull()
     }
-    if (this.#isOpen) this.#listener.peersChanged(this.peers())
-  }
-
-  /** Reports a leave and a join, so that the listener discards its state for the earlier connection. */
-  #reportReconnection(peer: PeerId): void {
-    if (this.#isOpen) this.#listener.peersChanged(this.peers().filter(other => other !== peer))
-    if (this.#isOpen) this.#listener.peersChanged(this.peers())
+    this.#listener.peersChanged(this.peers()) // If the peer has a session, this marks it as stalled.
+    if (route !== null) return
+    // The other side may have timed the connection out just before we would.
+    if (performance.now() - (this.#onDemand.get(peer) ?? 0) > onDemandIdleTimeoutMs / 2) this.#onDemand.delete(peer)
+    if (!this.#isNeeded(peer)) this.#disconnect(peer)
+    this.#removeIfUnreachable(peer)
   }
 
   #removeIfUnreachable(peer: PeerId): void {
+    if (this.#stalled.has(peer)) return
     if (this.connectors.get(peer)?.route === null && !this.#node.dialer.peers().includes(peer)) this.#disconnect(peer)
   }
 }

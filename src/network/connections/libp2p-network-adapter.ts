@@ -11,16 +11,15 @@ import {
   assertMessageFits,
   type DialRule,
   directRoute,
-  type NetworkAdapter,
-  type NetworkAdapterListener,
   type PeerRoute,
   turnRoute,
 } from '../network-adapters/network-adapter.ts'
+import type { LinkAdapter, LinkListener } from '../sessions/peer-sessions.ts'
 import { ConnectionManager } from './connection-manager.ts'
 import type { ConnectError } from './peer-connector.ts'
 
 /** Also reports the route to each peer, and can pause or ban one. */
-export interface Libp2pNetworkAdapter extends NetworkAdapter {
+export interface Libp2pNetworkAdapter extends LinkAdapter {
   routeTo(peer: PeerId): PeerRoute | null
   /** Stops reading from the peer for a while, so that flow control makes it wait. */
   pauseReading(peer: PeerId, delayMs: number): void
@@ -50,7 +49,7 @@ export function libp2pNetworkAdapter({
   node,
   onConnectError = () => {},
 }: Libp2pNetworkAdapterOptions): Libp2pNetworkAdapter {
-  let listener: NetworkAdapterListener | null = null
+  let listener: LinkListener | null = null
   let manager: ConnectionManager | null = null
   const bannedPeers = new Set<PeerId>()
   let dialRuleFor = (_peer: PeerId): DialRule => 'topology'
@@ -71,6 +70,8 @@ export function libp2pNetworkAdapter({
       addAsLatest(bannedPeers, peer, adapterPeersMax)
       manager?.disconnectBanned(peer)
     },
+    setStalled: (peer, stalledMs) => manager?.setStalled(peer, stalledMs),
+    hangUp: peer => manager?.connectors.get(peer)?.hangUp(),
     retryNow: () => manager?.retryNow(),
     unconnectedPeers: () => manager?.unconnectedPeers() ?? [],
     hasMet: peer => manager?.hasMet(peer) ?? false,

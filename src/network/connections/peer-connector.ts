@@ -1,5 +1,5 @@
-// Connects to one remote peer. It starts with the first route that opens, and upgrades to a better one without losing
-// messages. Only the peer with the lower ID dials, so that dials never cross.
+// Keeps one link to a remote peer. It starts with the first route that opens, and replaces the link when it stalls or a
+// direct route opens. The peer session resends what that loses. Only the peer with the lower ID dials, so dials never cross.
 
 import type { Connection, Stream } from '@libp2p/interface'
 import { compareBytes, utf8Encode } from '../../engine/core/bytes.ts'
@@ -15,7 +15,7 @@ import { type DirectConnectionFailure, NegotiationError } from '../webrtc/negoti
 import { DialBackoff } from './dial-backoff.ts'
 import { PeerStream } from './peer-stream.ts'
 
-export const peerStreamProtocol = '/tabswarm/link/8.0.0'
+export const peerStreamProtocol = '/tabswarm/link/9.0.0'
 
 /** Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it. */
 export const directHeadStartMs = 1000
@@ -29,17 +29,18 @@ const tunnelDialTimeoutMs = 8000
 const tunnelPermitMs = 1000
 /** After dialing a tunnel first, wait this long before trying WebRTC, so that the rest of the crowd can get in. */
 const upgradeDelayMs = 3000
-/** Each replaced stream holds unread messages, so the oldest is aborted beyond this number. */
-export const replacedStreamsMax = 2
+/** A second link over a stalled route usually stalls too, so it is only tried after this long. */
+const sameRouteDelayMs = 5000
 
 /** Which route to dial first, and whether to replace a tunnel with a direct route. It matters only if both exist. */
 export type RoutePolicy = 'direct-first' | 'tunnel-first' | 'tunnel-only'
 
 export interface PeerConnectorListener {
   received(bytes: Uint8Array): void
-  /** Called with the current route, or with null when the connection is lost. */
+  /** Called with the route of each new link, and with null when the link is lost. */
   routeChanged(route: PeerRoute | null): void
-  reconnected(): void
+  /** Part of a message has arrived. */
+  receiving(): void
   failed(error: ConnectError): void
   /** Defaults to `direct-first`. */
   routePolicy?(): RoutePolicy
@@ -63,10 +64,12 @@ export class PeerConnector {
   readonly #listener: PeerConnectorListener
   readonly #abortController = new AbortController()
   #stream: PeerStream | null = null
-  /**
-   * Replaced streams that are still draining, oldest first. Each one's messages are delivered before the next one's.
-   */
-  readonly #replacedStreams = new Set<PeerStream>()
+  /** No longer read. It stays open until the dialing peer has switched too, so that it is never without a link. */
+  #replacedStream: PeerStream | null = null
+  /** Outlasts the stream, or a peer could skip its pause by reconnecting. */
+  #pause: Promise<void> = Promise.resolve()
+  #stalledMs: number | null = null
+  #isRerouting = false
   /** Settles once every stream being opened has opened or failed. */
   #opening: Promise<unknown> = Promise.resolve()
   #tunnelDial: Promise<void> | null = null
@@ -83,10 +86,8 @@ export class PeerConnector {
     return this.#stream?.route ?? null
   }
 
-  /** A replaced tunnel still counts, because it can take a long time to drain. */
   uses(connection: Connection): boolean {
-    const tunnels = [...this.#replacedStreams].filter(({ route }) => route !== directRoute)
-    return [this.#stream, ...tunnels].some(stream => stream?.connection === connection)
+    return this.#stream?.connection === connection
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
@@ -95,9 +96,26 @@ export class PeerConnector {
 
   /** If the stream has already closed, its unread messages are dropped instead. */
   pauseReading(delayMs: number): void {
-    const reading = [...this.#replacedStreams].find(({ isRemoteEnded }) => !isRemoteEnded) ?? this.#stream
-    if (this.#stream?.isOpen) void reading!.pauseUntil(() => sleep(delayMs))
-    else reading?.abort('closed while it was read slowly')
+    if (this.#stream?.isOpen) void this.#stream.pauseUntil(() => (this.#pause = sleep(delayMs)))
+    else this.#stream?.abort('closed while it was read slowly')
+  }
+
+  /** See `LinkAdapter.setStalled`. */
+  setStalled(stalledMs: number | null): void {
+    this.#stalledMs = stalledMs
+    if (stalledMs === null || this.#node.self > this.#peer) return
+    this.#backoff.shorten()
+    void this.connect()
+    if (this.#isRerouting) return
+    // `connect` may be waiting for a direct dial that started during the outage.
+    this.#isRerouting = true
+    void this.#dialTunnelWhenPermitted()
+      .catch(() => {}) // The next call retries.
+      .then(() => (this.#isRerouting = false))
+  }
+
+  hangUp(): void {
+    this.#stream?.abort('the session has ended')
   }
 
   /** Dials until the best route is in use. Call this whenever the routes may have changed. */
@@ -109,7 +127,7 @@ export class PeerConnector {
       this.#backoff.startAttempt()
       const error = await this.#dialWhenPermitted().catch((error: ConnectError) => error)
       if (!this.#isBetterRouteAvailable()) break
-      if (error) this.#listener.failed(error)
+      if (error && this.#stalledMs === null) this.#listener.failed(error)
       await this.#backoff.wait(
         this.#stream === null ? 'unreached' : this.#policy === 'direct-first' ? 'tunneled' : 'crowd',
       )
@@ -133,7 +151,7 @@ export class PeerConnector {
 
   /** Accepts an incoming stream. We greet with our ID, which confirms that we are now reading from it. */
   acceptStream(stream: Stream, connection: Connection): void {
-    const peerStream = this.#createPeerStream(stream, connection, bytes => this.#listener.received(bytes))
+    const peerStream = this.#createPeerStream(stream, connection, null)
     peerStream.send(utf8Encode(this.#node.self))
     this.#switchTo(peerStream)
   }
@@ -141,8 +159,8 @@ export class PeerConnector {
   disconnect(): void {
     this.#abortController.abort(new Error('this peer left the room'))
     this.#backoff.reset()
-    for (const peerStream of [...this.#replacedStreams, this.#stream]) peerStream?.closeConnection()
-    this.#replacedStreams.clear()
+    this.#closeReplacedStream()
+    this.#stream?.closeConnection()
     this.#stream = null
   }
 
@@ -151,9 +169,19 @@ export class PeerConnector {
   }
 
   #isBetterRouteAvailable(): boolean {
-    const routes = this.#node.dialer.routesTo(this.#peer)
-    if (this.#abortController.signal.aborted || routes.length === 0 || this.route === routes[0]) return false
-    return this.#stream === null || this.#policy !== 'tunnel-only'
+    return this.#betterRoutes().length > 0
+  }
+
+  /** The routes that are worth dialing, best first. */
+  #betterRoutes(): PeerRoute[] {
+    if (this.#abortController.signal.aborted) return []
+    return this.#node.dialer.routesTo(this.#peer).filter(route => this.#isBetter(route))
+  }
+
+  #isBetter(route: PeerRoute): boolean {
+    if (this.#stream === null) return true
+    if (route === this.route) return (this.#stalledMs ?? 0) >= sameRouteDelayMs
+    return route === directRoute ? this.#policy !== 'tunnel-only' : this.#stalledMs !== null
   }
 
   /** Waits for a dial permit, and releases it early if the dial is slow. */
@@ -196,7 +224,7 @@ export class PeerConnector {
   async #dialRoutes(): Promise<void> {
     if (!this.#isBetterRouteAvailable()) return // The peer connected while this dial was queued.
     const attempts: Promise<void>[] = []
-    if (this.#node.dialer.routesTo(this.#peer).includes(directRoute)) {
+    if (this.#betterRoutes().includes(directRoute)) {
       const directAttempt = this.#dial(directRoute, directDialTimeoutMs)
       attempts.push(directAttempt)
       if (this.#stream === null) await this.#waitForHeadStart(directAttempt)
@@ -226,8 +254,8 @@ export class PeerConnector {
   }
 
   async #dialFirstReachableTunnel(): Promise<void> {
-    const tunnelRoutes = this.#node.dialer.routesTo(this.#peer).filter(route => route !== directRoute)
-    if (this.#stream !== null || tunnelRoutes.length === 0 || this.#abortController.signal.aborted) return
+    const tunnelRoutes = this.#betterRoutes().filter(route => route !== directRoute)
+    if (tunnelRoutes.length === 0) return
     const failures: string[] = []
     for (const route of tunnelRoutes) {
       try {
@@ -257,20 +285,15 @@ export class PeerConnector {
 
   /**
    * Opens streams one at a time, each until it is greeted. If two opened at once, the peers could disagree about which
-   * is newer, close both, and lose messages.
+   * is newer and close both.
    */
   async #openStreamInTurn(connection: Connection, signal: AbortSignal): Promise<void> {
     const opening = this.#opening.then(async () => {
-      if (this.#hasBetterRouteThan(routeOf(connection.remoteAddr))) await connection.close()
-      else await this.#openStream(connection, signal)
+      if (this.#isBetter(routeOf(connection.remoteAddr))) await this.#openStream(connection, signal)
+      else await connection.close()
     })
     this.#opening = opening.catch(() => {}) // The caller handles the error.
     await opening
-  }
-
-  #hasBetterRouteThan(route: PeerRoute): boolean {
-    const routes = this.#node.dialer.routesTo(this.#peer)
-    return this.#stream !== null && routes.indexOf(this.#stream.route) < routes.indexOf(route)
   }
 
   async #openStream(connection: Connection, signal: AbortSignal): Promise<void> {
@@ -280,12 +303,9 @@ export class PeerConnector {
       const giveUp = () => reject(new Error(`no greeting from ${this.#peer}`))
       signal.addEventListener('abort', giveUp, { once: true })
       stream.addEventListener('close', giveUp, { once: true })
-      let isGreeted = false
       const peerStream = this.#createPeerStream(stream, connection, bytes => {
-        if (isGreeted) return this.#listener.received(bytes)
         // A member could sign another's session description as its own (an unknown key-share attack, RFC 8844).
         if (compareBytes(bytes, utf8Encode(this.#peer)) !== 0) return peerStream.abort('greeted by another peer')
-        isGreeted = true
         signal.removeEventListener('abort', giveUp)
         this.#switchTo(peerStream)
         resolve()
@@ -293,47 +313,44 @@ export class PeerConnector {
     })
   }
 
-  #createPeerStream(stream: Stream, connection: Connection, received: (bytes: Uint8Array) => void): PeerStream {
+  /** If there is a `greeted` callback, it gets the first message. */
+  #createPeerStream(stream: Stream, connection: Connection, greeted: ((bytes: Uint8Array) => void) | null): PeerStream {
+    let count = 0
     const peerStream: PeerStream = new PeerStream(stream, connection, {
-      received,
+      received: bytes => {
+        if (count++ === 0 && greeted !== null) return greeted(bytes)
+        if (peerStream !== this.#stream) return void peerStream.pauseUntil(() => new Promise(() => {}))
+        this.#closeReplacedStream()
+        this.#listener.received(bytes)
+      },
+      receiving: () => peerStream === this.#stream && this.#listener.receiving(),
       closed: () => this.#streamClosed(peerStream),
     })
-    void this.#closeWhenEnded(peerStream)
     return peerStream
   }
 
   #switchTo(peerStream: PeerStream): void {
     if (this.#abortController.signal.aborted) return peerStream.closeConnection()
-    const previous = this.#stream
+    this.#closeReplacedStream()
+    this.#replacedStream = this.#stream
     this.#stream = peerStream
+    this.#stalledMs = null
     // Start in a new task, or a peer could extend its time slice by opening another stream.
-    void peerStream.pauseUntil(() => Promise.resolve(previous?.ended).then(nextTask))
-    if (previous !== null) this.#retireStream(previous)
+    void peerStream.pauseUntil(() => this.#pause.then(nextTask))
     this.#listener.routeChanged(peerStream.route)
+    void this.connect()
   }
 
-  #retireStream(previous: PeerStream): void {
-    const wasOpen = previous.isOpen
-    void previous.ended.then(isComplete => {
-      if (!wasOpen || !isComplete) this.#listener.reconnected() // messages may be missing
-    })
-    previous.closeGracefully()
-    this.#replacedStreams.add(previous)
-    for (const oldest of [...this.#replacedStreams].slice(0, -replacedStreamsMax)) oldest.abort('replaced too often')
-  }
-
-  /** The peer may have closed this stream in favor of a new one whose greeting is still in flight, so wait for that. */
-  async #closeWhenEnded(peerStream: PeerStream): Promise<void> {
-    await peerStream.ended
-    await this.#opening
-    if (peerStream === this.#stream) peerStream.closeConnection()
+  #closeReplacedStream(): void {
+    this.#replacedStream?.abort('it has been replaced')
+    this.#replacedStream = null
   }
 
   #streamClosed(peerStream: PeerStream): void {
-    if (this.#replacedStreams.delete(peerStream) && this.#node.self < this.#peer) peerStream.closeConnection()
+    peerStream.closeConnection() // The peer may have closed only the stream.
     if (peerStream !== this.#stream) return
+    this.#closeReplacedStream()
     this.#stream = null
-    peerStream.closeConnection() // The peer may have reset only the stream.
     this.#listener.routeChanged(null)
     void this.connect()
   }

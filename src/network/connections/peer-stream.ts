@@ -3,32 +3,15 @@
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { startInterval } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
-import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channel-stream.ts'
+import { DataChannelStream } from '../libp2p/data-channel-stream.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import { resumeStream } from '../libp2p/unpause-stream.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
-import { forwardedBytesMax } from '../limits/forwarding-limit.ts'
 import { TimeSlice } from '../limits/time-slice.ts'
-import { adapterMessageBytesMax, directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { unsentBytesMax } from '../limits/unsent-bytes.ts'
+import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
-/**
- * The part of the write buffer for our own messages and gossip. In a large room, each of a member's eight neighbors can
- * deliver a full window that it forwards in one turn.
- */
-export const messageBudgetBytes = 8 * flowControlWindowBytes
-/** A peer that leaves more than this unread is disconnected. */
-export const writeBufferBytesMax = messageBudgetBytes + forwardedBytesMax
-/** A closing stream that is idle for this long has lost its connection. */
-const closingIntervalMs = 2000
-/** The next stream waits for a closing one, so a relay must not be able to stall it by trickling messages. */
-const closingIntervalBytesMin = 8192
-/** A few slow intervals are allowed, because they can also come from latency. */
-const slowClosingIntervalsMax = 5
-/** Several times as long as a room waits for a pong. */
-export const tunnelSilenceMsMax = 30_000
-const silenceCheckIntervalMs = 5000
 /**
  * For streams that copy what they send. Allocating a buffer per message took a quarter of the time of a broadcast to
  * five peers.
@@ -38,7 +21,9 @@ const reusedBuffer = new ArrayBuffer(lengthPrefixBytes + adapterMessageBytesMax)
 /** The end of a stream is reported after its last message, and never from inside `send`. */
 export interface PeerStreamListener {
   received(bytes: Uint8Array): void
-  /** The stream is closed in both directions. */
+  /** Part of a message has arrived. */
+  receiving(): void
+  /** Nothing more will arrive. */
   closed(): void
 }
 
@@ -49,32 +34,23 @@ export class PeerStream {
   readonly #decoder = new LengthPrefixDecoder(adapterMessageBytesMax)
   readonly #listener: PeerStreamListener
   #state: 'reading' | 'paused' | 'aborted' = 'reading'
-  /** End-of-stream reports that are waiting for unread messages. */
-  readonly #deferredReports: (() => void)[] = []
-  /** Counts both chunks and messages. */
+  /** The end of the stream is waiting for unread messages. */
+  #isEndPending = false
   #receivedCount = 0
-  #receivedBytes = 0
   readonly #timeSlice = new TimeSlice()
-  #resolveEnded = (_isComplete: boolean) => {}
-  /**
-   * Resolves after the last message, with true if none was lost, which means that the remote peer closed its writing
-   * side.
-   */
-  readonly ended = new Promise<boolean>(resolve => (this.#resolveEnded = resolve))
-  isRemoteEnded = false
 
   constructor(stream: Stream, connection: Connection, listener: PeerStreamListener) {
     this.route = routeOf(connection.remoteAddr)
     this.#stream = stream
     this.connection = connection
     this.#listener = listener
-    stream.addEventListener('remoteCloseWrite', () =>
-      this.#report(() => this.#handleRemoteEnd(this.#state !== 'aborted')),
-    )
-    stream.addEventListener('close', () => this.#report(() => this.#handleRemoteEnd(false), listener.closed))
+    for (const type of ['remoteCloseWrite', 'close'] as const)
+      stream.addEventListener(type, () => {
+        this.#isEndPending = true
+        this.#reportEnd()
+      })
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => this.#receive(data))
     if (stream instanceof DataChannelStream) stream.receiveDirectly(bytes => this.#receive(bytes))
-    if (this.route !== directRoute) this.#abortWhenSilent()
   }
 
   get isOpen(): boolean {
@@ -82,8 +58,8 @@ export class PeerStream {
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
-    if (this.#stream.writeBufferLength > writeBufferBytesMax)
-      return void this.abort(`${this.connection.remotePeer} does not read: ${writeBufferBytesMax} bytes are unsent`)
+    if (this.#stream.writeBufferLength > unsentBytesMax)
+      return void this.abort(`${this.connection.remotePeer} does not read: ${unsentBytesMax} bytes are unsent`)
     const buffer = this.#stream instanceof DataChannelStream ? reusedBuffer : undefined
     return sendWithBackpressure(this.#stream, withLengthPrefix(bytes, buffer))
   }
@@ -98,25 +74,7 @@ export class PeerStream {
     if (this.#state === 'paused') this.#state = 'reading'
     this.#deliverMessages()
     if (this.#state === 'reading') resumeStream(this.#stream)
-    this.#report()
-  }
-
-  /** Closes the writing side and reads the rest. Aborts the stream if the rest arrives too slowly. */
-  closeGracefully(): void {
-    this.#stream.close().catch(() => {}) // It is already closed.
-    let [countBefore, bytesBefore, slowIntervalCount] = [this.#receivedCount, this.#receivedBytes, 0]
-    const stop = startInterval(closingIntervalMs, () => {
-      if (this.isRemoteEnded) return stop()
-      const isIdle = this.#receivedCount === countBefore
-      const isSlow = this.#receivedBytes - bytesBefore < closingIntervalBytesMin
-      countBefore = this.#receivedCount
-      bytesBefore = this.#receivedBytes
-      if (this.#state === 'paused') return
-      if (isSlow) slowIntervalCount++
-      if (!isIdle && slowIntervalCount < slowClosingIntervalsMax) return
-      stop()
-      this.abort('stalled since the peer migrated to another stream')
-    })
+    this.#reportEnd()
   }
 
   /** The connection has no other stream, so this closes both. */
@@ -128,27 +86,15 @@ export class PeerStream {
   abort(reason: string): void {
     this.#state = 'aborted'
     this.connection.abort(new Error(reason))
-    this.#report()
-  }
-
-  /** Lost data is normally noticed when later data fails to decrypt. If a whole window is lost, no later data comes. */
-  #abortWhenSilent(): void {
-    let [countBefore, silentMs] = [0, 0]
-    const stop = startInterval(silenceCheckIntervalMs, () => {
-      const isSilent = this.#receivedCount === countBefore && this.#state === 'reading'
-      countBefore = this.#receivedCount
-      silentMs = isSilent ? silentMs + silenceCheckIntervalMs : 0
-      if (silentMs >= tunnelSilenceMsMax) this.abort(`nothing has arrived for ${tunnelSilenceMsMax} ms`)
-    })
-    void this.ended.then(stop)
+    this.#reportEnd()
   }
 
   /** Returns whether the bytes complete a message. */
   #receive(bytes: Uint8Array | Uint8ArrayList): boolean {
-    const countBefore = ++this.#receivedCount
-    this.#receivedBytes += bytes.byteLength
+    const countBefore = this.#receivedCount
     this.#decoder.append(bytes)
     this.#deliverMessages()
+    if (this.#receivedCount === countBefore) this.#listener.receiving()
     return this.#receivedCount > countBefore
   }
 
@@ -169,15 +115,11 @@ export class PeerStream {
     }
   }
 
-  #report(...reports: (() => void)[]): void {
-    this.#deferredReports.push(...reports)
+  #reportEnd(): void {
     queueMicrotask(() => {
-      if (this.#state !== 'paused') for (const report of this.#deferredReports.splice(0)) report()
+      if (!this.#isEndPending || this.#state === 'paused') return
+      this.#isEndPending = false
+      this.#listener.closed()
     })
-  }
-
-  #handleRemoteEnd(isComplete: boolean): void {
-    this.isRemoteEnded = true
-    this.#resolveEnded(isComplete)
   }
 }

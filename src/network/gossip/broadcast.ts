@@ -35,7 +35,7 @@ export interface BroadcasterOptions {
   readonly now: () => number
   /** Null where a full mesh is always possible, as in memory. */
   readonly openGossip: OpenGossipNetwork | null
-  readonly send: (to: PeerId, bytes: Uint8Array) => Promise<void> | undefined
+  readonly send: (to: PeerId, bytes: Uint8Array, isTransient?: boolean) => Promise<void> | undefined
   /** Whether the author has ever been discovered. Anyone can sign with a new key, so other authors are ignored. */
   readonly hasMet: (author: PeerId) => boolean
   /** Charges a gossiped broadcast to its author, and decides whether it is delivered and forwarded. */
@@ -68,13 +68,13 @@ export class Broadcaster {
   }
 
   /** If it returns a promise, the caller should wait for the slowest next hop. */
-  send(content: BroadcastContent): Promise<void> | undefined {
+  send(content: BroadcastContent, isTransient = false): Promise<void> | undefined {
     const bytes = this.#encode(content)
     const isFullMesh = this.#isFullMesh()
     const subscribers = isFullMesh ? null : this.#gossip?.subscribers()
     const waits: Promise<void>[] = isFullMesh ? [] : [this.#publish(bytes)]
     for (const peer of this.#connectedPeers) {
-      const wait = subscribers?.has(peer) ? undefined : this.#options.send(peer, bytes)
+      const wait = subscribers?.has(peer) ? undefined : this.#options.send(peer, bytes, isTransient)
       if (wait !== undefined) waits.push(wait)
     }
     return waits.length === 0 ? undefined : waitAtMost(slowestHopTimeoutMs, Promise.all(waits))

@@ -3,7 +3,7 @@
 // backpressure and a connection is closed when too much is queued on it.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { messageBudgetBytes } from '../connections/peer-stream.ts'
+import { messageBudgetBytes } from '../limits/unsent-bytes.ts'
 import { gossipRpcsMax, streamChunkBytesMax } from '../messaging/messages.ts'
 
 /** After a quiet period an RPC is sent at once. Those that follow within this time leave together. */

@@ -1,6 +1,7 @@
 // A message port over a WebRTC data channel. It owns the peer connection and closes it too.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
+import { sessionTimeoutMs } from '../sessions/peer-session.ts'
 import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 import {
   BufferedPortListener,
@@ -10,8 +11,6 @@ import {
   portMessageBytesMax,
 } from './message-port.ts'
 
-/** ICE recovers from a short interruption within seconds. After this long, the port closes and the peers dial again. */
-const iceDisconnectedTimeoutMs = 2500
 /** How long queued messages get to leave before the connection is closed. */
 const flushTimeoutMs = 1000
 
@@ -77,9 +76,10 @@ export class DataChannelPort implements Port {
   #connectionStateChanged(): void {
     const state = this.#connection.connectionState
     this.#cancelDisconnectTimeout?.()
-    if (state === 'failed' || state === 'closed') this.#closeNow()
-    if (state === 'disconnected')
-      this.#cancelDisconnectTimeout = startTimeout(iceDisconnectedTimeoutMs, () => this.#closeNow())
+    if (state === 'closed') this.#closeNow()
+    // Chromium recovers even from `failed` if the path comes back, and this may be the only route to the peer.
+    if (state === 'disconnected' || state === 'failed')
+      this.#cancelDisconnectTimeout = startTimeout(sessionTimeoutMs, () => this.#closeNow())
   }
 
   #closeNow(): void {

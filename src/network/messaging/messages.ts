@@ -51,8 +51,6 @@ const broadcastFields = { ...sequenceNumber, name: textOf(nameBytesMax), heard: 
 export const roomMessage = variantOf({
   /** Sent when a connection opens. A hello with `expectsReply` is answered with another. */
   hello: { name: textOf(nameBytesMax), presence, ...sequenceNumber, expectsReply: bool },
-  ping: { number: uint },
-  pong: { number: uint },
   message: { channel: textOf(nameBytesMax), bytes: payloadView },
   /** Broadcast when a member's profile changes, and periodically while it is not connected to everyone. */
   heartbeat: { ...broadcastFields, presence },

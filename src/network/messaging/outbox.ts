@@ -1,55 +1,85 @@
-// Holds the messages for a member until its connection opens, with limits on size and time.
+// Holds the messages for a member of a large room until a session with it starts, within the limits of a session.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
+import { unsentBytesMax } from '../limits/unsent-bytes.ts'
+import { sessionTimeoutMs } from '../sessions/peer-session.ts'
+import { type Delivery, sendWindowBytes, sizeOf } from '../sessions/resend-buffer.ts'
 
-const outboxBytesMax = 4_194_304
+/** The member counts as unreachable if it takes longer than this to connect. */
 export const connectTimeoutMs = 10_000
 
 interface QueuedMessage {
   readonly bytes: Uint8Array
+  readonly delivery: Delivery
+  /** Whether its sender has to wait even for an unreachable member. */
+  readonly isBeyondWindow: boolean
   readonly settled: () => void
 }
 
 export class Outbox {
-  readonly #onFailure: (reason: string) => void
+  readonly #onFailure: (reason: 'timeout' | 'overflow') => void
   #queue: QueuedMessage[] = []
   #queuedBytes = 0
-  #cancelTimeout: (() => void) | null = null
+  #waiting: { readonly sinceMs: number; readonly cancelTimeouts: (() => void)[]; isOverdue: boolean } | null = null
+  #earlierWaitsMs = 0
 
-  constructor(onFailure: (reason: string) => void) {
+  /** `onFailure` must clear the outbox. */
+  constructor(onFailure: (reason: 'timeout' | 'overflow') => void) {
     this.#onFailure = onFailure
   }
 
-  /** Resolves when the message has been sent or dropped. */
-  enqueue(bytes: Uint8Array): Promise<void> {
-    this.#cancelTimeout ??= startTimeout(connectTimeoutMs, () =>
-      this.fail(`no connection within ${connectTimeoutMs} ms`),
-    )
-    this.#queuedBytes += bytes.length
-    return new Promise(settled => {
-      this.#queue.push({ bytes, settled })
-      if (this.#queuedBytes > outboxBytesMax) this.fail(`more than ${outboxBytesMax} bytes are queued`)
-    })
+  get isEmpty(): boolean {
+    return this.#queue.length === 0
   }
 
-  flush(send: (bytes: Uint8Array) => Promise<void> | undefined): void {
-    for (const { bytes, settled } of this.#takeAll()) void Promise.resolve(send(bytes)).then(settled)
+  /** The total time for which messages have been waiting. */
+  get waitedMs(): number {
+    return this.#earlierWaitsMs + (this.#waiting === null ? 0 : performance.now() - this.#waiting.sinceMs)
   }
 
-  fail(reason: string): void {
-    const failed = this.#takeAll()
-    if (failed.length === 0) return
-    for (const { settled } of failed) settled()
-    this.#onFailure(reason)
+  /** A returned promise resolves when the message has been sent or dropped, or the member has become unreachable. */
+  enqueue(bytes: Uint8Array, delivery: Delivery, isReachable: boolean): Promise<void> | undefined {
+    const isExpected = isReachable && !this.#waiting?.isOverdue
+    if (delivery.isTransient && !isExpected) return
+    this.#waiting ??= {
+      sinceMs: performance.now(),
+      isOverdue: false,
+      cancelTimeouts: [
+        startTimeout(connectTimeoutMs, () => this.#stopExpecting()),
+        startTimeout(sessionTimeoutMs, () => (this.isEmpty ? this.clear() : this.#onFailure('timeout'))),
+      ],
+    }
+    this.#queuedBytes += sizeOf(bytes)
+    const isBeyondWindow = this.#queuedBytes > sendWindowBytes
+    const sent = new Promise<void>(settled => this.#queue.push({ bytes, delivery, isBeyondWindow, settled }))
+    if (this.#queuedBytes > unsentBytesMax) queueMicrotask(() => this.isEmpty || this.#onFailure('overflow'))
+    return isExpected || isBeyondWindow ? sent : undefined
   }
 
-  clear(): void {
-    for (const { settled } of this.#takeAll()) settled()
+  flush(send: (bytes: Uint8Array, delivery: Delivery) => Promise<void> | undefined): void {
+    for (const { bytes, delivery, settled } of this.#takeAll())
+      void Promise.resolve(send(bytes, delivery)).then(settled)
+  }
+
+  /** Returns the messages that the member was owed. */
+  clear(): Uint8Array[] {
+    const dropped = this.#takeAll()
+    for (const { settled } of dropped) settled()
+    return dropped.filter(({ delivery }) => !delivery.isTransient).map(({ bytes }) => bytes)
+  }
+
+  #stopExpecting(): void {
+    this.#waiting!.isOverdue = true
+    for (const { delivery, isBeyondWindow, settled } of this.#queue)
+      if (delivery.isTransient || !isBeyondWindow) settled()
+    this.#queue = this.#queue.filter(({ delivery }) => !delivery.isTransient)
+    this.#queuedBytes = this.#queue.reduce((sum, { bytes }) => sum + sizeOf(bytes), 0)
   }
 
   #takeAll(): QueuedMessage[] {
-    this.#cancelTimeout?.()
-    this.#cancelTimeout = null
+    this.#earlierWaitsMs = this.waitedMs
+    for (const cancel of this.#waiting?.cancelTimeouts ?? []) cancel()
+    this.#waiting = null
     this.#queuedBytes = 0
     return this.#queue.splice(0)
   }

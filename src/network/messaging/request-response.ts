@@ -6,10 +6,13 @@ import { callIsolated } from '../async/throw-later.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import type { Account } from '../limits/budget.ts'
+import type { SessionStatus } from '../sessions/peer-session.ts'
 import { type RoomMessage, reasonBytesMax, truncateText } from './messages.ts'
 import { MultipartPayload, partBytesMax, splitPayload } from './multipart-payload.ts'
 
 const responseTimeoutMs = 10_000
+/** The other member can make the network look slow, so there is a limit to what that excuses. */
+const networkDelayMsMax = 120_000
 /** Shared by all responses to one peer. If each of them queued a part, even a fast reader's write buffer would overflow. */
 const unsentPartsMax = 32
 /** A handler may keep running after its request is canceled. It counts as concurrent until it ends, or for this long. */
@@ -36,7 +39,10 @@ export interface RequestProgress {
 
 /** Options for `channel.request`. */
 export interface RequestOptions {
-  /** Fails the request after this long without progress. Defaults to 10 seconds. */
+  /**
+   * Fails the request after this long without progress, not counting the round trip or time spent behind other data. By
+   * default, a request gets 10 seconds, and also waits for an unreachable member to return.
+   */
   readonly timeoutMs?: number
   /**
    * Fails the request if the response is larger than this. Without a limit, a member can keep a request open by sending
@@ -58,6 +64,7 @@ export interface RequestResponseOptions {
   readonly account: Account
   readonly handlerOf: (channel: string) => RequestHandler | undefined
   readonly concurrentRequestsMax: number
+  readonly delays: () => Pick<SessionStatus, 'roundTripMs' | 'congestedMs' | 'stalledMs'>
 }
 
 type MessageOfType<Type extends RoomMessage['type']> = Extract<RoomMessage, { type: Type }>
@@ -108,7 +115,10 @@ export class RequestResponse {
         void send({ type: 'cancel', call })
         reject(new RequestError('unknown', reason))
       }
-      const wait = () => startTimeout(timeoutMs, () => giveUp(`${channel}: no answer within ${timeoutMs} ms`))
+      const wait = () =>
+        this.#startDeadline(timeoutMs, options.timeoutMs === undefined, () =>
+          giveUp(`${channel}: no answer within ${timeoutMs} ms`),
+        )
       let stopWaiting = wait()
       const abort = () => giveUp(`${channel}: aborted while waiting for the answer`)
       signal?.addEventListener('abort', abort)
@@ -158,6 +168,22 @@ export class RequestResponse {
   close(reason: string): void {
     for (const { reject } of [...this.#pendingRequests.values()]) reject(new RequestError('unknown', reason))
     for (const { controller } of this.#incomingRequests.values()) controller.abort()
+  }
+
+  /** A timeout that does not count the time lost in the network. Returns a cancel function. */
+  #startDeadline(timeoutMs: number, waitsOutStalls: boolean, expired: () => void): () => void {
+    const { delays } = this.#options
+    const lostMs = () => delays().congestedMs + (waitsOutStalls ? delays().stalledMs : 0)
+    const lostBeforeMs = lostMs()
+    let grantedMs = 0
+    const check = () => {
+      const owedMs = Math.min(lostMs() - lostBeforeMs + (delays().roundTripMs ?? 0), networkDelayMsMax) - grantedMs
+      if (owedMs < 1) return expired()
+      grantedMs += owedMs
+      cancel = startTimeout(owedMs, check)
+    }
+    let cancel = startTimeout(timeoutMs, check)
+    return () => cancel()
   }
 
   async #sendRemainingParts(

@@ -7,12 +7,17 @@ import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 
 /** The events that you can listen for with `room.on`, and the value that each listener receives. */
 export interface RoomEvents<Presence = unknown> {
-  /** A member joined the room or reconnected. */
+  /** A member joined the room, or came back after it had left. */
   'peer-join': RoomPeer<Presence>
-  /** A member left the room or became unreachable. */
+  /** A member left the room, reloaded, was removed, or has been unreachable for about 45 seconds. */
   'peer-leave': RoomPeer<Presence>
-  /** A member's name, presence, route or round-trip time changed. */
+  /** A member's name, presence, route, reachability or round-trip time changed. */
   'peer-change': RoomPeer<Presence>
+  /**
+   * A member is about to leave without having acknowledged the last `count` messages that you sent to it on `channel`, so
+   * they may not have arrived. The channel of `room.send` and `room.broadcast` is the empty string.
+   */
+  undelivered: { readonly peer: PeerId; readonly channel: string; readonly count: number; readonly reason: string }
   /** A member called `room.send`. The message can be any JSON value or bytes, so validate it. */
   message: { readonly from: PeerId; readonly message: any }
   /** A member called `room.broadcast`. The message can be any JSON value or bytes, so validate it. */

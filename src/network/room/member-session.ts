@@ -1,4 +1,4 @@
-// Our session with one other member: the handshake, pings, and the requests and streams in progress.
+// What we keep about one other member: its profile, the handshake, and the requests and streams in progress.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
@@ -13,10 +13,9 @@ import { Outbox } from '../messaging/outbox.ts'
 import { type RequestHandler, RequestResponse } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { type PeerRoute, viaOtherPeers } from '../network-adapters/network-adapter.ts'
+import type { SessionStatus } from '../sessions/peer-session.ts'
+import type { Delivery } from '../sessions/resend-buffer.ts'
 import type { RoomLimits } from './limits.ts'
-
-/** While a member is pinging us, we ping it only often enough to keep the round-trip time current. */
-export const roundTripAgeMsMax = 10_000
 
 export interface MemberSessionOptions {
   readonly id: PeerId
@@ -27,11 +26,12 @@ export interface MemberSessionOptions {
   readonly account: Account
   readonly now: () => number
   readonly route: () => PeerRoute
-  readonly send: (bytes: Uint8Array) => Promise<void> | undefined
-  /** Opens a connection, and keeps it while messages flow. Returns false if there is no route. */
-  readonly keepConnected: () => boolean
-  /** Called when messages queued for a connection are dropped. */
-  readonly sendFailed: (reason: string) => void
+  readonly status: () => SessionStatus | undefined
+  readonly send: (bytes: Uint8Array, delivery?: Delivery) => Promise<void> | undefined
+  /** Opens a connection, and keeps it while messages flow. */
+  readonly keepConnected: () => void
+  /** Called when messages can wait no longer for a connection. It must close this object. */
+  readonly connectFailed: (reason: 'timeout' | 'overflow') => void
   readonly requestHandlerOf: (channel: string) => RequestHandler | undefined
   readonly streamOpened: (stream: IncomingStream) => void
 }
@@ -47,33 +47,25 @@ export class MemberSession {
   isConnected = false
   /** Refers to the current connection. */
   hasReceivedHello = false
-  /** Ping intervals since the member's last message. Any message shows that it is present, even a late pong. */
-  silentIntervalCount = 0
-  /** Ping intervals for which the member has been connected. */
-  intervalCount = 0
   readonly #options: MemberSessionOptions
   readonly #outbox: Outbox
-  #lastPingNumber = 0
-  #pingedMs: number | null = null
-  /** Excludes the first ping, whose round trip includes the connection setup. */
-  #periodicPingMs = Number.NEGATIVE_INFINITY
-  #wasPinged = false
   #presence = ''
 
   constructor(options: MemberSessionOptions) {
     this.#options = options
     const { limits, account, requestHandlerOf } = options
     this.account = account
-    this.#outbox = new Outbox(reason => {
-      this.close(reason)
-      options.sendFailed(reason)
-    })
+    this.#outbox = new Outbox(options.connectFailed)
     const send = (message: RoomMessage) => this.send(message)
     this.requests = new RequestResponse({
       send,
       account,
       handlerOf: requestHandlerOf,
       concurrentRequestsMax: limits.concurrentRequestsMax,
+      delays: () => {
+        const { roundTripMs = null, congestedMs = 0, stalledMs = 0 } = options.status() ?? {}
+        return { roundTripMs, congestedMs, stalledMs: stalledMs + this.#outbox.waitedMs }
+      },
     })
     this.streams = new ByteStreams({
       send,
@@ -84,30 +76,26 @@ export class MemberSession {
   }
 
   /** Sends a message to this member, or queues it until a connection opens. */
-  send(message: RoomMessage): Promise<void> | undefined {
-    if (isBackground(message) && !this.isConnected) return
-    const canConnect = isBackground(message) || this.#options.keepConnected()
+  send(message: RoomMessage, delivery: Delivery = {}): Promise<void> | undefined {
+    if (!isBackground(message)) this.#options.keepConnected()
     const bytes = encodeWithSchema(roomMessage, message)
-    if (this.isConnected) return this.#options.send(bytes)
-    const queued = this.#outbox.enqueue(bytes)
-    if (!canConnect) queueMicrotask(() => this.#outbox.fail('no route'))
-    return queued
+    if (this.isConnected && !this.#options.status()?.isClosing) return this.#options.send(bytes, delivery)
+    return isBackground(message) ? undefined : this.#outbox.enqueue(bytes, delivery, this.peer?.isReachable ?? true)
   }
 
   /** Sends the hello and then the queued messages. */
   connected(): void {
     this.isConnected = true
-    this.requestHello()
-    this.#outbox.flush(bytes => this.#options.send(bytes))
+    this.#sendHello(true)
+    this.#outbox.flush(this.#options.send)
   }
 
-  /** Fails the requests and streams in progress. The member may still be present through gossip. */
-  disconnected(reason: string): void {
+  /** The member is still present through gossip. Its requests and streams continue on the next connection. */
+  disconnected(): void {
     this.isConnected = false
     this.hasReceivedHello = false
-    this.silentIntervalCount = 0
-    this.close(reason)
-    if (this.peer !== null) this.peer = { ...this.peer, route: viaOtherPeers, roundTripMs: null }
+    if (!this.#outbox.isEmpty) this.#options.keepConnected()
+    if (this.peer !== null) this.peer = { ...this.peer, route: viaOtherPeers, isReachable: true, roundTripMs: null }
   }
 
   /**
@@ -119,13 +107,8 @@ export class MemberSession {
     if (isReconnection) this.close('the other side reconnected')
     const isFirst = !this.hasReceivedHello
     this.hasReceivedHello = true
-    if (isFirst) this.#ping()
-    if (expectsReply) this.#sendNow({ type: 'hello', ...this.#options.ownHello(), expectsReply: false })
+    if (expectsReply) this.#sendHello(false)
     return isReconnection || isFirst
-  }
-
-  requestHello(): void {
-    this.#sendNow({ type: 'hello', ...this.#options.ownHello(), expectsReply: true })
   }
 
   /** Returns whether the profile differs from the last one. */
@@ -133,77 +116,47 @@ export class MemberSession {
     const { id, now } = this.#options
     const name = sentName.replace(controlCharacters, '')
     if (this.peer?.name === name && this.#presence === presence) return false
-    const peer = this.peer ?? { id, route: this.#route, isReachable: true, roundTripMs: null, firstSeenMs: now() }
+    const peer = this.peer ?? { id, ...this.#connection, firstSeenMs: now() }
     this.#presence = presence
     this.peer = { ...peer, name, presence: parsePresence(presence, this.#options.presenceSchema) }
     return true
   }
 
-  updateRoute(): boolean {
-    const route = this.#route
-    if (this.peer === null || this.peer.route === route) return false
-    this.peer = { ...this.peer, route }
+  /** Returns whether this changed `peer`. */
+  updateConnection(): boolean {
+    const [peer, { route, isReachable, roundTripMs }] = [this.peer, this.#connection]
+    if (peer === null) return false
+    if (peer.route === route && peer.isReachable === isReachable && peer.roundTripMs === roundTripMs) return false
+    this.peer = { ...peer, route, isReachable, roundTripMs }
     return true
   }
 
-  /** Returns whether the message changed `peer`. */
-  receive(message: RoomMessage): boolean {
-    if (message.type === 'ping') this.#handlePing(message.number)
-    else if (message.type === 'pong') return this.#handlePong(message.number)
-    else if (!isBackground(message)) {
-      this.#options.keepConnected() // Traffic keeps the connection open.
-      this.requests.receive(message)
-      this.streams.receive(message)
-    }
-    return false
+  receive(message: RoomMessage): void {
+    if (isBackground(message)) return
+    this.#options.keepConnected() // Traffic keeps the connection open.
+    this.requests.receive(message)
+    this.streams.receive(message)
   }
 
-  /** Call this once per ping interval. Only one side pings, which halves the traffic on an idle connection. */
-  checkLiveness(): void {
-    const nowMs = this.#options.now()
-    if (this.#wasPinged && nowMs - this.#periodicPingMs < roundTripAgeMsMax) this.silentIntervalCount++
-    else {
-      this.#periodicPingMs = nowMs
-      this.#ping()
-    }
-    this.#wasPinged = false
-  }
-
-  #ping(): void {
-    this.silentIntervalCount++
-    this.#pingedMs = this.#options.now()
-    this.#sendNow({ type: 'ping', number: ++this.#lastPingNumber })
-  }
-
-  /** Fails all requests and streams in progress. */
-  close(reason: string): void {
+  /** Fails all requests and streams in progress. Returns the messages that were waiting for a connection. */
+  close(reason: string): Uint8Array[] {
     this.requests.close(reason)
     this.streams.close(reason)
-    this.#outbox.clear()
+    return this.#outbox.clear()
   }
 
-  get #route(): PeerRoute {
-    return this.isConnected ? this.#options.route() : viaOtherPeers
+  get #connection(): Pick<RoomPeer, 'route' | 'isReachable' | 'roundTripMs'> {
+    if (!this.isConnected) return { route: viaOtherPeers, isReachable: true, roundTripMs: null }
+    const { isReachable = true, roundTripMs = null } = this.#options.status() ?? {}
+    return { route: this.#options.route(), isReachable, roundTripMs }
   }
 
-  #sendNow(message: RoomMessage): void {
-    void this.#options.send(encodeWithSchema(roomMessage, message))
-  }
-
-  #handlePing(number: number): void {
-    this.#wasPinged = true
-    this.#sendNow({ type: 'pong', number })
-  }
-
-  #handlePong(number: number): boolean {
-    if (number !== this.#lastPingNumber || this.#pingedMs === null) return false // It is late, a duplicate or forged.
-    this.peer = { ...this.peer!, roundTripMs: this.#options.now() - this.#pingedMs }
-    this.#pingedMs = null
-    return true
+  #sendHello(expectsReply: boolean): void {
+    void this.#options.send(encodeWithSchema(roomMessage, { type: 'hello', ...this.#options.ownHello(), expectsReply }))
   }
 }
 
-const isBackground = (message: RoomMessage): boolean =>
+export const isBackground = (message: RoomMessage): boolean =>
   message.type === 'message' && message.channel === recordsChannelName
 
 function parsePresence(text: string, schema: Schema<unknown>): unknown {

@@ -1,9 +1,8 @@
-// Tracks the members of a room: connected ones by hellos and pings, and the others by their broadcast heartbeats. Every
+// Tracks the members of a room: connected ones by their sessions, and the others by their broadcast heartbeats. Every
 // incoming message enters here and is charged to a member's budget.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
-import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
@@ -14,18 +13,20 @@ import { introductionsChannelName, type RoomMessage, roomMessage } from '../mess
 import type { RequestHandler } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax, roomMembersMax } from '../network-adapters/network-adapter.ts'
+import type { SessionEnd, SessionEndReason } from '../sessions/peer-session.ts'
+import type { Delivery } from '../sessions/resend-buffer.ts'
 import type { RoomLimits } from './limits.ts'
-import { MemberSession } from './member-session.ts'
+import { isBackground, MemberSession } from './member-session.ts'
 import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
-export const pingIntervalMs = 2000
-/**
- * A peer that is silent for this many ping intervals has failed. Detection takes up to eight seconds, or longer if a
- * hidden tab's timers are throttled.
- */
-export const silentIntervalsMax = 3
-/** A link that the adapter calls quiet is checked only once in this many intervals. */
-const quietIntervals = 4
+const endDescriptions: Readonly<Record<SessionEndReason, string>> = {
+  left: 'it left',
+  restarted: 'it started a new session',
+  timeout: 'it was unreachable for too long',
+  overflow: 'too much data was waiting for it',
+  released: 'it was closed before everything was acknowledged',
+  closed: 'this peer went offline',
+}
 
 export interface RoomMembershipOptions {
   readonly adapter: RoomNetworkAdapter
@@ -38,6 +39,8 @@ export interface RoomMembershipOptions {
   readonly joined: (peer: RoomPeer) => void
   readonly changed: (peer: RoomPeer) => void
   readonly left: (peer: RoomPeer) => void
+  /** The encoded messages that the peer may not have received. */
+  readonly undelivered: (peer: PeerId, messages: readonly Uint8Array[], reason: string) => void
   readonly limitExceeded: (peer: PeerId, reason: string) => void
   readonly failed: (subject: string, reason: string) => void
   readonly received: (from: PeerId, message: BroadcastMessage | Extract<RoomMessage, { type: 'message' }>) => void
@@ -58,11 +61,9 @@ export class RoomMembership {
   /** Their broadcasts are rejected even when others forward them. */
   readonly #bannedPeers = new Set<PeerId>()
   readonly #closeAdapter: () => void
-  readonly #stopPings: () => void
   #peers: ReadonlyMap<PeerId, RoomPeer> = new Map()
   #profile: MemberProfile
   #isClosed = false
-  #pingedMs = Number.NEGATIVE_INFINITY
 
   constructor(options: RoomMembershipOptions) {
     this.#options = options
@@ -74,7 +75,7 @@ export class RoomMembership {
       profile: () => this.#profile,
       now,
       openGossip,
-      send: (to, bytes) => this.#send(to, bytes),
+      send: (to, bytes, isTransient = false) => this.#send(to, bytes, { isTransient, isBroadcast: true }),
       hasMet: author => adapter.hasMet?.(author) ?? true,
       accepts: (author, length) => this.#acceptsBroadcast(author, length),
       received: (author, message) =>
@@ -85,8 +86,9 @@ export class RoomMembership {
     this.#closeAdapter = adapter.open({
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => this.#connectionsChanged(peers),
+      statusChanged: peer => this.#statusChanged(peer),
+      sessionEnded: (peer, end) => this.#sessionEnded(peer, end),
     })
-    this.#stopPings = startInterval(pingIntervalMs, () => this.#pingAll())
   }
 
   /** Every member that has sent its name. Returns the same map until one of them changes. */
@@ -113,8 +115,8 @@ export class RoomMembership {
     this.#broadcaster.sendProfile()
   }
 
-  broadcast(content: BroadcastContent): Promise<void> | undefined {
-    return this.#broadcaster.send(content)
+  broadcast(content: BroadcastContent, isTransient: boolean): Promise<void> | undefined {
+    return this.#broadcaster.send(content, isTransient)
   }
 
   ban(peer: PeerId, reason: string): void {
@@ -126,7 +128,6 @@ export class RoomMembership {
   /** Takes effect at once, except that the adapter stays open until the last messages have been handed to it. */
   async close(reason: string, lastMessages: readonly Promise<LastMessage>[]): Promise<void> {
     this.#isClosed = true
-    this.#stopPings()
     for (const member of this.#members.values()) member.close(reason)
     this.#members.clear()
     const closed = this.#broadcaster.close() // This comes first, because it flushes pending gossip.
@@ -142,16 +143,35 @@ export class RoomMembership {
     this.#broadcaster.setUnconnectedPeers(this.#adapter.unconnectedPeers?.() ?? [], connected)
     const remaining = new Set(connected)
     for (const [id, member] of [...this.#members])
-      if (member.isConnected && !remaining.has(id)) this.#memberDisconnected(id, member)
+      if (member.isConnected && !remaining.has(id)) {
+        member.close(`the connection to ${id} was lost`)
+        this.#memberDisconnected(id, member)
+      }
     for (const id of connected) {
       const member = this.#members.get(id) ?? this.#addMember(id)
       if (!member.isConnected) member.connected()
-      if (member.updateRoute()) this.#options.changed(member.peer!)
+      if (member.updateConnection()) this.#options.changed(member.peer!)
     }
   }
 
+  #statusChanged(id: PeerId): void {
+    const member = this.#members.get(id)
+    const wasReachable = member?.peer?.isReachable
+    if (!member?.updateConnection()) return
+    if (wasReachable && !member.peer!.isReachable) this.#broadcaster.suspect(id)
+    this.#options.changed(member.peer!)
+  }
+
+  /** If messages may have been lost, the member leaves, so that everything built on them starts over when it returns. */
+  #sessionEnded(id: PeerId, { reason, undelivered }: SessionEnd): void {
+    const member = this.#members.get(id)
+    if (!member?.isConnected) return
+    if (reason === 'released' && !undelivered.some(isDirect)) this.#memberDisconnected(id, member)
+    else this.#removeMember(id, endDescriptions[reason], undelivered)
+  }
+
   #addMember(id: PeerId): MemberSession {
-    const { adapter, limits, budget, now, requestHandlerOf, streamOpened, failed } = this.#options
+    const { adapter, limits, budget, now, requestHandlerOf, streamOpened } = this.#options
     const member = new MemberSession({
       id,
       ownHello: () => ({ ...this.#profile, ...this.#broadcaster.sequenceNumber }),
@@ -160,9 +180,10 @@ export class RoomMembership {
       account: budget.accountOf(id),
       now,
       route: () => adapter.routeTo?.(id) ?? 'link',
-      send: bytes => this.#send(id, bytes),
-      keepConnected: () => adapter.keepConnected?.(id) ?? true,
-      sendFailed: reason => failed(id, reason),
+      status: () => adapter.statusOf?.(id),
+      send: (bytes, delivery) => this.#send(id, bytes, delivery),
+      keepConnected: () => adapter.keepConnected?.(id),
+      connectFailed: reason => this.#removeMember(id, endDescriptions[reason]),
       requestHandlerOf: channel => requestHandlerOf(id, channel),
       streamOpened: stream => streamOpened(id, stream),
     })
@@ -172,22 +193,30 @@ export class RoomMembership {
 
   #memberDisconnected(id: PeerId, member: MemberSession): void {
     if (!this.#broadcaster.peerDisconnected(id) || member.peer === null) return this.#removeMember(id, 'it left')
-    member.disconnected(`the connection to ${id} was lost`)
+    member.disconnected()
     this.#options.changed(member.peer)
   }
 
-  #removeMember(id: PeerId, reason: string): void {
+  #removeMember(id: PeerId, reason: string, unacknowledged: readonly Uint8Array[] = []): void {
     const member = this.#members.get(id)
     if (member?.isConnected) this.#broadcaster.peerDisconnected(id)
     this.#broadcaster.removePeer(id)
     this.#members.delete(id)
-    member?.close(`the connection to ${id} was lost: ${reason}`)
-    if (member?.peer) this.#options.left(member.peer)
+    if (member !== undefined) this.#reportLeave(id, member, reason, unacknowledged)
   }
 
-  #send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined {
+  #reportLeave(id: PeerId, member: MemberSession, reason: string, unacknowledged: readonly Uint8Array[] = []): void {
+    const { peer } = member
+    member.peer = null
+    const unsent = member.close(`the connection to ${id} was lost: ${reason}`)
+    if (peer === null) return
+    this.#options.undelivered(id, [...unacknowledged, ...unsent], reason)
+    this.#options.left(peer)
+  }
+
+  #send(to: PeerId, bytes: Uint8Array, delivery?: Delivery): Promise<void> | undefined {
     this.#options.budget.sent(bytes.length)
-    return this.#adapter.send(to, bytes)
+    return this.#adapter.send(to, bytes, delivery)
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
@@ -212,10 +241,9 @@ export class RoomMembership {
   #handleMessage(from: PeerId, member: MemberSession, message: RoomMessage): void {
     if (message.type === 'hello') return this.#handleHello(from, member, message)
     if (!member.hasReceivedHello) return // The hello must come first.
-    member.silentIntervalCount = 0
     if (isBroadcastMessage(message)) this.#broadcaster.receiveBroadcast(from, message)
     else if (message.type === 'gossip') this.#broadcaster.receiveGossip(from, message)
-    else if (member.receive(message)) this.#options.changed(member.peer!)
+    else member.receive(message)
     if (message.type === 'message') this.#options.received(from, message)
   }
 
@@ -231,9 +259,7 @@ export class RoomMembership {
   #setSession(member: MemberSession, session: number): void {
     const { peer, session: former } = member
     member.session = session
-    if (peer === null || former === session) return
-    member.peer = null
-    this.#options.left(peer)
+    if (peer !== null && former !== session) this.#reportLeave(peer.id, member, endDescriptions.restarted)
   }
 
   /** Emits the event only after `handle`, so that listeners can send to the member at once. */
@@ -262,23 +288,15 @@ export class RoomMembership {
     if (this.#bannedPeers.has(author)) return // A listener banned it on arrival.
     this.#options.received(author, message)
   }
+}
 
-  /** A page that was suspended runs all its overdue timers before it reads any pongs, so only the first one counts. */
-  #pingAll(): void {
-    const nowMs = this.#options.now()
-    if (nowMs - this.#pingedMs < pingIntervalMs / 2) return
-    this.#pingedMs = nowMs
-    for (const [id, member] of this.#members) {
-      if (!member.isConnected) continue
-      if (++member.intervalCount % quietIntervals !== 0 && this.#adapter.isQuiet?.(id)) continue
-      if (member.silentIntervalCount === silentIntervalsMax - 1) this.#broadcaster.suspect(id)
-      if (member.silentIntervalCount < silentIntervalsMax) member.checkLiveness()
-      else if (member.peer !== null) {
-        this.#removeMember(id, 'it did not answer pings')
-        this.#addMember(id).connected() // The connection is still open, and the peer may only be suspended.
-      } else member.requestHello()
-    }
-  }
+/** Whether the message was meant for one member, which no other neighbor would give it. */
+function isDirect(bytes: Uint8Array): boolean {
+  const message = decodeOrNull(roomMessage, bytes, 'room')
+  return (
+    message !== null &&
+    ('call' in message || 'stream' in message || (message.type === 'message' && !isBackground(message)))
+  )
 }
 
 /** Gossip and introductions carry the traffic of other members. */

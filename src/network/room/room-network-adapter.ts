@@ -1,9 +1,29 @@
 // Network adapter with the optional capabilities that a room uses where they exist.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { DialRule, NetworkAdapter, PeerRoute } from '../network-adapters/network-adapter.ts'
+import type {
+  DialRule,
+  NetworkAdapter,
+  NetworkAdapterListener,
+  PeerRoute,
+} from '../network-adapters/network-adapter.ts'
+import type { SessionEnd, SessionStatus } from '../sessions/peer-session.ts'
+import type { Delivery } from '../sessions/resend-buffer.ts'
+
+export interface RoomAdapterListener extends NetworkAdapterListener {
+  /** The peer's reachability or round-trip time has changed. */
+  statusChanged?(peer: PeerId): void
+  /** Called just before `peersChanged` stops listing the peer. */
+  sessionEnded?(peer: PeerId, end: SessionEnd): void
+}
 
 export interface RoomNetworkAdapter extends NetworkAdapter {
+  open(listener: RoomAdapterListener): () => void
+  /** The caller must not modify the bytes afterward. */
+  send(to: PeerId, bytes: Uint8Array, delivery?: Delivery): Promise<void> | undefined
+  statusOf?(peer: PeerId): SessionStatus | undefined
+  /** Forgets messages that the peer has not acknowledged, so that they are not sent again. */
+  discard?(peer: PeerId, shouldDiscard: (bytes: Uint8Array) => boolean): void
   routeTo?(peer: PeerId): PeerRoute | null
   pauseReading?(peer: PeerId, delayMs: number): void
   ban?(peer: PeerId): void
@@ -13,8 +33,6 @@ export interface RoomNetworkAdapter extends NetworkAdapter {
   hasMet?(peer: PeerId): boolean
   /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
   keepConnected?(peer: PeerId): boolean
-  /** Whether the link should carry as little idle traffic as possible, even if a failure then takes longer to detect. */
-  isQuiet?(peer: PeerId): boolean
   /** Closes all connections and stops looking for peers until `resume`. */
   suspend?(): void
   resume?(): void

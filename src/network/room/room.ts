@@ -6,7 +6,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
-import { decodeIfValid } from '../encoding/schema-codec.ts'
+import { decodeIfValid, decodeOrNull } from '../encoding/schema-codec.ts'
 import { json } from '../encoding/value-schemas.ts'
 import type { OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { InvitationError } from '../invitations/invitation-error.ts'
@@ -15,7 +15,7 @@ import { Budget } from '../limits/budget.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { StreamError, type StreamOptions } from '../messaging/byte-streams.ts'
 import { ChannelRegistry, untypedMessage } from '../messaging/channel-registry.ts'
-import { nameBytesMax, payloadBytesMax, presenceBytesMax, truncateText } from '../messaging/messages.ts'
+import { nameBytesMax, payloadBytesMax, presenceBytesMax, roomMessage, truncateText } from '../messaging/messages.ts'
 import { RequestError, type RequestOptions } from '../messaging/request-response.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { Channel, ChannelOptions } from '../messaging/typed-channel.ts'
@@ -131,10 +131,10 @@ export class Room<Presence = unknown> {
     this.#channels = new ChannelRegistry({
       charge: (member, work) => this.charge(member, work),
       request: (to, channel, question, options) => this.#request(to, channel, question, options),
-      send: (to, channel, bytes) =>
-        this.#member(to)?.send({ type: 'message', channel, bytes: assertPayloadFits(bytes) }),
-      broadcast: async (channel, bytes) =>
-        await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes) }),
+      send: (to, channel, bytes, isTransient) =>
+        this.#member(to)?.send({ type: 'message', channel, bytes: assertPayloadFits(bytes) }, { isTransient }),
+      broadcast: async (channel, bytes, isTransient) =>
+        await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes) }, isTransient),
     })
     this.#defaultChannel = this.channel(defaultChannelName)
     this.#recordStore = recordStore
@@ -153,6 +153,7 @@ export class Room<Presence = unknown> {
         this.#changes.forget(peer.id)
         this.#events.emit('peer-leave', peer)
       },
+      undelivered: (peer, messages, reason) => this.#reportUndelivered(peer, messages, reason),
       limitExceeded: (peer, reason) => this.ban(peer, reason),
       failed: (subject, reason) => this.reportConnectionProblem(subject, reason),
       received: (from, message) => this.#deliver(from, message),
@@ -357,6 +358,16 @@ export class Room<Presence = unknown> {
     const member = this.#member(to)
     if (member === undefined) throw new RequestError('refused', `${to} is not in the room`)
     return await member.requests.request(channel, question, options)
+  }
+
+  /** Requests and streams are left out, because they report their own failure. */
+  #reportUndelivered(peer: PeerId, messages: readonly Uint8Array[], reason: string): void {
+    if (!this.#events.has('undelivered')) return
+    const counts = new Map<string, number>()
+    for (const message of messages.map(bytes => decodeOrNull(roomMessage, bytes, 'room')))
+      if (message?.type === 'message' || message?.type === 'broadcast')
+        counts.set(message.channel, (counts.get(message.channel) ?? 0) + 1)
+    for (const [channel, count] of counts) this.#events.emit('undelivered', { peer, channel, count, reason })
   }
 
   #deliver(...[from, message]: Parameters<RoomMembershipOptions['received']>): void {

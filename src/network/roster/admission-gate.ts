@@ -9,9 +9,9 @@ import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { nameBytesMax, roomMessage } from '../messaging/messages.ts'
-import { type DialRule, directRoute, type NetworkAdapterListener } from '../network-adapters/network-adapter.ts'
+import type { DialRule } from '../network-adapters/network-adapter.ts'
 import { ownerAuthor, type RecordName, type RecordStore, type StoredRecord, signedRecord } from '../records/store.ts'
-import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
+import type { RoomAdapterListener, RoomNetworkAdapter } from '../room/room-network-adapter.ts'
 import { OwnerRecord } from './owner-record.ts'
 import { type BackupCipher, backupHoldersMax, type RosterBackup, rosterBackup } from './roster-backup.ts'
 import type { RosterRecord } from './roster-record.ts'
@@ -85,7 +85,7 @@ export class AdmissionGate {
   readonly #cipher: BackupCipher | null
   readonly #links = new Map<PeerId, Link>()
   readonly #rates = new RateLimiter<PeerId>(messageRate)
-  #listener: NetworkAdapterListener | null = null
+  #listener: RoomAdapterListener | null = null
   #name = ''
   /** Outlives the link to the owner, until a new roster arrives. */
   #toldVerdict: Verdict | null = null
@@ -120,13 +120,10 @@ export class AdmissionGate {
     return {
       ...inner,
       peers: () => this.exposedPeers(),
-      send: (to, bytes) => (this.#passes(to, bytes) ? inner.send(to, bytes) : undefined),
+      send: (to, bytes, delivery) => (this.#passes(to, bytes) ? inner.send(to, bytes, delivery) : undefined),
       unconnectedPeers: () => inner.unconnectedPeers?.().filter(id => this.#accepts(id)) ?? [],
       hasMet: id => this.#accepts(id) && (inner.hasMet?.(id) ?? true),
       keepConnected: id => this.#accepts(id) && (inner.keepConnected?.(id) ?? true),
-      // The audience can be hundreds of tunnels, and a relay reports a member whose connection has died anyway.
-      isQuiet: id =>
-        this.#links.get(id)?.exposedAs === 'audience' && (inner.routeTo?.(id) ?? directRoute) !== directRoute,
       open: listener => this.#open(listener),
     }
   }
@@ -170,9 +167,10 @@ export class AdmissionGate {
     this.#update()
   }
 
-  #open(listener: NetworkAdapterListener): () => void {
+  #open(listener: RoomAdapterListener): () => void {
     this.#listener = listener
     const close = this.#inner.open({
+      ...listener,
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => {
         const remaining = new Set(peers)
@@ -316,6 +314,8 @@ export class AdmissionGate {
     for (const id of peers) {
       const link = this.#links.get(id)
       if (link === undefined) continue // It closed while we were greeting another.
+      // A peer that is removed while it is unreachable must not get its backlog when it returns.
+      if (link.exposedAs !== null && !this.#accepts(id)) this.#inner.discard?.(id, bytes => bytes[0] !== gateTag)
       const kind = this.#greet(id, link)
       // A link that changes its kind is hidden for one pass, so that gossip and records start over on it.
       const isRestarting = kind !== null && link.exposedAs !== null && kind !== link.exposedAs

@@ -7,7 +7,6 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { nextTask } from '../../../src/network/async/sleep.ts'
-import { messageBudgetBytes } from '../../../src/network/connections/peer-stream.ts'
 import {
   type GossipListener,
   type GossipNetwork,
@@ -16,6 +15,7 @@ import {
 } from '../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
 import { timeSliceMs } from '../../../src/network/limits/time-slice.ts'
+import { messageBudgetBytes } from '../../../src/network/limits/unsent-bytes.ts'
 import { eventually } from '../../unit/network/eventually.ts'
 
 const networks = new Map<PeerId, GossipNetwork>()

@@ -3,8 +3,8 @@
 
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { messageBudgetBytes } from '../../../src/network/connections/peer-stream.ts'
 import { Account } from '../../../src/network/limits/budget.ts'
+import { messageBudgetBytes } from '../../../src/network/limits/unsent-bytes.ts'
 import { ByteStreams } from '../../../src/network/messaging/byte-streams.ts'
 import { partBytesMax } from '../../../src/network/messaging/multipart-payload.ts'
 import { RequestResponse } from '../../../src/network/messaging/request-response.ts'

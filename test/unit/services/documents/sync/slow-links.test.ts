@@ -4,7 +4,7 @@
 
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { sleep } from '../../../../../src/network/async/sleep.ts'
-import { messageBudgetBytes } from '../../../../../src/network/connections/peer-stream.ts'
+import { messageBudgetBytes } from '../../../../../src/network/limits/unsent-bytes.ts'
 import { viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
 import { drainTimeoutMs } from '../../../../../src/services/documents/limits.ts'
 import { updateBytesMax } from '../../../../../src/services/documents/network/messages.ts'
