@@ -10,11 +10,11 @@ import { hostsAmong } from './rendezvous-hosts.ts'
 
 /** Any message opens a connection and keeps it for a minute, so an empty one is enough. */
 export function stayConnectedWithHosts(room: Room, introducedPeers: () => readonly PeerId[]): void {
-  const channel = room.channel('tabswarm hosts')
+  const channel = room.channel('tabswarm hosts', { isTransient: () => true })
   const stop = startInterval(connectionLifetimeMsMin / 2, () => {
     const [{ self, peers }, introduced] = [room, introducedPeers()]
     if (introduced.length <= fullMeshNeighborsMax) return
-    for (const host of hostsAmong([self, ...introduced.filter(peer => peers.has(peer))]))
+    for (const host of hostsAmong([self, ...introduced.filter(peer => peers.get(peer)?.isReachable)]))
       if (host !== self) void channel.send(host, null)
   })
   room.onLeave(stop)

@@ -51,8 +51,13 @@ export function meetAnywhere({
     start(room) {
       introductions.useConnectionsOf(room)
       stayConnectedWithHosts(room, introductions.peers)
-      for (const event of ['peer-join', 'peer-leave'] as const)
-        room.on(event, () => nostr.setMembers([...room.peers.keys()]))
+      // A peer that has lost its connections needs the relays to get them back.
+      let members = ''
+      room.subscribe(() => {
+        const reachable = [...room.peers.values()].filter(({ isReachable }) => isReachable).map(({ id }) => id)
+        if (`${reachable}` !== members) nostr.setMembers(reachable)
+        members = `${reachable}`
+      })
       room.on('network-change', ({ isOnline }) => isOnline && nostr.retryNow())
     },
   }

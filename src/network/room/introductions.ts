@@ -64,12 +64,13 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
       const channel = room.channel(introductionsChannelName, {
         message: bytesOf(introductionBytesMax),
         mayBeBroadcast: () => false, // Every neighbor of the recipient would forward a copy.
+        isTransient: () => true, // Dials are retried, and sessions resend what a tunnel loses.
       })
       channel.onMessage((from, bytes) => forwarder?.receive(from, bytes))
       const update = () => {
         // A tunnel cannot carry itself.
         const connected = [...room.peers.values()]
-          .filter(({ route }) => route !== viaOtherPeers && route !== viaMember)
+          .filter(({ route, isReachable }) => isReachable && route !== viaOtherPeers && route !== viaMember)
           .map(({ id }) => id)
         const before = links
         links = new Map(connected.map(id => [id, before.get(id) ?? linkOver(bytes => channel.send(id, bytes))]))

@@ -152,6 +152,10 @@ export class AdmissionGate {
     return [...this.#links.keys()].filter(id => this.#links.get(id)!.exposedAs !== null)
   }
 
+  isReachable(id: PeerId): boolean {
+    return this.#links.get(id)?.exposedAs != null && this.#inner.statusOf?.(id)?.isReachable !== false
+  }
+
   /** Whether this peer wants a link to the other one, and has none. */
   isMissing(id: PeerId): boolean {
     return !this.#links.has(id) && this.#dialRule(id) !== 'never'
@@ -171,6 +175,10 @@ export class AdmissionGate {
     this.#listener = listener
     const close = this.#inner.open({
       ...listener,
+      statusChanged: id => {
+        listener.statusChanged?.(id)
+        if (this.isOwner && id === this.owner) this.events.emit('change', undefined) // This tab may have to take over.
+      },
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => {
         const remaining = new Set(peers)

@@ -24,7 +24,7 @@ import {
   withRemovalsUndone,
 } from './roster-state.ts'
 
-/** If the owner has two tabs, the later one acts for it. The other one takes over when that has been gone this long. */
+/** If the owner has two tabs, the later one acts for it. The other one takes over when that has been unreachable this long. */
 export const takeoverMs = 5000
 /** Newcomers that arrive within this time are listed in one version of the roster. */
 const listingDelayMs = 250
@@ -246,7 +246,7 @@ export class Roster {
     if (this.#provisional !== null && this.#gate.exposedPeers().length > 0)
       this.#cancelRecovery ??= startTimeout(recoveryMs, () => this.#finishRecovery())
     const { self, ownerTab } = this.#gate
-    if (this.owner === self || this.#gate.exposedPeers().includes(this.owner!)) {
+    if (this.owner === self || this.#gate.isReachable(this.owner!)) {
       this.#cancelTakeover?.()
       this.#cancelTakeover = null
     } else this.#cancelTakeover ??= startTimeout(takeoverMs, () => ownerTab.publish(self))

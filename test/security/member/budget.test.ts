@@ -239,7 +239,7 @@ describe('with simulated time', () => {
     channel.onMessage(from => void ann.send(from, new Uint8Array(100_000)))
     const { send } = await connect(eve)
     await send(trigger)
-    await send({ type: 'ping', number: 1 })
+    await send({ type: 'cancel', call: 1 })
     expect(pauses.at(-1)).toEqual({ peer: eve, ms: pauseMsMax })
     expect(banned).toEqual([])
   })
@@ -251,7 +251,7 @@ describe('with simulated time', () => {
     const bytes = encodeWithSchema(recordsMessage, { type: 'want', names: [{ author: ann.self, topic: 'large' }] })
     const fetchRecord = async () => {
       await send({ type: 'message', channel: recordsChannelName, bytes })
-      await send({ type: 'ping', number: 1 })
+      await send({ type: 'cancel', call: 1 })
     }
     await fetchRecord()
     await fetchRecord()

@@ -13,6 +13,7 @@ import { collectGarbage } from '../../support/collect-garbage.ts'
 
 const drained = new Promise<void>(() => {})
 const send = () => drained
+const delays = () => ({ roundTripMs: null, congestedMs: 0, stalledMs: 0 })
 const account = new Account(defaultLimits, () => 0)
 
 async function isKept(reference: WeakRef<object>): Promise<boolean> {
@@ -27,7 +28,13 @@ it.each([1, 100])('the last of %i requests is freed if it is canceled while its 
     question = new WeakRef(signal) // the bytes of a question are kept together with its signal
     return Uint8Array.of(1)
   }
-  const requests = new RequestResponse({ send, account, handlerOf: () => handler, concurrentRequestsMax: count })
+  const requests = new RequestResponse({
+    send,
+    account,
+    delays,
+    handlerOf: () => handler,
+    concurrentRequestsMax: count,
+  })
   for (let call = 1; call <= count; call++)
     requests.receive({ type: 'request', call, channel: '', size: 100, bytes: new Uint8Array(100) })
   expect(await isKept(question)).toBe(true)
@@ -36,7 +43,7 @@ it.each([1, 100])('the last of %i requests is freed if it is canceled while its 
 })
 
 it('the unsent parts of a timed-out request are freed', async () => {
-  const requests = new RequestResponse({ send, account, handlerOf: () => undefined, concurrentRequestsMax: 1 })
+  const requests = new RequestResponse({ send, account, delays, handlerOf: () => undefined, concurrentRequestsMax: 1 })
   const question = new WeakRef(new ArrayBuffer(3 * partBytesMax))
   const outcome = await requests.request('', new Uint8Array(question.deref()!), { timeoutMs: 1 }).catch(String)
   expect(outcome).toMatch('no answer')
@@ -56,6 +63,7 @@ it('responses to concurrent requests take turns, so they do not overflow the wri
   const requests = new RequestResponse({
     send: () => new Promise(resolve => unread.push(resolve)),
     account,
+    delays,
     handlerOf: () => async () => new Uint8Array(2 * partBytesMax),
     concurrentRequestsMax,
   })

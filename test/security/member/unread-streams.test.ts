@@ -8,7 +8,7 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it, vi } from 'vitest'
 import { concatBytes } from '../../../src/engine/core/bytes.ts'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { messageBudgetBytes, PeerStream, writeBufferBytesMax } from '../../../src/network/connections/peer-stream.ts'
+import { PeerStream } from '../../../src/network/connections/peer-stream.ts'
 import { withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
 import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
 import { messagesPerCompaction } from '../../../src/network/libp2p/buffer-compaction.ts'
@@ -18,6 +18,7 @@ import { type DataChannelStream, flowControlWindowBytes } from '../../../src/net
 import { frameHeaderBytes, writeFrameHeader } from '../../../src/network/libp2p/muxer-frames.ts'
 import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
 import { forwardedBytesMax } from '../../../src/network/limits/forwarding-limit.ts'
+import { messageBudgetBytes, unsentBytesMax } from '../../../src/network/limits/unsent-bytes.ts'
 import { TunnelPort } from '../../../src/network/message-ports/tunnel.ts'
 import { relayAdapter } from '../../../src/network/network-adapters/relay.ts'
 import { relayServerMessage } from '../../../src/network/network-adapters/relay-protocol.ts'
@@ -29,7 +30,7 @@ async function connect({ isPortStalled = false } = {}) {
   const connection = new DataChannelMultiaddrConnection({ port, direction: 'outbound', log, remoteAddr })
   const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
   const stream = await muxer.createStream({ protocol: '/test/1' })
-  const listener = { received() {}, closed: vi.fn() }
+  const listener = { received() {}, receiving() {}, closed: vi.fn() }
   const peerStream = new PeerStream(stream, connection as unknown as Connection, listener)
   const returnWindow = async (byteCount: number) => {
     const frame = new Uint8Array(frameHeaderBytes)
@@ -111,7 +112,7 @@ it('a slow peer stays connected with a full backlog of gossip and signaling', as
 
 it('a disconnection caused by a reply is reported only after the current message is handled', async () => {
   const { stream, peerStream, listener } = await connect()
-  stream.send(new Uint8Array(flowControlWindowBytes + writeBufferBytesMax + 1))
+  stream.send(new Uint8Array(flowControlWindowBytes + unsentBytesMax + 1))
   void peerStream.send(Uint8Array.of(1))
   expect(peerStream.isOpen).toBe(false)
   expect(listener.closed).not.toHaveBeenCalled()

@@ -40,7 +40,7 @@ function connect() {
 
 function connectAsMember() {
   const connected = connect()
-  const listener = { received() {}, closed() {} }
+  const listener = { received() {}, receiving() {}, closed() {} }
   new PeerStream(connected.stream, connected.connection as unknown as Connection, listener)
   return connected
 }

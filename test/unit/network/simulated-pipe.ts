@@ -22,6 +22,10 @@ export class SimulatedPipe {
     this.#isUp = isUp
   }
 
+  get isEmpty(): boolean {
+    return this.#inFlight.length === 0
+  }
+
   send(byteCount: number, arrive: () => void): void {
     if (this.#isClosed) return
     const { delayMs, bytesPerSecond } = this.#conditions()

@@ -11,6 +11,7 @@ import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../../src/network/messaging/messages.ts'
 import { relayClientMessage, relayServerMessage } from '../../../src/network/network-adapters/relay-protocol.ts'
 import { passwordMessage } from '../../../src/network/password/password-messages.ts'
+import { sessionFrame } from '../../../src/network/sessions/frames.ts'
 import { signalingMessage } from '../../../src/network/webrtc/signaling-messages.ts'
 import { clusterMessage, clusterRequest, clusterResponse } from '../../../src/services/cluster/messages.ts'
 import { muxedMessage } from '../../../src/services/documents/network/messages.ts'
@@ -19,6 +20,7 @@ import { mediaOffer } from '../../../src/services/media/media-description.ts'
 
 const schemas: Readonly<Record<string, Schema<unknown>>> = {
   roomMessage,
+  sessionFrame,
   signalingMessage,
   relayClientMessage,
   relayServerMessage,

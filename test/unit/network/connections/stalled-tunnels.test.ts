@@ -4,7 +4,6 @@
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { sleep } from '../../../../src/network/async/sleep.ts'
-import { tunnelSilenceMsMax } from '../../../../src/network/connections/peer-stream.ts'
 import { TunnelPort } from '../../../../src/network/message-ports/tunnel.ts'
 import { SimulatedClass } from '../room/simulated-class.ts'
 
@@ -21,7 +20,7 @@ it('a tunnel is replaced if it has lost a whole flow control window, but not if 
   const [received, closed] = [vi.fn(), vi.spyOn(TunnelPort.prototype, 'close')]
   onTestFinished(() => void vi.restoreAllMocks())
   bob.on('message', received)
-  await wait(2 * tunnelSilenceMsMax)
+  await wait(60_000)
   expect([bob.peers.get(ann.self)?.route, closed.mock.calls]).toEqual(['member', []])
 
   const dropping = vi.spyOn(TunnelPort.prototype, 'receive').mockImplementation(() => {})
@@ -31,8 +30,8 @@ it('a tunnel is replaced if it has lost a whole flow control window, but not if 
   }
   await wait(2000)
   dropping.mockRestore()
-  await wait(2 * tunnelSilenceMsMax)
+  await wait(15_000)
   void ann.send(bob.self, 'again')
   await wait(1000)
-  expect(received).toHaveBeenCalledExactlyOnceWith({ from: ann.self, message: 'again' })
+  expect(received.mock.calls.map(([{ message }]) => message.length)).toEqual([150_000, 150_000, 'again'.length])
 })

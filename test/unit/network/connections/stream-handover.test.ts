@@ -3,16 +3,15 @@
 import type { Connection, StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { concatBytes, utf8Encode } from '../../../../src/engine/core/bytes.ts'
+import { utf8Encode } from '../../../../src/engine/core/bytes.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { Semaphore } from '../../../../src/network/async/semaphore.ts'
 import { nextTask } from '../../../../src/network/async/sleep.ts'
-import { PeerConnector, replacedStreamsMax } from '../../../../src/network/connections/peer-connector.ts'
+import { PeerConnector } from '../../../../src/network/connections/peer-connector.ts'
 import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
 import { DataChannelMultiaddrConnection } from '../../../../src/network/libp2p/data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer } from '../../../../src/network/libp2p/data-channel-muxer.ts'
-import { type DataChannelStream, flowControlWindowBytes } from '../../../../src/network/libp2p/data-channel-stream.ts'
-import { frameHeaderBytes } from '../../../../src/network/libp2p/muxer-frames.ts'
+import type { DataChannelStream } from '../../../../src/network/libp2p/data-channel-stream.ts'
 import type { Libp2pNode } from '../../../../src/network/libp2p/node.ts'
 import { noopLogger } from '../../../../src/network/libp2p/noop-logger.ts'
 import { timeSliceExtensionMsMax, timeSliceMs } from '../../../../src/network/limits/time-slice.ts'
@@ -34,7 +33,7 @@ describe('the streams of a peer', () => {
         vi.advanceTimersByTime(msPerMessage)
       },
       routeChanged: route => route === null && events.push('lost'),
-      reconnected: () => events.push('lost'),
+      receiving() {},
       failed() {},
     })
     onTestFinished(() => connector.disconnect())
@@ -71,7 +70,7 @@ describe('the streams of a peer', () => {
     expect(events.length - countBefore).toBe(timeSliceMs + timeSliceExtensionMsMax)
   })
 
-  it('cannot skip a pause by reconnecting', async () => {
+  it('cannot extend a time slice by reconnecting', async () => {
     const events: unknown[] = []
     const { send } = connect(events)
     for (let stream = 0; stream < 100; stream++) {
@@ -81,46 +80,25 @@ describe('the streams of a peer', () => {
     expect(events.filter(event => event !== 'lost').length).toBeLessThanOrEqual(timeSliceMs)
   })
 
-  it('deliver all messages in order, even if they are replaced or closed meanwhile', async () => {
+  it('deliver their unread messages before they report their end', async () => {
     const events: unknown[] = []
-    const { send } = connect(events)
-    const numbers = numbersUpTo(750)
-    for (const start of [0, 250, 500]) send(numbers.slice(start, start + 250)).port.remoteClosed()
-    await runTasks(numbers.length / timeSliceMs + 1)
-    expect(events).toEqual([0, 250, 500].flatMap(start => [...numbers.slice(start, start + 250), 'lost']))
+    connect(events).send(numbersUpTo(250)).port.remoteClosed()
+    await runTasks(250 / timeSliceMs + 1)
+    expect(events).toEqual([...numbersUpTo(250), 'lost'])
   })
 
-  it('report a loss before the next message if a relay drops the end of a replaced stream', async () => {
+  it('deliver nothing once they are replaced, and close when the peer has switched too', async () => {
     const events: unknown[] = []
     const { send } = connect(events)
-    send([0])
-    send([2])
+    const old = send([0])
     await runTasks(1)
-    await vi.advanceTimersByTimeAsync(5000)
+    const { port } = send([])
+    old.port.receive(frame('data', 0, withLengthPrefix(utf8Encode('1'))))
     await runTasks(1)
-    expect(events).toEqual([0, 'lost', 2])
+    expect(old.connection.status).toBe('open')
+    port.receive(frame('data', 0, withLengthPrefix(utf8Encode('2'))))
+    expect([events, old.connection.status]).toEqual([[0, 2], 'aborted'])
   })
-
-  it.each([
-    { length: 10, expected: [...numbersUpTo(10), 'lost', 20] },
-    { length: 5000, expected: numbersUpTo(21) },
-  ])(
-    'delay their successor only while data keeps arriving ($length bytes per second)',
-    async ({ length, expected }) => {
-      const events: unknown[] = []
-      const { send } = connect(events, 0)
-      const { port } = send([])
-      send([20])
-      await runTasks(1)
-      for (const number of numbersUpTo(20)) {
-        port.receive(frame('data', 0, withLengthPrefix(utf8Encode(`${number}`.padEnd(length)))))
-        await vi.advanceTimersByTimeAsync(1000)
-      }
-      port.receive(frame('closeWrite', 0))
-      await runTasks(2)
-      expect(events).toEqual(expected)
-    },
-  )
 
   it('are not used if they closed while opening, even though the greeting arrived', async () => {
     const stream = new MemoryStream()
@@ -132,7 +110,7 @@ describe('the streams of a peer', () => {
       dialSemaphore: new Semaphore(1),
       transport: { dialRoute: async () => connection },
     }
-    const listener = { received() {}, routeChanged() {}, reconnected() {}, failed: vi.fn() }
+    const listener = { received() {}, routeChanged() {}, receiving() {}, failed: vi.fn() }
     const connector = new PeerConnector(node as unknown as Libp2pNode, peerId('b'), listener)
     onTestFinished(() => connector.disconnect())
     void connector.connect()
@@ -142,51 +120,19 @@ describe('the streams of a peer', () => {
     expect(listener.failed).toHaveBeenCalledOnce()
   })
 
-  it('do not time out while paused', async () => {
+  it('cannot skip a pause by reconnecting', async () => {
     const events: unknown[] = []
     const { connector, send } = connect(events)
-    const { port } = send([0])
+    send([0])
     await runTasks(1)
-    connector.pauseReading(5000)
-    port.receive(concatBytes(frame('data', 0, withLengthPrefix(utf8Encode('1'))), frame('closeWrite', 0)))
-    send([2])
-    await vi.advanceTimersByTimeAsync(4999)
+    connector.pauseReading(3000)
+    send([1])
+    await vi.advanceTimersByTimeAsync(2999)
+    await runTasks(1)
     expect(events).toEqual([0])
     await vi.advanceTimersByTimeAsync(1)
     await runTasks(1)
-    expect(events).toEqual([0, 1, 2])
-  })
-
-  it('keep the messages of a replaced stream that has closed while the page pauses it', async () => {
-    const events: unknown[] = []
-    const { connector, send } = connect(events)
-    const { port } = send(numbersUpTo(3 * timeSliceMs))
-    send([3 * timeSliceMs])
-    port.receive(frame('closeWrite', 0))
-    port.remoteClosed()
-    const received = vi.spyOn(events, 'push').mockImplementationOnce(number => {
-      connector.pauseReading(100)
-      return Array.prototype.push.call(events, number)
-    })
-    await runTasks(1)
-    expect(received).toHaveBeenCalledOnce()
-    await vi.advanceTimersByTimeAsync(100)
-    await runTasks(3)
-    expect([...events]).toEqual(numbersUpTo(3 * timeSliceMs + 1))
-  })
-
-  it('keep a replaced connection open until the peer has read its backlog', async () => {
-    const { connector, send } = connect([])
-    const { port, connection } = send([])
-    const close = vi.spyOn(connection, 'close')
-    for (let count = 0; count < 5; count++) void connector.send(new Uint8Array(flowControlWindowBytes / 4))
-    send([])
-    port.receive(frame('closeWrite', 0))
-    await runTasks(1)
-    expect(close).not.toHaveBeenCalled()
-    port.receive(frame('windowUpdate', 0, new Uint8Array(flowControlWindowBytes)).subarray(0, frameHeaderBytes))
-    await runTasks(1)
-    expect(close).toHaveBeenCalled()
+    expect(events).toEqual([0, 1])
   })
 
   it('do not leave their connection open when the peer resets only the stream', async () => {
@@ -202,7 +148,7 @@ describe('the streams of a peer', () => {
     const { send } = connect([])
     const connections = numbersUpTo(10).map(number => send([number]).connection)
     await nextTask()
-    expect(connections.filter(({ status }) => status === 'open')).toHaveLength(1 + replacedStreamsMax)
+    expect(connections.filter(({ status }) => status === 'open')).toHaveLength(2)
   })
 })
 

@@ -13,11 +13,11 @@ import type { NetworkAdapter } from '../../../../src/network/network-adapters/ne
 import { meetAnywhere } from '../../../../src/network/nostr/meet-anywhere.ts'
 import { signalingProtection } from '../../../../src/network/password/signaling-protection.ts'
 import { introductionAdapter, senderRate } from '../../../../src/network/room/introductions.ts'
-import { pingIntervalMs, silentIntervalsMax } from '../../../../src/network/room/membership.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import type { RoomFile } from '../../../../src/services/files/room-files.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../eventually.ts'
+import { SimulatedLinks } from '../sessions/simulated-links.ts'
 
 const rooms: Room[] = []
 afterEach(async () => {
@@ -37,11 +37,9 @@ function connectedWith(adapter: NetworkAdapter, allowed: readonly PeerId[]): Net
   }
 }
 
-function join(network: InMemoryNetwork, self: PeerId, allowed: readonly PeerId[]) {
+function join(network: InMemoryNetwork | SimulatedLinks, self: PeerId, allowed: readonly PeerId[]) {
   const adapter = connectedWith(network.adapter(self), allowed)
-  const room: Room = new Room({
-    adapter: { ...adapter, send: (to, bytes) => (member.isMuted ? undefined : adapter.send(to, bytes)) },
-  })
+  const room = new Room({ adapter })
   rooms.push(room)
   const introductions = introductionAdapter(self)
   introductions.useConnectionsOf(room)
@@ -50,8 +48,7 @@ function join(network: InMemoryNetwork, self: PeerId, allowed: readonly PeerId[]
     receive: (from, bytes) => received.push(`${from} ${bytes.length < 100 ? bytes : 'long'}`),
     peersChanged: () => {},
   })
-  const member = { room, introductions, received, isMuted: false }
-  return member
+  return { room, introductions, received }
 }
 
 describe('a member that is connected with two others', () => {
@@ -71,18 +68,18 @@ describe('a member that is connected with two others', () => {
     await eventually(() => [left.introductions.peers(), right.introductions.peers()]).toEqual([[], []])
   })
 
-  it('reintroduces them after a suspension long enough to count as leaving', async () => {
+  it('reintroduces them after it has been unreachable', async () => {
     vi.useFakeTimers()
-    const network = new InMemoryNetwork()
+    const network = new SimulatedLinks()
     const left = join(network, ann, [host])
-    const middle = join(network, host, [ann, bob])
+    join(network, host, [ann, bob])
     join(network, bob, [host])
     await vi.advanceTimersByTimeAsync(1000)
-    middle.isMuted = true
-    await vi.advanceTimersByTimeAsync((silentIntervalsMax + 1) * pingIntervalMs)
+    network.silent.add(host)
+    await vi.advanceTimersByTimeAsync(8000)
     expect(left.introductions.peers()).toEqual([])
-    middle.isMuted = false
-    await vi.advanceTimersByTimeAsync((silentIntervalsMax + 1) * pingIntervalMs)
+    network.silent.clear()
+    await vi.advanceTimersByTimeAsync(1000)
     expect(left.introductions.peers()).toEqual([host, bob])
   })
 

@@ -3,19 +3,16 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { record, uint } from '../../../../src/engine/core/schema.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
+import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
 import { float } from '../../../../src/network/encoding/value-schemas.ts'
 import { streamCreditBytes } from '../../../../src/network/messaging/byte-streams.ts'
 import { untypedMessage } from '../../../../src/network/messaging/channel-registry.ts'
 import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { defaultLimits } from '../../../../src/network/room/limits.ts'
-import { roundTripAgeMsMax } from '../../../../src/network/room/member-session.ts'
-import { pingIntervalMs, silentIntervalsMax } from '../../../../src/network/room/membership.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { eventually } from '../eventually.ts'
-import { delayed } from '../network-adapters/delayed-adapter.ts'
 import { join, joinPair, leaveRooms } from './in-memory-rooms.ts'
 
 afterEach(leaveRooms)
@@ -23,14 +20,14 @@ afterEach(leaveRooms)
 const [ann, bob, eve] = [peerId('ann'), peerId('bob'), peerId('eve')] as const
 
 describe('membership', () => {
-  it('peers appear with name, route and round-trip time, and leave', async () => {
+  it('peers appear with name and route, and leave', async () => {
     const network = new InMemoryNetwork()
     const room = join(network, ann)
     const log: string[] = []
     room.on('peer-join', peer => log.push(`+${peer.id} ${peer.name} ${peer.route}`))
     room.on('peer-leave', peer => log.push(`-${peer.id}`))
     const other = join(network, bob)
-    await eventually(() => room.peers.get(bob)?.roundTripMs).toBeGreaterThanOrEqual(0)
+    await eventually(() => room.peers.get(bob)?.isReachable).toBe(true)
     await other.leave()
     await eventually(() => log).toEqual(["+bob bob's name link", '-bob'])
     expect(room.peers.size).toBe(0)
@@ -54,70 +51,6 @@ describe('membership', () => {
     room.setPresence(null)
     await eventually(() => [seenBy(other), seenBy(late)]).toEqual(Array(2).fill(['Anna', null]))
     expect(() => room.setPresence('x'.repeat(1100))).toThrow(RangeError)
-  })
-  it('a peer that does not answer pings is removed, and returns when it wakes up', async () => {
-    vi.useFakeTimers()
-    const network = new InMemoryNetwork()
-    let isAsleep = false
-    const sleepy = network.adapter(bob)
-    const room = join(network, ann)
-    const other = join(network, bob, {
-      adapter: {
-        ...sleepy,
-        send: (to, bytes) => (isAsleep ? undefined : sleepy.send(to, bytes)),
-        open: listener =>
-          sleepy.open({ ...listener, receive: (from, bytes) => !isAsleep && listener.receive(from, bytes) }),
-      },
-    })
-    await vi.advanceTimersByTimeAsync(10)
-    expect([room.peers.size, other.peers.size]).toEqual([1, 1])
-    isAsleep = true // neither sends nor receives, while its adapter stays connected
-    await vi.advanceTimersByTimeAsync(pingIntervalMs * (silentIntervalsMax + 1))
-    expect(room.peers.size).toBe(0)
-    isAsleep = false
-    await vi.advanceTimersByTimeAsync(pingIntervalMs * (silentIntervalsMax + 1))
-    expect(room.peers.size).toBe(1)
-  })
-  it('only one of two idle peers pings per interval, and both keep measuring the round-trip time', async () => {
-    vi.useFakeTimers()
-    const network = new InMemoryNetwork()
-    const adapters = [ann, bob].map(id => network.adapter(id))
-    for (const adapter of adapters) {
-      join(network, adapter.self, { adapter })
-      await vi.advanceTimersByTimeAsync(1.5 * pingIntervalMs)
-    }
-    const sends = adapters.map(adapter => vi.spyOn(adapter, 'send'))
-    await vi.advanceTimersByTimeAsync(6 * roundTripAgeMsMax)
-    const [ofAnn, ofBob] = sends.map(
-      ({ mock }) => mock.calls.filter(([, bytes]) => decodeOrNull(roomMessage, bytes, 'room')?.type === 'ping').length,
-    )
-    expect(Math.min(ofAnn!, ofBob!)).toBeGreaterThanOrEqual(6)
-    expect(ofAnn! + ofBob!).toBeLessThanOrEqual((6 * roundTripAgeMsMax) / pingIntervalMs + 6)
-  })
-  it('a peer whose answers arrive later than the next ping stays present', async () => {
-    vi.useFakeTimers()
-    const network = new InMemoryNetwork()
-    const room = join(network, ann)
-    join(network, bob, { adapter: delayed(network.adapter(bob), 1.5 * pingIntervalMs) })
-    await vi.advanceTimersByTimeAsync(2 * pingIntervalMs)
-    expect(room.peers.size).toBe(1)
-    const left = vi.fn()
-    room.on('peer-leave', left)
-    await vi.advanceTimersByTimeAsync(5 * pingIntervalMs * silentIntervalsMax)
-    expect(left).not.toHaveBeenCalled()
-  })
-  it('a resumed page drops no peers, even if its overdue timers run before it reads their pongs', async () => {
-    vi.useFakeTimers()
-    const network = new InMemoryNetwork()
-    const nowMs = performance.now() // one moment, in which all its timers fire
-    const room = join(network, ann, { now: () => nowMs })
-    join(network, bob)
-    await vi.advanceTimersByTimeAsync(10)
-    const left = vi.fn()
-    room.on('peer-leave', left)
-    vi.advanceTimersByTime(pingIntervalMs * (silentIntervalsMax + 3))
-    expect(left).not.toHaveBeenCalled()
-    expect(room.peers.size).toBe(1)
   })
 })
 

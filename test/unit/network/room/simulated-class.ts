@@ -4,13 +4,13 @@ import { onTestFinished, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { type CommonJoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
 import * as tabs from '../../../../src/network/network-adapters/broadcast-channel.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import * as nostrEvents from '../../../../src/network/nostr/events.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
 import { FakeSocket } from '../nostr/fake-socket.ts'
 import { SimulatedClock } from '../simulated-clock.ts'
 import { UnconnectedBroadcastChannel } from '../unconnected-broadcast-channel.ts'
 import { SimulatedWebRtc } from '../webrtc/simulated-webrtc.ts'
+import { SimulatedRelay } from './simulated-relay.ts'
 
 /** `relay` is a signaling adapter in memory on which all who are online discover each other. */
 export type MeetingPoint = 'relay' | 'nostr'
@@ -30,7 +30,7 @@ export class SimulatedClass {
   readonly pages = new Set<SimulatedPage>()
   readonly #meetingPoint: MeetingPoint
   readonly #password: string | undefined
-  readonly #relay = new InMemoryNetwork()
+  readonly relay = new SimulatedRelay()
   readonly #nostrSockets = new Map<FakeSocket, string>()
   readonly #offlineIds = new Set<PeerId>()
   #pageCount = 0
@@ -41,7 +41,14 @@ export class SimulatedClass {
     vi.stubGlobal('RTCPeerConnection', this.webRtc.PeerConnection)
     vi.stubGlobal('BroadcastChannel', UnconnectedBroadcastChannel)
     if (meetingPoint === 'relay')
-      vi.spyOn(tabs, 'broadcastChannelAdapter').mockImplementation(({ self }) => this.#relay.adapter(self))
+      vi.spyOn(tabs, 'broadcastChannelAdapter').mockImplementation(({ self }) => {
+        const computer = `computer${this.#pageCount - 1}`
+        return this.relay.adapter(self, {
+          conditions: () => this.webRtc.conditionsOf(computer),
+          isUp: () => this.webRtc.isOnline(computer),
+          address: () => this.webRtc.addressOf(computer),
+        })
+      })
     vi.spyOn(nostrEvents, 'isSignedByAuthor').mockReturnValue(true) // all are honest, and it takes a quarter of the time
     onTestFinished(async () => {
       await this.clock.advanceUntilSettled(Promise.all([...this.pages].map(({ room }) => room.leave())))
@@ -71,14 +78,20 @@ export class SimulatedClass {
   async leave(page: SimulatedPage): Promise<void> {
     this.pages.delete(page)
     await this.clock.advanceUntilSettled(page.room.leave())
-    if (this.#offlineIds.delete(page.room.self)) this.#relay.partition(this.#offlineIds)
+    if (this.#offlineIds.delete(page.room.self)) this.relay.network.partition(this.#offlineIds)
+  }
+
+  /** A blackout. Unlike `setOnline`, it leaves the relay's socket open. */
+  setStalled(page: SimulatedPage, isStalled: boolean): void {
+    if (this.#meetingPoint === 'relay') this.webRtc.setOnline(page.computer, !isStalled)
+    else this.setOnline(page, !isStalled)
   }
 
   setOnline({ computer, room }: SimulatedPage, isOnline: boolean): void {
     this.webRtc.setOnline(computer, isOnline)
     if (isOnline) this.#offlineIds.delete(room.self)
     else this.#offlineIds.add(room.self)
-    this.#relay.partition(this.#offlineIds)
+    this.relay.network.partition(this.#offlineIds)
     if (!isOnline) for (const [socket, owner] of this.#nostrSockets) if (owner === computer) socket.emit('close')
   }
 

@@ -29,6 +29,7 @@ function watch(room: Room) {
   const unreachable = new Set<PeerId>()
   for (const type of ['message', 'broadcast'] as const) room.on(type, ({ message }) => received.push(message))
   room.on('peer-leave', ({ id }) => events.push(`${id} left`))
+  room.on('peer-leave', ({ id }) => unreachable.delete(id))
   room.on('undelivered', ({ channel, count }) => channel === '' && events.push(`${count} undelivered`))
   room.on('peer-change', ({ id, isReachable }) => {
     if (isReachable !== unreachable.has(id)) return
@@ -194,6 +195,7 @@ describe('delivery', () => {
     const open = async (id: PeerId, owner: typeof key | string) =>
       watch(new Room(await parseOwner(owner).open({ adapter: network.adapter(id), roomId: 'class' })))
     const [a, b] = [await open(ann, key), await open(bob, key.id)]
+    a.room.roster!.setAdmission('open')
     await advanceTimeUntil(() => a.room.peers.has(bob) && b.room.peers.has(ann))
     network.silent.add(bob)
     await advance(8000)

@@ -1,6 +1,8 @@
-// WebRTC without a network, for tests in simulated time: peer connections with one data channel, between computers that can go offline.
+// WebRTC without a network, for tests in simulated time: peer connections with one data channel, between computers that can
+// go offline, slow down or change their address.
 
 import { compactSdp, expandSdp } from '../../../../src/network/webrtc/compact-sdp.ts'
+import { type PathConditions, SimulatedPipe } from '../simulated-pipe.ts'
 
 const latencyMs = 20
 /** Chromium reports a connection as disconnected after this time without an answer. */
@@ -12,6 +14,11 @@ export class SimulatedWebRtc {
   readonly #offline = new Set<string>()
   /** Computers that reach all others, but not each other. */
   readonly behindSymmetricNat = new Set<string>()
+  /** Computers that can open no new connections. */
+  readonly withoutUdp = new Set<string>()
+  /** What a computer's own network adds to every path. */
+  readonly conditions = new Map<string, PathConditions>()
+  readonly #addresses = new Map<string, number>()
   /** By ICE user name. */
   readonly connections = new Map<string, SimulatedPeerConnection>()
   createdCount = 0
@@ -21,6 +28,19 @@ export class SimulatedWebRtc {
 
   iceServersOf(computer: string): RTCIceServer[] {
     return [{ urls: computer }]
+  }
+
+  conditionsOf(computer: string): PathConditions {
+    return this.conditions.get(computer) ?? { delayMs: 0, bytesPerSecond: Infinity }
+  }
+
+  addressOf(computer: string): number {
+    return this.#addresses.get(computer) ?? 0
+  }
+
+  /** Its open connections go silent. */
+  changeAddress(computer: string): void {
+    this.#addresses.set(computer, this.addressOf(computer) + 1)
   }
 
   setOnline(computer: string, isOnline: boolean): void {
@@ -44,8 +64,11 @@ class SimulatedPeerConnection extends EventTarget {
   readonly #computer: string
   readonly #user: string
   readonly #channel = new SimulatedDataChannel(this)
-  /** In order; null closes the other end. */
-  readonly #inTransit: (ArrayBuffer | null)[] = []
+  readonly #pipe = new SimulatedPipe(
+    () => this.#conditions,
+    () => this.#hasPath,
+  )
+  #address = 0
   #remote: SimulatedPeerConnection | undefined
   #unansweredMs = 0
 
@@ -74,6 +97,7 @@ class SimulatedPeerConnection extends EventTarget {
   }
 
   async setLocalDescription(description: RTCSessionDescriptionInit): Promise<void> {
+    this.#address = this.#network.addressOf(this.#computer)
     const candidate = 'candidate:1 1 udp 1 192.0.2.1 5000 typ host'
     this.localDescription = { ...description, sdp: `${description.sdp}a=${candidate}\r\n` }
     this.iceGatheringState = 'complete'
@@ -84,7 +108,7 @@ class SimulatedPeerConnection extends EventTarget {
   async setRemoteDescription(description: RTCSessionDescriptionInit): Promise<void> {
     this.remoteDescription = description
     this.#remote = this.#network.connections.get(compactSdp(description.sdp!).usernameFragment)
-    if (description.type === 'answer') setTimeout(() => this.#connect(), 4 * latencyMs)
+    if (description.type === 'answer') setTimeout(() => this.#connect(), 4 * this.#conditions.delayMs)
   }
 
   async addIceCandidate(): Promise<void> {}
@@ -92,13 +116,27 @@ class SimulatedPeerConnection extends EventTarget {
   close(): void {
     if (this.#isClosed) return
     if (this.#channel.readyState === 'open') this.transmit(null)
+    if (!this.#hasPath) this.#pipe.close()
     this.connectionState = 'closed'
     this.#channel.readyState = 'closed'
     this.#network.connections.delete(this.#user)
   }
 
-  transmit(message: ArrayBuffer | null): void {
-    if (this.#inTransit.push(message) === 1) setTimeout(() => this.#deliver(), latencyMs)
+  /** Null closes the other end. */
+  transmit(data: ArrayBuffer | null): void {
+    this.#pipe.send(data?.byteLength ?? 0, () => {
+      const channel = this.#remote!.#channel
+      if (channel.readyState === 'open')
+        channel.dispatchEvent(data === null ? new Event('close') : new MessageEvent('message', { data }))
+    })
+  }
+
+  get #conditions(): PathConditions {
+    const [own, other] = [this, this.#remote ?? this].map(end => this.#network.conditionsOf(end.#computer))
+    return {
+      delayMs: latencyMs + own!.delayMs + other!.delayMs,
+      bytesPerSecond: Math.min(own!.bytesPerSecond, other!.bytesPerSecond),
+    }
   }
 
   get #isClosed(): boolean {
@@ -106,13 +144,19 @@ class SimulatedPeerConnection extends EventTarget {
   }
 
   get #hasPath(): boolean {
-    return this.#remote !== undefined && [this, this.#remote].every(end => this.#network.isOnline(end.#computer))
+    return (
+      this.#remote !== undefined &&
+      [this, this.#remote].every(
+        end => this.#network.isOnline(end.#computer) && this.#network.addressOf(end.#computer) === end.#address,
+      )
+    )
   }
 
   #connect(): void {
     const remote = this.#remote
     if (remote === undefined || this.#isClosed || remote.#isClosed) return
     if ([this, remote].every(end => this.#network.behindSymmetricNat.has(end.#computer))) return
+    if ([this, remote].some(end => this.#network.withoutUdp.has(end.#computer))) return
     if (!this.#hasPath) return void setTimeout(() => this.#connect(), retransmissionMs)
     for (const end of [this, remote]) {
       end.#channel.readyState = 'open'
@@ -128,14 +172,6 @@ class SimulatedPeerConnection extends EventTarget {
     this.connectionState = this.#unansweredMs < consentTimeoutMs ? 'connected' : 'disconnected'
     if (this.connectionState !== before) this.dispatchEvent(new Event('connectionstatechange'))
     setTimeout(() => this.#checkConsent(), retransmissionMs)
-  }
-
-  #deliver(): void {
-    if (!this.#hasPath) return void (this.#isClosed || setTimeout(() => this.#deliver(), retransmissionMs))
-    const channel = this.#remote!.#channel
-    for (const data of this.#inTransit.splice(0))
-      if (channel.readyState === 'open')
-        channel.dispatchEvent(data === null ? new Event('close') : new MessageEvent('message', { data }))
   }
 }
 

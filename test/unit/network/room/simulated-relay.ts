@@ -1,0 +1,76 @@
+// A relay in simulated time. Each client has a socket that can be slow, stall, or die silently until it is probed.
+
+import type { PeerId } from '../../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { type PathConditions, SimulatedPipe } from '../simulated-pipe.ts'
+
+export interface RelayPath {
+  conditions(): PathConditions
+  isUp(): boolean
+  /** A socket works only as long as this stays the same. */
+  address(): number
+}
+
+const reconnectMs = 1000
+
+export class SimulatedRelay {
+  readonly network = new InMemoryNetwork()
+  readonly #reconnectors = new Set<() => void>()
+
+  /** Closes every socket, which loses what is in flight. */
+  restart(): void {
+    for (const reconnect of this.#reconnectors) reconnect()
+  }
+
+  adapter(self: PeerId, path: RelayPath): NetworkAdapter {
+    const inner = this.network.adapter(self)
+    let peers: readonly PeerId[] = []
+    let socket: { address: number; uplink: SimulatedPipe; close(): void } | null = null
+    let reconnect = () => {}
+    const works = () => path.isUp() && socket?.address === path.address()
+    const carry = (pipe: SimulatedPipe, byteCount: number, arrive: () => void) =>
+      works() && pipe.isEmpty && path.conditions().delayMs === 0 ? arrive() : pipe.send(byteCount, arrive)
+    return {
+      ...inner,
+      peers: () => peers,
+      send: (to, bytes) => void (socket && carry(socket.uplink, bytes.length, () => inner.send(to, bytes))),
+      probe: () => socket !== null && path.isUp() && !works() && reconnect(),
+      open: listener => {
+        let timer: ReturnType<typeof setTimeout> | undefined
+        const connect = () => {
+          const [uplink, downlink] = [
+            new SimulatedPipe(path.conditions, works),
+            new SimulatedPipe(path.conditions, works),
+          ]
+          const closeInner = inner.open({
+            receive: (from, bytes) => carry(downlink, bytes.length, () => listener.receive(from, bytes)),
+            peersChanged: changed => carry(downlink, 0, () => listener.peersChanged((peers = changed))),
+          })
+          const close = () => {
+            for (const pipe of [uplink, downlink]) pipe.close()
+            closeInner()
+          }
+          socket = { address: path.address(), uplink, close }
+        }
+        const disconnect = () => {
+          clearTimeout(timer)
+          socket?.close()
+          socket = null
+          peers = []
+        }
+        reconnect = () => {
+          disconnect()
+          listener.peersChanged([])
+          timer = setTimeout(connect, reconnectMs)
+        }
+        this.#reconnectors.add(reconnect)
+        connect()
+        return () => {
+          this.#reconnectors.delete(reconnect)
+          disconnect()
+        }
+      },
+    }
+  }
+}
