@@ -141,7 +141,8 @@ export class ConnectionManager {
   /** Keeps a connection to the peer while messages are exchanged. Returns false for a banned or unknown peer. */
   keepConnected(peer: PeerId): boolean {
     const isNew = !this.#onDemand.has(peer)
-    if (this.#bannedPeers.has(peer) || !(this.hasMet(peer) || this.connectors.has(peer))) return false
+    // A peer that is no longer discovered may only have lost its relay for a moment.
+    if (this.#bannedPeers.has(peer) || (!this.hasMet(peer) && !this.#knownPeers().includes(peer))) return false
     this.#onDemand.set(peer, performance.now())
     if (isNew) this.#connectOrRequestDial(peer)
     return true

@@ -10,7 +10,6 @@ import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p
 import { peerStreamProtocol } from '../../../../src/network/connections/peer-connector.ts'
 import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../../../src/network/connections/unused-connections.ts'
-import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { multiaddrOf } from '../../../../src/network/libp2p/dialer-transport.ts'
 import { frameHeaderBytes, writeFrameHeader } from '../../../../src/network/libp2p/muxer-frames.ts'
@@ -58,12 +57,7 @@ class DirectPort implements Port {
     this.#receiveFrame('open', utf8Encode(protocol))
   }
 
-  /** Keeps a tunnel from timing out. */
-  sendEmptyMessage(): void {
-    this.#receiveFrame('data', withLengthPrefix(new Uint8Array(0)))
-  }
-
-  #receiveFrame(kind: 'open' | 'data', body: Uint8Array): void {
+  #receiveFrame(kind: 'open', body: Uint8Array): void {
     const header = new Uint8Array(frameHeaderBytes)
     writeFrameHeader(new DataView(header.buffer), 0, { kind, stream: 0, byteCount: body.length })
     this.#listener.message(concatBytes(header, body))
@@ -242,7 +236,6 @@ describe('a tunneled peer whose WebRTC dials fail', () => {
     reportPeers([peer])
     const idleFor = async (minutes: number) => {
       for (let count = 0; count < 6 * minutes; count++) {
-        port.sendEmptyMessage()
         reportPeers([peer])
         await vi.advanceTimersByTimeAsync(10_000)
       }

@@ -17,6 +17,7 @@ import {
   type NetworkAdapter,
   type PeerRoute,
 } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { peerSessions } from '../../../../src/network/sessions/peer-sessions.ts'
 import { eventually } from '../eventually.ts'
 import { delayed } from '../network-adapters/delayed-adapter.ts'
 
@@ -33,15 +34,17 @@ async function pair(wrap: (adapter: NetworkAdapter, name: string) => NetworkAdap
         Object.entries(hubs).map(([name, network]) => ({ name, adapter: wrap(network.adapter(self), name) }))
       const node = await createLibp2pNode({ privateKey, signalingAdapters })
       prepare(node)
-      const adapter = libp2pNetworkAdapter({ node, onConnectError: (_, error) => warnings.push(error.message) })
+      const links = libp2pNetworkAdapter({ node, onConnectError: (_, error) => warnings.push(error.message) })
+      const adapter = { ...links, ...peerSessions(links) }
       const received: number[] = []
       const close = adapter.open({ receive: (_, bytes) => received.push(bytes[0]!), peersChanged: () => {} })
       return { node, adapter, received, close }
     }),
   )
   const dispose = async () => {
-    for (const { close, node } of members) {
+    for (const { adapter, close, node } of members) {
       close()
+      await adapter.closed
       await node.stop()
     }
   }
