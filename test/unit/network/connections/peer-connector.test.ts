@@ -187,11 +187,8 @@ describe('two peers with two signaling adapters', () => {
     const [left, right] = members
     await eventually(() => [left!.adapter.peers().length, right!.adapter.peers().length]).toEqual([1, 1])
     for (const connection of left!.node.libp2p.getConnections()) connection.abort(new Error('the cable was cut'))
-    await eventually(() => [left!.adapter.peers().length, right!.adapter.peers().length]).toEqual([1, 1])
-    await eventually(() => {
-      left!.adapter.send(right!.adapter.self, Uint8Array.of(6))
-      return right!.received.length
-    }).toBeGreaterThan(0)
+    left!.adapter.send(right!.adapter.self, Uint8Array.of(6))
+    await eventually(() => right!.received).toEqual([6])
     await dispose()
   })
 })
