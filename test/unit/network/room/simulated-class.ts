@@ -1,5 +1,8 @@
 // A class whose pages call `joinRoom`, with the whole network stack, in simulated time. Only WebRTC and the servers are replaced.
 
+// Rooms load these on demand. A first load takes real time, during which minutes of simulated time would pass.
+import '../../../../src/network/gossip/gossipsub.ts'
+import '../../../../src/network/libp2p/noise-and-yamux.ts'
 import { onTestFinished, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { type CommonJoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
