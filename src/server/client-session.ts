@@ -21,7 +21,7 @@ import { networkOf } from './client-address.ts'
 import { FairQueue, type Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
 import type { Metrics } from './metrics.ts'
-import { clientOf } from './relay-node.ts'
+import { clientOf, pageClosedError } from './relay-node.ts'
 import type { RoomMember, RoomRegistry } from './room-registry.ts'
 
 export interface ClientSessionOptions {
@@ -62,8 +62,11 @@ export class ClientSession implements RoomMember {
     const { bytesPerSecondMax: perSecond, byteBurstMax: capacity } = limits
     this.#readRate = new TokenBucket({ perSecond, capacity, nowMs: performance.now() })
     this.#unsent = new FairQueue(limits.queuedBytesPerMemberMax)
-    for (const type of ['close', 'remoteCloseWrite'] as const)
-      stream.addEventListener(type, () => this.disconnect('it left'))
+    // A client closes its stream only to leave. It resets a stream that it means to replace.
+    stream.addEventListener('remoteCloseWrite', () => this.#depart())
+    connection.addEventListener('close', ({ error }) => error === pageClosedError && this.#depart())
+    // This is deferred, because the stream closes just before the connection reports why.
+    stream.addEventListener('close', () => queueMicrotask(() => this.disconnect('its stream has ended')))
     // A stream that has already closed fires no event, so its member would stay in the room forever.
     const hasJoined = stream.status === 'open' && rooms.join(roomId, this)
     metrics.increment(hasJoined ? 'joins_total' : 'joins_refused_total')
@@ -99,6 +102,11 @@ export class ClientSession implements RoomMember {
     clearTimeout(this.#pauseTimeout)
     rooms.leave(this.#roomId, this)
     if (connection.status === 'open') connection.abort(new Error(reason))
+  }
+
+  #depart(): void {
+    this.#options.rooms.leave(this.#roomId, this, 'departed')
+    this.disconnect('it left')
   }
 
   async #sendQueue(): Promise<void> {

@@ -18,6 +18,11 @@ export interface RelayClient {
   readonly roomId: string
 }
 
+/** The reason that a connection ends when the client's browser has closed the page. */
+export const pageClosedError = new Error('its page was closed')
+/** RFC 6455 §7.4.1. Scripts cannot send this code, and a broken TCP connection is reported as 1006. */
+const goingAwayCode = 1001
+
 interface RelayNode {
   readonly libp2p: Libp2p
   readonly accept: (socket: WebSocket, client: RelayClient) => void
@@ -69,6 +74,7 @@ export async function createAcceptingNode(
       const port = new WebSocketPort(socket as unknown as WebSocketLike) // ws also implements the browser's events.
       const remoteAddr = multiaddr(`/${address.includes(':') ? 'ip6' : 'ip4'}/${address.replace(/%.*$/, '')}${suffix}`)
       const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
+      socket.prependListener('close', code => code === goingAwayCode && connection.abort(pageClosedError))
       const signal = AbortSignal.timeout(limits.joinTimeoutMs)
       const upgrade = (options: { readonly signal: AbortSignal }) => upgrader!.upgradeInbound(connection, options)
       upgradeWithTimeout(connection, signal, upgrade).catch(() => {}) // A failed upgrade closes the connection.

@@ -50,12 +50,12 @@ export class RoomRegistry {
   }
 
   /** Does nothing if the member has already left or been replaced. */
-  leave(roomId: string, member: RoomMember): void {
+  leave(roomId: string, member: RoomMember, notice: 'left' | 'departed' = 'left'): void {
     const members = this.#rooms.get(roomId)
     if (members?.get(member.peer) !== member) return
     members.delete(member.peer)
     if (members.size === 0) this.#rooms.delete(roomId)
-    for (const other of members.values()) other.send({ type: 'left', peer: member.peer }, member)
+    for (const other of members.values()) other.send({ type: notice, peer: member.peer }, member)
   }
 
   /** Disconnects the members with the largest buffers until the rest fit. Call this periodically. */

@@ -114,7 +114,10 @@ class BroadcastChannelSession {
   }
 
   #handleSharedMessage(message: TabMessage): void {
-    if (message.type === 'bye') return this.#removeTab(message.from)
+    if (message.type === 'bye') {
+      this.#listener.departed?.(message.from)
+      return this.#removeTab(message.from)
+    }
     if (message.type === 'message') return // Data belongs on pair channels.
     const other = this.#otherTabs.get(message.from) ?? this.#openPairChannel(message.from)
     if (other !== null) other.unansweredRounds = 0

@@ -74,6 +74,7 @@ export function encryptedAdapter({ adapter, privateKey, isExempt }: EncryptedAda
           const decrypted = decrypt(from, bytes)
           if (decrypted !== null) listener.receive(from, decrypted)
         },
+        departed: peer => listener.departed?.(peer),
         peersChanged(peers) {
           const remaining = new Set(peers)
           for (const peer of sharedSecrets.keys()) if (!remaining.has(peer)) sharedSecrets.delete(peer)

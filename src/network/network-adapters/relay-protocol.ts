@@ -4,7 +4,7 @@
 import { bytesOf, type Infer, list, peer, variantOf } from '../../engine/core/schema.ts'
 import { adapterMessageBytesMax, roomMembersMax } from './network-adapter.ts'
 
-export const relayProtocol = '/tabswarm/relay/2.0.0'
+export const relayProtocol = '/tabswarm/relay/3.0.0'
 /** The `error` of a room's `relay-change` event when the relay has answered `full`. */
 export const roomFullError = 'the room is full'
 /** Leaves room for a peer ID next to the largest adapter message. */
@@ -48,11 +48,14 @@ export const relayServerMessage = variantOf({
   /** Sent first, to confirm that the client has joined. */
   members: { peers: list(peer, roomMembersMax) },
   joined: { peer },
+  /** The member's connection has ended, and it may be back soon. */
   left: { peer },
   message: { from: peer, bytes: bytesOf(adapterMessageBytesMax) },
   pong: {},
   /** Sent instead of `members` if the room has no space left. */
   full: {},
+  /** Sent instead of `left` if the member has left on purpose or closed its page. */
+  departed: { peer },
 })
 
 export type RelayClientMessage = Infer<typeof relayClientMessage>

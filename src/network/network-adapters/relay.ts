@@ -203,10 +203,11 @@ class RelaySession {
       this.#listener.receive(message.from, message.bytes)
       return false
     }
+    if (message.type === 'departed') this.#listener.departed?.(message.peer)
     if (message.type === 'joined') this.#addPeer(message.peer)
-    else if (message.type === 'left') this.#peers.delete(message.peer)
-    else for (const peer of message.peers) this.#addPeer(peer)
-    this.#unreported = message.type
+    else if (message.type === 'members') for (const peer of message.peers) this.#addPeer(peer)
+    else this.#peers.delete(message.peer)
+    this.#unreported = message.type === 'departed' ? 'left' : message.type
     if (message.type !== 'members') return false
     this.#reportPeers()
     this.#options.onStatus?.(null)

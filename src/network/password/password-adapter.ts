@@ -66,6 +66,7 @@ class PasswordSession {
     this.#closeAdapter = options.adapter.open({
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => this.#peersChanged(peers),
+      departed: peer => listener.departed?.(peer),
     })
     this.#stopTimeouts = startInterval(exchangeTimeoutMs, () => this.#handleTimeouts())
     this.#stopRetrying = startInterval(retryIntervalMs, () => this.#retryFailedExchanges())

@@ -70,7 +70,13 @@ it('stores nothing about a peer that opens a stream, and neither does that peer'
 function openSession(status: string) {
   const stream = Object.assign(new EventTarget(), { status, writeStatus: 'writable' })
   const abort = vi.fn(() => Object.assign(stream, { writeStatus: 'closed' }))
-  const connection = { status: 'open', remotePeer: 'eve', remoteAddr: '/ip4/192.0.2.1/tcp/1/ws/http-path/00', abort }
+  const connection = {
+    status: 'open',
+    remotePeer: 'eve',
+    remoteAddr: '/ip4/192.0.2.1/tcp/1/ws/http-path/00',
+    abort,
+    addEventListener() {},
+  }
   const rooms = new RoomRegistry(relayLimits)
   const options = { stream, connection, rooms, limits: relayLimits, metrics: new Metrics() }
   return { session: new ClientSession(options as never), rooms, abort }

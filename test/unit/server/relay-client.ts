@@ -46,7 +46,8 @@ export async function dialRelay(
 
 /** Resolves once the relay has confirmed the join, and rejects if it refuses. */
 export async function joinRelay(url: string, privateKey?: PrivateKey) {
-  const { id, connection } = await dialRelay(url, privateKey)
+  let socket!: WebSocket
+  const { id, connection } = await dialRelay(url, privateKey, url => (socket = new WebSocket(url)))
   const stream = await connection.newStream(relayProtocol)
   const received: RelayServerMessage[] = []
   const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
@@ -57,6 +58,7 @@ export async function joinRelay(url: string, privateKey?: PrivateKey) {
   if (received[0]?.type !== 'members') throw new Error(`the relay refused the join: ${received[0]?.type ?? 'closed'}`)
   return {
     id,
+    socket,
     connection,
     stream,
     received,
