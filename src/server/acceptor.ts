@@ -1,11 +1,10 @@
-// Accepts WebSockets up to the relay's capacity, and pings them to detect dead connections.
+// Accepts WebSockets up to the relay's capacity, and closes those that have gone silent.
 
-import { randomBytes } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { portMessageBytesMax } from '../network/message-ports/message-port.ts'
+import { bufferedBytesHighWaterMark, portMessageBytesMax } from '../network/message-ports/message-port.ts'
 import { roomIdInUrl } from '../network/network-adapters/relay-protocol.ts'
 import { clientAddress } from './client-address.ts'
 import type { RelayLimits } from './limits.ts'
@@ -27,8 +26,8 @@ const closeTimeoutMs = 1000
 
 export class Acceptor {
   readonly #options: AcceptorOptions
-  /** Each socket's unanswered ping. The payload is random, so only a client that reads its socket can answer. */
-  readonly #sockets = new Map<WebSocket, string | null>()
+  /** The number of checks since each socket's last byte. Unlike elapsed time, it does not grow while the relay stalls. */
+  readonly #sockets = new Map<WebSocket, { silentCount: number }>()
   readonly #visitors = new Set<WebSocket>()
   readonly #server = new WebSocketServer({
     noServer: true,
@@ -44,8 +43,7 @@ export class Acceptor {
 
   constructor(options: AcceptorOptions) {
     this.#options = options
-    // After a stall, timers fire before pending pongs are read. Immediates run after them.
-    this.#pingTimer = setInterval(() => setImmediate(() => this.#pingAll()), options.limits.pingIntervalMs)
+    this.#pingTimer = setInterval(() => this.#checkAll(), options.limits.pingIntervalMs)
   }
 
   get connectionCount(): number {
@@ -69,7 +67,7 @@ export class Acceptor {
       this.#sockets.size >= limits.connectionsMax || (roomId === null && this.#visitors.size >= limits.visitorsMax)
     if (!this.#isOpen || isFull) return refuse('503 Service Unavailable\r\nRetry-After: 2')
     this.#server.handleUpgrade(request, socket, head, opened => {
-      this.#watch(opened)
+      this.#watch(opened, socket)
       if (roomId !== null) return onAccepted(opened, { address, roomId })
       this.#visitors.add(opened)
       onVisitor(opened, address)
@@ -93,12 +91,11 @@ export class Acceptor {
     return allowedOrigins.includes(origin) || isOwnOrigin(origin, host)
   }
 
-  #watch(socket: WebSocket): void {
+  #watch(socket: WebSocket, transport: Duplex): void {
     this.#options.metrics.increment('connections_total')
-    this.#sockets.set(socket, null)
-    socket.on('pong', payload => {
-      if (payload.toString() === this.#sockets.get(socket)) this.#sockets.set(socket, null)
-    })
+    const state = { silentCount: 0 }
+    this.#sockets.set(socket, state)
+    transport.on('data', () => (state.silentCount = 0)) // A pong may be stuck behind data, so any byte counts.
     // Automatic pongs would pile up for a client that sends pings and reads nothing.
     socket.on('ping', payload => socket.bufferedAmount === 0 && socket.pong(payload))
     socket.on('close', () => {
@@ -107,13 +104,13 @@ export class Acceptor {
     })
   }
 
-  #pingAll(): void {
-    this.#pingTimer.refresh() // Give clients a full interval even if this round is late.
-    for (const [socket, unansweredPing] of this.#sockets) {
-      if (unansweredPing !== null) socket.terminate()
-      const payload = randomBytes(8).toString('base64url')
-      this.#sockets.set(socket, payload)
-      socket.ping(payload)
+  #checkAll(): void {
+    const { pingIntervalMs, silenceTimeoutMs } = this.#options.limits
+    for (const [socket, state] of this.#sockets) {
+      // Flow control keeps the buffer far below this mark, unless the client acknowledges data that it has not read.
+      const isOverflowing = socket.bufferedAmount >= bufferedBytesHighWaterMark
+      if (isOverflowing || state.silentCount * pingIntervalMs >= silenceTimeoutMs) socket.terminate()
+      else if (state.silentCount++ > 0) socket.ping()
     }
   }
 }

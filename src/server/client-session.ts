@@ -9,6 +9,7 @@ import { decodeOrNull, encodeWithSchema } from '../network/encoding/schema-codec
 import { resumeStream } from '../network/libp2p/unpause-stream.ts'
 import { whenWritable } from '../network/libp2p/when-writable.ts'
 import { TokenBucket } from '../network/limits/rate-limiter.ts'
+import { pieceBytesMax } from '../network/message-ports/message-port.ts'
 import { roomMembersMax } from '../network/network-adapters/network-adapter.ts'
 import {
   type RelayServerMessage,
@@ -35,7 +36,9 @@ export interface ClientSessionOptions {
 /** A smaller message is charged as this size, which allows about 1,500 messages per second at the default rate. */
 const messageCostBytesMin = 2800
 /** Small messages are sent in batches of about this size. */
-const batchBytes = 16_384
+const batchBytes = pieceBytesMax / 2
+/** A client that has sent this much, and has heard nothing for this long, gets a pong without asking. */
+const uploadPong = { bytes: 4096, intervalMs: 400 }
 /** The queue's operations are linear in its senders, so a member that falls four full rooms behind is disconnected. */
 export const queuedSendersMax = 4 * roomMembersMax
 /** How long a refused client stays connected, so that it can read the reason. */
@@ -51,6 +54,8 @@ export class ClientSession implements RoomMember {
   readonly #unsent: FairQueue
   #pauseTimeout: ReturnType<typeof setTimeout> | undefined
   #isSending = false
+  #sentMs = 0
+  #unansweredBytes = 0
 
   constructor(options: ClientSessionOptions) {
     this.#options = options
@@ -118,6 +123,8 @@ export class ClientSession implements RoomMember {
       const batch = new Uint8ArrayList()
       while (batch.byteLength < batchBytes && this.#unsent.senderCount > 0) batch.append(this.#unsent.take()!)
       stream.send(batch)
+      this.#sentMs = performance.now()
+      this.#unansweredBytes = 0
       if (!stream.writableNeedsDrain) continue
       const timeout = setTimeout(() => this.#disconnectSlowReader(), limits.slowReaderTimeoutMs)
       await whenWritable(stream)
@@ -133,6 +140,9 @@ export class ClientSession implements RoomMember {
 
   readonly #receive = ({ data }: StreamMessageEvent): void => {
     this.#decoder.append(data)
+    this.#unansweredBytes += data.byteLength
+    if (this.#unansweredBytes >= uploadPong.bytes && performance.now() - this.#sentMs >= uploadPong.intervalMs)
+      this.#pong()
     if (this.#pauseTimeout === undefined) this.#read()
   }
 
@@ -157,13 +167,17 @@ export class ClientSession implements RoomMember {
     const { rooms, metrics } = this.#options
     const message = decodeOrNull(relayClientMessage, bytes, 'relay')
     if (message === null) throw new Error('malformed message')
-    // Any traffic shows the client that we are alive, so a busy session needs no pong.
-    if (message.type === 'ping') return this.#isSending ? undefined : this.send({ type: 'pong' }, this)
+    if (message.type === 'ping') return this.#pong()
     const member = rooms.memberOf(this.#roomId, message.to)
     if (member === null || member === this) return metrics.increment('messages_dropped_total')
     metrics.increment('messages_total')
     metrics.increment('bytes_total', message.bytes.length)
     member.send({ type: 'message', from: this.peer, bytes: message.bytes }, this)
+  }
+
+  /** Any traffic shows the client that we are alive, so a busy session needs no pong. */
+  #pong(): void {
+    if (!this.#isSending) this.send({ type: 'pong' }, this)
   }
 
   /** A paused stream grants no flow-control credit, which slows the sender down without losing anything. */

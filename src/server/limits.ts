@@ -1,6 +1,7 @@
 // The relay's default limits, sized for a lecture hall of 300 behind one address.
 
 import { roomMembersMax } from '../network/network-adapters/network-adapter.ts'
+import { relaySilenceMsMax } from '../network/network-adapters/relay-protocol.ts'
 
 export const relayLimits = {
   /** TCP connections, including the six that each browser opens to load a page. Ignored behind a reverse proxy. */
@@ -19,14 +20,16 @@ export const relayLimits = {
   /** Bytes buffered for all members together. Above this, the members with the largest buffers are disconnected. */
   bufferedBytesMax: 268_435_456,
   memoryCheckIntervalMs: 1000,
-  /** How long a new connection has to finish its handshake, and then to open its stream. */
+  /** How long a new connection has for each step of its handshake, and then to open its stream. */
   joinTimeoutMs: 10_000,
   /** How long an HTTP download may stall. */
   downloadTimeoutMs: 30_000,
   /** How long a member may leave its messages unread. */
-  slowReaderTimeoutMs: 10_000,
-  /** A dead connection is closed within two intervals. */
+  slowReaderTimeoutMs: relaySilenceMsMax,
+  /** A client that has sent nothing for a whole interval is pinged. */
   pingIntervalMs: 4000,
+  /** A client that has sent nothing for this long, not even a pong, is disconnected. */
+  silenceTimeoutMs: relaySilenceMsMax,
 } as const
 
 export type RelayLimits = { readonly [name in keyof typeof relayLimits]: number }

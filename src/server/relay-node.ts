@@ -4,6 +4,7 @@ import type { Connection, PrivateKey, Upgrader } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Libp2p, Libp2pOptions } from 'libp2p'
 import type { WebSocket } from 'ws'
+import { HandshakeDeadline, handshakeMsMax } from '../network/async/handshake-deadline.ts'
 import { PortMultiaddrConnection } from '../network/libp2p/port-multiaddr-connection.ts'
 import { upgradeWithTimeout } from '../network/libp2p/upgrade-timeout.ts'
 import { createLibp2pWithoutPeerStore } from '../network/libp2p/without-peer-store.ts'
@@ -56,6 +57,7 @@ export async function createAcceptingNode(
       maxConnections: Number.POSITIVE_INFINITY,
       maxIncomingPendingConnections: Number.POSITIVE_INFINITY,
       inboundConnectionThreshold: Number.POSITIVE_INFINITY,
+      inboundUpgradeTimeout: handshakeMsMax, // Each handshake has its own deadline.
     },
     connectionMonitor: { enabled: false }, // The acceptor pings the sockets.
     services: {
@@ -75,9 +77,10 @@ export async function createAcceptingNode(
       const remoteAddr = multiaddr(`/${address.includes(':') ? 'ip6' : 'ip4'}/${address.replace(/%.*$/, '')}${suffix}`)
       const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
       socket.prependListener('close', code => code === goingAwayCode && connection.abort(pageClosedError))
-      const signal = AbortSignal.timeout(limits.joinTimeoutMs)
       const upgrade = (options: { readonly signal: AbortSignal }) => upgrader!.upgradeInbound(connection, options)
-      upgradeWithTimeout(connection, signal, upgrade).catch(() => {}) // A failed upgrade closes the connection.
+      new HandshakeDeadline(limits.joinTimeoutMs)
+        .run(signal => upgradeWithTimeout(connection, signal, upgrade))
+        .catch(() => {}) // A failed upgrade closes the connection.
     },
   }
 }

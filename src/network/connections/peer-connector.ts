@@ -4,13 +4,12 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import { compareBytes, utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { deadline } from '../async/deadline.ts'
+import { HandshakeAttempts } from '../async/handshake-deadline.ts'
 import { nextTask, sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import type { Libp2pNode } from '../libp2p/node.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
-import { directDialTimeoutMs } from '../webrtc/dialer.ts'
 import { type DirectConnectionFailure, NegotiationError } from '../webrtc/negotiation.ts'
 import { DialBackoff } from './dial-backoff.ts'
 import { PeerStream } from './peer-stream.ts'
@@ -24,7 +23,6 @@ const queuedDirectHeadStartMs = 4000
  * Unreachable peers can clog the dial queue. After waiting this long, open a tunnel so that messages do not time out.
  */
 const queuedTunnelDelayMs = 5000
-const tunnelDialTimeoutMs = 8000
 /** A tunnel dial gives up its permit after this long, so that sleeping peers do not hold up the others. */
 const tunnelPermitMs = 1000
 /** After dialing a tunnel first, wait this long before trying WebRTC, so that the rest of the crowd can get in. */
@@ -75,6 +73,7 @@ export class PeerConnector {
   #tunnelDial: Promise<void> | null = null
   #isConnecting = false
   readonly #backoff = new DialBackoff()
+  readonly #attempts = { direct: new HandshakeAttempts(), tunnel: new HandshakeAttempts() }
 
   constructor(node: Libp2pNode, peer: PeerId, listener: PeerConnectorListener) {
     this.#node = node
@@ -225,7 +224,7 @@ export class PeerConnector {
     if (!this.#isBetterRouteAvailable()) return // The peer connected while this dial was queued.
     const attempts: Promise<void>[] = []
     if (this.#betterRoutes().includes(directRoute)) {
-      const directAttempt = this.#dial(directRoute, directDialTimeoutMs)
+      const directAttempt = this.#dial(directRoute)
       attempts.push(directAttempt)
       if (this.#stream === null) await this.#waitForHeadStart(directAttempt)
     }
@@ -259,7 +258,7 @@ export class PeerConnector {
     const failures: string[] = []
     for (const route of tunnelRoutes) {
       try {
-        return await this.#dial(route, tunnelDialTimeoutMs)
+        return await this.#dial(route)
       } catch (error) {
         failures.push((error as Error).message)
       }
@@ -267,8 +266,9 @@ export class PeerConnector {
     throw new ConnectError(failures.join('; '), [])
   }
 
-  async #dial(route: PeerRoute, timeoutMs: number): Promise<void> {
-    const { signal, clear } = deadline(timeoutMs, this.#abortController.signal)
+  async #dial(route: PeerRoute): Promise<void> {
+    const deadline = this.#attempts[route === directRoute ? 'direct' : 'tunnel'].start(this.#abortController.signal)
+    const { signal } = deadline
     let step = 'looking for a path'
     let connection: Connection | undefined
     try {
@@ -279,7 +279,7 @@ export class PeerConnector {
       connection?.abort(error as Error)
       throw new ConnectError(`${route} to ${this.#peer}, ${step}: ${(error as Error).message}`, [error])
     } finally {
-      clear()
+      deadline.clear()
     }
   }
 

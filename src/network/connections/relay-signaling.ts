@@ -63,7 +63,8 @@ function withBackup(primary: RelayAdapterOptions, connectToBackup: RelayAdapterO
   }
   const connect = (signal: AbortSignal) =>
     primary.connect(signal).catch(error => {
-      wakeBackup()
+      // A dial that was canceled, because the old connection answered after all, has not failed.
+      if (!signal.aborted || signal.reason.name === 'TimeoutError') wakeBackup()
       throw error
     })
   const whenNeeded = () => new Promise<void>(resolve => (wakeBackup = resolve))

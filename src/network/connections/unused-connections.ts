@@ -2,29 +2,37 @@
 // a tunnel or one of the page's 500 peer connections.
 
 import type { Connection } from '@libp2p/interface'
+import { stepTimeoutMs } from '../async/handshake-deadline.ts'
 import { evictable } from '../limits/eviction.ts'
 import { roomMembersMax } from '../network-adapters/network-adapter.ts'
 
-/** The dialing peer has given up by then. */
+/** The dialing peer has given up by then, unless the handshake was slow too. */
 export const unusedLifetimeMs = 10_000
 /** A new connection is unused for one round trip, and the half of a room with lower IDs may dial one member at once. */
 export const unusedConnectionsMax = roomMembersMax / 2
 
 export class UnusedConnections {
   /** Oldest first. */
-  readonly #unusedSinceMs = new Map<Connection, number>()
+  readonly #expiresMs = new Map<Connection, number>()
+  /** A connection is first seen as it opens, when its age is the duration of its handshake. */
+  readonly #seen = new WeakSet<Connection>()
 
   /** Closes expired connections and, above the limit, the oldest one of the peer that has the most. */
   enforce(unused: readonly Connection[], nowMs: number): void {
-    const kept = this.#unusedSinceMs
-    for (const connection of unused) if (!kept.has(connection)) kept.set(connection, nowMs)
+    const kept = this.#expiresMs
+    for (const connection of unused) {
+      const ageMs = Date.now() - connection.timeline.open
+      if (!kept.has(connection))
+        kept.set(connection, nowMs + stepTimeoutMs(unusedLifetimeMs, this.#seen.has(connection) ? 0 : ageMs))
+      this.#seen.add(connection)
+    }
     const close = (connection: Connection) => {
       kept.delete(connection)
       connection.abort(new Error('it is not used'))
     }
-    for (const [connection, sinceMs] of kept) {
+    for (const [connection, expiresMs] of kept) {
       if (!unused.includes(connection)) kept.delete(connection)
-      else if (nowMs - sinceMs >= unusedLifetimeMs) close(connection)
+      else if (nowMs >= expiresMs) close(connection)
     }
     while (kept.size > unusedConnectionsMax) {
       const [oldest] = kept.keys()

@@ -15,6 +15,7 @@ import {
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../../engine/core/assert.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../async/handshake-deadline.ts'
 import { parseCanonicalPeerId } from '../identity/ed25519-key-pair.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
@@ -57,7 +58,7 @@ export class DialerTransport implements Transport {
   }
 
   /** Bypasses libp2p's dial queue, which would delay a second route to a peer until the first has failed. */
-  async dialRoute(peer: PeerId, route: PeerRoute, signal: AbortSignal): Promise<Connection> {
+  async dialRoute(peer: PeerId, route: PeerRoute, signal: HandshakeSignal): Promise<Connection> {
     // Someone who announced an alias of a member could splice the tunnel through to that member, where it would replace
     // the real connection.
     const remotePeer = parseCanonicalPeerId(peer)
@@ -73,11 +74,12 @@ export class DialerTransport implements Transport {
   async accept(peer: PeerId, route: PeerRoute, port: Port): Promise<void> {
     const remotePeer = parseCanonicalPeerId(peer)
     if (remotePeer === null) return port.close()
-    const signal = AbortSignal.timeout(upgradeTimeoutMs)
+    const deadline = new HandshakeDeadline(handshakeBackoff.maxMs)
     const [connection, options] = this.#createConnection(remotePeer, route, port, 'inbound')
-    await upgradeWithTimeout(connection, signal, upgradeOptions =>
+    await upgradeWithTimeout(connection, deadline.signal, upgradeOptions =>
       this.#components.upgrader.upgradeInbound(connection, { ...options, ...upgradeOptions }),
     ).catch(() => {}) // `upgradeWithTimeout` has closed the port.
+    deadline.clear()
   }
 
   createListener(): Listener {
@@ -101,8 +103,6 @@ export class DialerTransport implements Transport {
     return [connection, { remotePeer, skipEncryption: true, skipProtection: true, muxerFactory }] as const
   }
 }
-
-const upgradeTimeoutMs = 10_000
 
 function peerIdIn(address: Multiaddr): PeerId {
   const peer = address.getComponents().findLast(({ name }) => name === 'p2p')?.value

@@ -6,17 +6,18 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import type { Libp2p } from 'libp2p'
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { type HandshakeSignal, handshakeMsMax } from '../async/handshake-deadline.ts'
 import { prefetch } from '../async/prefetch.ts'
 import { Semaphore } from '../async/semaphore.ts'
 import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { Dialer, type SignalingAdapter } from '../webrtc/dialer.ts'
 import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
-import { DialerTransport } from './dialer-transport.ts'
+import { DialerTransport, type DialerTransportComponents } from './dialer-transport.ts'
 import { importNoiseAndYamux, lazyNoiseAndYamux } from './lazy-noise-and-yamux.ts'
 import { noopLogger } from './noop-logger.ts'
 import { createLibp2pWithoutPeerStore } from './without-peer-store.ts'
 
-export type DialRelay = (address: Multiaddr, signal: AbortSignal) => Promise<Connection>
+export type DialRelay = (address: Multiaddr, signal: HandshakeSignal) => Promise<Connection>
 
 export interface Libp2pNodeOptions {
   readonly privateKey: PrivateKey
@@ -55,15 +56,22 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
   const { privateKey, ice = { iceServers: [] }, preparedConnection = null, relayTransport } = options
   const self = peerIdOfKey(privateKey)
   const sign = (bytes: Uint8Array) => privateKey.sign(bytes)
-  const signalingAdapters = options.signalingAdapters((address, signal) => libp2p.dial(address, { signal }))
+  let dialRelay: DialRelay | undefined
+  const signalingAdapters = options.signalingAdapters((address, signal) => dialRelay!(address, signal))
   const dialer = new Dialer({ self, signalingAdapters, ice, preparedConnection, sign })
+  const createRelayTransport = (components: DialerTransportComponents) => {
+    const created = relayTransport!(components)
+    // Libp2p's dial queue would add a fixed timeout, and return the very connection that a dial is meant to replace.
+    dialRelay = (address, signal) => created.dial(address, { signal, upgrader: components.upgrader })
+    return created
+  }
   let transport: DialerTransport | undefined
   const libp2p: Libp2p = await createLibp2pWithoutPeerStore({
     privateKey,
     logger: noopLogger, // Libp2p's own logger adds 8 ms to a page load.
     transports: [
       components => (transport = new DialerTransport(dialer, components)),
-      ...(relayTransport ? [relayTransport] : []),
+      ...(relayTransport ? [createRelayTransport] : []),
     ],
     ...lazyNoiseAndYamux(),
     connectionGater: { denyDialMultiaddr: () => false },
@@ -72,7 +80,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
       // The dialer already limits each peer's sessions, and the room's connection manager limits its connections.
       maxIncomingPendingConnections: Number.POSITIVE_INFINITY,
       maxConnections: Number.POSITIVE_INFINITY,
-      addressDialTimeout: 10_000, // Each dial sets its own, shorter deadline.
+      inboundUpgradeTimeout: handshakeMsMax, // Each handshake has its own deadline.
     },
     connectionMonitor: { enabled: false },
   })

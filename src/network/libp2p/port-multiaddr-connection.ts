@@ -5,7 +5,12 @@ import { AbstractMultiaddrConnection, type SendResult } from '@libp2p/utils'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from '../message-ports/message-port.ts'
+import {
+  bufferedBytesHighWaterMark,
+  type Port,
+  pieceBytesMax,
+  portMessageBytesMax,
+} from '../message-ports/message-port.ts'
 
 export interface PortMultiaddrConnectionOptions {
   readonly port: Port
@@ -19,6 +24,8 @@ export const handshakeBytesMax = 4096
 
 /** Batches the writes of one turn, because a muxer writes headers and bodies separately. */
 export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
+  /** Unlike a `message` listener, this does not consume the bytes. */
+  onReceived: (() => void) | undefined
   readonly #port: Port
   readonly #unsent = new Uint8ArrayList()
   #isFlushScheduled = false
@@ -42,6 +49,7 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   }
 
   sendData(bytes: Uint8ArrayList): SendResult {
+    if (this.#unsent.byteLength + bytes.byteLength > pieceBytesMax) this.#flush()
     this.#unsent.append(bytes)
     while (this.#unsent.byteLength >= portMessageBytesMax) this.#sendMessage(portMessageBytesMax)
     if (!this.#isFlushScheduled) {
@@ -65,6 +73,7 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   sendResume(): void {}
 
   #receive(bytes: Uint8Array): void {
+    this.onReceived?.()
     this.#receivableBytes -= bytes.length
     if (this.#receivableBytes >= 0) this.onData(bytes)
     else this.abort(new MalformedError(`handshake: more than ${handshakeBytesMax} bytes`))

@@ -2,18 +2,20 @@
 
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { raceWithSignal } from '../async/deadline.ts'
+import type { HandshakeSignal } from '../async/handshake-deadline.ts'
 import { negotiationLengthDecoder } from './negotiation-length-decoder.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
 
 /** Each side sends two messages for the encrypter, and two for the muxer unless the handshake has named it. */
 const negotiationMessageCountMax = 4
 
-/** Aborts the connection when the upgrade fails or the signal aborts. */
+/** Aborts the connection when the upgrade fails or the signal aborts. Received bytes count as progress. */
 export async function upgradeWithTimeout<T>(
   connection: MultiaddrConnection,
-  signal: AbortSignal,
+  signal: HandshakeSignal,
   upgrade: (options: { readonly signal: AbortSignal }) => Promise<T>,
 ): Promise<T> {
+  if (connection instanceof PortMultiaddrConnection) connection.onReceived = signal.progress
   try {
     // Libp2p passes its options on to multistream-select.
     const options = { signal, lengthDecoder: negotiationLengthDecoder(negotiationMessageCountMax) }

@@ -9,6 +9,7 @@ import {
   transportSymbol,
 } from '@libp2p/interface'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
+import type { HandshakeSignal } from '../async/handshake-deadline.ts'
 import { type WebSocketLike, WebSocketPort } from '../message-ports/web-socket.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
 import { upgradeWithTimeout } from './upgrade-timeout.ts'
@@ -54,6 +55,7 @@ class WebSocketTransport implements Transport {
   }
 
   async dial(address: Multiaddr, { signal, upgrader }: DialTransportOptions): Promise<Connection> {
+    signal.throwIfAborted()
     const socket = this.#createWebSocket(urlFromMultiaddr(address))
     const port = new WebSocketPort(socket)
     await webSocketOpened(socket, urlFromMultiaddr(address), signal)
@@ -75,7 +77,7 @@ class WebSocketTransport implements Transport {
   }
 }
 
-function webSocketOpened(socket: WebSocketLike, url: string, signal: AbortSignal): Promise<void> {
+function webSocketOpened(socket: WebSocketLike, url: string, signal: HandshakeSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     const giveUp = (reason: string) => {
       socket.close()
@@ -87,7 +89,10 @@ function webSocketOpened(socket: WebSocketLike, url: string, signal: AbortSignal
       signal.removeEventListener('abort', abort)
       end()
     }
-    socket.addEventListener('open', () => settle(resolve))
+    socket.addEventListener('open', () => {
+      signal.progress?.()
+      settle(resolve)
+    })
     socket.addEventListener('close', () => settle(() => giveUp('no relay there')))
   })
 }

@@ -6,6 +6,7 @@ import { yamux } from '@libp2p/yamux'
 import { assert } from '../../engine/core/assert.ts'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 import { arrayOverheadBytes } from '../limits/array-overhead.ts'
+import { pieceBytesMax } from '../message-ports/message-port.ts'
 import { compactBuffer } from './buffer-compaction.ts'
 import { acceptedStreamsMax } from './data-channel-muxer.ts'
 import { limitDecryption } from './noise-message-limits.ts'
@@ -48,7 +49,7 @@ export function yamuxMuxer(openedStreamsMax = acceptedStreamsMax): StreamMuxerFa
       limitDecryption(connection)
       limitReceiving(muxer, new YamuxFrameLimits(openedStreamsMax))
       limitSending(muxer, connection)
-      limitNegotiations(muxer)
+      limitStreams(muxer)
       return muxer
     },
   }
@@ -106,13 +107,23 @@ function limitSending(muxer: AbstractStreamMuxer, connection: AbstractMessageStr
   }
 }
 
-function limitNegotiations(muxer: AbstractStreamMuxer): void {
+function limitStreams(muxer: AbstractStreamMuxer): void {
   const [accept, create] = [muxer.onRemoteStream.bind(muxer), muxer.onCreateStream.bind(muxer)]
   muxer.onRemoteStream = stream => {
-    if (muxer.status === 'open') accept(limitNegotiation(stream))
+    if (muxer.status === 'open') accept(sendInPieces(limitNegotiation(stream)))
     else stream.abort(new Error('its connection has ended')) // The library would accept it and never close it.
   }
-  muxer.onCreateStream = options => limitNegotiation(create(options) as AbstractStream)
+  muxer.onCreateStream = options => sendInPieces(limitNegotiation(create(options) as AbstractStream))
+}
+
+/** Leaves room for headers, so that a tunnel's frame fits into a single frame of the relay connection. */
+const splitFrameBytes = pieceBytesMax - 256
+
+/** The library would send a whole window as one frame, of which the receiver sees nothing until its last byte. */
+function sendInPieces(stream: AbstractStream): AbstractStream {
+  const sendData = stream.sendData.bind(stream)
+  stream.sendData = bytes => sendData(bytes.byteLength > pieceBytesMax ? bytes.sublist(0, splitFrameBytes) : bytes)
+  return stream
 }
 
 /**

@@ -3,6 +3,11 @@
 /** The message size that every browser accepts on a data channel. */
 export const portMessageBytesMax = 65_536
 /**
+ * Tunnels and relay connections send data in pieces of at most this size, which take half a second at 256 kbit/s. Each
+ * layer passes on only whole pieces, so with larger ones a slow peer would seem silent.
+ */
+export const pieceBytesMax = 16_384
+/**
  * A sender should pause above this many buffered bytes. In measurements, less starved a data channel and more added
  * latency.
  */

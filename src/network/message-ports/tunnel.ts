@@ -3,7 +3,7 @@
 
 import { ByteWriter } from '../../engine/core/byte-reader-writer.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { BufferedPortListener, type Port, type PortListener, portMessageBytesMax } from './message-port.ts'
+import { BufferedPortListener, type Port, type PortListener, pieceBytesMax } from './message-port.ts'
 
 /** What the port needs from its adapter. If `send` returns a promise, the port waits. */
 export interface TunnelEndpoint {
@@ -43,8 +43,7 @@ export class TunnelPort implements Port {
     if (this.#isClosed) return
     this.#unsentBytes += bytes.length
     if (!this.#isWaiting) return this.#sendMessage(bytes)
-    if ((this.#queue.at(-1)?.length ?? Infinity) + bytes.length > portMessageBytesMax)
-      this.#queue.push(new ByteWriter())
+    if ((this.#queue.at(-1)?.length ?? Infinity) + bytes.length > pieceBytesMax) this.#queue.push(new ByteWriter())
     this.#queue.at(-1)!.rawBytes(bytes)
   }
 

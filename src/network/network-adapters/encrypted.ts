@@ -61,6 +61,7 @@ export function encryptedAdapter({ adapter, privateKey, isExempt }: EncryptedAda
     self,
     messageBytesMax,
     peers: () => adapter.peers(),
+    probe: () => adapter.probe?.(),
     send(to, bytes) {
       assertMessageFits(bytes, messageBytesMax)
       if (!adapter.peers().includes(to)) return

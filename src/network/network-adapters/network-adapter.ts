@@ -71,7 +71,7 @@ export function assertMessageFits(bytes: Uint8Array, bytesMax: number = adapterM
   }
 }
 
-export interface AdapterSession extends Pick<NetworkAdapter, 'peers' | 'send'> {
+export interface AdapterSession extends Pick<NetworkAdapter, 'peers' | 'send' | 'probe'> {
   close(): void
 }
 
@@ -92,6 +92,7 @@ export function sessionAdapter<Session extends AdapterSession>(
     messageBytesMax,
     session: () => session,
     peers: () => session?.peers() ?? [],
+    probe: () => session?.probe?.(),
     send(to, bytes) {
       assertMessageFits(bytes, messageBytesMax)
       return session?.send(to, bytes)

@@ -7,6 +7,8 @@ import { adapterMessageBytesMax, roomMembersMax } from './network-adapter.ts'
 export const relayProtocol = '/tabswarm/relay/3.0.0'
 /** The `error` of a room's `relay-change` event when the relay has answered `full`. */
 export const roomFullError = 'the room is full'
+/** Either end gives up on a connection after this much silence. It outlasts a blackout of 30 seconds. */
+export const relaySilenceMsMax = 45_000
 /** Leaves room for a peer ID next to the largest adapter message. */
 export const relayMessageBytesMax = adapterMessageBytesMax + 512
 
@@ -51,6 +53,7 @@ export const relayServerMessage = variantOf({
   /** The member's connection has ended, and it may be back soon. */
   left: { peer },
   message: { from: peer, bytes: bytesOf(adapterMessageBytesMax) },
+  /** Also sent unasked during an upload, since the client's pings are then stuck behind its data. */
   pong: {},
   /** Sent instead of `members` if the room has no space left. */
   full: {},

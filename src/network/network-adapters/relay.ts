@@ -3,7 +3,7 @@
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { backoffMs } from '../async/backoff.ts'
-import { deadline } from '../async/deadline.ts'
+import { HandshakeDeadline, handshakeBackoff, stepTimeoutMs } from '../async/handshake-deadline.ts'
 import { Semaphore } from '../async/semaphore.ts'
 import { sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
@@ -18,6 +18,7 @@ import {
   roomMembersMax,
   sessionAdapter,
 } from './network-adapter.ts'
+import { type ConnectToRelay, RelayDialer, RelayLiveness } from './relay-liveness.ts'
 import {
   type RelayClientMessage,
   relayClientMessage,
@@ -27,14 +28,10 @@ import {
   roomFullError,
 } from './relay-protocol.ts'
 
-const joinTimeoutMs = 8000
 /** The low maximum lets a class reconnect within seconds of a relay's restart. */
 const reconnectBackoff = { firstMs: 100, maxMs: 2000 }
 /** Keeps a whole class from reconnecting at the same instant. */
 const reconnectJitter = 0.25
-/** A relay that has been silent for this long is pinged. */
-export const keepAliveIntervalMs = 4000
-export const unansweredKeepAlivesMax = 2
 /** Larger than a room, because join notices can overtake leave notices in the relay's queue. */
 const knownPeersMax = 8 * roomMembersMax
 /** Any message ends this delay, so a busy peer such as the room's owner learns of newcomers at once. */
@@ -43,7 +40,7 @@ const joinReportDelayMsPerPeer = 5
 export interface RelayAdapterOptions {
   readonly self: PeerId
   /** Dials the relay. The URL names the room; see `urlOfRoom`. */
-  readonly connect: (signal: AbortSignal) => Promise<Connection>
+  readonly connect: ConnectToRelay
   /** Awaited before each attempt to connect. By default, the adapter always tries to stay connected. */
   readonly whenNeeded?: () => Promise<void>
   /** Locks by relay ID, shared by all of a room's relay adapters. */
@@ -67,10 +64,16 @@ class RelaySession {
   /** The latest notice, if the listener has not been told of it yet. */
   #unreported: 'members' | 'joined' | 'left' | null = null
   #stream: Stream | null = null
+  readonly #dialer: RelayDialer
+  #liveness: RelayLiveness | null = null
+  /** A connection that has opened while the current one was silent, and is about to take over. */
+  #replacement: Connection | null = null
+  #reconnectDelay = new AbortController()
 
   constructor(options: RelayAdapterOptions, listener: NetworkAdapterListener) {
     this.#options = options
     this.#listener = listener
+    this.#dialer = new RelayDialer(options.connect)
     void this.#reconnectForever()
   }
 
@@ -82,8 +85,17 @@ class RelaySession {
     return this.#peers.has(to) ? this.#sendToRelay({ type: 'message', to, bytes }) : undefined
   }
 
+  probe(): void {
+    this.#reconnectDelay.abort('probed')
+    this.#dialer.expireStaleDial()
+    this.#liveness?.probe()
+  }
+
   close(): void {
     this.#closed.abort()
+    this.#reconnectDelay.abort('closed')
+    this.#liveness?.stop()
+    this.#replacement?.abort(new Error('this peer left the room'))
     this.#forgetPeers()
     this.#stream?.close().catch(() => {}) // The relay may have closed it first.
     this.#stream = null
@@ -96,16 +108,19 @@ class RelaySession {
 
   async #reconnectForever(): Promise<void> {
     for (let failures = 1; !this.#closed.signal.aborted; failures++) {
-      if (this.#options.whenNeeded !== undefined) await this.#options.whenNeeded()
+      if (this.#options.whenNeeded !== undefined && this.#replacement === null) await this.#options.whenNeeded()
       if (this.#closed.signal.aborted) return
       try {
         if (await this.#joinOnce()) failures = 1
+        if (this.#replacement !== null) continue
         this.#options.onStatus?.('the relay closed the connection')
       } catch (error) {
         if (!this.#closed.signal.aborted) this.#options.onStatus?.((error as Error).message)
       }
+      if (this.#closed.signal.aborted) return
+      this.#reconnectDelay = new AbortController()
       const baseMs = backoffMs(failures, reconnectBackoff)
-      await sleep(baseMs * (1 + reconnectJitter * Math.random()), this.#closed.signal)
+      await sleep(baseMs * (1 + reconnectJitter * Math.random()), this.#reconnectDelay.signal)
     }
   }
 
@@ -114,8 +129,9 @@ class RelaySession {
    * turns, because their sessions would otherwise keep replacing each other.
    */
   async #joinOnce(): Promise<boolean> {
-    const { connect, relayLocks } = this.#options
-    let connection = await this.#withinJoinTimeout(connect)
+    const { relayLocks } = this.#options
+    let connection = this.#replacement ?? (await this.#dialer.dial(this.#closed.signal))
+    this.#replacement = null
     const relayId = String(connection.remotePeer)
     const heldLock = relayLocks?.get(relayId)
     const lock = heldLock ?? new Semaphore(1)
@@ -124,10 +140,10 @@ class RelaySession {
     try {
       if (heldLock !== undefined) {
         connection.abort(new Error('the relay closes unused connections'))
-        connection = await this.#withinJoinTimeout(connect)
+        connection = await this.#dialer.dial(this.#closed.signal)
         if (String(connection.remotePeer) !== relayId) throw new Error('the relay has changed its key')
       }
-      return await this.#runSession(connection)
+      return await this.#runSession(connection, lock)
     } finally {
       connection.abort(new Error('the session has ended'))
       if (lock.waitingCount === 0) relayLocks?.delete(relayId)
@@ -135,8 +151,11 @@ class RelaySession {
     }
   }
 
-  async #runSession(connection: Connection): Promise<boolean> {
-    const stream = await this.#withinJoinTimeout(signal => connection.newStream(relayProtocol, { signal }))
+  async #runSession(connection: Connection, lock: Semaphore): Promise<boolean> {
+    const timeoutMs = stepTimeoutMs(handshakeBackoff.firstMs, this.#dialer.handshakeMs)
+    const stream = await new HandshakeDeadline(timeoutMs, this.#closed.signal).run(signal =>
+      connection.newStream(relayProtocol, { signal }),
+    )
     if (this.#closed.signal.aborted) return false
     if (stream.status !== 'open') return false // It has already closed, and will fire no event.
     let hasJoined = false
@@ -148,6 +167,7 @@ class RelaySession {
       stream.addEventListener('remoteCloseWrite', end)
     })
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => {
+      this.#liveness?.heard()
       try {
         for (const message of decoder.push(data)) if (this.#handleMessage(stream, message)) hasJoined = true
         this.#reportPeersSoon()
@@ -157,9 +177,10 @@ class RelaySession {
       }
     })
     this.#stream = stream
-    const stopKeepAlive = this.#keepAlive(stream, connection)
+    this.#liveness = this.#watch(stream, lock)
     await ended
-    stopKeepAlive()
+    this.#liveness.stop()
+    this.#liveness = null
     if (this.#closed.signal.aborted) return hasJoined
     this.#stream = null
     this.#forgetPeers()
@@ -168,26 +189,19 @@ class RelaySession {
     return hasJoined
   }
 
-  /** Counts checks rather than elapsed time, because a page that was suspended has not read the pongs yet. */
-  #keepAlive(stream: Stream, connection: Connection): () => void {
-    let silentCount = 0
-    stream.addEventListener('message', () => (silentCount = 0))
-    const check = () => {
-      if (silentCount > unansweredKeepAlivesMax) return connection.abort(new Error('the relay does not answer'))
-      if (silentCount++ > 0) void this.#sendToRelay({ type: 'ping' })
-      cancel = startTimeout(keepAliveIntervalMs, check) // A late interval could fire twice in a row.
-    }
-    let cancel = startTimeout(keepAliveIntervalMs, check)
-    return () => cancel()
-  }
-
-  async #withinJoinTimeout<Result>(step: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
-    const { signal, clear } = deadline(joinTimeoutMs, this.#closed.signal)
-    try {
-      return await step(signal)
-    } finally {
-      clear()
-    }
+  #watch(stream: Stream, lock: Semaphore): RelayLiveness {
+    const reason = 'the relay does not answer'
+    return new RelayLiveness(this.#dialer, {
+      ping: () => void this.#sendToRelay({ type: 'ping' }),
+      responsivenessChanged: isResponsive => {
+        this.#options.onStatus?.(isResponsive ? null : reason)
+        if (!isResponsive && lock.waitingCount > 0) stream.abort(new Error(reason)) // Another URL may still work.
+      },
+      lost: replacement => {
+        this.#replacement = replacement
+        stream.abort(new Error(reason))
+      },
+    })
   }
 
   /** Returns true if the message confirms the join. */

@@ -11,13 +11,17 @@ import {
   type NetworkAdapterListener,
   sessionAdapter,
 } from '../network-adapters/network-adapter.ts'
-import { ExchangeTimeouts, exchangeTimeoutMs } from './exchange-timeouts.ts'
 import type { GuessLimit } from './guess-limit.ts'
 import { PairwiseCipher } from './pairwise-cipher.ts'
 import { type ExchangedKeys, PasswordExchange, sessionBytes } from './password-exchange.ts'
 import { type PasswordMessage, type PasswordMessageOf, passwordMessage } from './password-messages.ts'
 import { RateLimitedQueue } from './rate-limited-queue.ts'
 
+/**
+ * After this long, the responder repeats its last message, and the initiator then repeats its answer. An exchange is never
+ * abandoned for being slow, so it finishes at any round-trip time.
+ */
+export const exchangeTimeoutMs = 3000
 const requestsMax = 5
 /**
  * The slow retry, for requests that stay unanswered and for failed exchanges with a peer that has proven the password
@@ -53,7 +57,6 @@ class PasswordSession {
   readonly #adapter: NetworkAdapter
   readonly #listener: NetworkAdapterListener
   readonly #states = new Map<PeerId, ExchangeState>()
-  readonly #timeouts = new ExchangeTimeouts()
   readonly #starts = new RateLimitedQueue(startRate)
   readonly #closeAdapter: () => void
   readonly #stopTimeouts: () => void
@@ -83,6 +86,10 @@ class PasswordSession {
     return this.#send(to, { type: 'encrypted', ...state.cipher.encrypt(bytes) })
   }
 
+  probe(): void {
+    this.#adapter.probe?.()
+  }
+
   close(): void {
     this.#stopTimeouts()
     this.#stopRetrying()
@@ -107,16 +114,16 @@ class PasswordSession {
 
   #retryFailedExchanges(): void {
     for (const [peer, state] of this.#states) {
-      const hasFailed = state.type === 'wrongPassword' || ('sinceMs' in state && this.#timeouts.isOverdue(peer, state))
-      if (hasFailed && this.#options.guessLimit.hasProven(peer)) this.#beginExchange(peer)
-      else if (hasFailed && 'requestCount' in state) this.#request(peer, requestsMax)
+      const hasProven = this.#options.guessLimit.hasProven(peer)
+      if ('requestCount' in state && isOverdue(state)) this.#request(peer, hasProven ? 1 : requestsMax)
+      else if (hasProven && state.type === 'wrongPassword') this.#beginExchange(peer)
+      else if (hasProven && state.type === 'started') this.#handleRequest(peer)
     }
   }
 
   #forget(peer: PeerId): void {
     const state = this.#states.get(peer)
     this.#states.delete(peer)
-    this.#timeouts.forget(peer)
     if (state?.type === 'starting') this.#starts.cancel(state.task)
     if (state?.type === 'waiting') this.#options.guessLimit.cancel(state.task)
   }
@@ -125,13 +132,13 @@ class PasswordSession {
     const state = this.#states.get(peer)
     const kept = state?.type === 'replied' ? state : ({ type: 'requested' } as const)
     this.#states.set(peer, { ...kept, sinceMs: performance.now(), requestCount })
-    this.#send(peer, { type: 'request' })
+    this.#send(peer, kept.type === 'replied' ? kept.reply : { type: 'request' })
   }
 
   #handleTimeouts(): void {
     for (const [peer, state] of this.#states) {
       if (state.type === 'waiting' && performance.now() >= state.nextNoticeMs) this.#announceDelay(peer, state)
-      if ('requestCount' in state && this.#timeouts.isOverdue(peer, state) && state.requestCount < requestsMax)
+      if ('requestCount' in state && isOverdue(state) && state.requestCount < requestsMax)
         this.#request(peer, state.requestCount + 1)
     }
   }
@@ -175,9 +182,12 @@ class PasswordSession {
 
   #start(peer: PeerId): void {
     const session = crypto.getRandomValues(new Uint8Array(sessionBytes))
-    const exchange = this.#createExchange(peer, 'initiator', session)
+    this.#sendStart(peer, this.#createExchange(peer, 'initiator', session))
+  }
+
+  #sendStart(peer: PeerId, exchange: PasswordExchange): void {
     this.#setState(peer, { type: 'started', sinceMs: performance.now(), exchange })
-    this.#send(peer, { type: 'start', session, share: exchange.share })
+    this.#send(peer, { type: 'start', session: exchange.session, share: exchange.share })
   }
 
   #createExchange(peer: PeerId, role: 'initiator' | 'responder', session: Uint8Array): PasswordExchange {
@@ -189,11 +199,13 @@ class PasswordSession {
   #handleRequest(from: PeerId): void {
     const state = this.#states.get(from)
     if (this.#adapter.self > from || state?.type === 'starting' || state?.type === 'waiting') return
-    if (state?.type === 'started' && !this.#timeouts.isOverdue(from, state)) return // A reply may be in flight.
-    this.#startInTurn(from)
+    if (state?.type !== 'started') this.#startInTurn(from)
+    else if (isOverdue(state)) this.#sendStart(from, state.exchange)
   }
 
   #handleStart(from: PeerId, message: PasswordMessageOf<'start'>): void {
+    const state = this.#states.get(from)
+    if (state?.type === 'replied' && equalBytes(message.session, state.reply.session)) return
     if (this.#adapter.self > from) this.#respondInTurn(from, () => this.#reply(from, message)) // Only the lower ID may initiate.
   }
 
@@ -201,30 +213,34 @@ class PasswordSession {
     const exchange = this.#createExchange(to, 'responder', session)
     const keys = exchange.keysWith(share)
     if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // The share is invalid.
-    this.#setState(to, { type: 'replied', sinceMs: performance.now(), requestCount: 0, session, keys })
-    this.#send(to, { type: 'reply', session, share: exchange.share, tag: keys.ownTag })
+    const reply = { type: 'reply', session, share: exchange.share, tag: keys.ownTag } as const
+    this.#setState(to, { type: 'replied', sinceMs: performance.now(), requestCount: 0, reply, keys })
+    this.#send(to, reply)
   }
 
   #handleReply(from: PeerId, message: PasswordMessageOf<'reply'>): void {
     const state = this.#states.get(from)
-    if (state?.type !== 'started' || !equalBytes(message.session, state.exchange.session))
-      return this.#timeouts.handleLateResponse(from)
-    this.#respondInTurn(from, () => this.#confirm(from, state.exchange, message))
+    if (state?.type === 'started' && equalBytes(message.session, state.exchange.session))
+      return this.#respondInTurn(from, () => this.#confirm(from, state.exchange, message))
+    // Repeating a tag allows no further guess, because nothing is computed from the repeated share.
+    const confirm = state !== undefined && 'confirm' in state ? state.confirm : undefined
+    if (confirm !== undefined && equalBytes(message.session, confirm.session)) this.#send(from, confirm)
+    else this.#handleRequest(from)
   }
 
   #confirm(to: PeerId, exchange: PasswordExchange, { session, share, tag }: PasswordMessageOf<'reply'>): void {
     const keys = exchange.keysWith(share)
     if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // The share is invalid.
     const cipher = this.#verify(to, keys, tag)
-    this.#send(to, { type: 'confirm', session, tag: keys.ownTag })
-    if (cipher === null) this.#reject(to)
-    else this.#setState(to, { type: 'authenticated', cipher })
+    const confirm = { type: 'confirm', session, tag: keys.ownTag } as const
+    this.#send(to, confirm)
+    if (cipher === null) this.#reject(to, confirm)
+    else this.#setState(to, { type: 'authenticated', cipher, confirm })
   }
 
   #handleConfirm(from: PeerId, { session, tag }: PasswordMessageOf<'confirm'>): void {
     const state = this.#states.get(from)
-    if (state?.type !== 'replied' || !equalBytes(session, state.session)) return this.#timeouts.handleLateResponse(from)
-    if (state.requestCount > 0) this.#timeouts.handleLateResponse(from)
+    if (state?.type !== 'replied' || !equalBytes(session, state.reply.session)) return
     const cipher = this.#verify(from, state.keys, tag)
     if (cipher === null) return this.#reject(from)
     this.#setState(from, { type: 'authenticated', cipher })
@@ -242,8 +258,8 @@ class PasswordSession {
     return new PairwiseCipher(keys)
   }
 
-  #reject(peer: PeerId): void {
-    this.#setState(peer, { type: 'wrongPassword' })
+  #reject(peer: PeerId, confirm?: PasswordMessageOf<'confirm'>): void {
+    this.#setState(peer, { type: 'wrongPassword', confirm })
     this.#options.onWrongPassword?.(peer)
   }
 
@@ -264,6 +280,9 @@ class PasswordSession {
   }
 }
 
+const isOverdue = ({ sinceMs }: { readonly sinceMs: number }): boolean =>
+  performance.now() - sinceMs >= exchangeTimeoutMs
+
 // State of the key exchange with one peer.
 
 type ExchangeState =
@@ -275,15 +294,14 @@ type ExchangeState =
   | { readonly type: 'started'; readonly sinceMs: number; readonly exchange: PasswordExchange }
   /** The peer's share is waiting for the guess limit, where `task` holds its place. */
   | { readonly type: 'waiting'; readonly task: () => void; readonly answer: () => void; readonly nextNoticeMs: number }
-  /**
-   * This side has sent `reply`. It keeps the keys even while requesting a new exchange, as `confirm` may just be late.
-   */
+  /** This side has sent `reply`. */
   | {
       readonly type: 'replied'
       readonly sinceMs: number
       readonly requestCount: number
-      readonly session: Uint8Array
+      readonly reply: PasswordMessageOf<'reply'>
       readonly keys: ExchangedKeys
     }
-  | { readonly type: 'authenticated'; readonly cipher: PairwiseCipher }
-  | { readonly type: 'wrongPassword' }
+  /** The initiator keeps its `confirm`, in case the responder has missed it. */
+  | { readonly type: 'authenticated'; readonly cipher: PairwiseCipher; readonly confirm?: PasswordMessageOf<'confirm'> }
+  | { readonly type: 'wrongPassword'; readonly confirm?: PasswordMessageOf<'confirm'> | undefined }

@@ -3,6 +3,7 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../async/handshake-deadline.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { Port } from '../message-ports/message-port.ts'
@@ -30,8 +31,6 @@ export const sessionsPerPeerMax = 6
  * connections. The burst leaves room for a script that rejoins several times per second.
  */
 export const sessionRate = { perSecond: 16, capacity: 64 } as const
-/** A direct path is found within two seconds or not at all, even through two home routers. */
-export const directDialTimeoutMs = 8000
 
 /** A network adapter used for discovery, signaling and tunnels. Its name becomes the route of its tunnels. */
 export interface SignalingAdapter {
@@ -91,7 +90,7 @@ export class Dialer {
     this.#closeAdapters = this.#options.signalingAdapters.map(signaling =>
       signaling.adapter.open({
         receive: (from, bytes) => this.#receive(signaling, from, bytes),
-        peersChanged: peers => this.#peersChanged(signaling.adapter, peers),
+        peersChanged: peers => this.#peersChanged(signaling, peers),
         departed: peer => this.#listener?.departed?.(peer),
       }),
     )
@@ -123,7 +122,7 @@ export class Dialer {
     return this.#turn.isUsedFor(peer)
   }
 
-  async dial(peer: PeerId, route: PeerRoute, signal: AbortSignal): Promise<Port> {
+  async dial(peer: PeerId, route: PeerRoute, signal: HandshakeSignal): Promise<Port> {
     const signalingAdapters = this.#adaptersReaching(peer)
     const signaling =
       route === directRoute ? signalingAdapters[0] : signalingAdapters.find(({ name }) => name === route)
@@ -149,11 +148,12 @@ export class Dialer {
         signaling.adapter.send(peer, encodeWithSchema(signalingMessage, { type: 'dialRequest' }))
   }
 
-  #peersChanged(adapter: NetworkAdapter, peers: readonly PeerId[]): void {
+  #peersChanged(signaling: SignalingAdapter, peers: readonly PeerId[]): void {
     const remaining = new Set(peers)
     for (const session of [...this.#sessions.values()]) {
-      if (session.type === 'tunnel' && session.adapter === adapter && !remaining.has(session.peer))
-        session.port.remoteClosed()
+      if (session.adapter !== signaling.adapter || remaining.has(session.peer)) continue
+      if (session.type === 'tunnel') session.port.remoteClosed()
+      else if (carriesTunnels(signaling)) session.negotiation.signalingLost()
     }
     this.#listener?.peersChanged(this.peers())
   }
@@ -194,13 +194,20 @@ export class Dialer {
       return true
     }
     if (message.type !== 'offer' || !isWebRtcAvailable()) return false
-    const negotiation = this.#startNegotiation(adapter, from, message.session, AbortSignal.timeout(directDialTimeoutMs))
-    negotiation?.port.then(
-      port => (this.#listener === null ? port.close() : this.#listener.accepted(from, directRoute, port)),
-      error => this.#listener?.notReached(from, error),
-    )
-    void negotiation?.receive(message)
-    return negotiation !== null
+    const deadline = new HandshakeDeadline(handshakeBackoff.maxMs)
+    const negotiation = this.#startNegotiation(adapter, from, message.session, deadline.signal)
+    if (negotiation === null) {
+      deadline.clear()
+      return false
+    }
+    deadline
+      .run(() => negotiation.port)
+      .then(
+        port => (this.#listener === null ? port.close() : this.#listener.accepted(from, directRoute, port)),
+        error => this.#listener?.notReached(from, error),
+      )
+    void negotiation.receive(message)
+    return true
   }
 
   /** Each action has its own bucket, so that data still in flight for a closed tunnel cannot block the next one. */
@@ -209,7 +216,12 @@ export class Dialer {
   }
 
   /** Returns null if the page has run out of peer connections. */
-  #startNegotiation(adapter: NetworkAdapter, peer: PeerId, session: number, signal: AbortSignal): Negotiation | null {
+  #startNegotiation(
+    adapter: NetworkAdapter,
+    peer: PeerId,
+    session: number,
+    signal: HandshakeSignal,
+  ): Negotiation | null {
     const { self, sign, ice } = this.#options
     const send = (message: SignalingMessage): void =>
       void adapter.send(peer, encodeWithSchema(signalingMessage, message))

@@ -1,6 +1,7 @@
 // Negotiates one WebRTC connection: exchanges the offer, the answer and ICE candidates until the data channel opens.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { HandshakeSignal } from '../async/handshake-deadline.ts'
 import { DataChannelPort } from '../message-ports/data-channel.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { closePeerConnection } from './close-peer-connection.ts'
@@ -21,7 +22,7 @@ export interface NegotiationOptions {
   readonly sign: (bytes: Uint8Array) => Promise<Uint8Array> | Uint8Array
   readonly send: (message: SignalingMessage) => void
   /** Aborts the negotiation; its reason is reported. */
-  readonly signal: AbortSignal
+  readonly signal: HandshakeSignal
   /** Runs when the channel opens, and `port` waits for it. `mayUseTurn` says whether either side has a TURN candidate. */
   readonly opened?: (mayUseTurn: boolean) => Promise<void>
 }
@@ -101,6 +102,7 @@ export class Negotiation {
 
   async receive(message: SignalingMessage): Promise<void> {
     if (message.type === 'end') return this.#handleEnd()
+    this.#options.signal.progress?.()
     if (message.type === 'candidate') return this.#handleRemoteCandidate(message.candidate)
     if (message.type !== 'offer' && message.type !== 'answer') return
     if (this.#hasRemoteDescription) return // Ignore duplicates, or each one would be answered.
@@ -120,6 +122,11 @@ export class Negotiation {
       for (const candidate of this.#earlyRemoteCandidates.splice(0)) preparedConnection.addRemoteCandidate(candidate)
       if (message.type === 'offer') await this.#sendDescription('answer', await this.#connection.createAnswer())
     })
+  }
+
+  /** An unanswered offer is lost with the connection that carried it, and waiting for it would delay the next dial. */
+  signalingLost(): void {
+    if (!this.#hasRemoteDescription) this.fail('the signaling connection was lost', 'late')
   }
 
   fail(reason: string, failure: DirectConnectionFailure = 'other'): void {

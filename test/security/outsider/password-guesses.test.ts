@@ -64,7 +64,8 @@ describe.each([
       }
       await vi.advanceTimersByTimeAsync(500)
     }
-    expect(guessers.flatMap(({ tags }) => tags)).toHaveLength(guessesAtOnceMax + 3)
+    // A retransmitted tag tests no further guess.
+    expect(new Set(guessers.flatMap(({ tags }) => tags.map(String)))).toHaveLength(guessesAtOnceMax + 3)
   })
 
   it.each([peerId('ben'), peerId('pam')])(

@@ -8,6 +8,7 @@ import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { type ClientOptions, WebSocket } from 'ws'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
 import { handshakeBytesMax } from '../../../src/network/libp2p/port-multiaddr-connection.ts'
+import { bufferedBytesHighWaterMark } from '../../../src/network/message-ports/message-port.ts'
 import { isEd25519Payload } from '../../../src/server/ed25519-noise.ts'
 import { type RelayLimits, relayLimits } from '../../../src/server/limits.ts'
 import { eventually } from '../../unit/network/eventually.ts'
@@ -84,20 +85,24 @@ it('does not queue a pong for each ping of a client that reads nothing', async (
   expect(pong).toHaveBeenCalledOnce()
 })
 
-it('disconnects a client that sends pongs without reading the pings, but not one that answers them', async () => {
+it('disconnects a silent client, but not one that sends anything at all', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  const { pingIntervalMs } = relayLimits
+  const { pingIntervalMs, silenceTimeoutMs } = relayLimits
   const url = roomUrl(await start({ pingIntervalMs }))
-  const [deaf, honest] = [await openSocket(url, { autoPong: false }), await openSocket(url, { autoPong: false })]
-  vi.advanceTimersByTime(pingIntervalMs)
-  const [payload] = await once(honest, 'ping')
-  // Answer from the event loop's timer phase, so that the pongs are still unread when the next round is due.
-  await new Promise(resolve => setTimeout(resolve))
-  deaf.pong()
-  honest.pong(payload)
-  vi.advanceTimersByTime(pingIntervalMs)
-  await Promise.all([once(honest, 'ping'), once(deaf, 'close')])
-  expect(honest.readyState).toBe(WebSocket.OPEN)
+  const [silent, slow] = [await openSocket(url, { autoPong: false }), await openSocket(url, { autoPong: false })]
+  const roundTrip = () => Promise.all([once(slow, 'pong'), slow.ping()])
+  vi.advanceTimersByTime(silenceTimeoutMs)
+  await roundTrip()
+  vi.advanceTimersByTime(2 * pingIntervalMs)
+  await Promise.all([roundTrip(), once(silent, 'close')])
+  expect(slow.readyState).toBe(WebSocket.OPEN)
+})
+
+it('disconnects a client that keeps sending while its unread data piles up', async () => {
+  const socket = await openSocket(roomUrl(await start({ pingIntervalMs: 20 })))
+  vi.spyOn(WebSocket.prototype, 'bufferedAmount', 'get').mockReturnValue(bufferedBytesHighWaterMark)
+  onTestFinished(() => void vi.restoreAllMocks())
+  await eventually(() => socket.readyState).toBe(WebSocket.CLOSED)
 })
 
 it.each([
@@ -129,7 +134,7 @@ it.each([
 
 it('closes a WebSocket that never starts a handshake', async () => {
   const socket = new WebSocket(roomUrl(await start({ joinTimeoutMs: 50 })))
-  // Without our timeout, libp2p would close it after ten seconds.
+  // Without our timeout, libp2p would close it after two minutes.
   await eventually(() => socket.readyState, { timeout: 5000 }).toBe(WebSocket.CLOSED)
 })
 

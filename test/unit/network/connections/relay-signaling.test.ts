@@ -3,6 +3,7 @@
 import type { Connection } from '@libp2p/interface'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
+import { handshakeBackoff } from '../../../../src/network/async/handshake-deadline.ts'
 import { relaySignaling } from '../../../../src/network/connections/relay-signaling.ts'
 import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
 import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
@@ -32,6 +33,10 @@ function openClient(query: string, relays: Record<string, RelayState>) {
     client.joined.push(pool)
     const stream = Object.assign(new MemoryStream(), { remote: new MemoryStream() })
     const data = withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'members', peers: [] }))
+    const pong = withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'pong' }))
+    stream.remote.addEventListener('message', () =>
+      stream.dispatchEvent(Object.assign(new Event('message'), { data: pong })),
+    )
     setTimeout(() => stream.dispatchEvent(Object.assign(new Event('message'), { data })), 1)
     return { remotePeer: 'the shared key', newStream: async () => stream, abort() {} } as unknown as Connection
   })
@@ -57,7 +62,7 @@ it.each(['down', 'silent'] as const)('joins the backup while the primary is %s, 
   await vi.advanceTimersByTimeAsync(10_000)
   expect(joined).toEqual(['backup'])
   relays.primary = 'up'
-  await vi.advanceTimersByTimeAsync(10_000)
+  await vi.advanceTimersByTimeAsync(handshakeBackoff.maxMs)
   expect(joined).toEqual(['backup', 'primary'])
   expect(statuses.filter(error => error !== null)).toEqual(['no relay there'])
   expect(statuses.at(-1)).toBeNull()

@@ -9,12 +9,16 @@ import { sleep } from '../../../../src/network/async/sleep.ts'
 import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
 import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
 import { directAudienceMax, roomMembersMax } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { relayAdapter } from '../../../../src/network/network-adapters/relay.ts'
 import {
   keepAliveIntervalMs,
-  relayAdapter,
   unansweredKeepAlivesMax,
-} from '../../../../src/network/network-adapters/relay.ts'
-import { type RelayServerMessage, relayServerMessage } from '../../../../src/network/network-adapters/relay-protocol.ts'
+} from '../../../../src/network/network-adapters/relay-liveness.ts'
+import {
+  type RelayServerMessage,
+  relayServerMessage,
+  relaySilenceMsMax,
+} from '../../../../src/network/network-adapters/relay-protocol.ts'
 import { MemoryStream } from '../../../security/memory-stream.ts'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -22,9 +26,16 @@ afterEach(() => void vi.useRealTimers())
 
 /** All URLs lead to the same relay. */
 function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
-  const url = { relayId: 'relay', streams: [] as MemoryStream[], openConnections: new Set<object>() }
-  const connect = async () => {
-    await sleep(dialMs)
+  const url = {
+    relayId: 'relay',
+    dialMs,
+    onStatus: vi.fn(),
+    streams: [] as MemoryStream[],
+    openConnections: new Set<object>(),
+  }
+  const connect = async (signal: AbortSignal) => {
+    await sleep(url.dialMs, signal)
+    signal.throwIfAborted()
     const connection = {
       remotePeer: url.relayId,
       abort: (): void => void url.openConnections.delete(connection),
@@ -36,7 +47,7 @@ function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
     url.openConnections.add(connection)
     return connection as unknown as Connection
   }
-  const adapter = relayAdapter({ self: peerId('ann'), connect, relayLocks })
+  const adapter = relayAdapter({ self: peerId('ann'), connect, relayLocks, onStatus: url.onStatus })
   const events: string[] = []
   onTestFinished(
     adapter.open({ receive: from => events.push(`from ${from}`), peersChanged: peers => events.push(`${peers}`) }),
@@ -63,12 +74,73 @@ it('a failed URL yields to the other one, however slow that one is', async () =>
   expect([fast.streams.length, slow.streams.length]).toEqual([1, 1])
 })
 
-it('gives up on a relay that does not answer pings', async () => {
-  const { streams, openConnections } = openUrl(0)
-  await vi.advanceTimersByTimeAsync((unansweredKeepAlivesMax + 2) * keepAliveIntervalMs - 10)
+const never = 1_000_000
+
+/** The relay has been silent for three seconds, and further dials take `dialMs`. */
+async function openSilent(dialMs: number, locks?: Map<string, Semaphore>) {
+  const url = openUrl(0, locks)
+  await vi.advanceTimersByTimeAsync(3000)
+  const data = withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'pong' }))
+  return Object.assign(url, {
+    dialMs,
+    statuses: () => url.streams.map(({ status }) => status),
+    receiveOneByte: () =>
+      url.streams[0]!.dispatchEvent(Object.assign(new Event('message'), { data: data.slice(0, 1) })),
+    async probeFor(seconds: number) {
+      for (let second = 0; second < seconds; second++) {
+        url.adapter.probe!()
+        await vi.advanceTimersByTimeAsync(1000)
+      }
+    },
+  })
+}
+
+it('reports a relay that does not answer pings, and gives up on it much later', async () => {
+  const { streams, openConnections, onStatus } = await openSilent(never)
+  await vi.advanceTimersByTimeAsync(relaySilenceMsMax - 3000)
   expect([streams[0]!.remote.receivedBytes > 0, openConnections.size]).toEqual([true, 1])
-  await vi.advanceTimersByTimeAsync(20)
+  expect(onStatus.mock.calls).toEqual([['the relay does not answer']])
+  await vi.advanceTimersByTimeAsync(2 * keepAliveIntervalMs)
   expect(openConnections.size).toBe(0)
+})
+
+it('an unresponsive URL yields to another one that leads to the same relay', async () => {
+  const locks = new Map()
+  const [silent, other] = [await openSilent(never, locks), openUrl(0, locks)]
+  await vi.advanceTimersByTimeAsync((unansweredKeepAlivesMax + 2) * keepAliveIntervalMs)
+  expect([silent.statuses(), other.streams.length]).toEqual([['aborted'], 1])
+})
+
+it('replaces a dead connection within a second of the first probe', async () => {
+  const { probeFor, statuses, openConnections } = await openSilent(100)
+  await probeFor(1)
+  expect([statuses(), openConnections.size]).toEqual([['aborted', 'open'], 1])
+})
+
+it('keeps a connection that delivers a single byte before its replacement is ready', async () => {
+  const { probeFor, receiveOneByte, statuses, openConnections } = await openSilent(1000)
+  await probeFor(1)
+  receiveOneByte()
+  await vi.advanceTimersByTimeAsync(3000)
+  expect([statuses(), openConnections.size]).toEqual([['open'], 1])
+})
+
+it.each([27, 28, 29])(
+  'reconnects within three seconds of a blackout that has swallowed its dials for %i s',
+  async seconds => {
+    const url = await openSilent(never)
+    await url.probeFor(seconds)
+    expect(url.statuses()).toEqual(['open'])
+    url.dialMs = 100
+    await url.probeFor(3)
+    expect(url.streams.length).toBeGreaterThan(1)
+  },
+)
+
+it('replaces a dead connection even if the new network is much slower', async () => {
+  const { probeFor, statuses } = await openSilent(6000)
+  await probeFor(13)
+  expect(statuses()).toEqual(['aborted', 'open'])
 })
 
 it('reports a stream that is reset as it opens, instead of waiting forever', async () => {

@@ -14,7 +14,7 @@ const share = ristretto255.Point.BASE.toBytes()
 export function openGuesser(adapter: NetworkAdapter, member: PeerId) {
   const tags: Uint8Array[] = []
   const send = (message: PasswordMessage) => void adapter.send(member, encodeWithSchema(passwordMessage, message))
-  const start = () => send({ type: 'start', session: new Uint8Array(sessionBytes), share })
+  const start = () => send({ type: 'start', session: crypto.getRandomValues(new Uint8Array(sessionBytes)), share })
   let hasStarted = false
   const close = adapter.open({
     peersChanged() {},

@@ -7,16 +7,16 @@ import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
 import { shareBytes } from '../../../../src/network/password/cpace.ts'
-import { exchangeTimeoutMs } from '../../../../src/network/password/exchange-timeouts.ts'
 import {
   GuessLimit,
   guessesAtOnceMax,
   guessIntervalMs,
   unfinishedExchangesMax,
 } from '../../../../src/network/password/guess-limit.ts'
-import { passwordAdapter } from '../../../../src/network/password/password-adapter.ts'
+import { exchangeTimeoutMs, passwordAdapter } from '../../../../src/network/password/password-adapter.ts'
 import { PasswordExchange, sessionBytes } from '../../../../src/network/password/password-exchange.ts'
 import { eventually } from '../eventually.ts'
+import { delayed } from '../network-adapters/delayed-adapter.ts'
 import { adapterAcceptance } from '../network-adapters/network-adapter.acceptance.ts'
 import { openGuesser } from './guesser.ts'
 
@@ -139,6 +139,19 @@ describe('the password adapter', () => {
       expect([left.adapter.peers(), right.adapter.peers()]).toEqual([[bob], [ann]])
     })
   }
+
+  it.each([3000, 20_000])(
+    'finishes in one exchange, and keeps its keys, with %i ms of delay each way',
+    async delayMs => {
+      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+      const network = new InMemoryNetwork()
+      const ends = [ann, bob].map(peer => listen(protect(delayed(network.adapter(peer), delayMs))))
+      await vi.advanceTimersByTimeAsync(3 * delayMs + 100)
+      expect(ends.map(({ changes }) => changes.splice(0).at(-1))).toEqual([[bob], [ann]])
+      await vi.advanceTimersByTimeAsync(120_000)
+      expect(ends.flatMap(({ changes }) => changes)).toEqual([])
+    },
+  )
 
   it('delays newcomers after wrong guesses without refusing them, and never delays authenticated peers', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
