@@ -54,6 +54,7 @@ async function meet(
     ann: peers[0]!,
     bob: peers[1]!,
     leaves,
+    metrics: relay.metrics,
     eventually,
     report: (figure: string) => console.log(`${task.fullTestName}: ${figure}`),
     async restartRelay() {
@@ -129,16 +130,19 @@ it.for([
   `a 1 MB document syncs when its %s has ${bitsPerSecond / 1000} kbit/s`,
   options,
   async ([, links], context) => {
-    const { ann, bob, eventually, leaves, report } = await meet(context, links)
+    // The third peer's messages queue up behind the document, which makes the slow peer probe its congested socket.
+    const { ann, bob, eventually, leaves, report, metrics } = await meet(context, [...links, {}])
     const text = randomBytes(750_000).toString('base64')
     const original = openDocument(ann.room, 'notes')
     original.doc.getText().insert(0, text)
     const startedMs = performance.now()
     const copy = openDocument(bob.room, 'notes')
     await eventually(() => copy.doc.getText().toString() === text).toBe(true)
+    await Promise.all([original.close(), copy.close()])
     const ratio = secondsSince(startedMs) / ((8 * text.length) / bitsPerSecond)
     report(`${ratio.toFixed(2)} times the link's minimum, ${ann.proxy.uploadedBytes} bytes sent`)
     context.expect(ann.proxy.uploadedBytes).toBeLessThan(1.3 * text.length)
+    context.expect(metrics.get('joins_total')).toBe(3)
     context.expect(leaves).toEqual([])
   },
 )

@@ -113,6 +113,14 @@ describe('a relay', () => {
     stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'ping' })))
     await eventually(() => received.at(-1)).toEqual({ type: 'pong' })
   })
+  it('answers a client that is in the middle of an upload, whose pings would be stuck behind it', async () => {
+    const { stream, received } = await joinRelay(roomUrl(await start()))
+    stream.send(withLengthPrefix(new Uint8Array(200_000)).subarray(0, 10_000))
+    await eventually(() => {
+      stream.send(new Uint8Array(1))
+      return received.at(-1)
+    }).toEqual({ type: 'pong' })
+  })
   it('disconnects a member that does not read, without delaying anyone else', async () => {
     const relay = await start({ limits: { slowReaderTimeoutMs: 3000, queuedBytesPerMemberMax: 1_000_000 } })
     const url = roomUrl(relay)

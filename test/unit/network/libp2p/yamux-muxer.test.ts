@@ -7,12 +7,13 @@ import { acceptedStreamsMax } from '../../../../src/network/libp2p/data-channel-
 import { polyfillPromiseWithResolvers } from '../../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
 import { frameRate, streamWindowBytes } from '../../../../src/network/libp2p/yamux-frame-limits.ts'
 import { yamuxMuxer } from '../../../../src/network/libp2p/yamux-muxer.ts'
+import { pieceBytesMax } from '../../../../src/network/message-ports/message-port.ts'
 import { eventually } from '../eventually.ts'
 import { data, header, reset, syn, windowUpdate } from './yamux-frames.ts'
 
 polyfillPromiseWithResolvers()
 
-it('a stream carries more than its window, in order', async () => {
+it('a stream carries more than its window, in order and in small pieces', async () => {
   const [outbound, inbound] = multiaddrConnectionPair()
   const [sender, receiver] = [outbound, inbound].map(connection => yamuxMuxer().createStreamMuxer(connection))
   const heard: Uint8Array[] = []
@@ -25,6 +26,7 @@ it('a stream carries more than its window, in order', async () => {
   stream.send(sent.slice())
   await eventually(() => heard.reduce((sum, { length }) => sum + length, 0)).toBe(sent.length)
   expect(Buffer.compare(concatBytes(...heard), sent)).toBe(0)
+  expect(Math.max(...heard.map(({ length }) => length))).toBeLessThanOrEqual(pieceBytesMax)
 })
 
 describe('the connection is closed when the remote peer', () => {
