@@ -2,17 +2,22 @@
 // a blackout TCP may wait half a minute before it retransmits. Both look like congestion, so the old connection is kept
 // unless a new one completes its handshake while the old one is still silent.
 
-import type { Connection } from '@libp2p/interface'
-import { HandshakeAttempts, type HandshakeDeadline, type HandshakeSignal } from '../async/handshake-deadline.ts'
+import type { Connection, Stream } from '@libp2p/interface'
+import {
+  HandshakeAttempts,
+  HandshakeDeadline,
+  type HandshakeSignal,
+  handshakeBackoff,
+} from '../async/handshake-deadline.ts'
 import { sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { relaySilenceMsMax } from './relay-protocol.ts'
+import { relayProtocol, relaySilenceMsMax } from './relay-protocol.ts'
 
 /** A relay that has been silent for this long is probed. */
 export const keepAliveIntervalMs = 4000
 /** Beyond this, the relay is reported as unresponsive. */
 export const unansweredKeepAlivesMax = 2
-/** A probe waits this long for an answer, plus the duration of a handshake. */
+/** A probe waits this long for an answer, plus a round trip. */
 const probeTimeoutMs = 500
 /** A congested connection still delivers a piece of data or a pong this often. */
 const congestedSilenceMsMax = 2000
@@ -21,6 +26,8 @@ const staleDialMs = 2500
 /** After this many unanswered dials, one is left to run longer, in case the network has only become much slower. */
 const dialsBeforeSlowDial = 2
 const slowDialMs = 7500
+/** TCP, TLS and the WebSocket upgrade take one each. */
+const roundTripsToOpen = 3
 
 export type ConnectToRelay = (signal: HandshakeSignal) => Promise<Connection>
 
@@ -29,8 +36,8 @@ export class RelayDialer {
   readonly #connect: ConnectToRelay
   readonly #attempts = new HandshakeAttempts()
   #pending: HandshakeDeadline | null = null
-  /** The duration of the fastest handshake so far. The latest one may have waited out a blackout. */
-  handshakeMs = Number.POSITIVE_INFINITY
+  /** Measured while opening the latest stream. A dial's duration would include loading and running Noise. */
+  roundTripMs = Number.POSITIVE_INFINITY
 
   constructor(connect: ConnectToRelay) {
     this.#connect = connect
@@ -40,19 +47,25 @@ export class RelayDialer {
     const deadline = this.#attempts.start(signal)
     this.#pending = deadline
     try {
-      const connection = await deadline.run(this.#connect)
-      this.handshakeMs = Math.min(this.handshakeMs, performance.now() - deadline.startedMs)
-      return connection
+      return await deadline.run(this.#connect)
     } finally {
       if (this.#pending === deadline) this.#pending = null
     }
+  }
+
+  async openStream(connection: Connection, parent: AbortSignal): Promise<Stream> {
+    const deadline = new HandshakeDeadline(handshakeBackoff.maxMs, parent)
+    const stream = await deadline.run(signal => connection.newStream(relayProtocol, { signal }))
+    this.roundTripMs = performance.now() - deadline.startedMs
+    return stream
   }
 
   /** Fails the pending dial if a new one is likely to get through sooner. */
   expireStaleDial(): void {
     if (this.#pending === null || this.#pending.isAnswered) return
     const ageMsMax = this.#attempts.unansweredCount === dialsBeforeSlowDial ? slowDialMs : staleDialMs
-    if (performance.now() - this.#pending.startedMs >= ageMsMax + this.handshakeMs) this.#pending.expire()
+    if (performance.now() - this.#pending.startedMs >= ageMsMax + roundTripsToOpen * this.roundTripMs)
+      this.#pending.expire()
   }
 }
 
@@ -115,7 +128,7 @@ export class RelayLiveness {
 
   async #replaceUnless(answered: AbortSignal): Promise<void> {
     const silentMs = performance.now() - this.#heardMs
-    await sleep(Math.max(probeTimeoutMs + this.#dialer.handshakeMs, congestedSilenceMsMax - silentMs), answered)
+    await sleep(Math.max(probeTimeoutMs + this.#dialer.roundTripMs, congestedSilenceMsMax - silentMs), answered)
     while (!answered.aborted) {
       const pause = sleep(staleDialMs, answered) // A dial fails at once while the device has no network.
       const replacement = await this.#dialer.dial(answered).catch(() => null)

@@ -3,7 +3,6 @@
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { backoffMs } from '../async/backoff.ts'
-import { HandshakeDeadline, handshakeBackoff, stepTimeoutMs } from '../async/handshake-deadline.ts'
 import { Semaphore } from '../async/semaphore.ts'
 import { sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
@@ -23,7 +22,6 @@ import {
   type RelayClientMessage,
   relayClientMessage,
   relayMessageBytesMax,
-  relayProtocol,
   relayServerMessage,
   roomFullError,
 } from './relay-protocol.ts'
@@ -152,10 +150,7 @@ class RelaySession {
   }
 
   async #runSession(connection: Connection, lock: Semaphore): Promise<boolean> {
-    const timeoutMs = stepTimeoutMs(handshakeBackoff.firstMs, this.#dialer.handshakeMs)
-    const stream = await new HandshakeDeadline(timeoutMs, this.#closed.signal).run(signal =>
-      connection.newStream(relayProtocol, { signal }),
-    )
+    const stream = await this.#dialer.openStream(connection, this.#closed.signal)
     if (this.#closed.signal.aborted) return false
     if (stream.status !== 'open') return false // It has already closed, and will fire no event.
     let hasJoined = false

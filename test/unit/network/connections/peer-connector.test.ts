@@ -179,7 +179,7 @@ describe('two peers with two signaling adapters', () => {
     const [left, right] = members
     left!.adapter.send(right!.adapter.self, Uint8Array.of(5))
     await eventually(() => right!.received).toEqual([5])
-    expect(warnings.every(warning => /near to \w+, looking for a path: not within 8000 ms/.test(warning))).toBe(true)
+    expect(warnings.every(warning => /near to \w+, looking for a path: no answer in time/.test(warning))).toBe(true)
     await dispose()
   }, 20_000)
   it('reconnect when a connection breaks', async () => {
