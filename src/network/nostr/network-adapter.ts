@@ -114,6 +114,10 @@ class NostrSession {
     if (this.#election.isAlone && !wasAlone) this.#announce()
   }
 
+  probe(): void {
+    this.#pool?.probe()
+  }
+
   retryNow(): void {
     this.#pool?.retryNow()
   }

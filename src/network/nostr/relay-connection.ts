@@ -1,5 +1,6 @@
 // A connection to one Nostr relay, which publishes events and subscribes to one topic.
 
+import { stepTimeoutMs } from '../async/handshake-deadline.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
@@ -30,6 +31,7 @@ export interface RelayConnectionOptions {
 
 /** A socket that never opens would keep its place in the pool. */
 const connectTimeoutMs = 10_000
+const probeTimeoutMs = 3000
 /** A connection that was open for this long has worked. */
 export const stableMs = 10_000
 /** The NIP-01 and NIP-42 prefixes that indicate a policy. */
@@ -42,11 +44,16 @@ export class RelayConnection {
   readonly #socket: WebSocketLike | null = null
   readonly #cancelTimeout: () => void
   readonly #listener: RelayConnectionListener
+  readonly #topic: string
+  readonly #createdMs = performance.now()
+  #cancelAnswerTimeout: (() => void) | null = null
+  #cancelProbe: (() => void) | null = null
   #openedMs: number | null = null
   #isEnded = false
 
   constructor({ url, topic, openWebSocket, listener }: RelayConnectionOptions) {
     this.#listener = listener
+    this.#topic = topic
     try {
       this.#socket = openWebSocket(url)
     } catch (error) {
@@ -59,7 +66,7 @@ export class RelayConnection {
       if (this.#isEnded) return
       this.#cancelTimeout()
       this.#openedMs = performance.now()
-      this.#send(['REQ', subscription, { kinds: [signalingKind], [`#${topicTag}`]: [topic], limit: 0 }])
+      this.#subscribe()
       listener.opened()
     })
     this.#socket.addEventListener('message', ({ data }) => this.#receive(data))
@@ -70,14 +77,41 @@ export class RelayConnection {
     })
   }
 
+  get isOpen(): boolean {
+    return this.#openedMs !== null && !this.#isEnded
+  }
+
+  /** Nostr has no ping, but a relay answers a repeated subscription with EOSE (NIP-01). */
+  probe(): void {
+    if (!this.isOpen || this.#cancelProbe !== null) return
+    const timeoutMs = stepTimeoutMs(probeTimeoutMs, this.#openedMs! - this.#createdMs)
+    this.#cancelProbe = startTimeout(timeoutMs, () => this.#end('the relay does not answer', 'interrupted'))
+    this.#subscribe()
+  }
+
   publish(event: NostrEvent): void {
-    if (this.#openedMs !== null && !this.#isEnded) this.#send(['EVENT', event])
+    if (!this.isOpen) return
+    this.#send(['EVENT', event])
+    // A relay normally acknowledges or echoes an event. A page without peers has no other way to notice a dead socket.
+    this.#cancelAnswerTimeout ??= startTimeout(probeTimeoutMs, () => this.probe())
   }
 
   close(): void {
     this.#isEnded = true
     this.#cancelTimeout()
+    this.#stopProbing()
     this.#socket?.close()
+  }
+
+  #stopProbing(): void {
+    this.#cancelAnswerTimeout?.()
+    this.#cancelProbe?.()
+    this.#cancelAnswerTimeout = null
+    this.#cancelProbe = null
+  }
+
+  #subscribe(): void {
+    this.#send(['REQ', subscription, { kinds: [signalingKind], [`#${topicTag}`]: [this.#topic], limit: 0 }])
   }
 
   #send(message: readonly unknown[]): void {
@@ -95,6 +129,7 @@ export class RelayConnection {
   }
 
   #receive(data: unknown): void {
+    this.#stopProbing()
     const message = parseMessage(data)
     if (message === null || this.#isEnded) return
     const [type, , content, reason] = message

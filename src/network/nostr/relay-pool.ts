@@ -15,6 +15,8 @@ export const connectedRelaysMax = 4
 export const retiredMs = 60_000
 /** A relay that was working is retried sooner, since the outage may be on our side. */
 export const reconnectDelayMs = 5000
+/** These are other people's servers, so they are probed sparingly. */
+const probeIntervalMs = 4000
 /** For deduplication, since every relay delivers the same events. */
 export const seenEventsMax = 1024
 
@@ -34,8 +36,8 @@ export class RelayPool {
   readonly #options: RelayPoolOptions
   #ranked: readonly string[]
   readonly #connections = new Map<string, RelayConnection>()
-  /** Relays that we are avoiding for now, each with a function that cancels its retry timer. */
-  readonly #retired = new Map<string, () => void>()
+  /** Relays that we are avoiding for now. */
+  readonly #retired = new Map<string, { readonly failure: RelayFailure; readonly cancelRetry: () => void }>()
   /** Consecutive failures of each relay since a working connection to it dropped. */
   readonly #outages = new Map<string, number>()
   /**
@@ -45,6 +47,7 @@ export class RelayPool {
   readonly #proven = new Set<string>()
   /** Only accepted events count as seen, or a relay could suppress one by sending it first with a bad signature. */
   readonly #seen = new Set<string>()
+  #probedMs = Number.NEGATIVE_INFINITY
 
   constructor(options: RelayPoolOptions) {
     this.#options = options
@@ -62,15 +65,29 @@ export class RelayPool {
     this.#connect()
   }
 
+  /** Checks the open connections. If there are none, the outage is probably on our side and may be over by now. */
+  probe(): void {
+    if (performance.now() - this.#probedMs < probeIntervalMs) return
+    this.#probedMs = performance.now()
+    const open = [...this.#connections.values()].filter(({ isOpen }) => isOpen)
+    for (const connection of open) connection.probe()
+    if (open.length > 0) return
+    this.#endRetirements(failure => failure === 'unreachable' || failure === 'interrupted')
+    this.#connect()
+  }
+
   close(): void {
     for (const connection of this.#connections.values()) connection.close()
     this.#connections.clear()
     this.#endRetirements()
   }
 
-  #endRetirements(): void {
-    for (const cancel of this.#retired.values()) cancel()
-    this.#retired.clear()
+  #endRetirements(isOver = (_: RelayFailure) => true): void {
+    for (const [url, { failure, cancelRetry }] of this.#retired) {
+      if (!isOver(failure)) continue
+      cancelRetry()
+      this.#retired.delete(url)
+    }
   }
 
   #preferredUrls(): string[] {
@@ -110,13 +127,11 @@ export class RelayPool {
     if (earlier === undefined) this.#outages.delete(url)
     else this.#outages.set(url, earlier + 1)
     const delayMs = backoffMs(this.#outages.get(url) ?? Infinity, { firstMs: reconnectDelayMs, maxMs: retiredMs })
-    this.#retired.set(
-      url,
-      startTimeout(delayMs, () => {
-        this.#retired.delete(url)
-        this.#connect()
-      }),
-    )
+    const cancelRetry = startTimeout(delayMs, () => {
+      this.#retired.delete(url)
+      this.#connect()
+    })
+    this.#retired.set(url, { failure, cancelRetry })
     this.#options.onStatus(url, reason)
     this.#connect()
   }

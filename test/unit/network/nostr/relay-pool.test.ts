@@ -43,6 +43,25 @@ describe('the relay pool', () => {
     expect(sockets).toHaveLength(connectedRelaysMax)
   })
 
+  it.each(['a probe', 'an event'])('closes a socket that stays silent after %s', cause => {
+    const { pool, sockets, openAll } = start(relays(2))
+    openAll()
+    if (cause === 'a probe') pool.probe()
+    else pool.publish({} as never)
+    sockets[0]!.emit('message', '["EOSE","room"]')
+    vi.advanceTimersByTime(6000)
+    expect(sockets.map(({ isClosed }) => isClosed)).toEqual([false, true])
+  })
+
+  it('retries unreachable relays on a probe, but not one that has refused', () => {
+    const { pool, sockets, ranksInUse } = start(relays(2))
+    sockets[0]!.emit('close')
+    sockets[1]!.emit('open')
+    sockets[1]!.emit('message', refusal('rate-limited: slow down'))
+    pool.probe()
+    expect(ranksInUse()).toEqual([0])
+  })
+
   it('leaves no timer when it is closed while it connects', () => {
     start([malformed, ...relays(1)]).pool.close()
     expect(vi.getTimerCount()).toBe(0)

@@ -100,10 +100,16 @@ export class SimulatedClass {
 
   #openNostrSocket(computer: string): FakeSocket {
     const socket = new FakeSocket()
+    const address = this.webRtc.addressOf(computer)
+    const isDead = () => this.webRtc.addressOf(computer) !== address
+    const emit = socket.emit.bind(socket)
+    socket.emit = (...event) => void ((event[0] === 'message' && isDead()) || emit(...event))
     socket.send = text => {
+      if (isDead()) return
       const [type, event] = JSON.parse(`${text}`)
-      if (type === 'REQ') this.#nostrSockets.set(socket, computer)
-      else setTimeout(() => this.#publish(event), serverLatencyMs)
+      if (type !== 'REQ') return void setTimeout(() => this.#publish(event), serverLatencyMs)
+      this.#nostrSockets.set(socket, computer)
+      setTimeout(() => socket.emit('message', '["EOSE","room"]'), serverLatencyMs)
     }
     setTimeout(() => socket.emit(this.webRtc.isOnline(computer) ? 'open' : 'close'), serverLatencyMs)
     return socket
