@@ -11,6 +11,8 @@ import { progress } from './progress.ts'
 
 const linkDelayMs = 50
 const failoverCount = 5
+/** Replicas lengthen their timeouts on a link that stalls three times in 30 seconds, and we want to measure a good one. */
+const failoverIntervalMs = 15_000
 const [warmUpCount, commandCount] = [10_000, 100_000]
 
 export async function replicatedStateBench(): Promise<boolean> {
@@ -61,6 +63,7 @@ async function measureFailover(tabs: readonly Page[]): Promise<boolean> {
   progress('measuring failover')
   const seconds: number[] = []
   while (seconds.length < failoverCount) {
+    await delay(failoverIntervalMs)
     const leader = await leaderOf(tabs)
     await setDelay(leader, Infinity)
     const follower = tabs.find(tab => tab !== leader)!

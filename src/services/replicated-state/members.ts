@@ -1,6 +1,5 @@
 // The other replicas of a state: finds them by their beacons, and carries messages and requests to their Raft nodes.
-// The room can take eight seconds to notice a silent peer, and does not know who has the state open, so we keep our own
-// list.
+// The room keeps a silent peer for 45 seconds, and does not know who has the state open, so we keep our own list.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message } from '../../engine/core/protocol.ts'
@@ -17,12 +16,14 @@ import {
   replicaRequest,
   replicaResponse,
 } from './messages.ts'
-
-/** A member that has been silent for this long is unreachable. */
-const silenceMsMax = 3000
+import { limitsFor, RoundTrips, timeoutMsMin } from './timeouts.ts'
 
 export interface Member extends Beacon {
   readonly peer: PeerId
+}
+
+interface RemoteMember extends Member {
+  readonly roundTrips: RoundTrips
   heardMs: number
 }
 
@@ -38,7 +39,7 @@ export interface MembersListener {
 export class Members {
   readonly #channel: ReplicaChannel
   readonly #listener: MembersListener
-  readonly #byPeer = new Map<PeerId, Member>()
+  readonly #byPeer = new Map<PeerId, RemoteMember>()
   readonly #stops: readonly (() => void)[]
 
   constructor(room: Room, id: string, listener: MembersListener) {
@@ -48,6 +49,7 @@ export class Members {
       request: replicaRequest,
       response: replicaResponse,
       mayBeBroadcast: ({ type }) => type !== 'raft',
+      isTransient: ({ type }) => type !== 'goodbye',
     })
     // In a room that uses gossip, greeting everyone would open a connection to everyone. The next beacon will do there.
     const greet = (peer: PeerId) => room.peers.get(peer)?.route !== viaOtherPeers && this.announce(peer)
@@ -56,13 +58,16 @@ export class Members {
       this.#channel.onMessage((peer, message) => {
         const member = this.#byPeer.get(peer)
         if (message.type === 'beacon') {
-          this.#byPeer.set(peer, { ...message, peer, heardMs: performance.now() })
+          const roundTrips = member?.roundTrips ?? new RoundTrips()
+          roundTrips.baselineMs = room.peers.get(peer)?.roundTripMs ?? 0
+          this.#byPeer.set(peer, { ...message, peer, roundTrips, heardMs: performance.now() })
           if (member?.node !== message.node) greet(peer)
           listener.onBeacon(message)
         } else if (message.type === 'goodbye') {
           if (member?.node === message.node) this.#remove(peer)
         } else if (member?.node === message.from) {
           member.heardMs = performance.now()
+          member.roundTrips.record(message)
           listener.onRaftMessage(message.from, message.to, message.message)
         }
       }),
@@ -77,6 +82,19 @@ export class Members {
     return [...nodes].flatMap(node => this.#find(node) ?? [])
   }
 
+  /** The timeout of our link to a node, or the minimum if the node is unreachable. */
+  linkTimeoutMs(node: PeerId): number {
+    return this.#find(node)?.roundTrips.timeoutMs ?? timeoutMsMin
+  }
+
+  /** The timeout of the slowest reachable node among these, including the link that each of them depends on. */
+  timeoutMs(isAwaited: (node: PeerId) => boolean): number {
+    let timeoutMs = timeoutMsMin
+    for (const member of this.#byPeer.values())
+      if (isAwaited(member.node) && !this.#isSilent(member)) timeoutMs = Math.max(timeoutMs, this.#timeoutMs(member))
+    return timeoutMs
+  }
+
   /** Sends this replica's beacon to one peer, or to all. */
   announce(to?: PeerId): void {
     const beacon = this.#listener.ownBeacon()
@@ -87,14 +105,16 @@ export class Members {
 
   send(from: PeerId, to: PeerId, message: Message<Raft>): void {
     const member = this.#find(to)
-    if (member !== undefined) ignoreFailure(this.#channel.send(member.peer, { type: 'raft', from, to, message }))
+    if (member === undefined) return
+    ignoreFailure(this.#channel.send(member.peer, { type: 'raft', from, to, ...member.roundTrips.stamp(), message }))
   }
 
   async request(to: PeerId, operation: Operation, signal: AbortSignal): Promise<Outcome> {
     const member = this.#find(to)
     if (member === undefined) return refused('the node is unreachable')
+    const { silenceMs } = limitsFor(this.#timeoutMs(member))
     try {
-      return await this.#channel.request(member.peer, { to, operation }, { signal, timeoutMs: silenceMsMax })
+      return await this.#channel.request(member.peer, { to, operation }, { signal, timeoutMs: silenceMs })
     } catch (error) {
       const isRefused = error instanceof RequestError && error.outcome === 'refused'
       return (isRefused ? refused : unknownOutcome)(`${error}`)
@@ -107,12 +127,19 @@ export class Members {
     ignoreFailure(this.#channel.broadcast({ type: 'goodbye', node }))
   }
 
-  #find(node: PeerId): Member | undefined {
-    let latest: Member | undefined
+  #find(node: PeerId): RemoteMember | undefined {
+    let latest: RemoteMember | undefined
     for (const member of this.#byPeer.values())
-      if (member.node === node && member.heardMs >= (latest?.heardMs ?? performance.now() - silenceMsMax))
-        latest = member
-    return latest
+      if (member.node === node && member.heardMs >= (latest?.heardMs ?? 0)) latest = member
+    return latest === undefined || this.#isSilent(latest) ? undefined : latest
+  }
+
+  #isSilent(member: RemoteMember): boolean {
+    return performance.now() - member.heardMs > limitsFor(this.#timeoutMs(member)).silenceMs
+  }
+
+  #timeoutMs(member: RemoteMember): number {
+    return Math.max(member.roundTrips.timeoutMs, member.timeoutMs)
   }
 
   #remove(peer: PeerId): void {

@@ -19,6 +19,7 @@ import type { Channel } from '../../network/messaging/typed-channel.ts'
 import { lastIndex, lastTerm } from '../../protocols/raft/log.ts'
 import { membersMax, schema as raftSchema } from '../../protocols/raft/schemas.ts'
 import { fingerprint, machineState } from './machine.ts'
+import { timeoutMsMax, timeoutMsMin } from './timeouts.ts'
 
 /**
  * A point in the state's history. Each recovery starts a new Raft group with a higher `epoch`: a counter, followed by 32
@@ -65,13 +66,17 @@ const beacon = {
   position: record(position),
   voters: record({ incoming: list(peer, membersMax), outgoing: list(peer, membersMax) }),
   applied: nullable(record(fingerprint)),
+  /** The timeout of the link that the sender depends on: to its leader, or to a majority if it leads. */
+  timeoutMs: intBetween(timeoutMsMin, timeoutMsMax),
+  /** By the sender's clock. */
+  sentMs: uint,
 }
 export type Beacon = RecordOf<typeof beacon>
 
 export const replicaMessage = variantOf({
   beacon,
   goodbye: { node: peer },
-  raft: { from: peer, to: peer, message: schemasOf(raftSchema).message },
+  raft: { from: peer, to: peer, sentMs: uint, echoMs: nullable(uint), message: schemasOf(raftSchema).message },
 })
 
 const operation = variantOf({
@@ -80,7 +85,8 @@ const operation = variantOf({
   /** Asks the leader whether it can do without a node that is leaving. */
   release: { node: peer },
   getCheckpoint: {},
-  recover: {},
+  /** Echoes the receiver's latest beacon, so that the receiver can tell the request's age. */
+  recover: { beaconSentMs: uint },
 })
 export type Operation = Infer<typeof operation>
 

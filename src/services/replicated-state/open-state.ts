@@ -1,9 +1,10 @@
 // Opens a replica, and presents it to the application: decoded values, subscriptions, time limits and clear errors.
 
 import { deepFreeze } from '../../engine/core/state-value.ts'
-import { deadline, raceWithSignal } from '../../network/async/deadline.ts'
+import { raceWithSignal } from '../../network/async/deadline.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { callIsolated } from '../../network/async/throw-later.ts'
+import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { CommandQueue } from './command-queue.ts'
@@ -22,9 +23,6 @@ import { checkReplay } from './replay-check.ts'
 import { Replica } from './replica.ts'
 import { openDisk } from './storage.ts'
 import { priorities } from './voters.ts'
-
-const defaultTimeoutMs = 10_000
-const handOverTimeoutMs = 5000
 
 /** The latest opening of each state by each peer. The next one waits for it, because two replicas must not share a disk. */
 const openings = new Map<string, { isClosing(): boolean; readonly closed: Promise<void> }>()
@@ -168,7 +166,7 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
     if (this.#leaving !== null) throw new ReplicatedStateError('left', 'This peer has left the replicated state.')
     const { error, isTooLarge, result } = await this.#withLimit(options, limit => {
       const { reply, giveUp } = this.#commands.add(bytes)
-      limit.addEventListener('abort', () => giveUp(this.#limitError(options)))
+      limit.addEventListener('abort', () => giveUp(limit.reason))
       return reply
     })
     if (error !== '') throw new ReplicatedStateError(isTooLarge ? 'too-large' : 'reducer', error)
@@ -206,9 +204,8 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
   }
 
   leave({ signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
-    this.#leaving ??= this.#withLimit({ ...(signal && { signal }), timeoutMs: handOverTimeoutMs }, limit =>
-      this.#retry(limit, async () => (await this.#replica.tryHandOver()) && this.#commands.isEmpty),
-    )
+    const isDone = async () => (await this.#replica.tryHandOver()) && this.#commands.isEmpty
+    this.#leaving ??= this.#withLimit({ ...(signal && { signal }) }, limit => this.#retry(limit, isDone), 'handOverMs')
       .catch(() => {}) // To the others, this is then an ordinary crash.
       .then(() => {
         this.#replica.stop('left', 'This peer has left the replicated state.')
@@ -237,27 +234,35 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
     }
   }
 
-  async #withLimit<Value>(options: DispatchOptions, work: (limit: AbortSignal) => Promise<Value>): Promise<Value> {
-    const { signal = new AbortController().signal, timeoutMs = defaultTimeoutMs } = options
-    const limit = deadline(timeoutMs, signal)
+  /** The limit aborts with a `ReplicatedStateError`. A default limit grows if the network slows down during the call. */
+  async #withLimit<Value>(
+    { signal, timeoutMs }: DispatchOptions,
+    work: (limit: AbortSignal) => Promise<Value>,
+    defaultLimit: 'callMs' | 'handOverMs' = 'callMs',
+  ): Promise<Value> {
+    if (signal?.aborted) throw abortError(signal)
+    const limit = new AbortController()
+    const abort = () => limit.abort(abortError(signal!))
+    let stopWaiting = () => {}
+    const wait = (waitedMs: number) => {
+      const limitMs = timeoutMs ?? this.#replica.limits[defaultLimit]
+      if (limitMs > waitedMs) stopWaiting = startTimeout(limitMs - waitedMs, () => wait(limitMs))
+      else limit.abort(timeoutError(waitedMs, this.status))
+    }
+    signal?.addEventListener('abort', abort)
     try {
+      wait(0)
       limit.signal.throwIfAborted()
       return await work(limit.signal)
-    } catch (error) {
-      throw limit.signal.aborted && error === limit.signal.reason ? this.#limitError(options) : error
     } finally {
-      limit.clear()
+      stopWaiting()
+      signal?.removeEventListener('abort', abort)
     }
   }
-
-  #limitError({ signal, timeoutMs = defaultTimeoutMs }: DispatchOptions): ReplicatedStateError {
-    if (signal?.aborted) return abortError(signal)
-    return new ReplicatedStateError(
-      'timeout',
-      `There was no answer within ${timeoutMs} ms. ${this.status.message}`.trim(),
-    )
-  }
 }
+
+const timeoutError = (waitedMs: number, { message }: ReplicatedStateStatus) =>
+  new ReplicatedStateError('timeout', `There was no answer within ${waitedMs} ms. ${message}`.trim())
 
 const abortError = ({ reason }: AbortSignal) =>
   new ReplicatedStateError('aborted', 'The call was aborted.', { cause: reason })

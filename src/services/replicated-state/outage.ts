@@ -3,8 +3,8 @@
 
 import type { Room } from '../../network/room/room.ts'
 
-/** Elections and reloads end within this time, so they do not count as a lost majority. */
-const graceMs = 3000
+/** A longer gap between two calls of `record` means that the page was suspended. */
+const suspensionMs = 3000
 /** Longer than it takes to notice a dead connection to a relay (up to 16 seconds), or to dial a peer on a slow link. */
 export const searchMs = 20_000
 
@@ -19,25 +19,28 @@ export type OutageStage = 'brief' | 'offline' | 'searching' | 'lost' | 'confirme
 
 export class Outage {
   readonly #room: Room
+  readonly #graceMs: () => number
   #sinceMs: number | null = performance.now()
   #searchingSinceMs: number | null = null
   #wasInTouch = false
   #recordedMs = performance.now()
 
-  constructor(room: Room) {
+  /** Elections and reloads end within `graceMs`, so they do not count as a lost majority. */
+  constructor(room: Room, graceMs: () => number) {
     this.#room = room
+    this.#graceMs = graceMs
   }
 
   get stage(): OutageStage {
     const nowMs = performance.now()
-    if (nowMs - (this.#sinceMs ?? nowMs) < graceMs) return 'brief'
+    if (this.#sinceMs === null || nowMs - this.#sinceMs < this.#graceMs()) return 'brief'
     if (this.#room.discovery === 'offline') return 'offline'
     if (this.#isInterrupted) return 'searching'
     if (nowMs - (this.#searchingSinceMs ?? nowMs) >= searchMs) return 'confirmed'
     return this.#wasInTouch ? 'lost' : 'searching'
   }
 
-  /** Call this several times a second. A long gap means that the page was suspended. */
+  /** Call this several times a second. */
   record(isAvailable: boolean): void {
     const [nowMs, isInterrupted] = [performance.now(), this.#isInterrupted]
     this.#sinceMs = isAvailable ? null : (this.#sinceMs ?? nowMs)
@@ -47,6 +50,6 @@ export class Outage {
   }
 
   get #isInterrupted(): boolean {
-    return this.#room.discovery !== 'online' || performance.now() - this.#recordedMs > graceMs
+    return this.#room.discovery !== 'online' || performance.now() - this.#recordedMs > suspensionMs
   }
 }

@@ -40,7 +40,7 @@ export interface ReplicaStorage {
 
 export interface DispatchOptions {
   readonly signal?: AbortSignal
-  /** How long to keep retrying. Default: 10,000. */
+  /** How long to keep retrying. Default: 10,000, or longer on a slow network. */
   readonly timeoutMs?: number
 }
 
@@ -69,7 +69,7 @@ export interface ReplicatedState<State, Command, Result = undefined> {
    * Otherwise, unless `status.canRecover` is true, it rejects with the code `offline` or `too-early`.
    */
   recover(options?: DispatchOptions): Promise<void>
-  /** Hands this peer's vote and leadership to others, then stops. It waits at most five seconds, or until the signal aborts. */
+  /** Hands this peer's vote and leadership to others, then stops. It waits at most five seconds (longer on a slow network), or until the signal aborts. */
   leave(options?: { readonly signal?: AbortSignal }): Promise<void>
 }
 

@@ -22,13 +22,15 @@ import type { Raft, RaftMessage } from '../../protocols/raft/schemas.ts'
 import { LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
 import type { MachineState } from './machine.ts'
 
-/** Slower than the paper's timeouts, because these servers are browser tabs on the internet. */
-const timing = { electionTimeoutMs: [500, 1000], heartbeatIntervalMs: 150 } as const
+/** Heartbeats do not wait for replies, so their interval need not grow with the round trip. */
+const heartbeatIntervalMs = 150
 
 export interface RaftServerOptions {
   readonly id: PeerId
   readonly machine: ReplicatedStateMachine
   readonly durable: Durable<Raft> | null
+  /** Called whenever Raft sets a timer other than the heartbeat. */
+  electionTimeoutMs(): readonly [number, number]
   send(to: PeerId, message: Message<Raft>): void
   save(durable: Durable<Raft>): Promise<void>
   /** Called after each step, once its save is durable. Until then, a crash could undo what the node shows. */
@@ -40,13 +42,19 @@ export class RaftServer {
   readonly id: PeerId
   readonly #environment: LiveHostEnvironment<Raft, RaftNode>
 
-  constructor({ id, machine, durable, send, save, onDurableStep, onFailure }: RaftServerOptions) {
+  constructor({ id, machine, durable, electionTimeoutMs, send, save, onDurableStep, onFailure }: RaftServerOptions) {
     this.id = id
-    const protocol: Protocol<Raft, RaftNode> = raft({ ...timing, machine, initialVoters: [] })
+    const protocol: Protocol<Raft, RaftNode> = raft({ heartbeatIntervalMs, machine, initialVoters: [] })
     const members = new MemberList([id])
     this.#environment = new LiveHostEnvironment(
       {
         ...protocol,
+        options: {
+          ...protocol.options,
+          get electionTimeoutMs() {
+            return electionTimeoutMs()
+          },
+        },
         onMessage: { ...protocol.onMessage, appendEntriesAccepted: acceptAndAnnounceCommit as never },
         onRequest: { ...protocol.onRequest, propose: proposeAndAnnounceCommit as never },
       },

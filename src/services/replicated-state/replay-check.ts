@@ -6,6 +6,7 @@ import { type MachineState, reducerMachine } from './machine.ts'
 import { hasLog, type SavedReplica } from './messages.ts'
 import { type Reducer, ReplicatedStateError } from './public-types.ts'
 import { RaftServer, withOnlyVoter } from './raft-server.ts'
+import { electionRangeMs, timeoutMsMin } from './timeouts.ts'
 
 /** Replays on a scratch server that neither saves nor sends, so a mismatch leaves the disk and the other peers untouched. */
 export async function checkReplay(saved: SavedReplica, reducer: Reducer<any, any, unknown>): Promise<void> {
@@ -19,6 +20,7 @@ export async function checkReplay(saved: SavedReplica, reducer: Reducer<any, any
       id,
       durable: withOnlyVoter({ ...raft, log }, id),
       machine: reducerMachine(reducer, () => {}),
+      electionTimeoutMs: () => electionRangeMs(timeoutMsMin, null),
       send: () => {},
       save: async () => {},
       onDurableStep: node => node.commitIndex >= known.index && resolve(node.machine as MachineState),

@@ -1,6 +1,7 @@
 // One peer's replica. It runs a Raft server in the latest epoch that it has heard of, keeps the latest committed state,
 // and adjusts the voters while it leads.
 
+import { jointQuorumValue } from '../../algorithms/quorum.ts'
 import { accepts } from '../../engine/core/codec.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { answered, type Outcome, refused } from '../../engine/core/request-outcome.ts'
@@ -36,12 +37,11 @@ import { type Reducer, ReplicatedStateError, type ReplicatedStateStatus } from '
 import { diskWithState, RaftServer, withOnlyVoter } from './raft-server.ts'
 import { mostRecentOf, statusOf } from './status.ts'
 import type { ReplicaDisk } from './storage.ts'
+import { electionRangeMs, type Limits, limitsFor, timeoutMsMax, timeoutMsMin, timestampMs } from './timeouts.ts'
 import { nextMembershipStep, wantsToVote } from './voters.ts'
 
 const tickMs = 250
 const ticksPerBeacon = 4
-/** A leadership transfer blocks commands, so one that fails must not be repeated at once. */
-const membershipBackoffMs = 1000
 
 export interface ReplicaOptions {
   readonly room: Room
@@ -83,6 +83,8 @@ export class Replica {
   #view = noView
   /** Aborts requests to a leader as soon as we stop following it. */
   #leadership = new AbortController()
+  /** Raft forgets its leader before it draws the random part of its election timeout. */
+  #lastLeader: { readonly node: PeerId; readonly term: number } | null = null
   #outage: Outage
   /** Infinite while a step is in progress. */
   #nextMembershipStepMs = 0
@@ -93,7 +95,7 @@ export class Replica {
   constructor(options: ReplicaOptions) {
     const { room, id, disk } = options
     this.#options = options
-    this.#outage = new Outage(room)
+    this.#outage = this.#newOutage()
     this.closed = new Promise(resolve => (this.#onClosed = resolve))
     this.#saved = disk.loaded ?? { node: newNodeId(), epoch: 0, raft: null, known: null }
     this.#members = new Members(room, id, {
@@ -123,6 +125,11 @@ export class Replica {
     return !isAvailable && this.epoch > 0 && this.#outage.stage !== 'brief' && voters.length <= voterCount / 2
   }
 
+  /** The time limits for calls, which may have to wait for any member. */
+  get limits(): Limits {
+    return limitsFor(this.#members.timeoutMs(() => true))
+  }
+
   /** Calls the listener after `known` or `status` may have changed, and several times a second. */
   onUpdate(listener: () => void): () => void {
     return this.#events.on('update', listener)
@@ -145,7 +152,8 @@ export class Replica {
 
   /** Asks the most recent replica to start the next epoch. */
   requestRecovery(): Promise<Outcome> {
-    return this.#ask(mostRecentOf([this.#self, ...this.#others]).node, { type: 'recover' })
+    const { node, sentMs } = mostRecentOf([this.#self, ...this.#others])
+    return this.#ask(node, { type: 'recover', beaconSentMs: sentMs })
   }
 
   async askLeader(operation: Operation): Promise<Outcome> {
@@ -209,6 +217,7 @@ export class Replica {
       id,
       durable,
       machine: reducerMachine(this.#options.reducer, state => divergence.record(state)),
+      electionTimeoutMs: () => electionRangeMs(this.#raftTimeoutMs, this.#candidateRank),
       send: (to, message) => this.#members.send(id, to, message),
       save: raft => this.#save({ ...this.#saved, raft }),
       onDurableStep: node => this.#observe(id, node),
@@ -220,13 +229,14 @@ export class Replica {
   #stopServer(): void {
     this.#server?.close()
     this.#server = null
+    this.#lastLeader = null
     this.#setView(noView)
   }
 
   /** Fences the old node permanently. Saving first means that nobody follows us into an epoch that a crash could erase. */
   async #enterEpoch(saved: SavedReplica): Promise<void> {
     this.#stopServer()
-    this.#outage = new Outage(this.#options.room)
+    this.#outage = this.#newOutage()
     const saving = this.#save(saved).catch(() => {})
     this.#update()
     await saving
@@ -252,6 +262,7 @@ export class Replica {
     const machine = node.machine as MachineState
     if (isCurrent && this.#learn({ epoch: this.epoch, term, index, machine })) this.#divergence.record(machine)
     const leader = role.type === 'leader' ? id : role.type === 'follower' ? role.leader : null
+    if (leader !== null) this.#lastLeader = { node: leader, term }
     this.#setView({
       voters: configuration,
       committedVoters: [...votersOf(configurationAt(log, snapshot, index).configuration)],
@@ -278,6 +289,39 @@ export class Replica {
     return true
   }
 
+  // ---- Timeouts ----
+
+  /** A follower waits only for its leader or candidate, so a slow member elsewhere does not delay a failover. */
+  get #raftTimeoutMs(): number {
+    const node = this.#server?.node
+    if (node === undefined) return timeoutMsMin
+    const { role, term, votedFor, configuration } = node
+    // A leader may be waiting for any member to catch up or take over.
+    if (role.type === 'leader') return this.#members.timeoutMs(() => true)
+    const lastAwaited = this.#lastLeader?.term === term ? this.#lastLeader.node : votedFor
+    const awaited = role.type === 'follower' ? (role.leader ?? lastAwaited) : null
+    return this.#members.timeoutMs(other => (awaited === null ? isVoter(configuration, other) : other === awaited))
+  }
+
+  get #candidateRank(): number | null {
+    const node = this.#server?.node
+    if (node?.role.type !== 'candidate') return null
+    return [...votersOf(node.configuration)].filter(voter => voter < this.#saved.node).length
+  }
+
+  /** Uses only our own measurements, or two replicas would keep each other's timeouts high. */
+  get #announcedTimeoutMs(): number {
+    const { leader, voters } = this.#view
+    if (leader === null) return timeoutMsMin
+    if (leader !== this.#saved.node) return this.#members.linkTimeoutMs(leader)
+    // The fastest majority is the one with the most time to spare.
+    return timeoutMsMax - jointQuorumValue(voters, voter => timeoutMsMax - this.#members.linkTimeoutMs(voter))
+  }
+
+  #newOutage(): Outage {
+    return new Outage(this.#options.room, () => this.limits.silenceMs)
+  }
+
   // ---- Other replicas ----
 
   get #beacon(): Beacon {
@@ -291,11 +335,13 @@ export class Replica {
       position: positionOf(this.#saved),
       voters: { incoming: voters.incoming, outgoing: voters.outgoing },
       applied: applied && { version: applied.version, digest: applied.digest },
+      timeoutMs: this.#announcedTimeoutMs,
+      sentMs: timestampMs(),
     }
   }
 
   get #self(): Member {
-    return { ...this.#beacon, peer: this.#options.room.self, heardMs: performance.now() }
+    return { ...this.#beacon, peer: this.#options.room.self }
   }
 
   get #others(): Member[] {
@@ -331,6 +377,8 @@ export class Replica {
       case 'getCheckpoint':
         return answered(this.known)
       case 'recover': {
+        // The sender of a request that sat out a blackout may have committed commands since, which a new epoch would discard.
+        if (timestampMs() - operation.beaconSentMs > this.limits.silenceMs) return refused('the request is too old')
         const { raft, known } = this.#saved
         const disk = hasLog(raft) ? raft : known && diskWithState(known.machine)
         if (disk === null || this.status.isAvailable) return refused('there is nothing to recover')
@@ -370,7 +418,7 @@ export class Replica {
     if (step === null) return
     this.#nextMembershipStepMs = Infinity
     const outcome = await server.request(step)
-    this.#nextMembershipStepMs = outcome.type === 'answered' ? 0 : performance.now() + membershipBackoffMs
+    this.#nextMembershipStepMs = outcome.type === 'answered' ? 0 : performance.now() + this.limits.membershipBackoffMs
     this.#scheduleUpdate()
   }
 

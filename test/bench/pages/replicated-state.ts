@@ -4,14 +4,17 @@ import { joinRoom } from '../../../src/services/join-room.ts'
 import type { ReplicatedState } from '../../../src/services/replicated-state/public-types.ts'
 import { createReplicatedState, joinReplicatedState } from '../../../src/services/replicated-state/replicated-state.ts'
 
-/** How long this tab's messages take. If it is infinite, they are lost and the connections stay open. */
+/** How long this tab's messages take. If it is infinite, they are held back, as a data channel does in a blackout. */
 let delayMs = 0
+const heldSends: (() => void)[] = []
 
 const { send } = RTCDataChannel.prototype
 RTCDataChannel.prototype.send = function (this: RTCDataChannel, data: any) {
   if (delayMs === 0) return send.call(this, data)
   const copy = data.slice(0)
-  if (delayMs < Infinity) setTimeout(() => this.readyState === 'open' && send.call(this, copy), delayMs)
+  const sendNow = () => this.readyState === 'open' && send.call(this, copy)
+  if (delayMs < Infinity) setTimeout(sendNow, delayMs)
+  else heldSends.push(sendNow)
 }
 
 const room = await joinRoom({ room: 'replicated state' })
@@ -40,7 +43,10 @@ const stateBench = {
   },
   status: () => counter.status,
   read: () => counter.read(),
-  setDelay: (ms: number) => void (delayMs = ms),
+  setDelay(ms: number): void {
+    delayMs = ms
+    for (const sendNow of heldSends.splice(0)) sendNow()
+  },
   roundTripMs: (count: number) => medianMs(count, () => echo.request([...room.peers.keys()][0]!, null)),
   commitMs: (count: number) => medianMs(count, () => counter.dispatch(1)),
   /** Keeps 32 commands outstanding. */

@@ -288,7 +288,8 @@ describe('always-on peers', () => {
       priority,
       epoch: 1,
       isLeaving: false,
-      heardMs: 0,
+      timeoutMs: 500,
+      sentMs: 0,
       applied: null,
       position: { epoch: 1, term: 1, index: 1 },
       voters: { incoming: [peerId('server')], outgoing: [] },
@@ -381,7 +382,7 @@ describe('recovery', () => {
   })
 
   it('does not count the time that a page was suspended', () => {
-    const outage = new Outage(peers.roomOf('ann'))
+    const outage = new Outage(peers.roomOf('ann'), () => 3000)
     outage.record(false)
     vi.advanceTimersByTime(60_000)
     expect(outage.stage).toBe('searching')
