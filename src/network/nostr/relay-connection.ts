@@ -91,9 +91,9 @@ export class RelayConnection {
 
   publish(event: NostrEvent): void {
     if (!this.isOpen) return
-    this.#send(['EVENT', event])
     // A relay normally acknowledges or echoes an event. A page without peers has no other way to notice a dead socket.
     this.#cancelAnswerTimeout ??= startTimeout(probeTimeoutMs, () => this.probe())
+    this.#send(['EVENT', event])
   }
 
   close(): void {

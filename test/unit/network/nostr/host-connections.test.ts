@@ -50,6 +50,12 @@ class Connector {
     dialer.#setOtherEnd(this)
   }
 
+  hangUp(): void {
+    const other = this.#otherEnd
+    this.#setOtherEnd(null)
+    if (other !== null) other.#setOtherEnd(null)
+  }
+
   disconnect(): void {
     const other = this.#otherEnd
     this.#isClosed = true

@@ -36,6 +36,7 @@ describe('a page on Nostr relays', () => {
     const startMs = Date.now()
     const timesMs: number[] = []
     socket.send = message => {
+      socket.emit('message', '["OK","id",true]')
       if (JSON.parse(`${message}`)[0] === 'EVENT') timesMs.push(Date.now() - startMs)
     }
     socket.emit('open')
