@@ -73,6 +73,7 @@ class Connector {
 class Member {
   readonly self: PeerId
   readonly manager: ConnectionManager
+  readonly isReachable = true
   readonly dialSemaphore = {}
   readonly libp2p = {
     handle: vi.fn(),
