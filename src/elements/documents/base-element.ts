@@ -154,13 +154,12 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
 
   #renderOpenDocument(handle: DocumentHandle): TemplateResult {
     const { t } = this.language
-    const { warning, receivedPercent } = this.connection
+    const { warning } = this.connection
     return html`<header class="bar" part="bar">
         <div><slot name="title"><strong class="title">${this.document}</strong></slot>
           ${renderSyncStatusBadge({
             status: handle.document.status,
             isInRoom: handle.room !== null,
-            receivedPercent,
             readOnlyReason: this.#readOnlyReason,
             t,
           })}</div>

@@ -29,8 +29,11 @@ export function renderCollaboratorList({
   return html`<ul class="people" part="people" aria-label=${t('People in this document')}>
     ${collaborators.slice(0, avatarsMax).map(collaborator => {
       const sign = mayWrite?.(collaborator) ? renderWriterIcon(t('can write')) : nothing
+      const note = collaborator.isReachable
+        ? nothing
+        : html` <span class="reconnecting quiet">${t('Reconnecting')}</span>`
       if (!collaborator.isSelf)
-        return html`<li class="person">${renderAvatar(collaborator)}<span class="who">${displayNameOf(collaborator, t('Guest'))}</span>${sign}</li>`
+        return html`<li class="person">${renderAvatar(collaborator)}<span class="who">${displayNameOf(collaborator, t('Guest'))}</span>${sign}${note}</li>`
       return html`<li><button type="button" class="person" aria-expanded=${`${isNameFormOpen}`} title=${t('Your name')}
         @click=${toggleNameForm}>${renderAvatar(collaborator)}<span class="who">${displayNameOf(collaborator, t('Guest'))} (${t('you')})</span>${sign}</button></li>`
     })}

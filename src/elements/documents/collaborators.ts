@@ -15,6 +15,7 @@ export interface Collaborator {
   readonly name: string
   readonly colourIndex: number
   readonly isSelf: boolean
+  readonly isReachable: boolean
   /** Exactly as the peer sent it, without validation. */
   readonly awarenessState: Readonly<Record<string, unknown>>
 }
@@ -22,12 +23,14 @@ export interface Collaborator {
 export class Collaborators {
   readonly #awareness: Awareness
   readonly #mayWrite: (client: number) => boolean
+  readonly #isReachable: (client: number) => boolean
   readonly #changed: () => void
   readonly #colourIndices = new Map<number, number>()
 
-  constructor(document: Pick<SharedDocument, 'awareness' | 'mayWrite'>, changed: () => void) {
+  constructor(document: Pick<SharedDocument, 'awareness' | 'mayWrite' | 'isReachable'>, changed: () => void) {
     this.#awareness = document.awareness
     this.#mayWrite = client => document.mayWrite(client)
+    this.#isReachable = client => document.isReachable(client)
     this.#changed = changed
     this.#awareness.on('change', changed)
   }
@@ -50,6 +53,7 @@ export class Collaborators {
         name: nameInAwareness(awarenessState),
         colourIndex: this.#colourIndices.get(clientId)!,
         isSelf: clientId === self,
+        isReachable: this.#isReachable(clientId),
         awarenessState,
       }
     })

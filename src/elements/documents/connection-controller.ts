@@ -10,6 +10,7 @@ import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
 import { joinErrorText, RoomSettingError } from '../room/join-error.ts'
+import { reachabilityAnnouncement } from '../room/reachability-announcement.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { IntersectionController } from '../shared/intersection-controller.ts'
 import type { LocalizeController } from '../shared/localize-controller.ts'
@@ -72,8 +73,6 @@ export class DocumentConnectionController implements ReactiveController {
   #nextUpdateMs = 0
   /** Text of the live region for screen readers. */
   announcement = ''
-  /** Progress of a large update, in percent. */
-  receivedPercent: number | null = null
 
   constructor(host: DocumentConnectionHost) {
     this.#host = host
@@ -199,10 +198,6 @@ export class DocumentConnectionController implements ReactiveController {
     addEventListener('offline', network)
     this.#unsubscribers = [
       document.on('status-change', status => this.#statusChanged(status)),
-      document.on('sync-progress', ({ bytes, size }) => {
-        this.receivedPercent = bytes < size ? Math.floor((100 * bytes) / size) : null
-        this.#updateThrottled()
-      }),
       document.on('warning', warning => {
         this.#updateThrottled()
         dispatchDocumentEvent(this.#host, 'swarm-document-warning', warning)
@@ -232,7 +227,6 @@ export class DocumentConnectionController implements ReactiveController {
     this.#attempt++
     const { handle } = this
     this.announcement = ''
-    this.receivedPercent = null
     this.#setState({ type: 'waiting' })
     if (handle === null) return
     this.#host.unbindDocument()
@@ -242,7 +236,6 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   #statusChanged(status: DocumentStatus): void {
-    if (status.sync !== 'syncing') this.receivedPercent = null
     this.#updateThrottled()
     dispatchDocumentEvent(this.#host, 'swarm-document-status', status)
   }
@@ -255,7 +248,11 @@ export class DocumentConnectionController implements ReactiveController {
     this.#collaboratorsById = byClientId(handle.collaborators)
     const gone = [...before.values()].filter(({ clientId }) => !this.#collaboratorsById.has(clientId))
     const arrived = [...this.#collaboratorsById.values()].filter(({ clientId }) => !before.has(clientId))
+    const changed = [...this.#collaboratorsById.values()].filter(
+      ({ clientId, isReachable }) => before.get(clientId)?.isReachable === !isReachable,
+    )
     const announcements = [
+      ...changed.map(one => reachabilityAnnouncement(displayNameOf(one, t('Guest')), one.isReachable, t)),
       ...arrived.map(one => t('{name} has joined.', { name: displayNameOf(one, t('Guest')) })),
       ...gone.map(one => t('{name} has left.', { name: displayNameOf(one, t('Guest')) })),
     ]

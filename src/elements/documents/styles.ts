@@ -48,6 +48,8 @@ export const documentStyles = css`
     font-size: var(--small);
   }
   button.person { border-radius: var(--radius-round); }
+  .person:has(.reconnecting) { max-inline-size: none; }
+  .reconnecting { padding-inline-end: var(--space-1); font-style: italic; }
   .who { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; unicode-bidi: isolate; }
   .pen { flex: none; inline-size: 0.9rem; block-size: 0.9rem; fill: none; stroke: currentcolor; stroke-width: 2; }
   .face {

@@ -6,13 +6,11 @@ import type { Translator } from '../../locales/translator.ts'
 import type { DocumentStatus } from '../../services/documents/public-types.ts'
 
 /** `noRoom`: the document is not shared; `alone`: no one else is in the room. */
-type SyncStatusKey = 'noRoom' | 'offline' | 'alone' | 'onlyReaders' | 'syncing' | 'synced'
+type SyncStatusKey = 'noRoom' | 'offline' | 'onlyReaders' | DocumentStatus['sync']
 
 interface SyncStatusBadgeOptions {
   readonly status: DocumentStatus
   readonly isInRoom: boolean
-  /** Progress of a large update, in percent. */
-  readonly receivedPercent: number | null
   /** Null if the user may write. */
   readonly readOnlyReason: string | null
   readonly t: Translator
@@ -23,6 +21,7 @@ const syncStatusMessages = {
   offline: msg('Offline: changes will be sent later'),
   alone: msg('No one else is here'),
   onlyReaders: msg('Only readers are here: this copy may be out of date'),
+  reconnecting: msg('Reconnecting: changes will be sent later'),
   syncing: msg('Synchronizing…'),
   synced: msg('{others, plural, one {Synchronized with 1 other} other {Synchronized with {others} others}}'),
 }
@@ -41,27 +40,22 @@ const alwaysOnMessages = {
   failed: msg('Not saved on the always-on peer'),
 }
 
-export function renderSyncStatusBadge({
-  status,
-  isInRoom,
-  receivedPercent,
-  readOnlyReason,
-  t,
-}: SyncStatusBadgeOptions): TemplateResult {
+export function renderSyncStatusBadge({ status, isInRoom, readOnlyReason, t }: SyncStatusBadgeOptions): TemplateResult {
   const company = sharingStatusOf(status, isInRoom)
+  const percent = status.progress === null ? null : Math.floor(100 * status.progress)
   return html`<p class="badge" part="status" data-company=${company} data-storage=${status.storage}>
     <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${icons[company]}></path></svg>
     <span aria-live="polite">${t(syncStatusMessages[company], { others: status.peerCount })}</span>
-    ${company === 'syncing' && receivedPercent !== null ? html`<span aria-hidden="true">${t('{percent} %', { percent: receivedPercent })}</span>` : nothing}
+    ${percent === null ? nothing : html`<span role="progressbar" aria-label=${t('Synchronizing…')} aria-valuenow=${percent}>${t('{percent} %', { percent })}</span>`}
     <span>${t(storageStatusMessages[status.storage])}</span>
     ${status.alwaysOn === 'absent' || !status.canWrite ? nothing : html`<span>${t(alwaysOnMessages[status.alwaysOn])}</span>`}
     ${readOnlyReason === null ? nothing : html`<span>${readOnlyReason}</span>`}
   </p>`
 }
 
-function sharingStatusOf({ sync, canWrite, writerCount }: DocumentStatus, isInRoom: boolean): SyncStatusKey {
+function sharingStatusOf({ sync, canWrite, peerCount, writerCount }: DocumentStatus, isInRoom: boolean): SyncStatusKey {
   if (!isInRoom) return 'noRoom'
-  if (sync === 'alone' && !navigator.onLine) return 'offline' // tabs of this browser synchronize without a network
+  if (peerCount === 0 && !navigator.onLine) return 'offline' // tabs of this browser synchronize without a network
   return sync === 'synced' && !canWrite && writerCount === 0 ? 'onlyReaders' : sync
 }
 
@@ -72,6 +66,7 @@ const icons: Readonly<Record<SyncStatusKey, string>> = {
   offline: 'M3 3l10 10M13 3 3 13',
   alone: circle,
   onlyReaders: circle,
+  reconnecting: 'M13 8a5 5 0 1 1-1.5-3.5M12 1.5V5H8.5',
   syncing: 'M8 2v7M4.5 6 8 9.5 11.5 6M3 13h10',
   synced: 'M3 8.5 6.5 12 13 4.5',
 }

@@ -103,7 +103,7 @@ export class DocumentKeeper {
   /** The least recently used first. A document with unsaved edits is never idle, since this may be their only copy. */
   #idle(): [string, KeptDocument][] {
     return [...this.#open]
-      .filter(([, { isPinned, document }]) => !isPinned && document.status.peerCount === 0)
+      .filter(([, { isPinned, document }]) => !isPinned && document.status.sync === 'alone')
       .filter(([, { document }]) => document.status.storage === 'saved')
       .sort(([, a], [, b]) => a.usedMs - b.usedMs)
   }

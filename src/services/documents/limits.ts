@@ -31,7 +31,12 @@ export const waitingUpdatesMax = 64
 /** After this long without edits, all peers should have the same state, so they compare digests. */
 export const quietPeriodMs = 1000
 export const documentHeartbeatIntervalMs = 30_000
-/** A peer that misses this many heartbeats is treated as having closed the document. */
+/** Gossip can lose a `closed` message, so in a large room, a peer that misses this many heartbeats has closed the document. */
 export const missedHeartbeatsMax = 3
+/**
+ * How long a download from an unreachable writer may hold up a reachable one. When our own link fails or recovers, its peers
+ * change within this time of each other, and switching would only discard what has arrived.
+ */
+export const failoverDelayMs = 4000
 /** How long closing a document waits for peers to fetch a large edit. */
 export const drainTimeoutMs = 10_000

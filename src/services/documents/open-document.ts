@@ -183,6 +183,11 @@ class OpenDocument implements SharedDocument {
     return peer !== null && this.#mayPeerWrite(peer)
   }
 
+  isReachable(client: number): boolean {
+    const peer = this.#awarenessSync.peerOf(client)
+    return peer === null || this.#synchronizer.peers.get(peer)?.isReachable !== false
+  }
+
   #mayPeerWrite(peer: PeerId): boolean {
     return this.#synchronizer.peers.get(peer)?.isWriter === true
   }
@@ -223,6 +228,7 @@ class OpenDocument implements SharedDocument {
   #channelListener(): DocumentChannelListener {
     return {
       onPeerReachable: peer => this.#synchronizer.handlePeerReachable(peer),
+      onPeerUnreachable: peer => this.#synchronizer.handlePeerUnreachable(peer),
       onPeerLeft: peer => {
         this.#awarenessSync.handlePeerLeft(peer)
         this.#synchronizer.handlePeerLeft(peer)
@@ -249,13 +255,14 @@ class OpenDocument implements SharedDocument {
   }
 
   #currentStatus(): DocumentStatus {
-    const { sync, alwaysOn, peers } = this.#synchronizer
-    const writerCount = [...peers.values()].filter(({ isWriter }) => isWriter).length
+    const { sync, progress, alwaysOn, reachablePeers } = this.#synchronizer
+    const writerCount = reachablePeers.filter(({ isWriter }) => isWriter).length
     return {
       sync,
+      progress,
       storage: this.#persistence.storage,
       alwaysOn,
-      peerCount: peers.size,
+      peerCount: reachablePeers.length,
       writerCount,
       canWrite: this.#canWrite,
     }
@@ -281,6 +288,8 @@ function storeOpenerFor(
 
 const offlineChannel: DocumentSender = {
   isLinked: () => false,
+  isReachable: () => false,
+  isReliable: () => false,
   multicast() {},
   broadcast() {},
   reply() {},

@@ -20,6 +20,8 @@ export interface SharedDocument {
   readonly versions: VersionHistory
   /** Whether the participant with this `awareness` client ID may edit. */
   mayWrite(client: number): boolean
+  /** False while the participant with this `awareness` client ID is reconnecting. */
+  isReachable(client: number): boolean
   /** Replaces this tab's permit. If the new one is invalid, throws `PermissionError` and keeps the old one. */
   setPermit(permit: WritePermit | null): void
   /** Listens for an event. Returns a function that removes the listener. */
@@ -37,10 +39,12 @@ export interface SharedDocument {
 /** Describes how far a document has been synchronized and saved. */
 export interface DocumentStatus {
   /**
-   * `alone`: no peer has the document open. `synced`: we have caught up with a writer, and no writer's edits are known to be
-   * missing. Readers do not serve the document, so check `writerCount` too.
+   * `alone`: no peer has the document open. `reconnecting`: some do, but none is reachable. `synced`: we have caught up with a
+   * writer, and no writer's edits are known to be missing. Readers do not serve the document, so check `writerCount` too.
    */
-  readonly sync: 'alone' | 'syncing' | 'synced'
+  readonly sync: 'alone' | 'reconnecting' | 'syncing' | 'synced'
+  /** How much of a large download has arrived, from 0 to 1. Null if none is under way. */
+  readonly progress: number | null
   /** `saved`: the current state of `doc` is on disk. `memory`: it cannot be stored, for the reason given by `warning`. */
   readonly storage: 'opening' | 'saving' | 'saved' | 'memory'
   /**
@@ -48,9 +52,9 @@ export interface DocumentStatus {
    * (its disk) and `failed`: it could not save them, and we keep asking. With several such peers, the best state counts.
    */
   readonly alwaysOn: 'absent' | 'saving' | 'saved' | 'full' | 'failed'
-  /** The number of peers that have the document open. */
+  /** The number of reachable peers that have the document open. */
   readonly peerCount: number
-  /** The number of peers that have the document open and may write. */
+  /** The number of reachable peers that have the document open and may write. */
   readonly writerCount: number
   /** Whether this tab may edit the document. If it may not, its edits stay local. */
   readonly canWrite: boolean

@@ -29,7 +29,7 @@ export class DocumentReplica {
     this.document.import(starterUpdate())
     this.#restore()
     this.document.doc.on('update', () => {
-      if (this.document.status.peerCount === 0) this.hasOfflineEdits = true
+      if (this.document.status.sync === 'alone') this.hasOfflineEdits = true
       this.#save()
     })
     this.document.on('transfer', ({ from, kind }) => {

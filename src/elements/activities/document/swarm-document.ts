@@ -122,6 +122,7 @@ export class SwarmDocument extends SwarmWidget<DocumentSession> {
     const { t } = this
     const { sync, peerCount } = replica.document.status
     if (sync === 'alone') return replica.hasOfflineEdits ? t('No peers, edits not sent yet') : t('No peers')
+    if (sync === 'reconnecting') return t('Reconnecting')
     if (sync === 'syncing') return t('Syncing…')
     return t('{count, plural, one {In sync with # peer} other {In sync with # peers}}', { count: peerCount })
   }

@@ -8,6 +8,7 @@ import type { RequestOptions } from '../../../network/messaging/request-response
 import type { Channel } from '../../../network/messaging/typed-channel.ts'
 import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../../network/room/room.ts'
+import { canReach, watchReachability } from '../../reachability.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import {
   type AlwaysOnRequest,
@@ -24,6 +25,7 @@ import {
   type DocumentResponse,
   documentResponse,
   documentsChannelName,
+  isTransient,
   type MuxedMessage,
   type MuxedRequest,
   muxedMessage,
@@ -34,10 +36,12 @@ import {
 export const openDocumentsPerPeerMax = 128
 /** Replies to peers that we have no link to are collected for this long, so that one broadcast answers them all. */
 const replyDelayMs = 100
+const tabResponseTimeoutMs = 10_000
 
 export interface DocumentChannelListener {
-  /** The peer joined the room or is reached by a new route, so it may not have our latest heartbeat. */
+  /** The peer joined the room, answers again or is reached by a new route, so it may not have our latest heartbeat. */
   onPeerReachable(peer: PeerId): void
+  onPeerUnreachable(peer: PeerId): void
   onPeerLeft(peer: PeerId): void
   onMessage(from: PeerId, message: DocumentMessage): void
   onRequest(from: PeerId, request: DocumentRequest): DocumentResponse | Promise<DocumentResponse>
@@ -47,7 +51,7 @@ export interface DocumentChannelListener {
 
 export type DocumentSender = Pick<
   DocumentChannel,
-  'isLinked' | 'multicast' | 'broadcast' | 'reply' | 'request' | 'requestSave'
+  'isLinked' | 'isReachable' | 'isReliable' | 'multicast' | 'broadcast' | 'reply' | 'request' | 'requestSave'
 >
 
 /** A page can load this module twice, from two packages. Storing the mux on the room lets both copies share it. */
@@ -80,6 +84,7 @@ class DocumentMux {
       message: muxedMessage,
       request: muxedRequest,
       response: documentResponse,
+      isTransient,
     })
     this.updates = room.channel(compactUpdatesChannelName, { message: compactUpdate })
     this.alwaysOn = room.channel(alwaysOnChannelName, { request: alwaysOnRequest, response: alwaysOnResponse })
@@ -94,15 +99,15 @@ class DocumentMux {
         const document = [...this.documents.values()].find(({ peerAliases }) => peerAliases.get(from) === alias)
         document?.listener.onMessage(from, { type: 'update', bytes })
       }),
-      room.on('peer-join', ({ id }) => {
-        this.tabs?.addPeer(id)
-        this.#notify(listener => listener.onPeerReachable(id))
-      }),
+      room.on('peer-join', ({ id }) => this.tabs?.addPeer(id)),
       room.on('peer-leave', ({ id }) => {
         this.tabs?.removePeer(id)
         for (const { peerAliases } of this.documents.values()) peerAliases.delete(id)
         this.#notify(listener => listener.onPeerLeft(id))
       }),
+      watchReachability(room, (id, isReachable) =>
+        this.#notify(listener => (isReachable ? listener.onPeerReachable(id) : listener.onPeerUnreachable(id))),
+      ),
     ]
     this.tabs = this.#openTabTransport()
     room.onLeave(() => {
@@ -184,6 +189,15 @@ export class DocumentChannel {
     return this.#tabs?.has(peer) || (peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
   }
 
+  isReachable(peer: PeerId): boolean {
+    return canReach(this.#mux.room, peer)
+  }
+
+  /** Whether this peer's broadcasts reach us through its session, rather than by gossip. */
+  isReliable(peer: PeerId): boolean {
+    return this.#mux.room.peers.size <= fullMeshNeighborsMax && this.isLinked(peer)
+  }
+
   /** Sends to these peers. If that takes a broadcast, everyone else receives the message too. */
   multicast(to: readonly PeerId[], message: DocumentMessage): void {
     const { room, messages, updates } = this.#mux
@@ -223,13 +237,9 @@ export class DocumentChannel {
   }
 
   /** Opens a connection if there is none. Resolves to null if the request fails. */
-  async request(
-    to: PeerId,
-    request: DocumentRequest,
-    options: RequestOptions & { readonly timeoutMs: number },
-  ): Promise<DocumentResponse> {
+  async request(to: PeerId, request: DocumentRequest, options: RequestOptions): Promise<DocumentResponse> {
     const muxed = { document: this.#address.document, request }
-    if (this.#tabs?.has(to)) return await this.#tabs.request(to, muxed, options.timeoutMs)
+    if (this.#tabs?.has(to)) return await this.#tabs.request(to, muxed, options.timeoutMs ?? tabResponseTimeoutMs)
     return await this.#mux.messages.request(to, muxed, options).catch(() => null)
   }
 

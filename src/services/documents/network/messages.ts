@@ -73,6 +73,10 @@ const alias = intBetween(0, 2 ** aliasBits - 1)
 export const muxedMessage = record({ document: documentId, alias, message: documentMessage })
 export type MuxedMessage = Infer<typeof muxedMessage>
 
+/** Peers exchange these again when they become reachable. A greeting is kept, because later edits need its writer proof. */
+export const isTransient = ({ message }: MuxedMessage): boolean =>
+  message.type === 'awareness' || (message.type === 'heartbeat' && !message.expectsReply)
+
 export const muxedRequest = record({ document: documentId, request: documentRequest })
 export type MuxedRequest = Infer<typeof muxedRequest>
 

@@ -9,9 +9,6 @@ import type { DocumentSender } from '../network/document-mux.ts'
 import type { DocumentResponse } from '../network/messages.ts'
 import type { DocumentEvents } from '../public-types.ts'
 
-/** A download fails after this long without progress. */
-export const diffTimeoutMs = 10_000
-
 export interface DownloadOptions {
   readonly channel: DocumentSender
   readonly from: PeerId
@@ -20,6 +17,7 @@ export interface DownloadOptions {
   readonly onProgress: (progress: DocumentEvents['sync-progress']) => void
 }
 
+/** The requests set no timeout of their own, so a download continues where it stopped after a stall. */
 export async function downloadDiff(options: DownloadOptions): Promise<Uint8Array | 'failed' | 'tooLarge'> {
   const { channel, from, stateVector, signal, onProgress } = options
   const pages: Uint8Array[] = []
@@ -31,7 +29,6 @@ export async function downloadDiff(options: DownloadOptions): Promise<Uint8Array
       { type: 'diff', stateVector, offset },
       {
         signal,
-        timeoutMs: diffTimeoutMs,
         progress({ direction, bytes, size: pageSize }) {
           if (direction === 'response') onProgress({ bytes: offset + bytes, size: Math.max(size, offset + pageSize) })
         },

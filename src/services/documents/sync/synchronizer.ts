@@ -9,7 +9,13 @@ import { backoffMs } from '../../../network/async/backoff.ts'
 import { sleep, waitAtMost } from '../../../network/async/sleep.ts'
 import { startInterval, startTimeout } from '../../../network/async/unthrottled-timers.ts'
 import { randomElement } from '../../../network/identity/random-id.ts'
-import { documentHeartbeatIntervalMs, drainTimeoutMs, missedHeartbeatsMax, quietPeriodMs } from '../limits.ts'
+import {
+  documentHeartbeatIntervalMs,
+  drainTimeoutMs,
+  failoverDelayMs,
+  missedHeartbeatsMax,
+  quietPeriodMs,
+} from '../limits.ts'
 import type { DocumentSender } from '../network/document-mux.ts'
 import {
   type DocumentMessage,
@@ -42,9 +48,9 @@ export interface DocumentSynchronizerOptions {
   readonly verifyWriter: (peer: PeerId, writerProof: WriterProof | null) => boolean
   /** Runs work on behalf of a peer, and charges the time to its budget. */
   readonly charge: <Result>(peer: PeerId, work: () => Result) => Promise<Result>
-  /** `sync`, `alwaysOn` or `peers` may have changed. */
+  /** `sync`, `progress`, `alwaysOn` or `peers` may have changed. */
   readonly onStatusChange: () => void
-  /** The peer has just opened the document, or has just found us. */
+  /** The peer has just opened the document, has just found us, or is reachable again. */
   readonly onPeerFound: (peer: PeerId) => void
   readonly onTransfer: (transfer: DocumentEvents['transfer']) => void
   readonly onProgress: (progress: DocumentEvents['sync-progress']) => void
@@ -56,7 +62,8 @@ export interface DocumentSynchronizerOptions {
 class DocumentPeer {
   readonly id: PeerId
   isWriter = false
-  lastHeartbeatMs = 0
+  isReachable = true
+  lastHeardMs = 0
   /** From its latest heartbeat. Null if we have since learned that it has edits we lack. */
   digest: string | null = null
   /** Its digest when we last fetched from it. There is nothing more to fetch until that changes. */
@@ -77,6 +84,13 @@ class DocumentPeer {
   }
 }
 
+interface Download {
+  readonly source: DocumentPeer
+  readonly canceled: AbortController
+  progress: DocumentStatus['progress']
+  stopFailover: (() => void) | null
+}
+
 export class DocumentSynchronizer {
   readonly peers = new Map<PeerId, DocumentPeer>()
   readonly #options: DocumentSynchronizerOptions
@@ -95,6 +109,7 @@ export class DocumentSynchronizer {
   #isStarted = false
   /** Fetches run one at a time, so that a newcomer downloads the document only once. */
   #lastFetch: Promise<unknown> = Promise.resolve()
+  #currentDownload: Download | null = null
   #changedMs = Number.NEGATIVE_INFINITY
   #stopQuietTimer: (() => void) | null = null
   /** The number of large edits that peers are still fetching. */
@@ -127,10 +142,20 @@ export class DocumentSynchronizer {
 
   get sync(): DocumentStatus['sync'] {
     if (this.peers.size === 0) return 'alone'
+    if (this.reachablePeers.length === 0) return 'reconnecting'
+    if (this.progress !== null) return 'syncing'
     const writers = this.#writers()
     if (writers.some(({ failures }) => failures > 0)) return 'syncing'
     const isCaughtUp = writers.some(({ hasSynced }) => hasSynced) || writers.every(({ fetchCount }) => fetchCount === 0)
     return isCaughtUp ? 'synced' : 'syncing'
+  }
+
+  get progress(): DocumentStatus['progress'] {
+    return this.#currentDownload?.progress ?? null
+  }
+
+  get reachablePeers(): DocumentPeer[] {
+    return [...this.peers.values()].filter(({ isReachable }) => isReachable)
   }
 
   get alwaysOn(): DocumentStatus['alwaysOn'] {
@@ -163,8 +188,26 @@ export class DocumentSynchronizer {
     this.#options.channel.multicast([...this.peers.keys()], message)
   }
 
-  handlePeerReachable(peer: PeerId): void {
-    if (this.isActive) this.#options.channel.reply(peer, this.#heartbeat(true))
+  handlePeerReachable(id: PeerId): void {
+    const { channel, onPeerFound, onStatusChange } = this.#options
+    if (this.isActive) channel.reply(id, this.#heartbeat(true))
+    const peer = this.peers.get(id)
+    if (peer === undefined || peer.isReachable) return
+    peer.isReachable = true
+    onPeerFound(id)
+    if (peer.isWriter && this.#mayHaveNews(peer)) void this.#fetch(peer)
+    this.#scheduleFailover()
+    onStatusChange()
+  }
+
+  /** We keep sending it our edits, which the room delivers if it returns. */
+  handlePeerUnreachable(id: PeerId): void {
+    const peer = this.peers.get(id)
+    if (peer === undefined) return
+    peer.isReachable = false
+    this.#saves.remove(id)
+    this.#scheduleFailover()
+    this.#options.onStatusChange()
   }
 
   handlePeerLeft(peer: PeerId): void {
@@ -199,6 +242,7 @@ export class DocumentSynchronizer {
     const isEqual = () => toHex(stateDigest) === this.#encoded.digest
     if (isEqual()) return true
     peer.isSaving = true
+    this.#scheduleFailover()
     const fetched = this.#lastFetch.then(() => isEqual() || this.#download(peer))
     this.#lastFetch = fetched
     return await fetched.finally(() => (peer.isSaving = false))
@@ -229,6 +273,7 @@ export class DocumentSynchronizer {
 
   close(): void {
     this.#closed.abort()
+    this.#currentDownload?.canceled.abort()
     for (const stop of this.#unsubscribes) stop()
     this.#stopQuietTimer?.()
     this.#incoming.close()
@@ -318,8 +363,8 @@ export class DocumentSynchronizer {
   #onHeartbeatTimer(): void {
     this.broadcastHeartbeat(false)
     const silentSinceMs = performance.now() - missedHeartbeatsMax * documentHeartbeatIntervalMs
-    for (const { id, lastHeartbeatMs } of [...this.peers.values()])
-      if (lastHeartbeatMs < silentSinceMs) this.#removePeer(id)
+    for (const { id, lastHeardMs } of [...this.peers.values()])
+      if (lastHeardMs < silentSinceMs && !this.#options.channel.isReliable(id)) this.#removePeer(id)
     // If edits never pause, we cannot compare digests, so we fall back on anti-entropy with a random writer.
     const writer = this.#isChanging ? randomElement(this.#writers()) : undefined
     if (writer !== undefined) void this.#fetchMissing(writer.id)
@@ -330,12 +375,13 @@ export class DocumentSynchronizer {
     const { channel, canWrite, verifyWriter, onPeerFound, onStatusChange } = this.#options
     const isGreeting = expectsReply || !this.peers.has(from)
     const peer = this.peers.get(from) ?? new DocumentPeer(from)
+    if (!this.peers.has(from)) peer.isReachable = channel.isReachable(from)
     this.peers.set(from, peer)
     // Verifying a proof takes milliseconds, so we do it only once.
     peer.isWriter = (writerProof !== null && this.#provenWriters.has(from)) || verifyWriter(from, writerProof)
     if (peer.isWriter) this.#provenWriters.add(from)
     peer.digest = toHex(stateDigest)
-    peer.lastHeartbeatMs = performance.now()
+    peer.lastHeardMs = performance.now()
     // A peer that greets us may have restarted with another disk. One that may not write cannot serve what it saves.
     if (isGreeting || !peer.isWriter) this.#saves.remove(from)
     if (isAlwaysOn && peer.isWriter) this.#saves.add(from, canWrite())
@@ -354,7 +400,7 @@ export class DocumentSynchronizer {
   }
 
   #writers(): DocumentPeer[] {
-    return [...this.peers.values()].filter(({ isWriter }) => isWriter)
+    return this.reachablePeers.filter(({ isWriter }) => isWriter)
   }
 
   // Fetching
@@ -385,10 +431,13 @@ export class DocumentSynchronizer {
 
   async #fetchInTurn(peer: DocumentPeer): Promise<void> {
     peer.fetchCount++
+    this.#scheduleFailover()
     if (peer.failures > 0) await sleep(backoffMs(peer.failures, fetchBackoff), this.#closed.signal)
     const fetched = this.#lastFetch.then(() => {
       peer.queuedFetch = null
-      return this.peers.get(peer.id) === peer && this.#mayHaveNews(peer) ? this.#download(peer) : undefined
+      return this.peers.get(peer.id) === peer && peer.isReachable && this.#mayHaveNews(peer)
+        ? this.#download(peer)
+        : undefined
     })
     this.#lastFetch = fetched
     await fetched
@@ -396,12 +445,48 @@ export class DocumentSynchronizer {
     this.#options.onStatusChange()
   }
 
+  /** A download waits for an unreachable source only as long as nobody else has edits for us. */
+  #scheduleFailover(): void {
+    const download = this.#currentDownload
+    if (download === null) return
+    if (!download.source.isReachable && this.reachablePeers.some(peer => peer.fetchCount > 0 || peer.isSaving)) {
+      download.stopFailover ??= startTimeout(failoverDelayMs, () => download.canceled.abort())
+    } else {
+      download.stopFailover?.()
+      download.stopFailover = null
+    }
+  }
+
   /** Resolves to whether the diff was applied. */
-  async #download(peer: DocumentPeer): Promise<boolean> {
-    const { channel, updates, charge, onProgress } = this.#options
+  async #download(source: DocumentPeer): Promise<boolean> {
+    if (this.#closed.signal.aborted) return false
+    const download: Download = { source, canceled: new AbortController(), progress: null, stopFailover: null }
+    this.#currentDownload = download
+    this.#scheduleFailover()
+    const isApplied = await this.#transfer(download)
+    download.stopFailover?.()
+    this.#currentDownload = null
+    this.#options.onStatusChange()
+    return isApplied
+  }
+
+  async #transfer(download: Download): Promise<boolean> {
+    const { channel, updates, charge, onProgress, onStatusChange } = this.#options
+    const peer = download.source
     const { id: from, digest } = peer
-    const { signal } = this.#closed
-    const diff = await downloadDiff({ channel, from, stateVector: encodeStateVector(updates.doc), signal, onProgress })
+    const { signal } = download.canceled
+    const diff = await downloadDiff({
+      channel,
+      from,
+      stateVector: encodeStateVector(updates.doc),
+      signal,
+      onProgress(progress) {
+        peer.lastHeardMs = performance.now() // Its heartbeats are queued behind the diff.
+        download.progress = progress.bytes / progress.size
+        onProgress(progress)
+        onStatusChange()
+      },
+    })
     const apply = (update: Uint8Array) => (signal.aborted ? 'failed' : this.#incoming.receiveDiff(from, update))
     const result = typeof diff === 'string' ? diff : await charge(from, () => apply(diff))
     if (result === 'failed') {

@@ -7,7 +7,7 @@ import { Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { ByteWriter } from '../../../../../src/engine/core/byte-reader-writer.ts'
 import { decodeOrNull } from '../../../../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
-import { viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax, viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
 import type { RoomNetworkAdapter } from '../../../../../src/network/room/room-network-adapter.ts'
 import { documentHeartbeatIntervalMs, missedHeartbeatsMax } from '../../../../../src/services/documents/limits.ts'
 import { openDocumentsPerPeerMax } from '../../../../../src/services/documents/network/document-mux.ts'
@@ -20,11 +20,13 @@ import {
 import { openDocument } from '../../../../../src/services/documents/open-document.ts'
 import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
 import { storeOpenTimeoutMs } from '../../../../../src/services/documents/storage/persistence.ts'
-import { diffTimeoutMs } from '../../../../../src/services/documents/sync/diff-transfer.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { delayed } from '../../../network/network-adapters/delayed-adapter.ts'
 import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from '../in-memory-rooms.ts'
 import { bytesOf } from '../raw-updates.ts'
+
+/** The room's default for a reachable peer that does not respond. */
+const diffTimeoutMs = 10_000
 
 type SeenMessage = { readonly type: string; readonly bytes?: Uint8Array }
 
@@ -365,7 +367,10 @@ describe('a peer', () => {
     insertText(again, 'and ')
     await eventually(() => textOf(ann)).toBe('and meanwhile')
   })
-  it('that sends no heartbeats is removed after some time', async () => {
+  it.each([
+    ['stays in a full mesh', fullMeshNeighborsMax, 1],
+    ['is removed in a larger room', fullMeshNeighborsMax + 1, 0],
+  ])('that sends no heartbeats %s', async (_, otherCount, peerCount) => {
     vi.useFakeTimers()
     let isSilent = false
     const { wrap } = recordMessages(from => isSilent && from === 'bob')
@@ -373,12 +378,14 @@ describe('a peer', () => {
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     await vi.advanceTimersByTimeAsync(100)
     expect([ann, bob].map(({ document }) => document.status.peerCount)).toEqual([1, 1])
-    isSilent = true // it still answers the pings of the room
+    for (let number = 1; number < otherCount; number++) rooms.room(`bystander${number}`)
+    await vi.advanceTimersByTimeAsync(100)
+    isSilent = true
     await vi.advanceTimersByTimeAsync(missedHeartbeatsMax * documentHeartbeatIntervalMs)
     expect(ann.document.status.peerCount).toBe(1)
     await vi.advanceTimersByTimeAsync(2 * documentHeartbeatIntervalMs)
-    expect([ann, bob].map(({ document }) => document.status.peerCount)).toEqual([0, 1])
-    expect(ann.room.peers.size).toBe(1)
+    expect([ann, bob].map(({ document }) => document.status.peerCount)).toEqual([peerCount, 1])
+    expect(ann.room.peers.size).toBe(otherCount)
   })
   it('that leaves the room reports it in its status, and can still edit the document', async () => {
     const rooms = new InMemoryRooms()
