@@ -9,12 +9,15 @@ import { startTimeout } from '../network/async/unthrottled-timers.ts'
 import type { Channel, ChannelOptions } from '../network/messaging/typed-channel.ts'
 import type { Records } from '../network/records/records.ts'
 import type { Room, RoomPeer } from '../network/room/room.ts'
+import { watchReachability } from './reachability.ts'
 
 /** A status usually describes messages that are still in flight. Signing and verifying it at once would slow them down. */
 const publishDelayMs = 100
 
 interface GroupEvents {
   'peer-join': RoomPeer
+  /** A member has gone silent or answers again. */
+  'peer-change': RoomPeer
   'peer-leave': RoomPeer
   /** The members or one of the statuses changed. */
   change: undefined
@@ -27,6 +30,7 @@ export class RoomGroup<Status> {
   readonly #records: Records<Status | null>
   readonly #events = new EventEmitter<GroupEvents>()
   readonly #leaveHandlers = new CleanupStack()
+  /** Each member as of its latest event. */
   readonly #peers = new Map<PeerId, RoomPeer>()
   #status: Status
   #cancelPublish: (() => void) | null = null
@@ -40,15 +44,15 @@ export class RoomGroup<Status> {
     this.#records = room.records(name, nullable(schema))
     this.#records.publish(status)
     for (const id of room.peers.keys()) this.#update(id)
-    this.onLeave(room.on('peer-join', ({ id }) => this.#update(id)))
-    this.onLeave(room.on('peer-leave', ({ id }) => this.#update(id)))
+    this.onLeave(watchReachability(room, id => this.#update(id)))
     this.onLeave(this.#records.subscribe(author => author !== this.self && this.#update(author)))
     this.onLeave(room.onLeave(() => this.leave()))
   }
 
   /** The other members, in the order in which they joined. */
   get peers(): ReadonlyMap<PeerId, RoomPeer> {
-    return this.#peers
+    const current = this.#room.peers
+    return new Map([...this.#peers].map(([id, known]) => [id, current.get(id) ?? known]))
   }
 
   get status(): Status {
@@ -72,12 +76,19 @@ export class RoomGroup<Status> {
     this.#events.emit('change', undefined)
   }
 
-  /** Opens a channel that only this group uses. Its listeners are removed when this peer leaves the group. */
+  /**
+   * Opens a channel for a protocol that only this group runs. Messages to an unreachable member are lost. The channel's
+   * listeners are removed when this peer leaves the group.
+   */
   channel<Message>(
     name: string,
     options: ChannelOptions<never, never, Message>,
   ): Pick<Channel<never, never, Message>, 'send' | 'onMessage'> {
-    const channel = this.#room.channel(`${this.#name}/${name}`, { mayBeBroadcast: () => false, ...options })
+    const channel = this.#room.channel(`${this.#name}/${name}`, {
+      mayBeBroadcast: () => false,
+      isTransient: () => true,
+      ...options,
+    })
     return {
       send: (to, message) => channel.send(to, message),
       onMessage: listener => {
@@ -117,6 +128,9 @@ export class RoomGroup<Status> {
     } else if (known !== undefined && peer === undefined) {
       this.#peers.delete(id)
       this.#events.emit('peer-leave', known)
+    } else if (peer !== undefined && peer.isReachable !== known?.isReachable) {
+      this.#peers.set(id, peer)
+      this.#events.emit('peer-change', peer)
     }
     this.#events.emit('change', undefined)
   }

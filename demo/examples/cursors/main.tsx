@@ -71,7 +71,8 @@ function Board({ room }: { room: Room<Cursor> }) {
     >
       <span className="quiet">{text.hint}</span>
       {[...peers.values()].map(
-        ({ id, name, presence }) => presence && <Pointer key={id} id={id} name={name} cursor={presence} />,
+        ({ id, name, presence, isReachable }) =>
+          isReachable && presence && <Pointer key={id} id={id} name={name} cursor={presence} />,
       )}
       <Pointer id={room.self} name={text.you} cursor={cursor} isOwn />
     </button>

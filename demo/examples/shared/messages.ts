@@ -8,6 +8,7 @@ export const text = translate({
     invite: 'Invite a device',
     yourName: 'Your name',
     peers: (count: number) => (count === 1 ? 'Only you are here' : `${count} peers`),
+    reconnecting: (count: number) => `${count} reconnecting`,
     scan: 'Scan the code or send the link. Anyone who has the link can join.',
     localLink: 'This link works only on this computer. To invite another device, open the page at a network address.',
     qrCode: 'QR code of the link',
@@ -30,6 +31,7 @@ export const text = translate({
     invite: 'Invitar a un dispositivo',
     yourName: 'Tu nombre',
     peers: count => (count === 1 ? 'Solo estás tú' : `${count} pares`),
+    reconnecting: count => `${count} reconectando`,
     scan: 'Escanea el código o envía el enlace. Cualquiera que tenga el enlace puede unirse.',
     localLink:
       'Este enlace solo funciona en este equipo. Para invitar a otro dispositivo, abre la página con una dirección de red.',
@@ -53,6 +55,7 @@ export const text = translate({
     invite: 'Convidar um dispositivo',
     yourName: 'Seu nome',
     peers: count => (count === 1 ? 'Só você está aqui' : `${count} pares`),
+    reconnecting: count => `${count} reconectando`,
     scan: 'Escaneie o código ou envie o link. Qualquer pessoa com o link pode entrar.',
     localLink:
       'Este link só funciona neste computador. Para convidar outro dispositivo, abra a página por um endereço de rede.',

@@ -24,9 +24,12 @@ export function showToolbar(room: Room, { asksForName = true } = {}): void {
   const name = element('input', { value: room.name, maxLength: 20, size: 10, autocomplete: 'off' })
   name.oninput = () => rename(room, name.value)
   const count = element('span', { className: 'quiet', role: 'status' })
-  const countPeers = () => count.replaceChildren(text.peers(room.peers.size + 1))
-  room.on('peer-join', countPeers)
-  room.on('peer-leave', countPeers)
+  const countPeers = () => {
+    const silent = [...room.peers.values()].filter(peer => !peer.isReachable).length
+    const summary = text.peers(room.peers.size + 1) + (silent > 0 ? ` (${text.reconnecting(silent)})` : '')
+    if (count.textContent !== summary) count.textContent = summary
+  }
+  room.subscribe(countPeers)
   countPeers()
 
   document

@@ -21,6 +21,10 @@ export interface Seat {
   readonly peer: RoomPeer | null
 }
 
+export const isReconnecting = ({ leftMs, peer }: Seat): boolean => leftMs === null && peer?.isReachable === false
+
+export const isPresent = (seat: Seat): boolean => seat.leftMs === null && !isReconnecting(seat)
+
 export class Attendance {
   readonly #seats = new Map<PeerId, Seat>()
   /** The names that students have chosen, with the earliest choice first. */
@@ -35,13 +39,15 @@ export class Attendance {
     return [...this.#seats.values()]
   }
 
+  /** The students who can take part right now. A student who is reconnecting is not among them, but has not left either. */
   get present(): readonly Seat[] {
-    return this.all.filter(({ leftMs }) => leftMs === null)
+    return this.all.filter(isPresent)
   }
 
-  /** The lesson's `replacedNames`. A student who has left holds no name, since they may be back on another device. */
+  /** The lesson's `replacedNames`. An absent student holds no name, since they may be back on another device. */
   replacedNames(lesson: Lesson, t: Translator): Lesson['replacedNames'] {
-    const claims = [...this.#claims].filter(([student]) => this.#seats.get(student)?.leftMs === null)
+    const present = new Set(this.present.map(({ student }) => student))
+    const claims = [...this.#claims].filter(([student]) => present.has(student))
     const reserved = [english, t].flatMap(t => [t('Instructor'), t('Bot'), t('Removed student')])
     return studentsWithTakenNames(lesson, claims, reserved).map(student => ({
       student,

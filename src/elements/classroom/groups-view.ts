@@ -16,6 +16,7 @@ import type { ClusterNode } from '../../services/cluster/cluster.ts'
 import { lostQuorumText, nodeLabel } from '../lab/live-cluster/node-labels.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import type { Attendance } from './attendance.ts'
+import { isPresent } from './attendance.ts'
 import type { ClassCluster } from './class-cluster.ts'
 import type { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderProgress } from './play-progress-view.ts'
@@ -163,15 +164,15 @@ function renderGroup(group: LessonGroup, index: number, options: GroupsViewOptio
     <h4 id="group-${index}">${t('Group {number}', { number: index + 1 })}</h4>
     <p class=${run?.cluster.hasQuorum === false ? 'error' : 'quiet'}>${statusOf(run, summary, t)}</p>
     <ul>${seats.map(
-      ({ student, name, leftMs }) => html`<li><span class="name">${name}</span>
+      ({ student, name, leftMs, peer }) => html`<li><span class="name">${name}</span>
         <span>${run?.nodesOf(student).map(node => renderNode(node, summary, leaders.includes(node.id), t))}
-          ${leftMs !== null ? t('has left') : run?.nodesOf(student).length === 0 ? t('no node') : renderProgress(session.progressOf(student), t)}</span></li>`,
+          ${leftMs !== null ? t('has left') : peer?.isReachable === false ? t('Reconnecting') : run?.nodesOf(student).length === 0 ? t('no node') : renderProgress(session.progressOf(student), t)}</span></li>`,
     )}</ul>
     ${labTexts === null || properties.length === 0 ? nothing : renderProperties(properties, labTexts, t)}
     <p class="row">
       <button type="button" aria-pressed=${isProjected} aria-disabled=${isBusy || run === null}
         @click=${() => run !== null && labSynchronizer.project(index)}>${t('Project')}</button>
-      <button type="button" aria-disabled=${isBusy || seats.every(({ leftMs }) => leftMs !== null)} @click=${() => labSynchronizer.restartGroup(index)}>${t('New run')}</button>
+      <button type="button" aria-disabled=${isBusy || !seats.some(isPresent)} @click=${() => labSynchronizer.restartGroup(index)}>${t('New run')}</button>
     </p>
   </div>`
 }

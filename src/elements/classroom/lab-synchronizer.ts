@@ -186,10 +186,12 @@ export class LabSynchronizer {
     else if (run !== null && run.runId === group?.runId) session.assignPeers(student => run.isHost(student))
   }
 
-  /** The students who are present. */
+  /** The students who are reachable. */
   get #students(): readonly PeerId[] {
     const { present, lesson, roster } = this.#options.session
-    return [...present.keys()].filter(id => !lesson.instructors.includes(id) && !roster.removed.includes(id))
+    return [...present.keys()].filter(
+      id => present.get(id)!.isReachable && !lesson.instructors.includes(id) && !roster.removed.includes(id),
+    )
   }
 
   /** Starts the lab's current setup as a live run on the first of these students' devices. Instructor only. */

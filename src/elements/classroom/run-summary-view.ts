@@ -13,7 +13,7 @@ import type { Translator } from '../../locales/translator.ts'
 import type { RunSummary, SummaryNode } from '../../services/classroom/run-summary.ts'
 import { loadElement } from '../element-loaders.ts'
 import { nodeLabel } from '../lab/live-cluster/node-labels.ts'
-import { ownerLabel } from '../lab/node-owners.ts'
+import { ownerLabel, presenceOf } from '../lab/node-owners.ts'
 
 export interface RunSummaryViewOptions {
   readonly summary: RunSummary
@@ -35,8 +35,8 @@ export function renderRunSummary(options: RunSummaryViewOptions): TemplateResult
   const { summary, self, lab, labTexts, t } = options
   void loadElement('swarm-diagram')
   const formatter = new LocalizedFormatter(displayNamesOf(lab), labTexts.t)
-  const ownerOf = ({ peer, name, isBot, isReachable }: SummaryNode) =>
-    ownerLabel({ name, isBot, isYou: peer === self, presence: isReachable ? 'present' : 'unreachable' }, t)
+  const ownerOf = (node: SummaryNode) =>
+    ownerLabel({ ...node, isYou: node.peer === self, presence: presenceOf(node) }, t)
   const owners = new Map(summary.nodes.map(node => [node.id, ownerOf(node)]))
   const ownNode = summary.nodes.find(({ peer, isBot }) => peer === self && !isBot)
   const groups = summary.partitions.map(group => group.join(', ')).join(' | ')
@@ -56,7 +56,7 @@ function renderNodes({ summary, self, t }: RunSummaryViewOptions, formatter: Loc
     <th scope="row">${nodeLabel(node, t)}</th>
     <td class="who">${node.name || t('Instructor')}${node.peer === self ? ` (${t('you')})` : nothing}</td>
     ${hasRoles ? html`<td>${node.role === null ? nothing : formatter.role(node.role)}</td>` : nothing}
-    <td class=${node.status}>${node.isReachable ? t(statusMessages[node.status]) : t('unreachable', {}, 'node status')}</td></tr>`
+    <td class=${node.status}>${node.isReachable ? t(statusMessages[node.status]) : node.isReconnecting ? t('Reconnecting') : t('unreachable', {}, 'node status')}</td></tr>`
   return html`<table aria-label=${t('Nodes')}>
     <thead><tr><th scope="col">${t('Node')}</th><th scope="col">${t('Run by')}</th>
       ${hasRoles ? html`<th scope="col">${t('Role')}</th>` : nothing}<th scope="col">${t('Status')}</th></tr></thead>

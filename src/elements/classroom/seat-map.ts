@@ -12,7 +12,7 @@ import type { PlayProgress } from '../../services/classroom/play-progress.ts'
 import { nameLengthMax } from '../../services/classroom/student-names.ts'
 import { nodeLabel } from '../lab/live-cluster/node-labels.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
-import type { Seat } from './attendance.ts'
+import { isPresent, isReconnecting, type Seat } from './attendance.ts'
 import type { ClassCluster } from './class-cluster.ts'
 import { type Line, middleLine, type PlacedSeat, type Point, sidesOf } from './partition-line.ts'
 import { renderProgress } from './play-progress-view.ts'
@@ -70,12 +70,19 @@ export class SeatMap {
           run.isLeader(node.id) ? t('{node} (leader)', { node: nodeLabel(node, t) }) : nodeLabel(node, t),
         ) ?? []
     const isSelected = student === this.#selected
-    const state = seat.leftMs !== null ? 'left' : run?.isAsleep(student) === true ? 'asleep' : 'here'
+    const state =
+      seat.leftMs !== null
+        ? 'left'
+        : isReconnecting(seat)
+          ? 'reconnecting'
+          : run?.isAsleep(student) === true
+            ? 'asleep'
+            : 'here'
     return html`<button type="button" class="seat ${state}" data-student=${student} data-side=${side ?? nothing} aria-pressed=${isSelected}
       @click=${() => this.#select(isSelected ? null : student)}>
       <span class="name">${options.roster.removed.includes(student) ? t('Removed student') : name}</span>
       ${nodes.length === 0 ? nothing : html`<span class="nodes">${nodes.join(', ')}</span>`}
-      ${seat.leftMs === null ? renderProgress(options.progressOf(student), t) : nothing}
+      ${isPresent(seat) ? renderProgress(options.progressOf(student), t) : nothing}
       <span class="small">${wordsOf(seat, side, options).join(' · ')}</span>
     </button>`
   }
@@ -153,6 +160,7 @@ function wordsOf(
 ): readonly string[] {
   if (roster.removed.includes(student)) return []
   if (leftMs !== null || peer === null) return [t('has left')]
+  if (!peer.isReachable) return [t('Reconnecting')]
   const role = roleOf(lesson, student)
   const { roundTripMs, route } = peer
   return [
@@ -165,7 +173,8 @@ function wordsOf(
   ]
 }
 
-function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions): TemplateResult {
+function renderDetails(seat: Seat, options: SeatMapOptions): TemplateResult {
+  const { student, name } = seat
   const { lesson, run, roles, t, roster, rename } = options
   if (roster.removed.includes(student))
     return html`<div class="details" role="group" aria-label=${name}><strong>${name}</strong>
@@ -183,7 +192,7 @@ function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions)
     <strong>${name}</strong>
     ${nodes.length === 0 ? nothing : html`<span class="quiet">${t('runs {nodes}', { nodes: nodes.join(', ') })}</span>`}
     ${
-      run === null || nodes.length === 0 || leftMs !== null
+      run === null || nodes.length === 0 || !isPresent(seat)
         ? nothing
         : html`<button type="button" @click=${() => run.setAsleep(student, !isAsleep)}>${isAsleep ? t('Resume node') : t('Pause node')}</button>`
     }

@@ -13,6 +13,7 @@ import type { Standing } from '../../network/roster/roster-state.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { isRecordingPaused, mayUseLab, roleOf, sideOf } from '../../services/classroom/lesson.ts'
 import { imposedNameOf, nameLengthMax, replacementNameOf } from '../../services/classroom/student-names.ts'
+import { reachablePeers } from '../../services/reachability.ts'
 import { loadElement } from '../element-loaders.ts'
 import { lostQuorumText, nodeLabel } from '../lab/live-cluster/node-labels.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
@@ -142,7 +143,9 @@ function runStateText({ room, session: { lesson, summary }, run, t }: StudentVie
 }
 
 function connectionText({ classCode, room, session, t }: StudentViewOptions): string {
-  const instructor = session.instructor === null ? undefined : room.peers.get(session.instructor)
+  const { owner } = session.roster
+  const instructor = owner === null ? undefined : room.peers.get(owner)
+  if (instructor?.isReachable === false) return t('Reconnecting to the instructor…')
   if (instructor !== undefined)
     return t('Connected to the instructor: {route}.', {
       route: t(routeMessages[stepOfPeerConnection(instructor.route)]),
@@ -151,7 +154,7 @@ function connectionText({ classCode, room, session, t }: StudentViewOptions): st
     return t('Looking for the class {code}. If this takes long, check the code and your network.', {
       code: formatCode(classCode),
     })
-  return room.peers.size === 0
+  return reachablePeers(room).length === 0
     ? t(
         'Not connected to the instructor. This page will reconnect automatically. If the class has continued without you, check your network.',
       )

@@ -92,6 +92,7 @@ export const classroomStyles = css`
   .progress.wrong::before { content: '✗ ' / ''; color: var(--vermillion); }
   .seat[aria-pressed='true'] { border-color: var(--ink); }
   .seat.left { border-style: dashed; color: var(--quiet); }
+  .seat.reconnecting { border-style: dashed; }
   .seat.asleep { background: var(--hatching); }
   .seat[data-side='A'] { border-inline-start: 6px solid var(--ink); }
   .seat[data-side='B'] { border-inline-end: 6px double var(--ink); }

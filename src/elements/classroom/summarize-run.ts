@@ -35,10 +35,10 @@ export function summarizeRun(run: ClassCluster, { labTexts, t, isPaused }: Summa
   const nodes = moment.nodes.flatMap(({ id, status, state }) => {
     const hosted = hostedNodes.get(id)
     if (hosted === undefined) return []
-    const { peer, isBot, isReachable } = hosted
+    const { peer, isBot, isReachable, isReconnecting } = hosted
     const roleName = status === 'down' ? null : roleNameOf(state)
     const role = roleName && truncateText(roleName, roleBytesMax)
-    return [{ id, peer, name: run.nameOf(peer), isBot, isReachable, status, role }]
+    return [{ id, peer, name: run.nameOf(peer), isBot, isReachable, isReconnecting, status, role }]
   })
   return {
     runId: run.runId,

@@ -3,6 +3,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession, NodeHost } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { ClusterNode } from '../../services/cluster/cluster.ts'
 
 /** The label of each node at the session's position: "You", "Bob", "Bot" or "Bob's tab closed". */
 export function ownerLabelsOf(session: LabSession, t: Translator): ReadonlyMap<string, string> {
@@ -49,10 +50,20 @@ export const ownerLabel = (host: NodeHost, t: Translator): string =>
 
 export const hostName = ({ name }: Pick<NodeHost, 'name'>, t: Translator): string => name || t('Instructor')
 
+export function presenceOf(
+  node: Pick<ClusterNode, 'isReachable' | 'isReconnecting'>,
+  hasClosed = false,
+): NodeHost['presence'] {
+  if (node.isReachable) return 'present'
+  if (node.isReconnecting) return 'reconnecting'
+  return hasClosed ? 'closed' : 'unreachable'
+}
+
 /** Returns null while the participant is present. */
 export function absenceText(host: Pick<NodeHost, 'name' | 'presence'>, t: Translator): string | null {
   if (host.presence === 'present') return null
   const name = hostName(host, t)
+  if (host.presence === 'reconnecting') return t('{name} is reconnecting', { name })
   return host.presence === 'closed' ? t('{name}’s tab closed', { name }) : t('{name} is unreachable', { name })
 }
 

@@ -90,6 +90,7 @@ export const roomStyles = css`
   }
   .peers .name { overflow-wrap: anywhere; font-weight: 600; }
   .dot { width: 0.7rem; height: 0.7rem; border: 2px solid var(--green); border-radius: 50%; }
+  .reconnecting .dot { border: 2px dotted var(--quiet); }
   .direct .dot { background: var(--green); }
   .ladder li { display: grid; grid-template-columns: 1.6rem 1fr; gap: 0 var(--space-2); }
   .ladder .mark { color: var(--quiet); font-weight: 700; }

@@ -16,6 +16,7 @@ import { connectivitySteps, type RelayState, routeMessages, stepOfPeerConnection
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
 import { InvitationController } from './invitation-controller.ts'
 import { joinErrorText } from './join-error.ts'
+import { reachabilityAnnouncement } from './reachability-announcement.ts'
 import { parseRelaysAttribute } from './relay-attribute-parser.ts'
 import { joinRoomOfElement, usesServers } from './room-from-attributes.ts'
 import { parseInvitationLink } from './room-link.ts'
@@ -146,7 +147,11 @@ export class SwarmRoom extends LitElement {
 
   #subscribe(room: RoomWithServices): void {
     const updatePeers = () => {
-      this.peers = [...room.peers.values()]
+      const { peers } = room
+      const changed = this.peers.filter(({ id, isReachable }) => peers.get(id)?.isReachable === !isReachable)
+      const announcements = changed.map(was => reachabilityAnnouncement(this.#nameOf(was), !was.isReachable, this.t))
+      if (changed.length > 0) this.announcement = announcements.join(' ')
+      this.peers = [...peers.values()]
       dispatchRoomEvent(this, 'swarm-status', { relay: this.relayState, peers: this.peers })
     }
     room.on('peer-join', peer => {
@@ -269,12 +274,18 @@ export class SwarmRoom extends LitElement {
         <li class="direct"><span class="dot"></span><span class="name">${room.name || t('Guest')}</span>
           <span class="quiet-text">${t('you')}</span></li>
         ${this.peers.map(
-          peer => html`<li class=${stepOfPeerConnection(peer.route)}><span class="dot"></span>
+          peer => html`<li class=${peer.isReachable ? stepOfPeerConnection(peer.route) : 'reconnecting'}><span class="dot"></span>
             <span class="name">${this.#nameOf(peer)}</span>
-            <span class="quiet-text">${t(routeMessages[stepOfPeerConnection(peer.route)])} · ${this.#roundTripText(peer)}</span></li>`,
+            <span class="quiet-text">${this.#connectionText(peer)}</span></li>`,
         )}
       </ul>
       ${this.peers.length === 0 ? html`<p class="quiet-text">${t('Open this page in another tab, or invite others.')}</p>` : nothing}`
+  }
+
+  #connectionText(peer: RoomPeer): string {
+    const { t } = this
+    if (!peer.isReachable) return t('Reconnecting')
+    return `${t(routeMessages[stepOfPeerConnection(peer.route)])} · ${this.#roundTripText(peer)}`
   }
 
   #roundTripText({ roundTripMs }: RoomPeer): string {
@@ -290,7 +301,7 @@ export class SwarmRoom extends LitElement {
         relay: relayState,
         meetsAnywhere,
         hasAcceptedInvitation: this.#invitation.hasAcceptedInvitation,
-        routes: this.peers.map(({ route }) => route),
+        routes: this.peers.filter(({ isReachable }) => isReachable).map(({ route }) => route),
         failures,
       },
       t,

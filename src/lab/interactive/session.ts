@@ -33,8 +33,8 @@ export interface NodeHost {
   readonly isYou: boolean
   /** True if the node only fills out the cluster, and does not represent its host. */
   readonly isBot: boolean
-  /** A device that has gone silent is `unreachable`, since it may only be partitioned. */
-  readonly presence: 'present' | 'closed' | 'unreachable'
+  /** A device that has gone silent is `reconnecting` until the room gives up on it. It is then `unreachable`, since it may only be partitioned. */
+  readonly presence: 'present' | 'closed' | 'reconnecting' | 'unreachable'
 }
 
 /** Beyond this, the oldest branch that is not in use is dropped. */

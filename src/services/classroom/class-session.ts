@@ -16,6 +16,7 @@ import type { Room, RoomPeer } from '../../network/room/room.ts'
 import type { OwnerRecord } from '../../network/roster/owner-record.ts'
 import type { Roster } from '../../network/roster/roster.ts'
 import { type Admission, listedMax, ownerRole } from '../../network/roster/roster-state.ts'
+import { canReach } from '../reachability.ts'
 import { groupOf, groupsOf, isSplit, membersOf } from './groups.ts'
 import {
   contentOf,
@@ -167,10 +168,10 @@ export class ClassSession {
     return this.#lesson
   }
 
-  /** The instructor's tab; null while it is away. */
+  /** The instructor's tab; null while it is away or unreachable. */
   get instructor(): PeerId | null {
     const { owner } = this.roster
-    return owner !== null && (owner === this.#room.self || this.#room.peers.has(owner)) ? owner : null
+    return owner !== null && canReach(this.#room, owner) ? owner : null
   }
 
   /** The predictions for the current question. Only the instructor has any. */
@@ -293,7 +294,7 @@ export class ClassSession {
   summaryOf(group: LessonGroup): RunSummary | null {
     const { self, peers } = this.#room
     const members = membersOf(group).filter(id => !this.roster.removed.includes(id))
-    const authors = [...members.filter(id => id === self || peers.has(id)), ...members]
+    const authors = [...members.filter(id => id === self || peers.get(id)?.isReachable), ...members]
     const summaries = isSplit(this.lesson) ? authors.map(id => this.#groupSummaries.get(id)) : [this.#summary.value]
     return summaries.find(summary => summary?.runId === group.runId) ?? null
   }

@@ -17,6 +17,7 @@ const summaryNode = record({
   name: textOf(nameBytesMax),
   isBot: bool,
   isReachable: bool,
+  isReconnecting: bool,
   status: enumOf('up', 'paused', 'down'),
   /** The protocol's identifier, such as `leader`. Each page translates it. */
   role: nullable(textOf(roleBytesMax)),

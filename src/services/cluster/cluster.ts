@@ -16,6 +16,7 @@ import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { reasonBytesMax, truncateText } from '../../network/messaging/messages.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { RequestContext } from '../../network/messaging/typed-channel.ts'
+import { reachablePeers, watchReachability } from '../reachability.ts'
 import { isShared } from './conditions.ts'
 import {
   clusterNodesMax,
@@ -55,8 +56,10 @@ const statusRecord = record({
 })
 
 export interface ClusterNode extends Omit<ManifestNode, 'diskId'> {
-  /** Its peer is in the room, follows this run and still has the node's disk. */
+  /** Its peer is reachable, follows this run and still has the node's disk. */
   readonly isReachable: boolean
+  /** Its peer has gone silent, but has not left the room yet. */
+  readonly isReconnecting: boolean
   /** Its disk was evicted, cleared or corrupted, so it stays down for the rest of this run. */
   readonly hasLostDisk: boolean
 }
@@ -72,7 +75,7 @@ export interface RoomClusterEvents {
 }
 
 export type RoomClusterOptions<V extends ProtocolSchema, Node> = RunSettings &
-  Omit<RunFollowerOptions<V, Node>, 'channel' | 'isInRoom' | 'onEvent' | 'warn' | 'changed' | 'failed'>
+  Omit<RunFollowerOptions<V, Node>, 'channel' | 'isReachable' | 'onEvent' | 'warn' | 'changed' | 'failed'>
 
 export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   readonly self: PeerId
@@ -82,7 +85,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   readonly #channel: ClusterChannel
   readonly #follower: RunFollower<V, Node>
   readonly #statuses
-  readonly #roomPeers: Set<PeerId>
+  readonly #reachablePeers: Set<PeerId>
   readonly #emitter = new EventEmitter<RoomClusterEvents>()
   readonly #listeners = new TraceEventListeners<V>(error => this.#warn('listener', error.message))
   /** The conflicts and lost disks that a listener has heard of. They are often found before the caller can add one. */
@@ -97,12 +100,13 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     const { room, name } = options
     this.self = room.self
     this.#options = options
-    this.#roomPeers = new Set(room.peers.keys())
+    this.#reachablePeers = new Set(reachablePeers(room))
     this.#statuses = room.records(`tabswarm status ${name}`, statusRecord)
     this.#channel = room.channel(`cluster ${name}`, {
       request: clusterRequest,
       response: clusterResponse,
       message: clusterMessage,
+      isTransient: ({ type }) => type === 'nodeMessage',
     })
     // First, because it throws if this peer has already opened the cluster.
     const stopAnswering = this.#channel.onRequest((request, context) => this.#answer(request, context))
@@ -111,17 +115,13 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     this.#follower = new RunFollower({
       ...options,
       channel: this.#channel,
-      isInRoom: peer => this.#roomPeers.has(peer),
+      isReachable: peer => this.#reachablePeers.has(peer),
       onEvent: event => this.#listeners.report(event),
       warn: (subject, reason) => this.#warn(subject, reason),
       changed: () => this.#reportChanges(),
       failed: error =>
         void ((options.isThrowaway ? null : this.#opening)?.reject(error) ?? this.#warn('run', error.message)),
     })
-    const peersChanged = (change: 'add' | 'delete', peer: PeerId) => {
-      this.#roomPeers[change](peer)
-      this.#reportChanges()
-    }
     this.#cleanups = [
       stopAnswering,
       this.#channel.onMessage((from, message) => {
@@ -131,8 +131,10 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
         if (options.permissions?.mayInject?.(from, message.fault) ?? true) run.injectFault(message.fault)
       }),
       this.#statuses.subscribe(() => this.#reportChanges()),
-      room.on('peer-join', ({ id }) => peersChanged('add', id)),
-      room.on('peer-leave', ({ id }) => peersChanged('delete', id)),
+      watchReachability(room, (peer, isReachable) => {
+        this.#reachablePeers[isReachable ? 'add' : 'delete'](peer)
+        this.#reportChanges()
+      }),
       room.onLeave(() => this.#stop()),
       startInterval(refreshIntervalMs, () => void this.#follower.refresh().then(() => this.#askForOwnNode())),
       onPageClose(() => void this.close()),
@@ -173,12 +175,14 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   /** The members, with the peer that runs each. */
   get nodes(): readonly ClusterNode[] {
     const { manifest, members } = this.#run
+    const { peers } = this.#options.room
     return manifest.nodes
       .filter(({ id }) => members.indexOf(id) >= 0)
       .map(({ id, peer, isBot }) => {
         const status = this.#statuses.get(peer)
         const hasLostDisk = status?.runId === manifest.id && status.nodesKeptDown.includes(id)
-        return { id, peer, isBot, isReachable: this.#isReachable(peer) && !hasLostDisk, hasLostDisk }
+        const isReconnecting = peers.has(peer) && !this.#reachablePeers.has(peer) && !this.hasLeft(peer)
+        return { id, peer, isBot, isReachable: this.#isReachable(peer) && !hasLostDisk, isReconnecting, hasLostDisk }
       })
   }
 
@@ -187,10 +191,10 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return this.nodes.find(({ peer, isBot }) => peer === this.self && !isBot)?.id ?? null
   }
 
-  /** The other peers in this run that are present, including clients. */
+  /** The other peers in this run that are reachable, including clients. */
   get otherParticipants(): readonly PeerId[] {
     const { id } = this.manifest
-    return [...this.#roomPeers].filter(peer => this.#statuses.get(peer)?.runId === id)
+    return [...this.#reachablePeers].filter(peer => this.#statuses.get(peer)?.runId === id)
   }
 
   /** The clients that would get a node in the next run, which may include this peer. */
@@ -246,7 +250,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return this.#emitter.on(name, listener)
   }
 
-  /** Sends a request to any node. Never rejects: after 30 s, or when the signal aborts, the outcome is unknown. */
+  /** Sends a request to any node. Never rejects: after 30 s, or if the node goes silent or the signal aborts, the outcome is unknown. */
   request(node: PeerId, request: Request<V>, options: { readonly signal?: AbortSignal } = {}): Promise<Outcome> {
     return requestOutcome(this.#run, node, request, options.signal)
   }
@@ -363,14 +367,15 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     const { id, author } = this.manifest
     const { diskId } = this.#run.options
     if (author === this.self) void this.#follower.admit({ peer: author, diskId }, bot)
-    else this.#channel.request(author, { type: 'join', runId: id, diskId, bot }).catch(() => {})
+    else if (this.#reachablePeers.has(author))
+      this.#channel.request(author, { type: 'join', runId: id, diskId, bot }).catch(() => {})
   }
 
   #isReachable(peer: PeerId): boolean {
     if (peer === this.self) return true
     const { id } = this.manifest
     const { runId = id } = this.#statuses.get(peer) ?? {}
-    return this.#roomPeers.has(peer) && (runId === id || (runId !== null && this.nowMs < statusGraceMs))
+    return this.#reachablePeers.has(peer) && (runId === id || (runId !== null && this.nowMs < statusGraceMs))
   }
 
   #reportChanges(): void {

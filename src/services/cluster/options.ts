@@ -40,7 +40,7 @@ export interface RunSettings {
   readonly participants?: readonly PeerId[]
   /** Whether to wait for a peer that has not opened the cluster yet. Default: only if `participants` names it. */
   readonly isExpected?: (peer: PeerId) => boolean
-  /** Participants that are not ready within this time are left out. Default: 5 s. */
+  /** Participants that are not ready within this time are left out. Slow links extend it. Default: 5 s. */
   readonly readyTimeoutMs?: number
   /** Gives each latecomer a new node. Set this only if the protocol supports joining. */
   readonly acceptsJoins?: boolean

@@ -12,6 +12,7 @@ import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import { reasonBytesMax, truncateText } from '../../network/messaging/messages.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
+import { canReach, whileReachable } from '../reachability.ts'
 import { hostOf } from './manifest.ts'
 import type { ClusterResponse } from './messages.ts'
 import type { Run } from './run.ts'
@@ -112,16 +113,19 @@ function sendRequest<V extends ProtocolSchema>(
 }
 
 async function askHost<V extends ProtocolSchema>(run: Run<V>, node: PeerId, request: Request<V>): Promise<Outcome> {
-  const { channel, protocol, self } = run.options
+  const { channel, protocol, self, room } = run.options
   const peer = hostOf(run.manifest, node)
   if (run.isClosed) return refused('the cluster is closed')
   if (run.nodesKeptDown.has(node)) return refused(`${node} has lost its disk`)
   if (peer === undefined || peer === self) return refused(`${node} is not a member`)
+  if (!canReach(room, peer)) return refused(`${node} is unreachable`)
   const bytes = encode(schemasOf(protocol.schema).request, request)
   if (bytes.length > messageBytesMax) return refused(`request: expected at most ${messageBytesMax} bytes`)
   try {
     const question = { type: 'request', runId: run.manifest.id, node, bytes } as const
-    const response = await channel.request(peer, question, { timeoutMs: requestTimeoutMs })
+    const response = await whileReachable(room, peer, signal =>
+      channel.request(peer, question, { timeoutMs: requestTimeoutMs, signal }),
+    )
     if (response.type !== 'outcome') return unknownOutcome(`${peer} did not answer with an outcome`)
     if (response.status !== 'answered') return { type: response.status, reason: response.reason }
     return answered(decode(protocol.schema.requests[request.type]!.response, response.bytes, 'response'))

@@ -6,6 +6,7 @@ import { sleep, waitAtMost } from '../../network/async/sleep.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
+import { reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import { SynchronizedClock, synchronizeClock } from './clock.ts'
 import {
   assignNodes,
@@ -26,6 +27,8 @@ import { type RunStore, reservationsMax } from './saved-run.ts'
 /** Time for a manifest to reach every peer and its disk, so that all nodes can start at the same instant. */
 export const startDelayMs = 300
 const prepareRetryMs = 200
+/** One for the request, and one by which the last clock sample can overrun its time. */
+const prepareRoundTrips = 2
 const clockTimeoutMs = 3000
 
 type PrepareRequest = Extract<ClusterRequest, { type: 'prepare' }>
@@ -108,7 +111,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   /** Synchronizes with a peer that knows the run's time. If none answers, the wall clock has to do. */
   async clockOf({ id, author, nodes, startMs }: RunManifest): Promise<SynchronizedClock> {
     if (this.preparedClocks.has(id)) return this.preparedClocks.get(id)!
-    const { peers } = this.#options.room
+    const peers = new Set(reachablePeers(this.#options.room))
     const sources = [...new Set([author, ...nodes.map(({ peer }) => peer)])].filter(peer => peers.has(peer))
     const clock = Promise.any(sources.slice(0, 3).map(peer => this.#synchronizeWith(peer, id)))
     return await clock.catch(() => new SynchronizedClock(Math.max(Date.now(), startMs)))
@@ -127,7 +130,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   /** Gets the participants ready, and returns an unpublished manifest for those that were ready in time. */
   async propose(settings: RunSettings, previous: RunManifest | null): Promise<RunManifest> {
     const { room, runId = randomId(), isClient } = this.#options
-    const { config = '', acceptsJoins = false, participants = [room.self, ...room.peers.keys()] } = settings
+    const { config = '', acceptsJoins = false, participants = [room.self, ...reachablePeers(room)] } = settings
     if (!this.mayStart(room.self)) throw new ClusterError('This peer does not have permission to start a run.')
     // Each run gets a new clock, because the previous one may have been synchronized with a dishonest peer.
     const clock = new SynchronizedClock()
@@ -161,7 +164,8 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   /** Returns the peers that are ready and want a node. Named and expected ones are retried: they may still be loading. */
   async #gather(peers: readonly PeerId[], request: PrepareRequest, settings: RunSettings): Promise<NodeHost[]> {
     const { room, channel } = this.#options
-    const { readyTimeoutMs: timeoutMs = 5000, participants, isExpected = () => participants !== undefined } = settings
+    const { readyTimeoutMs = 5000, participants, isExpected = () => participants !== undefined } = settings
+    const timeoutMs = readyTimeoutMs + prepareRoundTrips * slowestRoundTripMs(room)
     const ready: NodeHost[] = []
     let isOver = false
     const ask = async (peer: PeerId) => {

@@ -39,7 +39,7 @@ const conditionsRecord = record({ runId: runIdSchema, conditions: runConditions 
 
 export interface RunFollowerOptions<V extends ProtocolSchema, Node>
   extends RunDirectoryOptions<V, Node>,
-    Pick<RunOptions<V, Node>, 'isInRoom' | 'onEvent' | 'warn'> {
+    Pick<RunOptions<V, Node>, 'isReachable' | 'onEvent' | 'warn'> {
   readonly store: ClusterStore
   /** Called after this peer has switched to another run, and whenever its run may have changed. */
   readonly changed: () => void
@@ -152,11 +152,11 @@ export class RunFollower<V extends ProtocolSchema, Node> {
 
   #start(manifest: RunManifest, clock: SynchronizedClock, diskId: number, saved?: SavedRun): void {
     if (this.#isClosed) return
-    const { room, channel, isInRoom, onEvent, warn } = this.#options
+    const { room, channel, isReachable, onEvent, warn } = this.#options
     const protocol = this.directory.protocolOf(manifest)
     const store = this.#store
     this.run = new Run(
-      { self: room.self, manifest, protocol, clock, channel, store, diskId, isInRoom, onEvent, warn },
+      { self: room.self, room, manifest, protocol, clock, channel, store, diskId, isReachable, onEvent, warn },
       saved?.disks ?? new Map(),
     )
     this.#update(this.run, manifest, saved?.conditions)

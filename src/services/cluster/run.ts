@@ -16,6 +16,7 @@ import type { Durable, Message, Protocol, ProtocolSchema } from '../../engine/co
 import type { Fault } from '../../engine/faults/fault.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import { randomInteger } from '../../network/identity/random-id.ts'
+import { type Membership, slowestRoundTripMs } from '../reachability.ts'
 import type { SynchronizedClock } from './clock.ts'
 import { faultsBetween, initialConditions, liveNetwork, type RunConditions } from './conditions.ts'
 import { type ForwardingResult, LiveHostEnvironment } from './hosting/host-environment.ts'
@@ -29,13 +30,14 @@ import type { RunStore, SavedRun } from './saved-run.ts'
 
 export interface RunOptions<V extends ProtocolSchema, Node> {
   readonly self: PeerId
+  readonly room: Membership
   readonly manifest: RunManifest
   readonly protocol: Protocol<V, Node>
   readonly clock: SynchronizedClock
   readonly channel: ClusterChannel
   readonly store: RunStore
   readonly diskId: number
-  readonly isInRoom: (peer: PeerId) => boolean
+  readonly isReachable: (peer: PeerId) => boolean
   readonly onEvent: (event: TraceEvent<V>) => void
   readonly warn: Warn
 }
@@ -72,6 +74,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
       firstRequestId: firstId,
       firstLogIndex: firstId,
       members: () => this.members,
+      roundTripMs: () => slowestRoundTripMs(options.room),
       appendToLog: event => {
         this.log.append(encodeEvent(event))
         options.onEvent(event)
@@ -182,9 +185,9 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   }
 
   #forward(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult {
-    const { channel, protocol, isInRoom } = this.options
+    const { channel, protocol, isReachable } = this.options
     const peer = hostOf(this.manifest, to)
-    if (peer === undefined || this.members.indexOf(to) < 0 || !isInRoom(peer)) return 'gone'
+    if (peer === undefined || this.members.indexOf(to) < 0 || !isReachable(peer)) return 'gone'
     const outbox = this.#outboxes.get(peer) ?? new Outbox(channel, peer)
     this.#outboxes.set(peer, outbox)
     const bytes = encode(schemasOf(protocol.schema).message, message)

@@ -7,12 +7,15 @@ import { deadline, raceWithSignal } from '../../network/async/deadline.ts'
 import { loadOnce } from '../../network/async/load-once.ts'
 import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
 import type { NodeMembership } from '../cluster/hosting/room-node.ts'
+import { slowestRoundTripMs } from '../reachability.ts'
 import type { RoomKademlia } from './kademlia.ts'
 
 /** Enough for an encoded value and the IDs of closer peers. */
 export const dhtMessageBytesMax = 65_536
 /** Allows for three hops that each run into an unresponsive peer. */
 const dhtTimeoutMs = 10_000
+/** A put queries eight members, three at a time, and then stores the value. */
+const roundTripsPerOperation = 4
 
 /** Thrown when a hash table operation is invalid, fails or times out. */
 export class DhtError extends Error {
@@ -33,12 +36,15 @@ export type DhtChannel = Pick<Channel<Uint8Array, Uint8Array>, 'send' | 'onMessa
 
 /** A key-value store that is spread across the members of a room. It is available as `room.dht`. */
 export class DistributedHashTable {
+  readonly #room: DhtRoom
   readonly #open: () => Promise<RoomKademlia>
 
   constructor(room: DhtRoom) {
+    this.#room = room
     const channel = room.channel('tabswarm lookup', {
       message: bytesOf(dhtMessageBytesMax),
       mayBeBroadcast: () => false,
+      isTransient: () => true,
     })
     this.#open = loadOnce(async () => {
       const { RoomKademlia } = await import('./kademlia.ts')
@@ -68,7 +74,10 @@ export class DistributedHashTable {
   }
 
   async #runWithTimeout<Response>(
-    { timeoutMs = dhtTimeoutMs, signal = new AbortController().signal }: DhtOptions = {},
+    {
+      timeoutMs = dhtTimeoutMs + roundTripsPerOperation * slowestRoundTripMs(this.#room),
+      signal = new AbortController().signal,
+    }: DhtOptions = {},
     run: (kademlia: RoomKademlia) => Promise<Response>,
   ): Promise<Response> {
     const timeout = deadline(timeoutMs, signal)

@@ -16,6 +16,7 @@ import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocols/shared/distributed-hash-tables/versioned-values.ts'
 import { type NodeMembership, RoomNode } from '../cluster/hosting/room-node.ts'
+import { canReach, reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import type { DhtChannel } from './distributed-hash-table.ts'
 import { OpenPut } from './open-put.ts'
 import {
@@ -81,7 +82,7 @@ export class RoomKademlia {
     const put = new OpenPut(copy)
     this.#openPuts.add(put)
     await this.#node.request({ type: 'put', ...copy })
-    await put.repliesReceived(callTimeoutMs)
+    await put.repliesReceived(callTimeoutMs + slowestRoundTripMs(this.#room))
     this.#openPuts.delete(put)
     if (put.holders.length === 0 && this.#room.peers.size > 0) throw new Error(`${key}: no peer stored the value`)
     return put.holders
@@ -106,20 +107,17 @@ export class RoomKademlia {
   }
 
   #send(to: PeerId, message: Message<Kademlia>): void {
-    if (message.type === 'store' && this.#isMember(to)) for (const put of this.#openPuts) put.handleStore(to, message)
+    if (message.type === 'store' && canReach(this.#room, to))
+      for (const put of this.#openPuts) put.handleStore(to, message)
     void this.#channel.send(to, encode(messageSchema, message))
   }
 
-  #isMember(peer: PeerId): boolean {
-    return peer === this.#room.self || this.#room.peers.has(peer)
-  }
-
   #membersChanged(): void {
-    // A member that comes back may have reloaded and lost its copies.
+    // A member that comes back may have missed a put, or reloaded and lost its copies.
     for (const [key, holders] of this.#holders)
       this.#holders.set(
         key,
-        holders.filter(peer => this.#isMember(peer)),
+        holders.filter(peer => canReach(this.#room, peer)),
       )
     if (this.#holders.size > 0) this.#cancelHandOver ??= startTimeout(handOverDelayMs, () => this.#handOverValues())
   }
@@ -142,8 +140,8 @@ export class RoomKademlia {
 
   /** Returns the message without anything that the node should not believe, or null to drop it. */
   #checkMessage(message: Message<Kademlia>): Message<Kademlia> | null {
-    // A lookup would wait for every peer that has left or never existed.
-    const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => this.#isMember(peer))
+    // A lookup would wait for every peer that is unreachable or never existed.
+    const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => canReach(this.#room, peer))
     switch (message.type) {
       case 'store':
         if (!isAcceptable(message.version)) return null
@@ -161,7 +159,11 @@ export class RoomKademlia {
   }
 
   #closestMembers(key: string): readonly PeerId[] {
-    const contacts = [this.#room.self, ...this.#room.peers.keys()].map(peer => ({ peer, id: idOf(peer), failures: 0 }))
+    const contacts = [this.#room.self, ...reachablePeers(this.#room)].map(peer => ({
+      peer,
+      id: idOf(peer),
+      failures: 0,
+    }))
     return closestPeers(contacts, idOf(key), this.#settings.replicationFactor, kademliaDecisions)
   }
 

@@ -10,7 +10,7 @@ import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 
 /** Number of members that store a value (Maymounkov and Mazières 2002, section 2.3). */
 export const replicationFactor = 8
-/** A member that does not respond within this time is skipped. This allows for opening a connection first. */
+/** A member that does not respond within this time plus a round trip is skipped. This allows for opening a connection first. */
 export const callTimeoutMs = 2500
 export const valueLifetimeMs = 24 * 3_600_000
 /** In characters of encoded values. Each goes to eight members, so republishing uses about 1 Mbit/s of this page's uplink. */

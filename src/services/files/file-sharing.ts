@@ -13,6 +13,7 @@ import { viaOtherPeers } from '../../network/network-adapters/network-adapter.ts
 import type { Records } from '../../network/records/records.ts'
 import type { Room } from '../../network/room/room.ts'
 import { fileOf } from '../../protocols/files/hash-tree.ts'
+import { canReach, watchReachability } from '../reachability.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
 import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
 import {
@@ -87,8 +88,7 @@ export class FileSharing {
     this.#advertise([])
     for (const peer of room.peers.keys()) this.#syncWith(peer)
     offers.subscribe(author => author !== room.self && this.#syncWith(author))
-    room.on('peer-join', ({ id }) => this.#syncWith(id))
-    room.on('peer-leave', ({ id }) => this.#syncWith(id))
+    watchReachability(room, id => this.#syncWith(id))
     room.on('peer-change', ({ id }) => this.#isConnected(id) !== this.#links.has(id) && this.#syncWith(id))
     room.onLeave(() => {
       for (const file of this.#files.values()) file.close(new FileError(`${file.file.name}: this page left the room`))
@@ -159,6 +159,7 @@ export class FileSharing {
       file: description,
       members: before?.members ?? new Map(),
       store,
+      isReachable: peer => canReach(room, peer),
       isConnected: peer => this.#links.has(peer),
       request: async (to, number, signal) =>
         await this.#links.get(to)!.run(() => this.#channel.request(to, { root, size, number }, requestOptions), signal),
@@ -176,7 +177,7 @@ export class FileSharing {
     this.#readOffersOf(from)
   }
 
-  /** Runs whenever a member's presence, link or record changes. Each of those can mean that it has missed messages. */
+  /** Runs whenever a member's reachability, link or record changes. Each of those can mean that it has missed messages. */
   #syncWith(peer: PeerId): void {
     const isNewLink = this.#isConnected(peer) && !this.#links.has(peer)
     if (isNewLink) this.#links.set(peer, new Semaphore(requestsPerMemberMax))
@@ -219,7 +220,8 @@ export class FileSharing {
   }
 
   #isConnected(peer: PeerId): boolean {
-    return (this.#options.room.peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
+    const member = this.#options.room.peers.get(peer)
+    return member?.isReachable === true && member.route !== viaOtherPeers
   }
 
   #report(): void {

@@ -69,6 +69,7 @@ export const filesChannelOptions = {
   response: pieceResponse,
   message: filesMessage,
   mayBeBroadcast: () => false,
+  isTransient: ({ type }: FilesMessage) => type === 'have',
 }
 export type FilesChannel = Channel<PieceRequest, PieceResponse, FilesMessage>
 

@@ -25,9 +25,9 @@ export interface RoomFile {
   readonly status: 'offered' | 'downloading' | 'complete'
   /** The number of bytes that this page has received and verified. */
   readonly bytes: number
-  /** The number of members with a complete copy, including this one. */
+  /** The number of reachable members with a complete copy, including this one. */
   readonly copies: number
-  /** The other members that claim to have a complete copy. */
+  /** The other reachable members that claim to have a complete copy. */
   readonly seeders: readonly PeerId[]
   /** Members that sent a forged piece. They get no further requests. */
   readonly forgers: readonly PeerId[]

@@ -38,6 +38,7 @@ export interface SharedFileOptions {
   readonly file: FileDescription
   readonly members: Map<PeerId, FileOffer>
   readonly store: FileStore
+  readonly isReachable: (peer: PeerId) => boolean
   readonly isConnected: (peer: PeerId) => boolean
   readonly request: (to: PeerId, number: number, signal: AbortSignal) => Promise<PieceResponse>
   readonly announce: (to: PeerId, pieces: ReadonlySet<number>) => void
@@ -103,7 +104,9 @@ export class SharedFile {
   }
 
   get seeders(): PeerId[] {
-    return [...this.members].flatMap(([peer, { isComplete }]) => (isComplete ? [peer] : []))
+    return [...this.members].flatMap(([peer, { isComplete }]) =>
+      isComplete && this.#options.isReachable(peer) ? [peer] : [],
+    )
   }
 
   get byteCount(): number {

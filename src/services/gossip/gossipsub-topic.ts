@@ -6,6 +6,7 @@ import { bool, bytesOf, list, record } from '../../engine/core/schema.ts'
 import type { BroadcastCopies, GossipNetwork } from '../../network/gossip/gossipsub.ts'
 import { gossipRpcBytesMax, gossipRpcsMax } from '../../network/messaging/messages.ts'
 import type { Room } from '../../network/room/room.ts'
+import { reachablePeers, watchReachability } from '../reachability.ts'
 import type { RoomGroup } from '../room-group.ts'
 
 const batch = record({ isFirst: bool, rpcs: list(bytesOf(gossipRpcBytesMax), gossipRpcsMax) })
@@ -56,8 +57,7 @@ export async function openGossipsubTopic(
   )
   const stops = [
     channel.onMessage((from, rpcs) => network.receive(from, rpcs)),
-    group.on('peer-join', ({ id }) => network.connected(id)),
-    group.on('peer-leave', ({ id }) => network.disconnected(id)),
+    watchReachability(group, (id, isReachable) => (isReachable ? network.connected(id) : network.disconnected(id))),
   ]
   const close = () => {
     for (const stop of stops) stop()
@@ -66,7 +66,7 @@ export async function openGossipsubTopic(
   if (signal.aborted) close()
   else {
     signal.addEventListener('abort', close)
-    for (const id of group.peers.keys()) network.connected(id)
+    for (const id of reachablePeers(group)) network.connected(id)
   }
   return network
 }

@@ -11,6 +11,7 @@ import type { Room } from '../../network/room/room.ts'
 import { closePeerConnection } from '../../network/webrtc/close-peer-connection.ts'
 import { iceGatheringCompleted } from '../../network/webrtc/ice-gathering.ts'
 import { PreparedPeerConnection } from '../../network/webrtc/prepared-peer-connection.ts'
+import { reachablePeers, watchReachability } from '../reachability.ts'
 import {
   compactAnswer,
   compactOffer,
@@ -83,10 +84,11 @@ export class MediaConnections {
     // This also runs periodically, because `track.stop()` fires no event.
     const update = () => {
       if (room.signal.aborted || (tracks.length > 0 && tracks.every(({ readyState }) => readyState === 'ended'))) stop()
-      if (isSharing) for (const peer of room.peers.keys()) void connect(peer)
+      if (isSharing) for (const peer of reachablePeers(room)) void connect(peer)
     }
     const stopListening = [
-      room.on('peer-join', ({ id }) => void connect(id)),
+      // Media has its own connection, which may outlast a stall of the room's.
+      watchReachability(room, (id, isReachable) => isReachable && void connect(id)),
       room.on('peer-leave', ({ id }) => connections.get(id)?.close()),
       startInterval(inviteIntervalMs, update),
     ]

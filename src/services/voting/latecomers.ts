@@ -4,6 +4,7 @@ import { encode } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
+import { type Membership, whileReachable } from '../reachability.ts'
 import type { VoteCommand } from './ballot-box.ts'
 import type { CurrentVote } from './current-vote.ts'
 import {
@@ -63,13 +64,17 @@ export async function executeAsLatecomer(
   command: VoteCommand,
   vote: () => CurrentVote | null,
   channel: VoteChannel,
+  room: Membership,
 ): Promise<void> {
   const unasked = [...(vote()?.committee ?? [])]
   const isPending = () => vote()?.isAcceptable(command) === true
   let isConfirmed = false
   const askInTurn = async () => {
     while (unasked.length > 0 && isPending()) {
-      const asked = channel.request(unasked.shift()!, { type: 'execute', command }, { responseBytesMax })
+      const replica = unasked.shift()!
+      const asked = whileReachable(room, replica, signal =>
+        channel.request(replica, { type: 'execute', command }, { responseBytesMax, signal }),
+      )
       if ((await asked.catch(() => null)) !== null) isConfirmed = true
     }
   }

@@ -41,7 +41,13 @@ const message = variantOf({
 })
 export type VoteMessage = Infer<typeof message>
 
-export const voteChannelSchemas = { request, response, message }
+export const voteChannelSchemas = {
+  request,
+  response,
+  message,
+  // PBFT retransmits its own messages.
+  isTransient: ({ type }: VoteMessage) => type !== 'opening',
+}
 export type VoteChannel = Channel<VoteRequest, VoteResponseMessage, VoteMessage>
 
 /** Names both the channel and the record topic, so that pages with the same question vote together. */

@@ -7,12 +7,13 @@ import { type Infer, list, nullable, record } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Records } from '../../network/records/records.ts'
 import type { Room } from '../../network/room/room.ts'
+import { reachablePeers } from '../reachability.ts'
 import type { CurrentVote } from './current-vote.ts'
 import { hash, isSignedElection, type SignedElection, signedElection } from './election.ts'
 import { type CertifiedState, certifiedState } from './result-certificate.ts'
 
 export const voteNews = record({
-  /** The vote that the author follows. It counts only while the author is present. */
+  /** The vote that the author follows. It counts only while the author is reachable. */
   signed: nullable(signedElection),
   /** For the author's current vote, its previous one, and the one it left last. */
   states: list(record({ electionId: hash, certified: certifiedState }), 3),
@@ -36,9 +37,9 @@ export class VoteRecords {
     return this.#records.subscribe(author => author !== this.#room.self && listener())
   }
 
-  /** The correctly signed elections that other present members follow, newest first. */
+  /** The correctly signed elections that other reachable members follow, newest first. */
   elections(): SignedElection[] {
-    return [...this.#room.peers.keys()]
+    return reachablePeers(this.#room)
       .flatMap(member => this.#records.get(member)?.signed ?? [])
       .filter(signed => {
         if (!this.#isSigned.has(signed)) this.#isSigned.set(signed, isSignedElection(signed))

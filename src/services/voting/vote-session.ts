@@ -272,7 +272,7 @@ export class VoteSession {
       accepted,
       changed: this.#options.changed,
       execute: command =>
-        this.#replica?.execute(command) ?? executeAsLatecomer(command, () => this.#vote, this.#channel),
+        this.#replica?.execute(command) ?? executeAsLatecomer(command, () => this.#vote, this.#channel, this.#room),
       sendOpening: (to, opening) => void this.#channel.send(to, { type: 'opening', electionId, opening }),
       save: state => this.#saved.saveAccepted(signed, state),
     })

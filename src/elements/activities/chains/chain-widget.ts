@@ -36,7 +36,9 @@ export abstract class ChainWidget<Session extends ChainSession> extends SwarmWid
 
   protected async openSession({ room, isVisitor }: LocalPeer, signal: AbortSignal): Promise<Session> {
     if (isVisitor) await this.#waitForLocalPeers(room, signal)
-    const isOpenElsewhere = this.participants.some(({ place }) => place === 'tab' || place === 'device')
+    const isOpenElsewhere = this.participants.some(
+      ({ place, isOnline }) => isOnline && (place === 'tab' || place === 'device'),
+    )
     const opening = this.openChain({
       room,
       signal,
@@ -90,10 +92,10 @@ export abstract class ChainWidget<Session extends ChainSession> extends SwarmWid
     return html`<table class="balances number">
       <caption>${t('Balances according to {name}', { name: this.nameOf(cluster.self) })}</caption>
       <thead><tr>${[t('Peer'), t('Balance'), ...columns.map(({ title }) => title)].map(title => html`<th scope="col">${title}</th>`)}</tr></thead>
-      <tbody>${this.#sorted(cluster.nodes).map(({ id, peer, isReachable }) => {
+      <tbody>${this.#sorted(cluster.nodes).map(({ id, peer, isReachable, isReconnecting }) => {
         const { name, color } = this.ownerOf(id)
         return html`<tr>
-          <th scope="row"><i class="dot hue-${color}"></i> ${isReachable ? name : t('{name} (unreachable)', { name })}</th>
+          <th scope="row"><i class="dot hue-${color}"></i> ${isReachable ? name : isReconnecting ? t('{name} is reconnecting', { name }) : t('{name} (unreachable)', { name })}</th>
           <td>${accounts.find(({ owner }) => owner === id)?.amount ?? 0}</td>
           ${columns.map(({ cellOf }) => html`<td>${cellOf(id, peer)}</td>`)}
         </tr>`

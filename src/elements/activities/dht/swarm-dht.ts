@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { DhtSession } from '../../../services/dht/dht-session.ts'
 import { type DhtCall, type DhtOperation, type DhtStatus, replicaCount } from '../../../services/dht/status.ts'
+import { reachablePeers } from '../../../services/reachability.ts'
 import type { Annotation } from '../swarm/graph.ts'
 import { statusesOf } from '../swarm/group-statuses.ts'
 import type { LocalPeer, SwarmMember } from '../swarm/members.ts'
@@ -179,7 +180,7 @@ export class SwarmDht extends SwarmWidget<DhtSession> {
         ${renderHeader([t('ID prefix'), t('Contact'), t('Left out')])}
         ${visitor.buckets.map(({ prefixLength, contacts }) => {
           const prefix = bitsOf(contacts[0]!).slice(0, prefixLength + 1)
-          const others = [...visitor.group.peers.keys()].filter(
+          const others = reachablePeers(visitor.group).filter(
             peer => !contacts.includes(peer) && bitsOf(peer).startsWith(prefix),
           )
           return html`<tr><th scope="row"><code>${prefix}…</code></th>
@@ -217,7 +218,7 @@ export class SwarmDht extends SwarmWidget<DhtSession> {
   get #byDistance(): PeerId[] {
     const [visitor, key] = [this.#visitor, this.#key]
     const online = [...this.sessions].filter(([{ isOnline }]) => isOnline).map(([, { group }]) => group)
-    const peers = new Set(online.flatMap(({ self, peers }) => [self, ...peers.keys()]))
+    const peers = new Set(online.flatMap(group => [group.self, ...reachablePeers(group)]))
     return [...(peers.size > 0 ? peers : [visitor.group.self])].sort(
       (left, right) => visitor.distance(left, key) - visitor.distance(right, key),
     )

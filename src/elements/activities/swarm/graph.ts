@@ -141,7 +141,8 @@ function renderMember(
   const name = member.name || t('Guest')
   const fitsInside = name.length * 4 <= radius
   const where = placeText(member, t)
-  const notes = [fitsInside ? '' : name, where, isOnline ? '' : t('offline'), ...lines].filter(note => note !== '')
+  const absence = place === 'you' || place === 'page' ? t('offline') : t('Reconnecting')
+  const notes = [fitsInside ? '' : name, where, isOnline ? '' : absence, ...lines].filter(note => note !== '')
   const isAbove = y < heightPx / 2 - 1
   const firstY = isAbove ? -radius - 9 - (notes.length - 1) * lineHeightPx : radius + 19
   return svg`<g class="member hue-${color} ${mark ?? ''} ${isOnline ? '' : 'offline'}" data-place=${place} role="img"

@@ -5,6 +5,7 @@ import { type Infer, list, peer, record, textOf, uint } from '../../../engine/co
 import { adapterPeersMax, type PeerRoute, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Records } from '../../../network/records/records.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
+import { reachablePeers } from '../../../services/reachability.ts'
 
 import { colourIndexFor } from '../../documents/collaborator-colours.ts'
 
@@ -42,6 +43,7 @@ export interface SwarmMember {
   readonly place: 'you' | 'page' | 'tab' | 'device' | 'unknown'
   /** Names the other page that the member shares with more peers, all of which leave when it closes. Otherwise empty. */
   readonly host: string
+  /** False for a peer of this page that was taken offline, and for any other member while it is reconnecting. */
   readonly isOnline: boolean
   /** The kinds of widgets that the member's page has open. */
   readonly widgets: readonly string[]
@@ -61,7 +63,9 @@ export interface SwarmView {
 }
 
 export const linksOf = ({ peers }: RoomWithServices): MemberRecord['links'] =>
-  [...peers.values()].filter(({ route }) => route !== viaOtherPeers).map(({ id, route }) => ({ to: id, route }))
+  [...peers.values()]
+    .filter(({ route, isReachable }) => isReachable && route !== viaOtherPeers)
+    .map(({ id, route }) => ({ to: id, route }))
 
 /** Ignores jitter of up to 2 ms or a quarter, which would otherwise redraw an idle page with almost every pong. */
 const steadyRoundTripMs = (measuredMs: number, shownMs: number | null): number =>
@@ -83,12 +87,14 @@ export function viewOfSwarm(
       links: linksOf(room),
     })
   }
+  const reachable = new Set([...localPeers.keys()].flatMap(({ room }) => reachablePeers(room)))
   for (const [{ room }, records] of localPeers)
     for (const { id, name } of room.peers.values()) {
       if (known.has(id)) continue
       const { browser, host = '', number = Infinity, widgets = [], links = [] } = records.get(id) ?? {}
       const place = browser === undefined ? 'unknown' : browser === own.browser ? 'tab' : 'device'
-      known.set(id, { member: { id, name, place, host, isOnline: true, widgets }, number, links })
+      const isOnline = reachable.has(id)
+      known.set(id, { member: { id, name, place, host, isOnline, widgets }, number, links: isOnline ? links : [] })
     }
 
   const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)

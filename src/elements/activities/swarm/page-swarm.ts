@@ -8,6 +8,7 @@ import { browserLocks } from '../../../network/identity/cross-tab-lock.ts'
 import { randomId, randomInteger } from '../../../network/identity/random-id.ts'
 import type { Records } from '../../../network/records/records.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
+import { watchReachability } from '../../../services/reachability.ts'
 import { type CountedReference, ReferenceCountedMap } from '../../room/reference-counted-rooms.ts'
 import { joinRoomOfElement } from '../../room/room-from-attributes.ts'
 import { type LocalPeer, linksOf, type MemberRecord, memberRecord, type SwarmView, viewOfSwarm } from './members.ts'
@@ -220,7 +221,7 @@ export class PageSwarm {
       if (generation !== this.#generation) return await room.leave()
       this.#addPeer(room, saved, isVisitor)
       // If the first tab closes, this one takes over, so that the next tab does not look like a new visit.
-      if (isVisitor) room.on('peer-leave', () => void this.#tryToBeFirstTab())
+      if (isVisitor) watchReachability(room, (_, isReachable) => isReachable || void this.#tryToBeFirstTab())
     } catch (error) {
       console.error(error)
       this.error = error

@@ -5,6 +5,7 @@ import { live } from 'lit/directives/live.js'
 import { utf8Length } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
+import { canReach } from '../../../services/reachability.ts'
 import type { CurrentVote } from '../../../services/voting/current-vote.ts'
 import { optionBytesMax, optionsMax } from '../../../services/voting/option-limits.ts'
 import type { VoteDraft } from '../../../services/voting/roll-call.ts'
@@ -142,7 +143,7 @@ export class SwarmVote extends SwarmWidget<VotePeer> {
     const { t } = this
     const { session } = peer
     const { vote } = session
-    const isPresent = (member: PeerId) => member === room.self || room.peers.has(member)
+    const isPresent = (member: PeerId) => canReach(room, member)
     const join = () => void session.join().catch(() => {}) // the chair has left
     const toggle = ({ target }: Event) => peer.setTraitor((target as HTMLInputElement).checked)
     return html`<div class="row settings">
@@ -230,9 +231,7 @@ export class SwarmVote extends SwarmWidget<VotePeer> {
   }
 
   readonly #isReachable = (member: PeerId): boolean =>
-    [...this.sessions.keys()].some(
-      ({ isVisitor, room }) => isVisitor && (member === room.self || room.peers.has(member)),
-    )
+    [...this.sessions.keys()].some(({ isVisitor, room }) => isVisitor && canReach(room, member))
 
   get #others(): readonly SwarmMember[] {
     return this.participants.filter(({ id, place }) => place !== 'you' && this.#isReachable(id))

@@ -10,7 +10,9 @@ import type { ClusterNode, RoomCluster } from '../../../services/cluster/cluster
 import { joinOrCreateCluster } from '../../../services/cluster/open-cluster.ts'
 import type { ClusterOptions, RunSettings } from '../../../services/cluster/options.ts'
 import type { Recording, RecordingOptions } from '../../../services/cluster/recording/recording.ts'
+import { reachablePeers } from '../../../services/reachability.ts'
 import { traitorFaults } from '../faults/node-fault-actions.ts'
+import { presenceOf } from '../node-owners.ts'
 import type { LabAttributes } from '../session/experiment-from-attributes.ts'
 import type { OpenedSession } from '../session/open-from-attributes.ts'
 import { ActionFeed } from './action-feed.ts'
@@ -224,7 +226,7 @@ export class LiveLabSession {
   /** Whether a tab in the room is going to call `#startRunForNewTab`, even if it has not opened the cluster yet. */
   get #isTabJoining(): boolean {
     const { self, manifest, nodes } = this.cluster
-    const others = [...this.room.peers.keys()].filter(peer => !this.cluster.hasLeft(peer))
+    const others = reachablePeers(this.room).filter(peer => !this.cluster.hasLeft(peer))
     const hosts = new Set(nodes.map(node => node.peer))
     return (
       !manifest.acceptsJoins &&
@@ -298,9 +300,9 @@ export class LiveLabSession {
   #hostOf(node: ClusterNode | undefined): NodeHost | null {
     const { nameOf, isPrivate } = this.#options
     if (node === undefined || nameOf === undefined) return null
-    const { peer, isBot, isReachable } = node
+    const { peer, isBot } = node
     const hasClosed = isPrivate || this.cluster.hasLeft(peer) || this.#sameBrowserPeers.has(peer)
-    const presence = isReachable ? 'present' : hasClosed ? 'closed' : 'unreachable'
+    const presence = presenceOf(node, hasClosed)
     // Braces would be markup in a caption.
     const name = nameOf(peer).replace(/{/g, '(').replace(/}/g, ')')
     return { name, isYou: peer === this.cluster.self, isBot, presence }

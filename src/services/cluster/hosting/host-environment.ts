@@ -36,7 +36,7 @@ import { abandonJobs, runInWorkers } from './job-workers.ts'
 export type CancelTimeout = () => void
 export type LiveHost<V extends ProtocolSchema, Node> = Host<V, Node, CancelTimeout>
 
-/** `gone` if the receiver's peer is absent, and `loss` if the link to it is congested. */
+/** `gone` if the receiver's peer is unreachable, and `loss` if the link to it is congested. */
 export type ForwardingResult = 'sent' | 'gone' | 'loss'
 
 export interface LiveHostEnvironmentOptions<V extends ProtocolSchema> {
@@ -47,6 +47,8 @@ export interface LiveHostEnvironmentOptions<V extends ProtocolSchema> {
   readonly firstRequestId: number
   readonly firstLogIndex?: number
   readonly members: () => MemberList
+  /** Extends the timeout of each call. A protocol's options are fixed, so they cannot allow for the real network. */
+  readonly roundTripMs?: () => number
   appendToLog(event: TraceEvent<V>): void
   /** A message that fails this check is dropped without a trace event. */
   isSendable?(from: PeerId, message: Message<V>): boolean
@@ -175,7 +177,8 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
   }
 
   setAlarm(host: LiveHost<V, Node>, timer: ActiveTimer<V, CancelTimeout>): CancelTimeout {
-    return this.#callLater(timer.deadlineUs - this.nowUs, host, () => host.fireTimer(timer))
+    const extraMs = timer.timer.type === 'callTimeout' ? (this.#options.roundTripMs?.() ?? 0) : 0
+    return this.#callLater(timer.deadlineUs - this.nowUs + 1000 * extraMs, host, () => host.fireTimer(timer))
   }
 
   cancel(cancelTimeout: CancelTimeout): void {

@@ -1,5 +1,5 @@
 // Runs this member's node of a protocol that has no fixed membership, such as Kademlia or gossip. Its peers are whichever
-// members are present, so unlike a cluster it needs no manifest, and it keeps nothing on disk.
+// members are reachable, so unlike a cluster it needs no manifest, and it keeps nothing on disk.
 
 import { MemberList } from '../../../engine/core/cluster-members.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
@@ -8,14 +8,10 @@ import type { Outcome } from '../../../engine/core/request-outcome.ts'
 import { healthyNetwork, networkLatency } from '../../../engine/faults/network-conditions.ts'
 import type { StepTraceEvent } from '../../../engine/trace/event.ts'
 import { randomInteger } from '../../../network/identity/random-id.ts'
-import type { RoomPeer } from '../../../network/messaging/room-peer.ts'
+import { type Membership, reachablePeers, slowestRoundTripMs, watchReachability } from '../../reachability.ts'
 import { LiveHostEnvironment } from './host-environment.ts'
 
-/** A room, or a group within one. */
-export interface NodeMembership {
-  readonly self: PeerId
-  readonly peers: ReadonlyMap<PeerId, RoomPeer>
-  on(name: 'peer-join' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
+export interface NodeMembership extends Membership {
   onLeave(handler: () => void): void
 }
 
@@ -42,6 +38,7 @@ export class RoomNode<V extends ProtocolSchema, Node> {
       seed: randomInteger(32),
       firstRequestId: 1,
       members: () => this.#members,
+      roundTripMs: () => slowestRoundTripMs(room),
       appendToLog: event => {
         if (event.type === 'step') stepped?.(event, this.state!)
       },
@@ -57,14 +54,12 @@ export class RoomNode<V extends ProtocolSchema, Node> {
       callbackFailed: error => globalThis.reportError?.(error),
     })
     this.#start()
-    const stops = (['peer-join', 'peer-leave'] as const).map(name =>
-      room.on(name, () => {
-        this.#updatePeers()
-        membersChanged?.()
-      }),
-    )
+    const stopWatching = watchReachability(room, () => {
+      this.#updatePeers()
+      membersChanged?.()
+    })
     room.onLeave(() => {
-      for (const stop of stops) stop()
+      stopWatching()
       this.#environment.close()
     })
   }
@@ -95,7 +90,7 @@ export class RoomNode<V extends ProtocolSchema, Node> {
   }
 
   #updatePeers(): void {
-    this.#members = new MemberList([this.#room.self, ...this.#room.peers.keys()])
+    this.#members = new MemberList([this.#room.self, ...reachablePeers(this.#room)])
     this.#environment.sendPeersToNodes(0)
   }
 }

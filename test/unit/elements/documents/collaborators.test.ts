@@ -15,7 +15,7 @@ import {
 function present(states: Readonly<Record<number, object>>, mayWrite = (_client: number) => true): Collaborators {
   const awareness = new Awareness(new Doc())
   for (const [client, state] of Object.entries(states)) awareness.states.set(Number(client), state)
-  const people = new Collaborators({ awareness, mayWrite }, () => {})
+  const people = new Collaborators({ awareness, isReachable: () => true, mayWrite }, () => {})
   awareness.destroy()
   return people
 }
