@@ -164,8 +164,8 @@ export function mayUseLab(lesson: Lesson, student: string): boolean {
   return lesson.mayExplore || role === 'client' || role === 'adversary'
 }
 
-/** While no miner is present everybody mines, or the chain would stop growing. */
+/** While no miner is reachable everybody mines, or the chain would stop growing. */
 export function mayMine({ roles }: Lesson, { self, peers }: Pick<Room, 'self' | 'peers'>): boolean {
   const miners = roles.flatMap(({ student, role }) => (role === 'miner' ? [student] : []))
-  return miners.includes(self) || !miners.some(miner => peers.has(miner))
+  return miners.includes(self) || !miners.some(miner => peers.get(miner)?.isReachable)
 }

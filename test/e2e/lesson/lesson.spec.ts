@@ -98,8 +98,8 @@ async function disconnectStudent(): Promise<void> {
   // The label also names the node's role whenever Eva's node happens to lead.
   const [node] = /^n\d+/.exec((await seatOf('Eva').locator('.nodes').textContent())!)!
   unplug()
-  await expect(seatOf('Eva')).toContainText('has left')
-  if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Not connected to the instructor')
+  await expect(seatOf('Eva')).toContainText('Reconnecting')
+  if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Reconnecting to the instructor')
   await sellSeat(students[0]!, 'Zoe', node)
   expect(await nodesThatStore('Zoe', instructor)).not.toContain(node)
   await request('Will the server catch up?', '')

@@ -93,16 +93,16 @@ test('a student plays their node on a phone, and keeps it while the screen is lo
     await expect(ben.getByLabel('Your name')).toHaveValue('Ben')
     await expect(nodeOf(ben).locator('.own-node')).toContainText(/Your node: n2.*running/s)
     await expectCommitted()
-    await expect(seatOf('Ben')).not.toContainText('has left')
+    await expect(seatOf('Ben')).not.toContainText(/has left|Reconnecting/)
     await expect(instructor.locator('.seat')).toHaveCount(2)
     await expect(ann.getByRole('row', { name: 'Ben' })).toContainText('running')
   }
 
-  await test.step('Ben locks his screen until the class has given up on him', async () => {
+  await test.step('Ben locks his screen until the class notices his silence', async () => {
     suspend()
     dropConnections()
-    await expect(seatOf('Ben')).toContainText('has left')
-    await expect(ann.getByRole('row', { name: 'Ben' })).toContainText('unreachable')
+    await expect(seatOf('Ben')).toContainText('Reconnecting')
+    await expect(ann.getByRole('row', { name: 'Ben' })).toContainText('Reconnecting')
     resume()
     await expectSameSeat()
     await expect(inbox).toContainText(/prepare from Ann/i) // A reload would have cleared it.

@@ -19,6 +19,7 @@ const peerOf = (id: string, name = id): RoomPeer => ({
   name,
   presence: null,
   route: 'direct',
+  isReachable: true,
   roundTripMs: 5,
   firstSeenMs: 0,
 })
@@ -37,6 +38,18 @@ test('only miners mine, unless none is present', () => {
   expect(mayMine(lesson, { self: peerId('ann'), peers: peersOf('bob') })).toBe(true)
   expect(mayMine(lesson, { self: peerId('bob'), peers: peersOf('ann') })).toBe(false)
   expect(mayMine(lesson, { self: peerId('bob'), peers: peersOf('cleo') })).toBe(true)
+})
+
+test('a reconnecting student has not left, but is not counted on for a run or for mining', () => {
+  const ann = peerId('ann')
+  const peers = peersOf('ann', 'bob').set(ann, { ...peerOf('ann'), isReachable: false })
+  const list = new Attendance()
+  list.update(peers, emptyLesson, 1)
+  expect(list.all.map(({ leftMs }) => leftMs)).toEqual([null, null])
+  expect(list.present.map(({ name }) => name)).toEqual(['bob'])
+  expect(mayMine({ ...emptyLesson, roles: [{ student: ann, role: 'miner' }] }, { self: peerId('bob'), peers })).toBe(
+    true,
+  )
 })
 
 test('a student who leaves and returns keeps the same seat', () => {

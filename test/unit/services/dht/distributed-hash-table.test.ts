@@ -129,7 +129,15 @@ class Table {
   async seat(): Promise<{ self: PeerId; dht: DistributedHashTable }> {
     const self = peerIdOfKey(await generateKeyPair())
     const everyone = this.#peers
-    everyone.set(self, { id: self, name: '', route: 'table', presence: null, roundTripMs: 0, firstSeenMs: 0 })
+    everyone.set(self, {
+      id: self,
+      name: '',
+      route: 'table',
+      presence: null,
+      isReachable: true,
+      roundTripMs: 0,
+      firstSeenMs: 0,
+    })
     const dht = new DistributedHashTable({
       self,
       get peers() {
