@@ -124,7 +124,6 @@ class OpenDocument implements SharedDocument {
       onStatusChange,
       onPeerFound: peer => this.#awarenessSync.sendOwnStateTo(peer),
       onTransfer: transfer => void this.#events.emit('transfer', transfer),
-      onProgress: progress => void this.#events.emit('sync-progress', progress),
       onWarning,
       onMisbehavingPeer,
     })

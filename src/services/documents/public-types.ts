@@ -63,8 +63,6 @@ export interface DocumentStatus {
 /** The events that you can listen for with a document's `on` method. */
 export interface DocumentEvents {
   'status-change': DocumentStatus
-  /** Part of a large download has arrived. */
-  'sync-progress': { readonly bytes: number; readonly size: number }
   /** Edits were sent or received, as an `update` right after they were made, or as a `diff` for a peer that was catching up. */
   transfer: {
     readonly from: PeerId

@@ -42,7 +42,7 @@ test('a room marks and announces a silent member', async ({ context, pages: { or
 test('an editor marks a silent collaborator, who gets the edits afterward @full', async ({ context, documents }) => {
   const ann = (await documents.open(context, 'Ann', '?room=stall')).locator('swarm-editor')
   const bob = (await documents.open(context, 'Bob', ann.page().url())).locator('swarm-editor')
-  const person = ann.locator('.person', { hasText: 'Bob' })
+  const person = ann.locator('li.person')
   await expect(person).toBeVisible()
   await whileSilent(bob.page(), async () => {
     await expect(person).toContainText('Reconnecting')

@@ -7,14 +7,13 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { diffBytesMax, diffPageBytesMax } from '../limits.ts'
 import type { DocumentSender } from '../network/document-mux.ts'
 import type { DocumentResponse } from '../network/messages.ts'
-import type { DocumentEvents } from '../public-types.ts'
 
 export interface DownloadOptions {
   readonly channel: DocumentSender
   readonly from: PeerId
   readonly stateVector: Uint8Array
   readonly signal: AbortSignal
-  readonly onProgress: (progress: DocumentEvents['sync-progress']) => void
+  readonly onProgress: (share: number) => void
 }
 
 /** The requests set no timeout of their own, so a download continues where it stopped after a stall. */
@@ -30,7 +29,7 @@ export async function downloadDiff(options: DownloadOptions): Promise<Uint8Array
       {
         signal,
         progress({ direction, bytes, size: pageSize }) {
-          if (direction === 'response') onProgress({ bytes: offset + bytes, size: Math.max(size, offset + pageSize) })
+          if (direction === 'response') onProgress((offset + bytes) / Math.max(size, offset + pageSize))
         },
       },
     )

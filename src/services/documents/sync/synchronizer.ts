@@ -53,7 +53,6 @@ export interface DocumentSynchronizerOptions {
   /** The peer has just opened the document, has just found us, or is reachable again. */
   readonly onPeerFound: (peer: PeerId) => void
   readonly onTransfer: (transfer: DocumentEvents['transfer']) => void
-  readonly onProgress: (progress: DocumentEvents['sync-progress']) => void
   readonly onWarning: (warning: DocumentWarning) => void
   readonly onMisbehavingPeer: (peer: PeerId, reason: string) => void
 }
@@ -471,7 +470,7 @@ export class DocumentSynchronizer {
   }
 
   async #transfer(download: Download): Promise<boolean> {
-    const { channel, updates, charge, onProgress, onStatusChange } = this.#options
+    const { channel, updates, charge, onStatusChange } = this.#options
     const peer = download.source
     const { id: from, digest } = peer
     const { signal } = download.canceled
@@ -482,8 +481,7 @@ export class DocumentSynchronizer {
       signal,
       onProgress(progress) {
         peer.lastHeardMs = performance.now() // Its heartbeats are queued behind the diff.
-        download.progress = progress.bytes / progress.size
-        onProgress(progress)
+        download.progress = progress
         onStatusChange()
       },
     })

@@ -66,14 +66,19 @@ async function startPage() {
     }, 10)
   }
   const on = vi.fn()
-  const room = { self: peerId('ann'), peers: new Map(members.map(id => [id, {}])), on, onLeave() {} }
+  const room = {
+    self: peerId('ann'),
+    peers: new Map(members.map(id => [id, { id, isReachable: true }])),
+    on,
+    onLeave() {},
+  }
   const node = new RoomKademlia(room as never, { send } as never)
   await vi.advanceTimersByTimeAsync(0)
   return {
     copies,
     copiedKeys: () => [...new Set(copies.map(({ key }) => key))],
     closestPeers: (key: string) => node.closestPeers(key),
-    membersChanged: on.mock.lastCall![1] as () => void,
+    membersChanged: () => on.mock.lastCall![1]({ id: peerId('departed') }),
     store(key: string, value: string, from = members[0]!): void {
       const version = { value, sequence: Date.now(), signature: null }
       node.receive(from, encode(messageSchema, { type: 'store', callId: 1, key, lifetimeMs: valueLifetimeMs, version }))

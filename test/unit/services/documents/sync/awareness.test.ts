@@ -2,7 +2,6 @@
 
 import { expect, it, vi } from 'vitest'
 import { outdatedTimeout } from 'y-protocols/awareness'
-import type { RoomNetworkAdapter } from '../../../../../src/network/room/room-network-adapter.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { InMemoryRooms, type RoomDocument } from '../in-memory-rooms.ts'
 
@@ -42,19 +41,14 @@ it('a peer that closes the document or leaves the room is removed at once, and a
 
 it('a peer appears again after a reconnection, without a new state from its page', async () => {
   vi.useFakeTimers()
-  let isDisconnected = false
-  const withOutage = (adapter: RoomNetworkAdapter): RoomNetworkAdapter => ({
-    ...adapter,
-    send: (to, bytes) => (isDisconnected ? undefined : adapter.send(to, bytes)),
-  })
-  const rooms = new InMemoryRooms(withOutage)
+  const rooms = new InMemoryRooms()
   const [ann, bob] = [joinAs(rooms, 'ann'), joinAs(rooms, 'bob')]
   await vi.advanceTimersByTimeAsync(100)
   expect([ann, bob].map(namesAt)).toEqual(Array(2).fill(['ann', 'bob']))
-  isDisconnected = true
-  await vi.advanceTimersByTimeAsync(12_000) // the pings of the room time out
+  rooms.hub.partition([ann.room.self])
+  await vi.advanceTimersByTimeAsync(100)
   expect([ann, bob].map(namesAt)).toEqual([['ann'], ['bob']])
-  isDisconnected = false
+  rooms.hub.heal()
   await vi.advanceTimersByTimeAsync(5000)
   expect([ann, bob].map(namesAt)).toEqual(Array(2).fill(['ann', 'bob']))
 })

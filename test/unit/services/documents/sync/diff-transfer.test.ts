@@ -14,7 +14,7 @@ it.each([99_000, 100_000, 350_000])('a newcomer gets %i characters while the wri
   const ann = rooms.join('ann')
   insertText(ann, 'abcdefghij'.repeat(length / 10))
   const bob = rooms.join('bob')
-  bob.document.on('sync-progress', () => insertText(ann, 'typed', 5))
+  bob.document.on('status-change', ({ progress }) => progress !== null && insertText(ann, 'typed', 5))
   await vi.advanceTimersByTimeAsync(500)
   expect(textOf(ann).length).toBeGreaterThan(length)
   expect([textOf(bob) === textOf(ann), bob.document.status.sync, bob.warnings]).toEqual([true, 'synced', []])

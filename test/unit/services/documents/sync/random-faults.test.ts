@@ -4,11 +4,16 @@
 
 import { expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
+import { decodeOrNull } from '../../../../../src/network/encoding/schema-codec.ts'
+import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
 import { documentHeartbeatIntervalMs } from '../../../../../src/services/documents/limits.ts'
 import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
 import { repetitions } from '../../../../support/tiers.ts'
 import { advanceTimeUntilSettled } from '../../../network/simulated-time.ts'
 import { encodedStateOf, InMemoryRooms, insertText } from '../in-memory-rooms.ts'
+
+/** The room relies on its adapter to deliver this one. */
+const isHello = (bytes: Uint8Array) => decodeOrNull(roomMessage, bytes, 'room')?.type === 'hello'
 
 it.each(Array.from({ length: repetitions(20) }, (_, index) => index + 1))('seed %i', async seed => {
   vi.useFakeTimers()
@@ -16,7 +21,7 @@ it.each(Array.from({ length: repetitions(20) }, (_, index) => index + 1))('seed 
   let lossRate = 0.1
   const rooms = new InMemoryRooms(adapter => ({
     ...adapter,
-    send: (to, bytes) => (random.chance(lossRate) ? undefined : adapter.send(to, bytes)),
+    send: (to, bytes) => (random.chance(lossRate) && !isHello(bytes) ? undefined : adapter.send(to, bytes)),
   }))
   const pages = ['ann', 'bob', 'cyd', 'dan'].map(name => {
     const database = new MemoryDatabase()

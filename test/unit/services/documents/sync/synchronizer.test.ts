@@ -95,7 +95,7 @@ describe('an edit', () => {
     const rooms = new InMemoryRooms()
     const [annsRoom, bobsRoom] = [rooms.room('ann'), rooms.room('bob')]
     await eventually(() => annsRoom.peers.size).toBe(1)
-    const peer = { route: viaOtherPeers as string, roundTripMs: null }
+    const peer = { route: viaOtherPeers as string, isReachable: true, roundTripMs: null }
     Object.defineProperty(annsRoom, 'peers', { value: new Map([[bobsRoom.self, peer]]) })
     const [ann, bob] = [rooms.open(annsRoom), rooms.open(bobsRoom)]
     await allSynced(ann, bob).toEqual(['synced', 'synced'])
@@ -165,7 +165,7 @@ describe('an edit', () => {
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     await allSynced(ann, bob).toEqual(['synced', 'synced'])
     const progress: number[] = []
-    bob.document.on('sync-progress', ({ bytes, size }) => progress.push(bytes / size))
+    bob.document.on('status-change', status => status.progress !== null && progress.push(status.progress))
     insertText(ann, 'x'.repeat(1_000_000))
     await eventually(() => textOf(bob).length).toBe(1_000_000)
     expect(progress.length).toBeGreaterThan(5)
