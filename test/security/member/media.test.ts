@@ -44,7 +44,7 @@ const { signal } = new AbortController()
 /** A page that shares an empty stream with one member. */
 function shareWithMember() {
   vi.useFakeTimers()
-  const eve = { id: peerId('eve') }
+  const eve = { id: peerId('eve'), isReachable: true }
   const listeners = new Map<string, (peer: typeof eve) => void>()
   const on = (name: string, listener: (peer: typeof eve) => void) => {
     listeners.set(name, listener)

@@ -59,7 +59,7 @@ it('makes peers of the hosts only, and shows everyone the summary of a single re
   expect(leadersIn(students[3])).toHaveLength(1)
   expect(summary!.properties.map(({ id }) => id)).toEqual(raft.lab.properties.map(({ id }) => id))
   expect(parseDiagram(summary!.diagram)).not.toBeNull()
-  expect((await measureTraffic(5000)).links).toBe(5 + 3)
+  expect([instructor, ...students].map(({ room }) => room.peers.size)).toEqual([5, 3, 3, 3, 1, 1])
 
   instructor.session.change({ sides: [[peerId('s1')], [peerId('s2'), peerId('s3')]] })
   instructor.synchronizer.run!.setAsleep(peerId('s2'), true)
