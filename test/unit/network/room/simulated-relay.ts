@@ -3,6 +3,7 @@
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { keepAliveIntervalMs } from '../../../../src/network/network-adapters/relay-liveness.ts'
 import { type PathConditions, SimulatedPipe } from '../simulated-pipe.ts'
 
 export interface RelayPath {
@@ -31,11 +32,12 @@ export class SimulatedRelay {
     const works = () => path.isUp() && socket?.address === path.address()
     const carry = (pipe: SimulatedPipe, byteCount: number, arrive: () => void) =>
       works() && pipe.isEmpty && path.conditions().delayMs === 0 ? arrive() : pipe.send(byteCount, arrive)
+    const probe = () => socket !== null && path.isUp() && !works() && reconnect()
     return {
       ...inner,
       peers: () => peers,
       send: (to, bytes) => void (socket && carry(socket.uplink, bytes.length, () => inner.send(to, bytes))),
-      probe: () => socket !== null && path.isUp() && !works() && reconnect(),
+      probe,
       open: listener => {
         let timer: ReturnType<typeof setTimeout> | undefined
         const connect = () => {
@@ -66,7 +68,9 @@ export class SimulatedRelay {
         }
         this.#reconnectors.add(reconnect)
         connect()
+        const keepAlive = setInterval(probe, 2 * keepAliveIntervalMs)
         return () => {
+          clearInterval(keepAlive)
           this.#reconnectors.delete(reconnect)
           disconnect()
         }
