@@ -10,6 +10,7 @@ const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   lab: async () => (await import('./lab.ts')).labBench(),
   documents: async () => (await import('./documents.ts')).documentsBench(),
   swarm: async () => (await import('./swarm.ts')).swarmBench(process.argv.slice(3)),
+  network: async () => (await import('./network/main.ts')).networkBench(process.argv.slice(3)),
   home: async () => (await import('./home.ts')).homeBench(),
   files: async () => (await import('./files.ts')).filesBench(),
   classroom: async () => (await import('./classroom/main.ts')).classroomBench(process.argv.slice(3)),

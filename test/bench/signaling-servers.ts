@@ -1,4 +1,4 @@
-// Where the libraries that rooms are measured beside let tabs meet: a server for each, on the loopback, and none outside.
+// Runs a local signaling server for each library that rooms are compared with, so that no benchmark contacts a public one.
 
 import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -13,17 +13,18 @@ import { type WebSocket, WebSocketServer } from 'ws'
 import { polyfillPromiseWithResolvers } from '../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
 import type { SignalingServers } from './pages/connections/measured-connection.ts'
 
-const host = '127.0.0.1'
 /** More tabs than any run opens: as it comes, the relay takes fifteen, and forgets none who left. */
 const tabsMax = 1000
 
-export async function startSignalingServers(): Promise<{ readonly servers: SignalingServers; stop(): Promise<void> }> {
+export async function startSignalingServers(
+  host = '127.0.0.1',
+): Promise<{ readonly servers: SignalingServers; stop(): Promise<void> }> {
   polyfillPromiseWithResolvers()
   const peerjs = await new Promise<Server>(
     resolve => void PeerServer({ host, port: 0, path: '/' }, resolve as () => void),
   )
-  const nostr = await publisher(hearNostr)
-  const yWebrtc = await publisher(hearYWebrtc)
+  const nostr = await publisher(host, hearNostr)
+  const yWebrtc = await publisher(host, hearYWebrtc)
   const circuit = await createLibp2p({
     addresses: { listen: [`/ip4/${host}/tcp/0/ws`] },
     transports: [webSockets()],
@@ -38,8 +39,8 @@ export async function startSignalingServers(): Promise<{ readonly servers: Signa
   return {
     servers: {
       peerjsPort: (peerjs.address() as AddressInfo).port,
-      nostr: urlOf(nostr),
-      yWebrtc: urlOf(yWebrtc),
+      nostr: urlOf(host, nostr),
+      yWebrtc: urlOf(host, yWebrtc),
       circuit: `${circuit.getMultiaddrs()[0]}`,
     },
     async stop() {
@@ -54,13 +55,14 @@ export async function startSignalingServers(): Promise<{ readonly servers: Signa
   }
 }
 
-const urlOf = (server: WebSocketServer): string => `ws://${host}:${(server.address() as AddressInfo).port}`
+const urlOf = (host: string, server: WebSocketServer): string =>
+  `ws://${host}:${(server.address() as AddressInfo).port}`
 
 /** Who listens to which topic, and how it wants to be told. */
 type Topics = Map<string, Map<WebSocket, (said: object) => void>>
 type Hear = (socket: WebSocket, said: unknown, topics: Topics) => void
 
-async function publisher(hear: Hear): Promise<WebSocketServer> {
+async function publisher(host: string, hear: Hear): Promise<WebSocketServer> {
   const topics: Topics = new Map()
   const server = new WebSocketServer({ host, port: 0 })
   server.on('connection', socket => {

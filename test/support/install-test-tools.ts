@@ -18,8 +18,14 @@ const disableService = (name: string): InstallCommand => ({
   limitMs: 30_000,
 })
 
+interface Tool {
+  readonly programs: readonly string[]
+  readonly packages: readonly string[]
+  readonly service?: string
+}
+
 /** Each tool is installed separately, because one package that a distribution lacks would fail the whole command. */
-const tools = [
+const testTools: readonly Tool[] = [
   { programs: ['ip', 'nft'], packages: ['iproute2', 'nftables'] },
   { programs: ['turnserver'], packages: ['coturn'], service: 'coturn' },
   { programs: ['nginx'], packages: ['nginx'], service: 'nginx' },
@@ -33,7 +39,7 @@ export const findTool = (name: string, machine: BrowserSearchHost = thisHost): s
   findProgram(name, machine) ?? findProgram(name, { ...machine, environment: { PATH: '/usr/sbin' } })
 
 /** Returns the packages that are still missing. These tools are optional, so unlike Chromium they never justify sudo. */
-export function installTestTools(machine: BrowserInstallHost = thisChangeableMachine): string[] {
+export function installTestTools(machine: BrowserInstallHost = thisChangeableMachine, tools = testTools): string[] {
   const missing = () => tools.filter(({ programs }) => programs.some(name => findTool(name, machine) === null))
   if (missing().length > 0 && machine.isRoot && findProgram('apt-get', machine) !== null) {
     machine.run(aptGet.update) // This fails if any one source is unreachable, but the others may have what we need.

@@ -2,7 +2,9 @@
 // relay and a STUN server are on the switch. Needs root.
 
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
-import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { once } from 'node:events'
+import { existsSync, rmSync } from 'node:fs'
+import { chmod, mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -11,7 +13,10 @@ import { chromiumFlags, findChromium, findHeadlessShell } from '../../support/fi
 
 const prefix = `ts${process.pid % 100_000}`
 const switchSpace = `${prefix}-switch`
-const relayAddress = '10.77.0.1'
+export const relayAddress = '10.77.0.1'
+const relayPort = 4040
+/** The browsers resolve this name to the relay, and treat pages from any `.localhost` name as secure contexts. */
+const secureHost = 'relay.localhost'
 
 export const canCreateNetworkNamespaces = (): boolean => {
   try {
@@ -34,10 +39,27 @@ export interface NetworkedBrowser {
   plugIn(): void
 }
 
+/** A computer that is plugged straight into the switch. */
+export interface Laptop extends NetworkedBrowser {
+  /** Drops every packet to or from this computer. Unlike with `unplug`, its operating system notices nothing. */
+  startBlackout(): void
+  endBlackout(): void
+  /** Isolated computers reach the relay but not each other, as on a guest Wi-Fi network. */
+  isolate(): void
+  changeAddress(): void
+  /** Drops a random share of the incoming packets. Needs nftables. */
+  losePackets(percent: number): void
+}
+
 export interface NetworkSwitch {
   /** What precedes a command that runs on the switch, where all computers reach it. */
   readonly commandPrefix: readonly string[]
-  laptop(number: number): Promise<NetworkedBrowser>
+  /** A temporary folder that is deleted with the network. */
+  readonly folder: string
+  /** Runs a TypeScript file on the switch until the network closes. Resolves with the first output that it prints. */
+  startServer(script: string, ...args: string[]): Promise<{ readonly child: ChildProcess; readonly output: string }>
+  /** `delayMs` applies in each direction, and needs the packages vde-switch and vde-wirefilter. */
+  laptop(number: number, delayMs?: number): Promise<Laptop>
   /** A browser behind a router that drops unsolicited packets. */
   laptopAtHome(number: number): Promise<NetworkedBrowser>
   close(): Promise<void>
@@ -45,31 +67,48 @@ export interface NetworkSwitch {
 
 export interface TestNetwork extends NetworkSwitch {
   readonly origin: string
+  /** Serves the same pages as `origin`, with APIs such as `crypto.subtle`. */
+  readonly secureOrigin: string
   /** URL of the STUN server, for computers behind a router. */
   readonly stunServer: string
+  /** Kills the relay's process, and resolves when a new one is listening with the same identity. */
+  restartRelay(): Promise<void>
 }
 
 export async function createTestNetwork(pages: string): Promise<TestNetwork> {
   const network = await createNetworkSwitch()
-  const relay = await startRelayIn(switchSpace, pages)
+  const script = join(import.meta.dirname, 'relay-process.ts')
+  const startRelay = () => network.startServer(script, pages, join(network.folder, 'relay.key'), `${relayPort}`)
+  let relay = await startRelay()
   return {
     ...network,
-    origin: `http://${relayAddress}:${relay.port}`,
-    stunServer: `stun:${relayAddress}:${relay.stunPort}`,
-    async close() {
-      relay.process.kill()
-      await network.close()
+    origin: `http://${relayAddress}:${relayPort}`,
+    secureOrigin: `http://${secureHost}:${relayPort}`,
+    stunServer: `stun:${relayAddress}:${relayPort}`,
+    async restartRelay() {
+      relay.child.kill('SIGKILL')
+      await once(relay.child, 'exit')
+      relay = await startRelay()
     },
   }
 }
 
+/** Cleanup steps. They are synchronous so that they can also run when the process exits early. */
+type Undo = (() => void)[]
+
 /** Without a relay. */
 export async function createNetworkSwitch(): Promise<NetworkSwitch> {
-  const undo: (() => unknown)[] = []
+  const undo: Undo = []
+  const cleanUp = () => {
+    for (const step of undo.splice(0).reverse()) step()
+  }
+  process.once('exit', cleanUp)
+  const browsers: Browser[] = []
   const folder = await mkdtemp(join(tmpdir(), 'tabswarm-school-'))
-  undo.push(() => rm(folder, { recursive: true }))
+  undo.push(() => rmSync(folder, { recursive: true }))
   makeSpace(switchSpace, undo)
-  ip('-n', switchSpace, 'link', 'add', 'br0', 'type', 'bridge')
+  // By default, a bridge takes the lowest MAC address among its ports, so a new computer could cut off the others.
+  ip('-n', switchSpace, 'link', 'add', 'br0', 'address', '02:00:00:00:00:01', 'type', 'bridge')
   ip('-n', switchSpace, 'address', 'add', `${relayAddress}/24`, 'dev', 'br0')
   ip('-n', switchSpace, 'link', 'set', 'br0', 'up')
   const openLaptop = async (space: string, gateway: string): Promise<NetworkedBrowser> => {
@@ -85,8 +124,9 @@ export async function createNetworkSwitch(): Promise<NetworkSwitch> {
       `#!/bin/sh\nexec ip netns exec ${space} ${findHeadlessShell() ?? findChromium()} "$@"\n`,
     )
     await chmod(executablePath, 0o755)
-    const browser = await chromium.launch({ executablePath, args: [...chromiumFlags] })
-    undo.push(() => browser.close())
+    const args = [...chromiumFlags, `--host-resolver-rules=MAP ${secureHost} ${relayAddress}`]
+    const browser = await chromium.launch({ executablePath, args })
+    browsers.push(browser)
     return {
       browser,
       unplug: () => plug('down'),
@@ -96,28 +136,64 @@ export async function createNetworkSwitch(): Promise<NetworkSwitch> {
   }
   return {
     commandPrefix: ['ip', 'netns', 'exec', switchSpace],
-    async laptop(number) {
+    folder,
+    startServer(script, ...args) {
+      const child = spawnIn(switchSpace, [process.execPath, '--import', 'tsx', script, ...args], undo)
+      return new Promise((resolve, reject) => {
+        child.stdout.once('data', output => resolve({ child, output: `${output}` }))
+        child.once('exit', code => reject(new Error(`${script} exited with ${code}`)))
+      })
+    },
+    async laptop(number, delayMs = 0) {
       const space = `${prefix}-l${number}`
+      const [plug, port] = [{ space, device: 'eth0' }, switchPort(number)]
       makeSpace(space, undo)
-      toTheSwitch({ space, device: 'eth0', number })
-      return await openLaptop(space, relayAddress)
+      if (delayMs === 0) cable(plug, port)
+      else await slowCable([plug, port], delayMs, folder, undo)
+      joinSwitch(plug, number)
+      const laptop = await openLaptop(space, relayAddress)
+      const setPort = (...setting: string[]) => ip('-n', port.space, 'link', 'set', port.device, ...setting)
+      let isIsolated = false
+      const attach = () => {
+        setPort('master', 'br0')
+        if (isIsolated) setPort('type', 'bridge_slave', 'isolated', 'on')
+      }
+      return {
+        ...laptop,
+        startBlackout: () => setPort('nomaster'),
+        endBlackout: attach,
+        isolate() {
+          isIsolated = true
+          attach()
+        },
+        changeAddress() {
+          ip('-n', space, 'address', 'flush', 'dev', plug.device)
+          setAddress(plug, addressOf(number + 100))
+          laptop.plugIn() // The default route was deleted with the old address.
+        },
+        losePackets: percent => addRules(space, randomLoss(percent)),
+      }
     },
     async laptopAtHome(number) {
       const [router, space] = [`${prefix}-r${number}`, `${prefix}-h${number}`]
       makeSpace(router, undo)
       makeSpace(space, undo)
-      toTheSwitch({ space: router, device: 'wan', number })
+      cable({ space: router, device: 'wan' }, switchPort(number))
+      joinSwitch({ space: router, device: 'wan' }, number)
       ip('-n', router, 'link', 'set', 'wan', 'up')
       ip('-n', router, 'route', 'add', 'default', 'via', relayAddress)
-      cable({ space, device: 'eth0', address: '192.168.7.2/24' }, { space: router, device: 'lan' })
+      cable({ space, device: 'eth0' }, { space: router, device: 'lan' })
+      setAddress({ space, device: 'eth0' }, '192.168.7.2/24')
       ip('-n', router, 'address', 'add', '192.168.7.1/24', 'dev', 'lan')
       ip('-n', router, 'link', 'set', 'lan', 'up')
       execFileSync('ip', ['netns', 'exec', router, 'sysctl', '-qw', 'net.ipv4.ip_forward=1'])
-      execFileSync('ip', ['netns', 'exec', router, 'nft', '-f', '-'], { input: homeRouter })
+      addRules(router, homeRouter)
       return await openLaptop(space, '192.168.7.1')
     },
     async close() {
-      for (const step of undo.reverse()) await step()
+      await Promise.all(browsers.map(browser => browser.close()))
+      process.off('exit', cleanUp)
+      cleanUp()
     },
   }
 }
@@ -128,25 +204,51 @@ const homeRouter = `table ip home {
   chain in { type filter hook input priority 0; iifname "wan" ct state new drop; }
 }`
 
+const randomLoss = (percent: number) => `table ip loss {
+  chain in { type filter hook input priority 0; iifname "eth0" numgen random mod 100 < ${percent} drop; }
+}`
+
+function addRules(space: string, rules: string): void {
+  execFileSync('ip', ['netns', 'exec', space, 'nft', '-f', '-'], { input: rules })
+}
+
 interface Plug {
   readonly space: string
   readonly device: string
 }
 
-function cable(near: Plug & { readonly address: string }, far: Plug): void {
-  const { space, device, address } = near
-  ip('link', 'add', device, 'netns', space, 'type', 'veth', 'peer', 'name', far.device, 'netns', far.space)
+const switchPort = (number: number): Plug => ({ space: switchSpace, device: `port${number}` })
+const addressOf = (number: number): string => `10.77.0.${number + 1}/24`
+
+function cable(near: Plug, far: Plug): void {
+  ip('link', 'add', near.device, 'netns', near.space, 'type', 'veth', 'peer', 'name', far.device, 'netns', far.space)
+}
+
+/** Delays packets in user space, because not every kernel has netem. */
+async function slowCable(ends: readonly [Plug, Plug], delayMs: number, folder: string, undo: Undo): Promise<void> {
+  const sockets = ends.map(({ space, device }) => {
+    const socket = join(folder, `${space}-${device}`)
+    ip('-n', space, 'tuntap', 'add', device, 'mode', 'tap')
+    ip('-n', space, 'link', 'set', device, 'addrgenmode', 'none', 'up')
+    spawnIn(space, ['vde_switch', '--hub', '--sock', socket, '--tap', device], undo)
+    return socket
+  })
+  await until('vde_switch to start', () => sockets.every(socket => existsSync(join(socket, 'ctl'))))
+  spawnIn(switchSpace, ['wirefilter', '--vde-plug', sockets.join(':'), '--delay', `${delayMs}`], undo)
+}
+
+function setAddress({ space, device }: Plug, address: string): void {
   ip('-n', space, 'address', 'add', address, 'dev', device)
   // Without an IPv6 address: duplicate address detection takes two seconds and ends with another network change.
   ip('-n', space, 'link', 'set', device, 'addrgenmode', 'none')
 }
 
-function toTheSwitch({ space, device, number }: Plug & { readonly number: number }): void {
-  cable({ space, device, address: `10.77.0.${number + 1}/24` }, { space: switchSpace, device: `port${number}` })
-  ip('-n', switchSpace, 'link', 'set', `port${number}`, 'master', 'br0', 'up')
+function joinSwitch(plug: Plug, number: number): void {
+  setAddress(plug, addressOf(number))
+  ip('-n', switchSpace, 'link', 'set', switchPort(number).device, 'master', 'br0', 'up')
 }
 
-function makeSpace(space: string, undo: (() => unknown)[]): void {
+function makeSpace(space: string, undo: Undo): void {
   ip('netns', 'add', space)
   undo.push(() => ip('netns', 'del', space))
   ip('-n', space, 'link', 'set', 'lo', 'up')
@@ -156,32 +258,23 @@ function makeSpace(space: string, undo: (() => unknown)[]): void {
  * The kernel reports the link up to a second later, and a browser that notices a network change aborts loading its
  * page.
  */
-async function untilPluggedIn(space: string): Promise<void> {
-  for (const deadline = Date.now() + 10_000; ; await delay(20)) {
-    const adapter = execFileSync('ip', ['-n', space, 'link', 'show', 'eth0'], { encoding: 'utf8' })
-    if (adapter.includes('state UP')) return
-    if (Date.now() > deadline) throw new Error(`ten seconds after the plug: ${adapter}`)
-  }
+const untilPluggedIn = (space: string): Promise<void> =>
+  until(`the link in ${space} to come up`, () =>
+    execFileSync('ip', ['-n', space, 'link', 'show', 'eth0']).includes('state UP'),
+  )
+
+async function until(what: string, isDone: () => boolean): Promise<void> {
+  for (const deadline = Date.now() + 10_000; !isDone(); await delay(20))
+    if (Date.now() > deadline) throw new Error(`Timed out waiting for ${what}`)
 }
 
 function ip(...messages: string[]): void {
   execFileSync('ip', messages, { stdio: ['ignore', 'ignore', 'inherit'] })
 }
 
-/** The first line of its output contains its port and that of its STUN server. */
-function startRelayIn(
-  space: string,
-  pages: string,
-): Promise<{ process: ChildProcess; port: number; stunPort: number }> {
-  const script = join(import.meta.dirname, 'relay-process.ts')
-  const started = spawn('ip', ['netns', 'exec', space, process.execPath, '--import', 'tsx', script, pages], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  return new Promise((resolve, reject) => {
-    started.stdout.once('data', line => {
-      const [port, stunPort] = `${line}`.split(' ').map(Number)
-      resolve({ process: started, port: port!, stunPort: stunPort! })
-    })
-    started.once('exit', code => reject(new Error(`the relay ended with ${code}`)))
-  })
+/** Keeps stdin open, because the VDE programs exit when it closes. */
+function spawnIn(space: string, command: readonly string[], undo: Undo) {
+  const child = spawn('ip', ['netns', 'exec', space, ...command], { stdio: ['pipe', 'pipe', 'inherit'] })
+  undo.push(() => child.kill('SIGKILL'))
+  return child
 }

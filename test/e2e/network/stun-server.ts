@@ -1,7 +1,6 @@
 // Minimal STUN server (RFC 8489) that answers binding requests with the sender's address.
 
 import { createSocket } from 'node:dgram'
-import type { AddressInfo } from 'node:net'
 
 const bindingRequest = 0x0001
 const bindingSuccess = 0x0101
@@ -10,8 +9,7 @@ const magicCookie = 0x2112a442
 const headerBytes = 20
 const attributeBytes = 12
 
-/** Resolves with its port. */
-export function startStunServer(): Promise<number> {
+export function startStunServer(listenPort: number): Promise<void> {
   const socket = createSocket('udp4')
   socket.on('message', (request, { address, port }) => {
     if (request.length < headerBytes || request.readUInt16BE(0) !== bindingRequest) return
@@ -27,5 +25,5 @@ export function startStunServer(): Promise<number> {
     response.writeUInt32BE((Buffer.from(parts).readUInt32BE() ^ magicCookie) >>> 0, headerBytes + 8)
     socket.send(response, port, address)
   })
-  return new Promise(resolve => socket.bind(0, '0.0.0.0', () => resolve((socket.address() as AddressInfo).port)))
+  return new Promise(resolve => socket.bind(listenPort, '0.0.0.0', resolve))
 }

@@ -7,9 +7,12 @@ export interface MeasuredTab {
   readonly index: number
   readonly count: number
   readonly servers: SignalingServers
+  /** Set if the tabs are in different browsers. `relay` means that they have no direct path. */
+  readonly remoteRoute?: 'direct' | 'relay'
+  /** Called when a raw channel fails, or when Tabswarm or Trystero reports that a peer has left. */
+  readonly onLeave?: () => void
 }
 
-/** On the loopback. */
 export interface SignalingServers {
   readonly peerjsPort: number
   readonly nostr: string

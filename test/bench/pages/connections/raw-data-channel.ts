@@ -3,6 +3,7 @@
 import {
   broadcastByLoop,
   type MeasuredConnection,
+  type MeasuredTab,
   makeConnection,
   type OpenConnections,
   otherTabIndexes,
@@ -14,14 +15,36 @@ export const openConnections: OpenConnections = async tab => {
   const { name, index } = tab
   const opening = otherTabIndexes(tab).map(other => {
     const pair = [index, other].sort((left, right) => left - right)
-    return openPath(`${name} ${pair}`, index < other)
+    return openPath(tab, `${name} ${pair}`, index < other)
   })
   return broadcastByLoop(await Promise.all(opening))
 }
 
-async function openPath(name: string, isOffering: boolean): Promise<MeasuredConnection> {
-  const signals = new BroadcastChannel(name)
+interface Signals {
+  postMessage(data: string): void
+  onmessage: ((event: MessageEvent<string>) => void) | null
+}
+
+/** Stands in for a BroadcastChannel between two browsers. y-webrtc's signaling server forwards any message by topic. */
+async function remoteSignals({ servers, index }: MeasuredTab, topic: string): Promise<Signals> {
+  const socket = new WebSocket(servers.yWebrtc)
+  await new Promise(resolve => socket.addEventListener('open', resolve))
+  socket.send(JSON.stringify({ type: 'subscribe', topics: [topic] }))
+  const signals: Signals = {
+    postMessage: data => socket.send(JSON.stringify({ type: 'publish', topic, from: index, data })),
+    onmessage: null,
+  }
+  socket.onmessage = event => {
+    const { from, data } = JSON.parse(event.data)
+    if (from !== index) signals.onmessage?.(new MessageEvent('message', { data }))
+  }
+  return signals
+}
+
+async function openPath(tab: MeasuredTab, name: string, isOffering: boolean): Promise<MeasuredConnection> {
+  const signals: Signals = tab.remoteRoute ? await remoteSignals(tab, name) : new BroadcastChannel(name)
   const connection = new RTCPeerConnection()
+  connection.onconnectionstatechange = () => connection.connectionState === 'failed' && tab.onLeave?.()
   const channel = connection.createDataChannel('raw', { negotiated: true, id: 0 })
   channel.binaryType = 'arraybuffer'
   const opened = new Promise(resolve => channel.addEventListener('open', resolve))

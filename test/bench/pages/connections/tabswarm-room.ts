@@ -4,7 +4,7 @@ import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { joinRoom } from '../../../../src/services/join-room.ts'
 import { type MeasuredConnection, makeConnection, type OpenConnections } from './measured-connection.ts'
 
-export const openConnections: OpenConnections = async ({ name, count }) => {
+export const openConnections: OpenConnections = async ({ name, count, remoteRoute, onLeave }) => {
   const room = await joinRoom({ room: name, storage: 'memory' })
   const paths = new Map<PeerId, MeasuredConnection>()
   const pathTo = (peer: PeerId): MeasuredConnection => {
@@ -13,7 +13,8 @@ export const openConnections: OpenConnections = async ({ name, count }) => {
     return path
   }
   room.on('message', ({ from, message }) => pathTo(from).hear(message))
-  const route = 'RTCPeerConnection' in window ? 'direct' : 'tabs'
+  room.on('peer-leave', () => onLeave?.())
+  const route = remoteRoute ?? ('RTCPeerConnection' in window ? 'direct' : 'tabs')
   await new Promise<void>(resolve => {
     const look = () => {
       const there = [...room.peers.values()].filter(peer => peer.route === route)

@@ -8,7 +8,7 @@ import {
   type OpenConnections,
 } from './measured-connection.ts'
 
-export const openConnections: OpenConnections = async ({ name, count, servers }) => {
+export const openConnections: OpenConnections = async ({ name, count, servers, onLeave }) => {
   const room = joinRoom({ appId: 'bench', relayConfig: { urls: [servers.nostr] }, rtcConfig: { iceServers: [] } }, name)
   const paths = new Map<string, MeasuredConnection>()
   const pathTo = (peer: string): MeasuredConnection => {
@@ -19,6 +19,7 @@ export const openConnections: OpenConnections = async ({ name, count, servers })
   const messages = room.makeAction<Uint8Array<ArrayBuffer>>('word', {
     onMessage: (bytes, { peerId }) => pathTo(peerId).hear(bytes),
   })
+  room.onPeerLeave = () => onLeave?.()
   const joined = new Set<string>()
   await new Promise<void>(resolve => {
     room.onPeerJoin = peer => {
