@@ -26,7 +26,7 @@ async function openTab(room: string): Promise<DevToolsTab> {
   return tab
 }
 
-test('a hidden tab keeps its connections while its timers are throttled', async () => {
+test('a hidden tab stays reachable while its timers are throttled', async () => {
   const [back, front] = [await openTab('hidden'), await openTab('hidden')]
   const routesOf = (tab: DevToolsTab) =>
     tab.evaluate('[...window.room.peers.values()].map(({ route }) => route).join()')
@@ -35,7 +35,7 @@ test('a hidden tab keeps its connections while its timers are throttled', async 
     'hidden',
     'visible',
   ])
-  const beats = await back.evaluate<{ page: number; room: number }>('window.beatsIn(12_000)') // longer than a silent peer is kept
+  const beats = await back.evaluate<{ page: number; room: number }>('window.beatsIn(12_000)') // long enough to notice a silent peer
   console.log(
     `in 12 s of a hidden tab, timers of 100 ms rang: the page's ${beats.page} times, the room's ${beats.room}`,
   )
@@ -43,7 +43,7 @@ test('a hidden tab keeps its connections while its timers are throttled', async 
   expect(beats.room).toBeGreaterThan(90)
   for (const tab of [back, front]) {
     expect(await routesOf(tab)).toBe('tabs')
-    expect(await tab.evaluate('window.told.filter(line => line.startsWith("left")).join()')).toBe('')
+    expect(await tab.evaluate('window.told.filter(line => /^(left|unreachable) /.test(line)).join()')).toBe('')
   }
 })
 

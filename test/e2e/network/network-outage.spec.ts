@@ -1,4 +1,4 @@
-// Rooms during network outages, between computers in network namespaces whose links are taken down and up again.
+// Rooms during network outages, between computers in network namespaces.
 
 // @module-tag full
 
@@ -10,7 +10,7 @@ import {
   type NetworkedBrowser,
   type TestNetwork,
 } from './network-namespaces.ts'
-import { eventsSeenBy, expectPeers, openRoomTab } from './room-tabs.ts'
+import { eventsSeenBy, exchange, expectExchanged, expectPeers, expectReachable, openRoomTab } from './room-tabs.ts'
 
 test.use({ permissions: [] }) // these computers have a network, and need no loopback candidates
 test.skip(!canCreateNetworkNamespaces(), 'network namespaces need root')
@@ -38,26 +38,59 @@ test('where a firewall drops UDP, the relay tunnels ten megabytes, and both room
       .toMatch(/warning .* (noCandidates|declined)/)
 })
 
-test('a disconnected computer is detected within ten seconds, and reconnected within five seconds of its return', async () => {
-  test.setTimeout(90_000)
-  const [first, second] = [await school.laptop(1), await school.laptop(2)]
-  const url = `${school.origin}/room.html`
-  const [left, right] = [
-    await openRoomTab(await first.browser.newContext(), url, { room: 'school' }),
-    await openRoomTab(await second.browser.newContext(), url, { room: 'school' }),
-  ]
-  await expectPeers(left, [right], 'direct')
-  await expectPeers(right, [left], 'direct')
-  second.unplug()
-  await expectPeers(left, [], 'direct', 10_000)
-  second.plugIn()
-  // Either side may notice the outage after the other has reconnected: messages of that moment are lost, so they are
-  // repeated.
-  const saidAgain = async () => {
-    await right.page.evaluate(id => window.room.send(id, Uint8Array.of(7)), left.id)
-    return await eventsSeenBy(left)
-  }
-  await expect.poll(saidAgain, { timeout: 5000 }).toContain(`message ${right.id} 7`)
-  await expectPeers(left, [right], 'direct')
-  await expectPeers(right, [left], 'direct')
+async function connectPair(number: number, route: 'direct' | 'relay') {
+  const laptops = [await school.laptop(number), await school.laptop(number + 1)] as const
+  if (route === 'relay') for (const laptop of laptops) laptop.isolate()
+  const open = async ({ browser }: NetworkedBrowser) =>
+    await openRoomTab(await browser.newContext(), `${school.origin}/room.html`, { room: `pair ${number}` })
+  const tabs = [await open(laptops[0]), await open(laptops[1])] as const
+  await expectPeers(tabs[0], [tabs[1]], route)
+  await expectPeers(tabs[1], [tabs[0]], route)
+  return { laptops, tabs }
+}
+
+test('an unplugged computer becomes unreachable, and catches up within five seconds of its return', async () => {
+  const { laptops, tabs } = await connectPair(1, 'direct')
+  laptops[1].unplug()
+  await exchange(tabs, 1)
+  await expectReachable(...tabs, false)
+  await exchange(tabs, 2)
+  laptops[1].plugIn()
+  await exchange(tabs, 3)
+  await expectExchanged(tabs, [1, 2, 3], 5000)
+  await expectReachable(...tabs, true)
+  await expectPeers(tabs[0], [tabs[1]], 'direct')
+  await expectPeers(tabs[1], [tabs[0]], 'direct')
+})
+
+test('relayed peers lose nothing in a blackout', async () => {
+  const { laptops, tabs } = await connectPair(5, 'relay')
+  laptops[1].startBlackout()
+  await exchange(tabs, 1)
+  await expectReachable(...tabs, false)
+  await exchange(tabs, 2)
+  laptops[1].endBlackout()
+  await expectExchanged(tabs, [1, 2])
+  await expectReachable(...tabs, true)
+})
+
+test('a computer whose new address has no direct path moves to the relay and loses nothing', async () => {
+  const { laptops, tabs } = await connectPair(7, 'direct')
+  for (const laptop of laptops) laptop.isolate()
+  laptops[1].changeAddress()
+  await exchange(tabs, 1)
+  await expectExchanged(tabs, [1])
+  await expectPeers(tabs[0], [tabs[1]], 'relay')
+})
+
+test('a computer that stays silent leaves after about 45 seconds, and rejoins when it returns', async () => {
+  test.setTimeout(150_000)
+  const { laptops, tabs } = await connectPair(9, 'direct')
+  const startMs = performance.now()
+  laptops[1].startBlackout()
+  await Promise.all(tabs.map(tab => expectPeers(tab, [], 'direct', 60_000)))
+  expect(performance.now() - startMs).toBeGreaterThan(40_000)
+  laptops[1].endBlackout()
+  await expectPeers(tabs[0], [tabs[1]], 'direct', 30_000)
+  await expectPeers(tabs[1], [tabs[0]], 'direct')
 })

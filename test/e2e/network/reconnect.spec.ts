@@ -1,7 +1,7 @@
 // Reconnection after a direct connection breaks while both tabs still discover each other.
 
 import { type BrowserContext, expect, test } from '@playwright/test'
-import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
+import { exchange, expectExchanged, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 declare global {
@@ -9,9 +9,6 @@ declare global {
     connections: RTCPeerConnection[]
   }
 }
-
-/** Half a second on an idle machine; the aim of the room is five. */
-const redialWithinMs = 15_000
 
 let pages: TestPageServer
 test.beforeAll(async () => {
@@ -40,20 +37,18 @@ async function openConnectedTabs(context: BrowserContext): Promise<readonly [Roo
   return tabs
 }
 
-test('two tabs reconnect after their connection breaks, whichever side notices it', async ({ context }) => {
+test('two tabs lose nothing when their connection breaks, whichever side notices it', async ({ context }) => {
   const tabs = await openConnectedTabs(context)
-  for (const [number, loser] of tabs.entries()) {
-    const other = tabs[1 - number]!
-    const beganMs = performance.now()
-    await loser.page.evaluate(() => window.connections.at(-1)!.close())
-    await expectWord(loser, other, 2 * number)
-    await expectWord(other, loser, 2 * number + 1)
-    console.log(`they speak again after ${((performance.now() - beganMs) / 1000).toFixed(1)} s`)
-    await expectPeers(loser, [other], 'direct')
-    await expectPeers(other, [loser], 'direct')
+  for (const [number, { page }] of tabs.entries()) {
+    await page.evaluate(() => {
+      for (const connection of window.connections) connection.close()
+    })
+    await exchange(tabs, number)
+    await expectExchanged(tabs, [0, 1].slice(0, number + 1))
+    await page.waitForFunction(() => window.connections.some(({ connectionState }) => connectionState === 'connected'))
+    await expectPeers(tabs[0], [tabs[1]], 'direct')
+    await expectPeers(tabs[1], [tabs[0]], 'direct')
   }
-  const counts = await Promise.all(tabs.map(({ page }) => page.evaluate(() => window.connections.length)))
-  expect(Math.min(...counts)).toBeGreaterThanOrEqual(3) // the first connection, and one after each break
 })
 
 test('a connection is closed if the peer opens an extra data channel', async ({ context }) => {
@@ -61,12 +56,3 @@ test('a connection is closed if the peer opens an extra data channel', async ({ 
   await eve.page.evaluate(() => void window.connections.at(-1)!.createDataChannel('further'))
   await expect.poll(() => ann.page.evaluate(() => window.connections[0]!.connectionState)).toBe('closed')
 })
-
-/** Messages are lost while no connection is open, so this one is repeated until it arrives. */
-async function expectWord(from: RoomTab, to: RoomTab, message: number): Promise<void> {
-  const isHeard = async () => {
-    await from.page.evaluate(({ id, message }) => window.room.send(id, Uint8Array.of(message)), { id: to.id, message })
-    return (await eventsSeenBy(to)).includes(`message ${from.id} ${message}`)
-  }
-  await expect.poll(isHeard, { timeout: redialWithinMs, intervals: [50] }).toBe(true)
-}

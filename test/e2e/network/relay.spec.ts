@@ -4,7 +4,15 @@ import { type Browser, type BrowserContext, chromium, expect, test } from '@play
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { repetitions } from '../../support/tiers.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
-import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
+import {
+  connectionsOf,
+  eventsSeenBy,
+  exchange,
+  expectExchanged,
+  expectPeers,
+  openRoomTab,
+  type RoomTab,
+} from './room-tabs.ts'
 
 let browsers: Browser[]
 let relay: Relay
@@ -63,9 +71,30 @@ test('two browsers find the relay that served their page, and connect directly',
   await expectPeers(right, [left], 'direct')
   await left.page.evaluate(id => window.room.send(id, Uint8Array.of(1, 2, 3)), right.id)
   await expect.poll(() => eventsSeenBy(right)).toContain(`message ${left.id} 1,2,3`)
-  await right.page.close({ runBeforeUnload: true })
-  await expectPeers(left, [], 'direct', 3000)
   await closeAll([left, right])
+})
+
+for (const route of ['direct', 'relay']) {
+  test(`a closed tab leaves within three seconds on the ${route} route`, async () => {
+    const [left, right] = await openLaptops('closing', route === 'relay' ? dropUdp : undefined)
+    await expectPeers(left, [right], route)
+    await expectPeers(right, [left], route)
+    await right.page.close({ runBeforeUnload: true })
+    await expectPeers(left, [], route, 3000)
+    await closeAll([left, right])
+  })
+}
+
+test('relayed peers lose nothing when the relay restarts', async () => {
+  const tabs = await openLaptops('relayed restart', dropUdp)
+  await expectPeers(tabs[0], [tabs[1]], 'relay')
+  await expectPeers(tabs[1], [tabs[0]], 'relay')
+  await Promise.all([exchange(tabs, 1), relay.stop()])
+  await exchange(tabs, 2)
+  relay = await start(relay.port)
+  await exchange(tabs, 3)
+  await expectExchanged(tabs, [1, 2, 3])
+  await closeAll(tabs)
 })
 
 test('where UDP is dropped, the relay tunnels megabytes, and the room reports it', async () => {
@@ -84,13 +113,14 @@ test('when one of two relays fails, the other takes over its tunnels, and new me
   const [left, right] = await openLaptops('two relays', dropUdp, relays)
   const carrier = async () => Object.values(await connectionsOf(left))[0]
   await expect.poll(carrier, { timeout: 10_000 }).toMatch(/^relay2?$/) // the first relay on which both were
+  await expect.poll(() => connectionsOf(right)).toHaveProperty(left.id)
   const [dying, other] = (await carrier()) === 'relay' ? [relay, 'relay2'] : [second, 'relay']
   relay = dying === relay ? second : relay
   await dying.stop()
+  await exchange([left, right], 7)
   await expectPeers(left, [right], other, 20_000) // after the direct dial in progress has timed out
   await expectPeers(right, [left], other, 20_000)
-  await left.page.evaluate(id => window.room.send(id, Uint8Array.of(7)), right.id)
-  await expect.poll(() => eventsSeenBy(right)).toContain(`message ${left.id} 7`)
+  await expectExchanged([left, right], [7])
   const context = await browsers[0]!.newContext()
   await dropUdp(context)
   const newcomer = await openRoomTab(context, url(), { room: 'two relays', relays, site })

@@ -35,3 +35,37 @@ export async function expectPeers(
 }
 
 export const eventsSeenBy = ({ page }: RoomTab): Promise<string[]> => page.evaluate(() => window.told)
+
+/** A silent peer stays in the room, so this fails if the peer has left. */
+export async function expectReachable(
+  { page }: RoomTab,
+  peer: RoomTab,
+  isReachable: boolean,
+  timeoutMs = 10_000,
+): Promise<void> {
+  await expect
+    .poll(() => page.evaluate(id => window.room.peers.get(id)?.isReachable, peer.id), {
+      timeout: timeoutMs,
+      intervals: [100],
+    })
+    .toBe(isReachable)
+}
+
+/** Each tab sends the number to the other, once. */
+export async function exchange([left, right]: readonly [RoomTab, RoomTab], number: number): Promise<void> {
+  const send = ({ page }: RoomTab, { id }: RoomTab) =>
+    page.evaluate(({ id, number }) => window.room.send(id, number), { id, number })
+  await Promise.all([send(left, right), send(right, left)])
+}
+
+/** Expects that each tab has received exactly these numbers, in order, and has never seen a peer leave. */
+export async function expectExchanged(
+  tabs: readonly [RoomTab, RoomTab],
+  numbers: readonly number[],
+  timeoutMs = 15_000,
+): Promise<void> {
+  const eventsOf = async (tab: RoomTab) => (await eventsSeenBy(tab)).filter(line => /^(message|left) /.test(line))
+  await expect
+    .poll(() => Promise.all(tabs.map(eventsOf)), { timeout: timeoutMs, intervals: [100] })
+    .toEqual(tabs.toReversed().map(({ id }) => numbers.map(number => `message ${id} ${number}`)))
+}

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from '@playwright/test'
 import { repetitions } from '../../support/tiers.ts'
-import { connectionsOf, eventsSeenBy, expectPeers, joinRoomIn, openRoomTab } from './room-tabs.ts'
+import { connectionsOf, eventsSeenBy, expectPeers, expectReachable, joinRoomIn, openRoomTab } from './room-tabs.ts'
 import { insecureHost, serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer
@@ -31,7 +31,7 @@ test('two tabs connect directly, and a closed one is detected within three secon
   await expectPeers(left, [], 'direct', 3000)
 })
 
-test('a crashed tab is detected within ten seconds', async ({ context }) => {
+test('a crashed tab becomes unreachable within ten seconds', async ({ context }) => {
   const [left, right] = [
     await openRoomTab(context, url, { room: 'crash' }),
     await openRoomTab(context, url, { room: 'crash' }),
@@ -39,7 +39,7 @@ test('a crashed tab is detected within ten seconds', async ({ context }) => {
   await expectPeers(left, [right], 'direct')
   const devtools = await context.newCDPSession(right.page)
   void devtools.send('Page.crash').catch(() => {}) // a crashed page does not answer
-  await expectPeers(left, [], 'direct', 10_000)
+  await expectReachable(left, right, false)
 })
 
 test('a tab keeps its ID if it rejoins while still waiting for a frozen member to read', async ({ context }) => {

@@ -41,6 +41,7 @@ window.join = async options => {
   room.on('peer-join', ({ id, route }) => tell(`peer ${id} ${route}`))
   room.on('peer-leave', ({ id }) => tell(`left ${id}`))
   room.on('peer-change', ({ id, route }) => tell(`changed ${id} ${route}`))
+  room.on('peer-change', ({ id, isReachable }) => isReachable || tell(`unreachable ${id}`))
   room.on('message', ({ from, message }) => tell(`message ${from} ${message}`))
   room.on('broadcast', ({ from, message }) => tell(`broadcast ${from} ${message.length}`))
   room.on('relay-change', ({ isJoined }) => tell(`relay ${isJoined ? 'joined' : 'lost'}`))
