@@ -8,6 +8,7 @@ import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/e
 import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/libp2p/node.ts'
 import { broadcastChannelAdapter } from '../../../../src/network/network-adapters/broadcast-channel.ts'
 import { directRoute } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { peerSessions } from '../../../../src/network/sessions/peer-sessions.ts'
 import {
   type AdapterTestRoom,
   adapterAcceptance,
@@ -35,10 +36,11 @@ window.runClaim = async (kind, claim) => {
 
 /** Hides WebRTC until the two peers use a tunnel, then makes it available while one of them sends numbers. */
 window.moveWhileTalking = async () => {
-  const { room } = makeRoom('direct')
+  const { room, adapters: links } = makeRoom('direct')
   const hidden = window.RTCPeerConnection
   Reflect.deleteProperty(window, 'RTCPeerConnection')
-  const adapters = [await room.adapter(), await room.adapter()] as [Libp2pNetworkAdapter, Libp2pNetworkAdapter]
+  const withSessions = async () => peerSessions((await room.adapter()) as Libp2pNetworkAdapter)
+  const adapters = [await withSessions(), await withSessions()] as const
   const routes: string[] = []
   const received: number[] = []
   let said = 0
@@ -47,9 +49,12 @@ window.moveWhileTalking = async () => {
       adapter.open({
         receive: (_, bytes) => received.push(new DataView(bytes.buffer, bytes.byteOffset).getUint32(0)),
         peersChanged(peers) {
-          const route = peers.map(peer => adapter.routeTo(peer)).join()
-          if (adapter === adapters[0] && route !== '') routes.push(route)
-          if (route === 'tabs') window.RTCPeerConnection = hidden
+          const route = peers.map(peer => adapter.routeTo?.(peer)).join()
+          if (adapter === adapters[0] && route !== '' && route !== routes.at(-1)) routes.push(route)
+          if (routes.length > 0 && !window.RTCPeerConnection) {
+            window.RTCPeerConnection = hidden
+            for (const link of links) link.retryNow()
+          }
           if (route === directRoute) resolve()
         },
       })
