@@ -6,6 +6,7 @@ import { installLibraries } from './install-libraries.ts'
 const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   simulator: async () => (await import('./simulator.ts')).simulatorBench(),
   gossip: async () => (await import('./gossip.ts')).gossipBench(),
+  membership: async () => (await import('./membership.ts')).membershipBench(process.argv.slice(3)),
   mining: async () => (await import('./mining.ts')).miningBench(),
   lab: async () => (await import('./lab.ts')).labBench(),
   documents: async () => (await import('./documents.ts')).documentsBench(),

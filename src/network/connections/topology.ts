@@ -1,7 +1,6 @@
 // The connection graph of a large room. Every peer computes the same graph from the membership alone: a ring guarantees
 // connectivity, and pseudorandom edges keep the diameter small.
 
-import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { fullMeshNeighborsMax } from '../network-adapters/network-adapter.ts'
 
@@ -12,13 +11,19 @@ export const largeRoomNeighborsMax = 8
 export function neighborsOf(self: PeerId, members: Iterable<PeerId>): ReadonlySet<PeerId> {
   const everyone = [...new Set([self, ...members])]
   if (everyone.length <= fullMeshNeighborsMax + 1) return new Set(everyone.filter(peer => peer !== self))
-  const hashedPeers = everyone.map(peer => ({ peer, hash: hashOf(peer) })).sort(byHash)
+  const hashedPeers = ringOf(everyone)
   const graph = new TopologyGraph(hashedPeers.length)
   for (let at = 0; at < hashedPeers.length; at++) graph.addEdge(at, (at + 1) % hashedPeers.length)
-  for (const [left, right] of edgesByWeight(hashedPeers)) graph.addEdge(left, right)
+  // The heaviest edges fill most slots, so only a few of the others have to be sorted.
+  for (const fraction of [(2 * largeRoomNeighborsMax) / hashedPeers.length, 1])
+    for (const [left, right] of edgesByWeight(hashedPeers, graph.withFreeSlots(), fraction)) graph.addEdge(left, right)
   const neighbors = graph.neighborsOf(hashedPeers.findIndex(({ peer }) => peer === self))
   return new Set(neighbors.map(at => hashedPeers[at]!.peer))
 }
+
+/** The members in the order of the ring. */
+export const ringOf = (members: readonly PeerId[]): HashedPeer[] =>
+  members.map(peer => ({ peer, hash: hashOf(peer) })).sort(byHash)
 
 interface HashedPeer {
   readonly peer: PeerId
@@ -40,26 +45,34 @@ class TopologyGraph {
     ofRight.add(left)
   }
 
+  withFreeSlots(): number[] {
+    return this.#neighbors.flatMap(({ size }, at) => (size < largeRoomNeighborsMax ? [at] : []))
+  }
+
   neighborsOf(at: number): number[] {
     return [...this.#neighbors[at]!]
   }
 }
 
 /**
- * Yields edges heaviest first. A weight depends only on the edge's two ends (rendezvous hashing). Edges are packed into
- * numbers, which sort ten times faster than objects, since a room of 128 has 8,128 of them.
+ * Yields the heaviest `fraction` of the edges between the `ends`, heaviest first. A weight depends only on the edge's two
+ * ends (rendezvous hashing). Edges are packed into numbers, which sort ten times faster than objects.
  */
-function* edgesByWeight(hashedPeers: readonly HashedPeer[]): Generator<readonly [left: number, right: number]> {
+function* edgesByWeight(
+  hashedPeers: readonly HashedPeer[],
+  ends: readonly number[],
+  fraction: number,
+): Generator<readonly [left: number, right: number]> {
   const size = hashedPeers.length
-  const keys = new Float64Array((size * (size - 1)) / 2)
-  let count = 0
-  for (let left = 0; left < size; left++) {
-    for (let right = left + 1; right < size; right++) {
-      const weight = mixBits(hashedPeers[left]!.hash ^ hashedPeers[right]!.hash)
-      keys[count++] = (0xffff_ffff - weight) * size ** 2 + left * size + right
+  const keys: number[] = []
+  for (const right of ends) {
+    for (const left of ends) {
+      if (left === right) break
+      const rank = 0xffff_ffff - mixBits(hashedPeers[left]!.hash ^ hashedPeers[right]!.hash)
+      if (rank < fraction * 2 ** 32) keys.push(rank * size ** 2 + left * size + right)
     }
   }
-  for (const key of keys.sort()) {
+  for (const key of new Float64Array(keys).sort()) {
     const pair = key % size ** 2
     yield [Math.floor(pair / size), pair % size]
   }
@@ -68,9 +81,9 @@ function* edgesByWeight(hashedPeers: readonly HashedPeer[]): Generator<readonly 
 const byHash = (one: HashedPeer, other: HashedPeer): number => one.hash - other.hash || (one.peer < other.peer ? -1 : 1)
 
 /** FNV-1a with MurmurHash3's finalizer. It is evenly distributed, but not cryptographic. */
-function hashOf(peer: PeerId): number {
+export function hashOf(text: string): number {
   let hash = 0x811c9dc5
-  for (const byte of utf8Encode(peer)) hash = Math.imul(hash ^ byte, 0x01000193)
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)
   return mixBits(hash)
 }
 

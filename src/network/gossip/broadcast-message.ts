@@ -5,14 +5,14 @@ import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { SequenceNumber } from './author-sessions.ts'
 
 /** Each one carries its author's name, so that a receiver can list an author to which it is not connected. */
-export type BroadcastMessage = Extract<RoomMessage, { readonly heard: unknown }>
+export type BroadcastMessage = Extract<RoomMessage, { readonly newcomers: unknown }>
 export type BroadcastContent = BroadcastMessage extends infer Message
   ? Message extends BroadcastMessage
-    ? Omit<Message, keyof SequenceNumber | 'name' | 'heard'>
+    ? Omit<Message, keyof SequenceNumber | 'name' | 'newcomers'>
     : never
   : never
 
-export const isBroadcastMessage = (message: RoomMessage): message is BroadcastMessage => 'heard' in message
+export const isBroadcastMessage = (message: RoomMessage): message is BroadcastMessage => 'newcomers' in message
 
 export function decodeBroadcast(bytes: Uint8Array): BroadcastMessage | null {
   const message = decodeOrNull(roomMessage, bytes, 'gossip')

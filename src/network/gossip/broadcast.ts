@@ -1,17 +1,17 @@
-// Sends broadcasts to every member: directly in a full mesh, and by gossip in a larger room. There, heartbeats also
-// show which unconnected members are present. Gossipsub is loaded on first use.
+// Sends broadcasts to every member: directly in a full mesh, and by gossip in a larger room. There, a failure detector
+// tracks the members to which we have no connection. It is loaded on first use, along with gossipsub.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { waitAtMost } from '../async/sleep.ts'
-import { startInterval } from '../async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
-import { roomMessage } from '../messaging/messages.ts'
+import { type Announcement, payloadBytesMax, type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { MemberProfile } from '../messaging/room-peer.ts'
-import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import { messageBudgetBytes } from '../limits/unsent-bytes.ts'
+import type { SessionStatus } from '../sessions/peer-session.ts'
 import { AuthorSessions, type SequenceNumber } from './author-sessions.ts'
 import { type BroadcastContent, type BroadcastMessage, decodeBroadcast } from './broadcast-message.ts'
-import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
+import type { FailureDetector } from './failure-detector.ts'
 import type { GossipBatch, GossipListener, GossipNetwork } from './gossipsub.ts'
 
 /** Loads gossipsub and joins a topic as this peer. The default topic carries the room's broadcasts. */
@@ -20,10 +20,12 @@ export type OpenGossipNetwork = (
   topic?: { readonly name: string; readonly meshDegree: number },
 ) => Promise<GossipNetwork>
 
-/** How often we look for silent peers and check whether a heartbeat is due. */
-export const failureCheckIntervalMs = 250
-/** For this long, every broadcast lists a newcomer's session. After that only heartbeats do, since one will have arrived. */
-export const newcomerPeriodMs = 10_000
+/** By this time, an author that we list has heard of us too. If its broadcasts are still unproven, we missed the proof. */
+export const proofTimeoutMs = 5000
+/** Gossip for an unreachable neighbor is kept up to this size, which leaves its session room for direct messages. */
+const unreachableBacklogBytesMax = 2_097_152
+/** The longest encoding of a session. */
+const sessionBytesMax = 5
 /** The longest that a stalled member can hold up a broadcast. Slow uplinks need seconds for a large message. */
 export const slowestHopTimeoutMs = 10_000
 /** How many broadcasts are buffered while gossipsub loads. */
@@ -36,30 +38,30 @@ export interface BroadcasterOptions {
   /** Null where a full mesh is always possible, as in memory. */
   readonly openGossip: OpenGossipNetwork | null
   readonly send: (to: PeerId, bytes: Uint8Array, isTransient?: boolean) => Promise<void> | undefined
+  readonly statusOf: (peer: PeerId) => SessionStatus | undefined
   /** Whether the author has ever been discovered. Anyone can sign with a new key, so other authors are ignored. */
   readonly hasMet: (author: PeerId) => boolean
   /** Charges a gossiped broadcast to its author, and decides whether it is delivered and forwarded. */
   readonly accepts: (author: PeerId, length: number) => boolean
   readonly received: (author: PeerId, message: BroadcastMessage) => void
-  /** A member without a connection has been silent for too long. */
-  readonly peerFailed: (peer: PeerId) => void
+  /** A member is present. `isStale` means that a later profile of the same session has already arrived. */
+  readonly announced: (announcement: Announcement, isStale: boolean) => void
+  readonly reachabilityChanged: (peer: PeerId) => void
+  /** A member without a connection has left, or has been unreachable for too long. */
+  readonly left: (peer: PeerId) => void
   readonly failed: (reason: string) => void
 }
 
 export class Broadcaster {
   readonly #options: BroadcasterOptions
   readonly #sessions = new AuthorSessions()
-  readonly #failureDetector = new FailureDetector()
-  readonly #heartbeat = new HeartbeatSchedule()
   readonly #connectedPeers = new Set<PeerId>()
-  #unconnectedPeers: ReadonlySet<PeerId> = new Set()
+  #hasUnconnectedPeers = false
   #gossip: GossipNetwork | null = null
+  #detector: FailureDetector | null = null
   #isOpening = false
   #isClosed = false
   #bufferedBroadcasts: Uint8Array[] = []
-  /** Null in a full mesh, which needs no heartbeats. */
-  #stopChecks: (() => void) | null = null
-  #checkedMs = 0
   readonly #session = randomInteger(32)
   #nextNumber = 0
 
@@ -69,8 +71,8 @@ export class Broadcaster {
 
   /** If it returns a promise, the caller should wait for the slowest next hop. */
   send(content: BroadcastContent, isTransient = false): Promise<void> | undefined {
-    const bytes = this.#encode(content)
-    const isFullMesh = this.#isFullMesh()
+    const isFullMesh = !this.#hasUnconnectedPeers && !this.#detector?.hasDistantMembers
+    const bytes = isFullMesh ? this.#encode(content) : this.#encodeWithNewcomers(content)
     const subscribers = isFullMesh ? null : this.#gossip?.subscribers()
     const waits: Promise<void>[] = isFullMesh ? [] : [this.#publish(bytes)]
     for (const peer of this.#connectedPeers) {
@@ -82,109 +84,105 @@ export class Broadcaster {
 
   /** Sends the current name and presence. */
   sendProfile(): void {
-    void this.send(this.#heartbeatContent())
+    this.#sendProfileTo(this.#connectedPeers)
+    this.#detector?.table.announce()
   }
 
   /** Handles a broadcast from a connection or from gossip, and drops duplicates and replays. */
   receiveBroadcast(author: PeerId, message: BroadcastMessage, firstFrom: PeerId = author): void {
-    const nowMs = this.#options.now()
     const { number } = message
-    const session = this.#sessions.touch(author, message.session, nowMs)
+    const session = this.#sessions.touch(author, message.session)
     if (!session.seen.addIfNew(number)) return
-    if (firstFrom === author || message.heard.includes(this.#session))
+    if (firstFrom === author || message.newcomers.includes(this.#session))
       session.freshFrom = Math.min(session.freshFrom, number)
     session.latest = Math.max(session.latest, number)
-    if (message.type === 'heartbeat') {
-      if (number < session.latestProfile) return
-      session.latestProfile = number
+    if (session.freshFrom === Infinity && this.#options.now() - session.announcedMs >= proofTimeoutMs) {
+      session.announcedMs = this.#options.now()
+      this.#detector?.suspect(author) // A suspected author lists every session again.
     }
-    if (number < session.freshFrom && !this.#isIntroduction(author, message)) return
-    if (number < session.latest) {
+    if (number < session.freshFrom) return
+    if (message.type === 'profile') {
+      if (number < session.profileFrom) return
+      session.profileFrom = number + 1
+    }
+    if (!this.#connectedPeers.has(author) && this.#detector?.has(author) === false) {
       // A broadcast that was overtaken does not show that its author is still present.
-      if (!this.#connectedPeers.has(author) && !this.#failureDetector.has(author)) return
-    } else if (!this.#connectedPeers.has(author)) {
-      if (!this.#failureDetector.has(author)) this.#heartbeat.peerJoined(nowMs)
-      this.#failureDetector.heartbeatReceived(author, nowMs)
-      this.#startChecks()
+      const isLatest = number === session.latest && message.session === this.currentSessionOf(author)
+      if (!isLatest || !this.#detector.expect(author, message.session)) return
     }
-    if (message.type === 'suspect') {
-      if (message.peer === this.#options.self) this.#heartbeat.suspected(nowMs)
-      else this.#failureDetector.suspicionReceived(message.peer, nowMs)
-    }
-    if (message.type === 'probe' && message.peers.includes(this.#options.self)) this.#heartbeat.suspected(nowMs)
     this.#options.received(author, message)
-  }
-
-  /** A newcomer learns the names of discovered members from their first heartbeats, even before those are proven fresh. */
-  #isIntroduction(author: PeerId, { type }: BroadcastMessage): boolean {
-    return type === 'heartbeat' && this.#unconnectedPeers.has(author) && this.currentSessionOf(author) === undefined
   }
 
   currentSessionOf(author: PeerId): number | undefined {
     return this.#sessions.currentSessionOf(author)
   }
 
+  /** Whether the other members reach a peer to which we have no connection. */
+  isReachable(peer: PeerId): boolean {
+    return this.#detector?.isReachable(peer) ?? true
+  }
+
   /** Call this for a member's first hello, and again whenever it has lost its connection state. */
   peerConnected(peer: PeerId, next: SequenceNumber): void {
     this.#connectedPeers.add(peer)
-    const session = this.#sessions.touch(peer, next.session, this.#options.now())
+    const session = this.#sessions.touch(peer, next.session)
     session.freshFrom = Math.min(session.freshFrom, next.number)
     session.latest = Math.max(session.latest, next.number)
-    session.latestProfile = Math.max(session.latestProfile, next.number) // The hello carries a profile too.
-    this.#failureDetector.remove(peer)
+    session.profileFrom = Math.max(session.profileFrom, next.number) // The hello carries a profile too.
     this.#gossip?.connected(peer)
+    this.#detector?.table.connected(peer)
   }
 
   /** Tells the members that know this peer only through gossip that it has stopped answering us. */
   suspect(peer: PeerId): void {
-    if (this.#gossip !== null) void this.send({ type: 'suspect', peer })
+    this.#detector?.suspect(peer)
+  }
+
+  /** Tells them that it has left, unless it has started another session since. */
+  reportDeparture(peer: PeerId, session: number | null): void {
+    if (session === this.currentSessionOf(peer)) this.#detector?.table.mark(peer, 'departed')
+  }
+
+  /** Repairs what a connected member missed while it was unreachable. */
+  peerResumed(peer: PeerId): void {
+    this.#sendProfileTo([peer])
+    this.#detector?.table.resumed(peer)
   }
 
   /** Returns whether the peer may still be present, because others may be connected to it. */
   peerDisconnected(peer: PeerId): boolean {
-    this.#connectedPeers.delete(peer)
-    this.#gossip?.disconnected(peer)
-    if (this.#gossip === null) return false
-    const nowMs = this.#options.now()
-    this.#failureDetector.heartbeatReceived(peer, nowMs)
-    this.#startChecks()
-    if (!this.#unconnectedPeers.has(peer)) this.#suspectDisconnected(peer, nowMs)
-    return true
+    this.#disconnect(peer)
+    const session = this.currentSessionOf(peer)
+    return session !== undefined && this.#options.hasMet(peer) && this.#detector?.expect(peer, session) === true
   }
 
   removePeer(peer: PeerId): void {
-    this.#failureDetector.remove(peer)
+    this.#disconnect(peer)
+    this.#detector?.drop(peer)
   }
 
-  /** Sets the discovered peers to which we have no connection. A peer in neither list has left. */
-  setUnconnectedPeers(peers: readonly PeerId[], connected: readonly PeerId[]): void {
-    const [before, nowMs] = [this.#unconnectedPeers, this.#options.now()]
-    this.#unconnectedPeers = new Set(peers)
-    for (const peer of before)
-      if (!this.#unconnectedPeers.has(peer) && !connected.includes(peer)) this.#suspectDisconnected(peer, nowMs)
-    if (peers.some(peer => !before.has(peer) && !this.#connectedPeers.has(peer))) this.#heartbeat.peerJoined(nowMs)
-    if (peers.length === 0) return
-    this.#startGossip()
-    this.#startChecks()
+  /** See `GossipNetwork.backlogOf`. */
+  backlogOf(peer: PeerId): Promise<void> | undefined {
+    return this.#gossip?.backlogOf(peer)
   }
 
-  receiveGossip(from: PeerId, batch: GossipBatch): void {
+  /** Sets the discovered peers to which we have no connection. */
+  setUnconnectedPeers(peers: readonly PeerId[]): void {
+    this.#hasUnconnectedPeers = peers.length > 0
+    this.#detector?.admissionChanged()
+    if (this.#hasUnconnectedPeers) this.#startGossip()
+  }
+
+  receiveGossip(from: PeerId, message: Extract<RoomMessage, { type: 'gossip' | 'membership' }>): void {
     this.#startGossip() // The sender considers the room too large for a full mesh, so we follow.
-    this.#gossip?.receive(from, batch)
+    if (message.type === 'gossip') this.#gossip?.receive(from, message)
+    else this.#detector?.table.receive(from, message.message)
   }
 
   async close(): Promise<void> {
     this.#isClosed = true
-    this.#stopChecks?.()
+    this.#detector?.close()
     await this.#gossip?.close()
-  }
-
-  #heartbeatContent(): BroadcastContent {
-    return { type: 'heartbeat', presence: this.#options.profile().presence }
-  }
-
-  #isFullMesh(): boolean {
-    return this.#unconnectedPeers.size === 0 && this.#failureDetector.size === 0
   }
 
   /** The sequence number of our next broadcast. */
@@ -192,12 +190,34 @@ export class Broadcaster {
     return { session: this.#session, number: this.#nextNumber }
   }
 
-  #encode(content: BroadcastContent): Uint8Array {
-    const sinceMs = content.type === 'heartbeat' ? Number.NEGATIVE_INFINITY : this.#options.now() - newcomerPeriodMs
-    const heard = this.#isFullMesh() ? [] : this.#sessions.sessionsSince(sinceMs, adapterPeersMax)
-    const fields = { ...this.sequenceNumber, heard, name: this.#options.profile().name }
+  #disconnect(peer: PeerId): void {
+    this.#connectedPeers.delete(peer)
+    this.#gossip?.disconnected(peer)
+    this.#detector?.table.disconnected(peer)
+  }
+
+  #sendProfileTo(peers: Iterable<PeerId>): void {
+    const bytes = this.#encode(this.#profileContent())
+    for (const peer of peers) void this.#options.send(peer, bytes, true)
+  }
+
+  #profileContent(): BroadcastContent {
+    return { type: 'profile', presence: this.#options.profile().presence }
+  }
+
+  #encode(content: BroadcastContent, newcomers: readonly number[] = []): Uint8Array {
+    const fields = { ...this.sequenceNumber, newcomers, name: this.#options.profile().name }
     this.#nextNumber++
     return encodeWithSchema(roomMessage, { ...content, ...fields })
+  }
+
+  /** If the list does not fit next to the payload, it is published ahead of it. */
+  #encodeWithNewcomers(content: BroadcastContent): Uint8Array {
+    const newcomers = this.#sessions.takeNewcomers(this.#options.now(), peer => this.#detector?.has(peer) === true)
+    const byteCount = ('bytes' in content ? content.bytes.length : 0) + newcomers.length * sessionBytesMax
+    if (byteCount <= payloadBytesMax) return this.#encode(content, newcomers)
+    void this.#publish(this.#encode(this.#profileContent(), newcomers))
+    return this.#encode(content)
   }
 
   async #publish(bytes: Uint8Array): Promise<void> {
@@ -206,12 +226,25 @@ export class Broadcaster {
     if (this.#bufferedBroadcasts.length > bufferedBroadcastsMax) this.#bufferedBroadcasts.shift()
   }
 
+  #publishBuffered(): void {
+    if (this.#bufferedBroadcasts.length === 0 || !this.#gossip?.subscribers().size) return
+    for (const bytes of this.#bufferedBroadcasts.splice(0)) void this.#gossip.publish(bytes)
+  }
+
+  /** Nothing waits for an unreachable neighbor, so gossip is dropped before it can overflow the session's buffer. */
+  #sendGossip(to: PeerId, batch: GossipBatch): Promise<void> | undefined {
+    const { isReachable = true, bufferedBytes = 0 } = this.#options.statusOf(to) ?? {}
+    if (!batch.isFirst && bufferedBytes > (isReachable ? messageBudgetBytes : unreachableBacklogBytesMax)) return
+    return this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', ...batch }))
+  }
+
   #startGossip(): void {
     const { openGossip, hasMet, failed } = this.#options
     if (this.#isOpening || this.#gossip !== null || openGossip === null) return
     this.#isOpening = true
     openGossip({
-      send: (to, batch) => this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', ...batch })),
+      send: (to, batch) => this.#sendGossip(to, batch),
+      changed: () => this.#publishBuffered(),
       hasMet: author => this.#connectedPeers.has(author) || hasMet(author),
       shouldForward: (author, bytes) => this.#shouldForward(author, bytes),
       received: (author, bytes, { firstFrom }) => {
@@ -236,39 +269,32 @@ export class Broadcaster {
   async #gossipStarted(gossip: GossipNetwork): Promise<void> {
     if (this.#isClosed) return await gossip.close()
     this.#gossip = gossip
-    for (const peer of this.#connectedPeers) gossip.connected(peer)
-    this.#startChecks()
-  }
-
-  #startChecks(): void {
-    const gossip = this.#gossip
-    if (gossip === null || this.#stopChecks !== null) return
-    this.#checkedMs = this.#options.now()
-    this.#stopChecks = startInterval(failureCheckIntervalMs, () => this.#checkHeartbeats(gossip))
-  }
-
-  #checkHeartbeats(gossip: GossipNetwork): void {
-    const nowMs = this.#options.now()
-    this.#failureDetector.extendDeadlines(Math.max(0, nowMs - this.#checkedMs - 2 * failureCheckIntervalMs))
-    this.#checkedMs = nowMs
-    for (const peer of this.#failureDetector.takeFailed(nowMs)) this.#options.peerFailed(peer)
-    if (this.#isFullMesh() && this.#bufferedBroadcasts.length === 0) {
-      this.#stopChecks?.()
-      this.#stopChecks = null
-      return
+    const { self, now, profile, send, statusOf, hasMet, accepts, reachabilityChanged, left } = this.#options
+    this.#detector = gossip.trackMembers({
+      self,
+      now,
+      ownAnnouncement: () => ({ ...profile(), ...this.sequenceNumber }),
+      send: (to, message) => send(to, encodeWithSchema(roomMessage, { type: 'membership', message }), true),
+      isReachable: neighbor => statusOf(neighbor)?.isReachable ?? true,
+      roundTripMsTo: neighbor => statusOf(neighbor)?.roundTripMs ?? null,
+      admits: hasMet,
+      accepts,
+      announced: (announcement, wasSuspected) => this.#announced(announcement, wasSuspected),
+      suspected: () => this.#sessions.addAllAsNewcomers(),
+      reachabilityChanged,
+      left,
+    })
+    for (const peer of this.#connectedPeers) {
+      gossip.connected(peer)
+      this.#detector.table.connected(peer)
     }
-    if (gossip.subscribers().size === 0) return
-    for (const bytes of this.#bufferedBroadcasts.splice(0)) void gossip.publish(bytes)
-    const peers = this.#failureDetector.takeReported(nowMs)
-    if (peers.length > 0) void this.send({ type: 'probe', peers })
-    if (!this.#heartbeat.isDue(nowMs)) return
-    this.#heartbeat.heartbeatSent(nowMs)
-    void gossip.publish(this.#encode(this.#heartbeatContent()))
   }
 
-  /** Either the peer has failed, or it has lost its connection to us and now suspects us. */
-  #suspectDisconnected(peer: PeerId, nowMs: number): void {
-    this.#failureDetector.suspect(peer, nowMs)
-    this.#heartbeat.suspected(nowMs)
+  #announced(announcement: Announcement, wasSuspected: boolean): void {
+    const { member, number } = announcement
+    const session = this.#sessions.announced(member, announcement.session, this.#options.now())
+    if (wasSuspected) this.#sessions.addNewcomer(member) // It may have missed the broadcasts that listed it.
+    session.profileFrom = Math.max(session.profileFrom, number)
+    this.#options.announced(announcement, number < session.profileFrom)
   }
 }

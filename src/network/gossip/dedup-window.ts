@@ -6,28 +6,30 @@ const wordBits = 32
 const wordCount = windowLength / wordBits
 
 export class DedupWindow {
-  readonly #words = new Int32Array(wordCount)
+  /** Allocated on first use, because most members of a large room never broadcast. */
+  #words: Int32Array | null = null
   #highestWord = 0
 
   has(number: number): boolean {
     const word = wordOf(number)
-    if (word > this.#highestWord) return false
+    if (this.#words === null || word > this.#highestWord) return false
     return word <= this.#highestWord - wordCount || (this.#words[word % wordCount]! & bitOf(number)) !== 0
   }
 
   addIfNew(number: number): boolean {
     if (this.has(number)) return false
     const word = wordOf(number)
-    if (word > this.#highestWord) this.#advanceTo(word)
+    this.#words ??= new Int32Array(wordCount)
+    if (word > this.#highestWord) this.#advanceTo(word, this.#words)
     this.#words[word % wordCount]! |= bitOf(number)
     return true
   }
 
-  #advanceTo(word: number): void {
+  #advanceTo(word: number, words: Int32Array): void {
     const start = (this.#highestWord + 1) % wordCount
     const end = start + Math.min(word - this.#highestWord, wordCount)
-    this.#words.fill(0, start, end)
-    if (end > wordCount) this.#words.fill(0, 0, end - wordCount)
+    words.fill(0, start, end)
+    if (end > wordCount) words.fill(0, 0, end - wordCount)
     this.#highestWord = word
   }
 }

@@ -1,115 +1,205 @@
-// A failure detector for members without a direct connection, with heartbeats, suspicion and refutation as in SWIM. The
-// caller passes in the time.
+// Decides which members of a large room are reachable and which have left. Peer sessions probe the neighbors, and the
+// member table spreads the resulting suspicions. Each peer times them on its own clock.
+//
+// A member can vanish together with all of its neighbors, so every peer also watches its successor on the topology's
+// ring. That is normally a neighbor, which costs nothing. Any other successor is suspected, and has to refute.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import { startInterval } from '../async/unthrottled-timers.ts'
+import { ringOf } from '../connections/topology.ts'
+import type { Announcement, MemberEntry } from '../messaging/messages.ts'
+import { type AnnouncementSigner, MemberTable, type MemberTableOptions } from './member-table.ts'
 
-/** Every heartbeat reaches every member, so their total cost grows quadratically with the size of the room. */
-export const heartbeatIntervalMs = 8000
-/** The interval while members are joining or leaving, so that a newcomer soon knows everyone. */
-export const churnHeartbeatIntervalMs = 3000
-export const churnPeriodMs = 10_000
-/** A suspected member refutes at once, and then at most this often. */
-export const refutationIntervalMs = 1000
-/** Two and a half missed heartbeats. A member that is suspected fails much sooner. */
-export const failureTimeoutMs = 20_000
-/** The time for a refutation to cross a busy room. It may wait a second at its author, and again at each hop. */
+export const checkIntervalMs = 250
+/** The time for a refutation to cross a busy room on a fast network. It may wait a second at its author. */
 export const suspicionTimeoutMs = 2500
-/**
- * A member could hide a false suspicion from its victim. So if no refutation arrives within this time, we probe the
- * suspect ourselves, and start the timeout only then.
- */
-export const probeDelayMs = 1000
-/** In a busy room many refutations are late, and each probe adds to the load. */
-export const probeIntervalMs = 3000
+/** A suspicion and its refutation each travel about this many hops in a full room. */
+const diameter = 5
+/** Counted from the suspicion, which follows about five seconds of silence. */
+export const failureTimeoutMs = 40_000
+/** How often a successor that is not a neighbor has to show that it is present. It is longer than a dial takes. */
+export const successorProbeIntervalMs = 20_000
 
-/** Tracks when each member without a connection was last heard. */
+export interface FailureDetectorOptions extends MemberTableOptions {
+  readonly now: () => number
+  readonly roundTripMsTo: (neighbor: PeerId) => number | null
+  /** A member has joined, changed its profile or refuted a suspicion. */
+  readonly announced: (announcement: Announcement, wasSuspected: boolean) => void
+  /** Another member suspects this peer. */
+  readonly suspected: () => void
+  readonly reachabilityChanged: (member: PeerId) => void
+  /** Never called for a neighbor, whose peer session decides. */
+  readonly left: (member: PeerId) => void
+}
+
+interface Member {
+  state: 'reachable' | 'unreachable' | 'left'
+  /** When we learned of each mark, or Infinity. */
+  suspectedMs: number
+  departedMs: number
+}
+
 export class FailureDetector {
-  readonly #deadlinesMs = new Map<PeerId, number>()
-  /** Peers that others suspect, and that we have neither heard nor probed since. */
-  readonly #reported = new Set<PeerId>()
-  #nextProbeMs = Number.NEGATIVE_INFINITY
+  readonly table: MemberTable
+  readonly #options: FailureDetectorOptions
+  readonly #members = new Map<PeerId, Member>()
+  readonly #stopChecks = startInterval(checkIntervalMs, () => this.#check())
+  /** The other members in ring order, starting after this peer. Null when they have changed. */
+  #successors: readonly PeerId[] | null = null
+  /** The watched successors, each with the time of its next probe. */
+  #probes = new Map<PeerId, { readonly dueMs: number; readonly isFirst: boolean }>()
+  /** This clock stands still while the page is suspended, because refutations may be waiting in its queue. */
+  #clockMs = 0
+  #checkedMs: number
+  /** Since when no neighbor has answered, or Infinity. */
+  #isolatedMs = Infinity
+  #hasAdmissionChanged = false
 
-  /** Also called when the direct connection to the peer closes. */
-  heartbeatReceived(peer: PeerId, nowMs: number): void {
-    this.#deadlinesMs.set(peer, nowMs + failureTimeoutMs)
-    this.#reported.delete(peer)
-  }
-
-  /** Another member reports that the peer has failed. */
-  suspicionReceived(peer: PeerId, nowMs: number): void {
-    if (!this.has(peer)) return
-    if (this.#reported.size === 0) this.#nextProbeMs = Math.max(this.#nextProbeMs, nowMs + probeDelayMs)
-    this.#reported.add(peer)
-  }
-
-  /** Returns the members to probe now, and starts their suspicion timeouts. */
-  takeReported(nowMs: number): PeerId[] {
-    if (this.#reported.size === 0 || nowMs < this.#nextProbeMs) return []
-    const peers = [...this.#reported].slice(0, adapterPeersMax)
-    this.#reported.clear()
-    this.#nextProbeMs = nowMs + probeIntervalMs
-    for (const peer of peers) this.suspect(peer, nowMs)
-    return peers
-  }
-
-  /** Shortens the deadline of a peer that was probed or has left a signaling adapter. */
-  suspect(peer: PeerId, nowMs: number): void {
-    const untilMs = this.#deadlinesMs.get(peer)
-    if (untilMs !== undefined) this.#deadlinesMs.set(peer, Math.min(untilMs, nowMs + suspicionTimeoutMs))
-  }
-
-  /** Call this after the page was suspended for `byMs`, because heartbeats may be waiting in its queue. */
-  extendDeadlines(byMs: number): void {
-    for (const [peer, untilMs] of this.#deadlinesMs) this.#deadlinesMs.set(peer, untilMs + byMs)
-  }
-
-  /** Call this when the peer connects directly or leaves. */
-  remove(peer: PeerId): void {
-    this.#deadlinesMs.delete(peer)
-    this.#reported.delete(peer)
-  }
-
-  /** Removes and returns the members whose deadline has passed. */
-  takeFailed(nowMs: number): PeerId[] {
-    const failed = [...this.#deadlinesMs].filter(([, untilMs]) => untilMs <= nowMs).map(([peer]) => peer)
-    for (const peer of failed) this.remove(peer)
-    return failed
+  constructor(options: FailureDetectorOptions, signer: AnnouncementSigner) {
+    this.#options = options
+    this.#checkedMs = options.now()
+    this.table = new MemberTable(options, signer, entry => this.#entryChanged(entry))
   }
 
   has(peer: PeerId): boolean {
-    return this.#deadlinesMs.has(peer)
+    return (this.#members.get(peer)?.state ?? 'left') !== 'left'
   }
 
-  get size(): number {
-    return this.#deadlinesMs.size
-  }
-}
-
-/** Decides when this peer sends its next heartbeat. */
-export class HeartbeatSchedule {
-  #sentMs = Number.NEGATIVE_INFINITY
-  #churnUntilMs = Number.NEGATIVE_INFINITY
-  #isSuspected = false
-
-  /** A new member may not know this peer. */
-  peerJoined(nowMs: number): void {
-    this.#churnUntilMs = nowMs + churnPeriodMs
+  isReachable(peer: PeerId): boolean {
+    return this.#members.get(peer)?.state !== 'unreachable'
   }
 
-  /** Another member may suspect this peer. */
-  suspected(nowMs: number): void {
-    this.#isSuspected = true
-    this.peerJoined(nowMs)
+  /** Whether any member can be reached only through others. */
+  get hasDistantMembers(): boolean {
+    for (const [peer, { state }] of this.#members) if (state !== 'left' && !this.table.isNeighbor(peer)) return true
+    return false
   }
 
-  isDue(nowMs: number): boolean {
-    const intervalMs = nowMs < this.#churnUntilMs ? churnHeartbeatIntervalMs : heartbeatIntervalMs
-    return nowMs - this.#sentMs >= (this.#isSuspected ? refutationIntervalMs : intervalMs)
+  /**
+   * Lists a member ahead of its announcement, and treats it as suspected until that arrives. Returns false if this
+   * session of the member has left.
+   */
+  expect(peer: PeerId, session: number): boolean {
+    if (this.has(peer)) return true
+    if (this.table.get(peer)?.announcement.session === session) return false
+    this.#list(peer, this.#clockMs)
+    return true
   }
 
-  heartbeatSent(nowMs: number): void {
-    this.#sentMs = nowMs
-    this.#isSuspected = false
+  /** A peer that reaches nobody is probably at fault itself, and would make the whole room refute when it returns. */
+  suspect(peer: PeerId): void {
+    if (this.table.partners.length > 0) this.table.mark(peer, 'suspected')
+  }
+
+  /** Stops listing a member that the room has removed. If it is still present, a refutation or digest restores it. */
+  drop(peer: PeerId): void {
+    const member = this.#members.get(peer)
+    if (member === undefined) return
+    member.state = 'left'
+    member.suspectedMs = Math.min(member.suspectedMs, this.#clockMs)
+    if (this.table.get(peer)?.status === 'alive') this.table.forget(peer)
+  }
+
+  /** Call this when `admits` may have changed its answers. */
+  admissionChanged(): void {
+    this.#hasAdmissionChanged = true
+  }
+
+  close(): void {
+    this.#stopChecks()
+    this.table.close()
+  }
+
+  #entryChanged({ announcement, status }: MemberEntry): void {
+    const peer = announcement.member
+    const member = this.#members.get(peer)
+    if (peer === this.#options.self) {
+      if (status !== 'alive') this.#options.suspected()
+    } else if (status === 'alive') {
+      this.#list(peer, Infinity)
+      this.#options.announced(announcement, member?.suspectedMs !== Infinity)
+      if (member?.state === 'unreachable') this.#options.reachabilityChanged(peer)
+    } else if (member !== undefined) {
+      member.suspectedMs = Math.min(member.suspectedMs, this.#clockMs)
+      member.departedMs = status === 'departed' ? Math.min(member.departedMs, this.#clockMs) : Infinity
+    }
+  }
+
+  #list(peer: PeerId, suspectedMs: number): void {
+    if (!this.#members.has(peer)) this.#successors = null
+    this.#members.set(peer, { state: 'reachable', suspectedMs, departedMs: Infinity })
+  }
+
+  #check(): void {
+    const nowMs = this.#options.now()
+    this.#clockMs += Math.min(nowMs - this.#checkedMs, 4 * checkIntervalMs)
+    this.#checkedMs = nowMs
+    if (this.#hasAdmissionChanged) this.#enforceAdmission()
+    const { partners } = this.table
+    this.#isolatedMs = partners.length > 0 ? Infinity : Math.min(this.#isolatedMs, this.#clockMs)
+    const overdueMs = this.#clockMs - this.#refutationTimeoutMs(partners)
+    for (const [peer, member] of this.#members) {
+      const silentMs = Math.min(member.suspectedMs, this.#isolatedMs)
+      if (silentMs > overdueMs) this.#setState(peer, member, 'reachable')
+      else if (this.table.isNeighbor(peer)) this.#setState(peer, member, 'unreachable')
+      else if (this.#clockMs - silentMs >= failureTimeoutMs) this.#remove(peer, member)
+      else this.#setState(peer, member, member.departedMs <= overdueMs ? 'left' : 'unreachable')
+    }
+    this.#watchSuccessors(partners)
+  }
+
+  #refutationTimeoutMs(partners: readonly PeerId[]): number {
+    const roundTripsMs = partners.map(peer => this.#options.roundTripMsTo(peer) ?? 0).sort((a, b) => a - b)
+    const medianMs = roundTripsMs[roundTripsMs.length >> 1] ?? 0
+    const timeoutMs = (this.table.isVerifying ? 2 : 1) * suspicionTimeoutMs + diameter * medianMs
+    return Math.min(timeoutMs, failureTimeoutMs)
+  }
+
+  #enforceAdmission(): void {
+    this.#hasAdmissionChanged = false
+    for (const [peer, member] of this.#members) if (!this.#options.admits(peer)) this.#remove(peer, member)
+    this.table.admissionChanged()
+  }
+
+  /** Only a refutation helps a suspect. A timeout that has grown since does not. */
+  #setState(peer: PeerId, member: Member, state: Member['state']): void {
+    if (member.state === state || member.state === 'left') return
+    if (state === 'reachable' && Math.min(member.suspectedMs, this.#isolatedMs) < Infinity) return
+    member.state = state
+    if (state !== 'left') this.#options.reachabilityChanged(peer)
+    else if (!this.table.isNeighbor(peer)) this.#options.left(peer)
+  }
+
+  #remove(peer: PeerId, member: Member): void {
+    this.#members.delete(peer)
+    this.#successors = null
+    if (this.table.get(peer)?.status === 'alive') this.table.forget(peer)
+    this.#setState(peer, member, 'left')
+  }
+
+  /** After a run of n failed successors, the next n² are probed at once, which covers a whole room in a few rounds. */
+  #watchSuccessors(partners: readonly PeerId[]): void {
+    const before = this.#probes
+    this.#probes = new Map()
+    this.#successors ??= this.#findSuccessors()
+    let failedCount = 0
+    for (const peer of this.#successors) {
+      if (partners.includes(peer) || this.#probes.size >= Math.max(1, failedCount ** 2)) return
+      if (this.#members.get(peer)!.state !== 'reachable') {
+        if (this.#probes.size === 0) failedCount++
+        continue
+      }
+      const dueMs = this.#clockMs + successorProbeIntervalMs
+      const probe = before.get(peer) ?? { dueMs, isFirst: true }
+      const isDue = probe.dueMs <= this.#clockMs || (probe.isFirst && failedCount > 0)
+      this.#probes.set(peer, isDue ? { dueMs, isFirst: false } : probe)
+      if (isDue) this.suspect(peer)
+    }
+  }
+
+  #findSuccessors(): PeerId[] {
+    const ring = ringOf([this.#options.self, ...this.#members.keys()]).map(({ peer }) => peer)
+    const at = ring.indexOf(this.#options.self)
+    return [...ring.slice(at + 1), ...ring.slice(0, at)]
   }
 }

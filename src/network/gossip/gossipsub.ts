@@ -17,11 +17,14 @@ import { assert } from '../../engine/core/assert.ts'
 import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
 import { FifoQueue } from '../../engine/core/fifo-queue.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
-import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
+import { record, text } from '../../engine/core/schema.ts'
+import { signedFormat } from '../identity/signed-format.ts'
+import { FailureDetector, type FailureDetectorOptions } from './failure-detector.ts'
+import { isSignedBy, peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { noopLogger } from '../libp2p/noop-logger.ts'
 import { arrayOverheadBytes } from '../limits/array-overhead.ts'
 import { TimeSlice } from '../limits/time-slice.ts'
-import { gossipRpcBytesMax } from '../messaging/messages.ts'
+import { type Announcement, announcement, gossipRpcBytesMax } from '../messaging/messages.ts'
 import { peerIdOfMultihash } from './author-id.ts'
 import { OutboundLink } from './outbound-link.ts'
 import { virtualConnection } from './virtual-connection.ts'
@@ -56,12 +59,16 @@ export interface GossipNetwork {
   connected(peer: PeerId): void
   disconnected(peer: PeerId): void
   receive(from: PeerId, batch: GossipBatch): void
+  /** If RPCs from this neighbor await verification, resolves once they have been handled. */
+  backlogOf(peer: PeerId): Promise<void> | undefined
   /** Resolves when the slowest next hop can take more. */
   publish(bytes: Uint8Array): Promise<void>
   /** The subscribers to which we forward what we receive. */
   meshNeighbors(): ReadonlySet<PeerId>
   /** The connected members that take part in gossip. */
   subscribers(): ReadonlySet<PeerId>
+  /** Starts tracking the room's members. It is here because it needs the key, and is loaded along with gossipsub. */
+  trackMembers(options: FailureDetectorOptions): FailureDetector
   close(): Promise<void>
 }
 
@@ -99,6 +106,8 @@ type Gossipsub = GossipSub &
     }
   }
 
+const encodeStatement = signedFormat('announcement', record({ topic: text, announcement }))
+
 export async function openGossipNetwork(options: GossipNetworkOptions): Promise<GossipNetwork> {
   const gossip = new GossipsubNetwork(options)
   await gossip.start()
@@ -107,11 +116,12 @@ export async function openGossipNetwork(options: GossipNetworkOptions): Promise<
 
 class GossipsubNetwork implements GossipNetwork {
   readonly #self: PeerId
+  readonly #privateKey: PrivateKey
   readonly #topic: string
   readonly #listener: GossipListener
   readonly #neighbors = new Map<PeerId, { readonly id: Libp2pPeerId; readonly link: OutboundLink }>()
   /** A queue exists while it is being read. It outlives its connection, because it may hold a member's last broadcasts. */
-  readonly #unverified = new Map<PeerId, { readonly rpcs: FifoQueue<Uint8Array>; bytes: number }>()
+  readonly #unverified = new Map<PeerId, { readonly rpcs: FifoQueue<Uint8Array>; bytes: number; read?: Promise<void> }>()
   readonly #timeSlice = new TimeSlice()
   readonly #gossipsub: Gossipsub
   /** How gossipsub learns of connections. It registers this when it starts. */
@@ -120,6 +130,7 @@ class GossipsubNetwork implements GossipNetwork {
 
   constructor({ privateKey, topic, listener, meshDegree }: GossipNetworkOptions) {
     this.#self = peerIdOfKey(privateKey)
+    this.#privateKey = privateKey
     // Every message repeats the topic. With a short one, the largest broadcast still fits into one room message.
     this.#topic = toHex(sha256(utf8Encode(topic)).subarray(0, 16))
     this.#listener = listener
@@ -212,7 +223,11 @@ class GossipsubNetwork implements GossipNetwork {
     }
     if (this.#unverified.has(from)) return
     this.#unverified.set(from, queue)
-    void this.#readQueue(from, neighbor.id)
+    queue.read = this.#readQueue(from, neighbor.id)
+  }
+
+  backlogOf(peer: PeerId): Promise<void> | undefined {
+    return this.#unverified.get(peer)?.read
   }
 
   async publish(bytes: Uint8Array): Promise<void> {
@@ -226,6 +241,14 @@ class GossipsubNetwork implements GossipNetwork {
 
   subscribers(): ReadonlySet<PeerId> {
     return new Set(this.#gossipsub.getSubscribers(this.#topic).map(peer => peerId(peer.toString())))
+  }
+
+  trackMembers(options: FailureDetectorOptions): FailureDetector {
+    const statementOf = (announcement: Announcement) => encodeStatement({ topic: this.#topic, announcement })
+    return new FailureDetector(options, {
+      sign: own => this.#privateKey.sign(statementOf(own)),
+      verify: (received, signature) => isSignedBy(received.member, statementOf(received), signature),
+    })
   }
 
   /** Verifies one message per neighbor at a time. Pages without Web Crypto do that in JavaScript, which takes milliseconds. */

@@ -10,7 +10,7 @@ import { gossipRpcsMax, streamChunkBytesMax } from '../messaging/messages.ts'
 export const batchIntervalMs = 20
 
 const backlogBytesMax = (5 / 8) * messageBudgetBytes
-/** Small RPCs get extra room, so that large broadcasts on a slow link do not crowd out heartbeats. */
+/** Small RPCs get extra room, so that large broadcasts on a slow link do not crowd out small ones. */
 const smallRpcBacklogBytesMax = (6 / 8) * messageBudgetBytes
 const smallRpcBytesMax = 4096
 

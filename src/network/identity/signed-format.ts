@@ -7,7 +7,7 @@
 import { record, type Schema, text } from '../../engine/core/schema.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 
-type Purpose = 'direct connection' | 'invitation' | 'nostr page' | 'record' | 'writer proof'
+type Purpose = 'announcement' | 'direct connection' | 'invitation' | 'nostr page' | 'record' | 'writer proof'
 
 /** Returns a function that turns a statement into the bytes to sign or verify. */
 export function signedFormat<Statement>(purpose: Purpose, schema: Schema<Statement>) {

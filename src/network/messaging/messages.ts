@@ -3,6 +3,8 @@
 import {
   bool,
   bytesOf,
+  enumOf,
+  record,
   type Infer,
   intBetween,
   list,
@@ -12,7 +14,7 @@ import {
   uint,
   variantOf,
 } from '../../engine/core/schema.ts'
-import { adapterMessageBytesMax, adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import { adapterMessageBytesMax, roomMembersMax } from '../network-adapters/network-adapter.ts'
 import { multipartBytesMax, partBytesMax } from './multipart-payload.ts'
 
 /** Leaves room in an adapter message for headers, encryption and a gossip signature. */
@@ -26,6 +28,9 @@ export const presenceBytesMax = 1024
 export const streamChunkBytesMax = 64_512
 export const gossipRpcBytesMax = adapterMessageBytesMax - 16
 export const gossipRpcsMax = 256
+/** The member table also holds former members. */
+export const memberEntriesMax = 2 * roomMembersMax
+export const memberEntriesPerMessage = 128
 
 /** The channel for the signaling and tunnels that members forward for each other. */
 export const introductionsChannelName = 'tabswarm introductions'
@@ -38,24 +43,41 @@ const payload = bytesOf(payloadBytesMax)
 const payloadView: typeof payload = { ...payload, read: from => from.view(payloadBytesMax) }
 /** A member's presence as JSON, or empty. */
 const presence = textOf(presenceBytesMax)
-/** Identifies one page load. It has only 32 bits, because a broadcast lists up to 128 sessions next to its payload. */
-const session = intBetween(0, 2 ** 32 - 1)
+const uint32 = intBetween(0, 2 ** 32 - 1)
+/** Identifies one page load. It has only 32 bits, because a broadcast may list the session of every member. */
+const session = uint32
 /** Numbers a member's broadcasts within its session. */
 const sequenceNumber = { session, number: uint }
 /**
- * Every broadcast carries its sequence number, the author's name, and the sessions that the author has heard. Those
+ * Every broadcast carries its sequence number, the author's name, and the sessions that are new to the author. Those
  * prove to their owners that the broadcast is not a replay (see author-sessions.ts).
  */
-const broadcastFields = { ...sequenceNumber, name: textOf(nameBytesMax), heard: list(session, adapterPeersMax) }
+const broadcastFields = { ...sequenceNumber, name: textOf(nameBytesMax), newcomers: list(session, roomMembersMax) }
+
+/** What a member of a large room signs about itself. A higher incarnation supersedes a lower one. */
+export const announcement = record({ member: peer, incarnation: uint, name: textOf(nameBytesMax), presence, ...sequenceNumber })
+export type Announcement = Infer<typeof announcement>
+
+const memberEntry = record({ announcement, signature: bytesOf(64), status: enumOf('alive', 'suspected', 'departed') })
+export type MemberEntry = Infer<typeof memberEntry>
+
+const membershipMessage = variantOf({
+  entries: { entries: list(memberEntry, memberEntriesPerMessage) },
+  /** The hash of each entry that the sender holds as alive. It asks for all others. */
+  summary: { hashes: list(uint32, memberEntriesMax), expectsReply: bool },
+  /** Those hashes combined. A receiver whose own digest differs replies with a summary. */
+  digest: { digest: uint32 },
+})
+export type MembershipMessage = Infer<typeof membershipMessage>
 
 export const roomMessage = variantOf({
   /** Sent when a connection opens. A hello with `expectsReply` is answered with another. */
   hello: { name: textOf(nameBytesMax), presence, ...sequenceNumber, expectsReply: bool },
   message: { channel: textOf(nameBytesMax), bytes: payloadView },
-  /** Broadcast when a member's profile changes, and periodically while it is not connected to everyone. */
-  heartbeat: { ...broadcastFields, presence },
-  /** The author has a connection to this peer, but gets no answer from it. */
-  suspect: { ...broadcastFields, peer },
+  /** Sent to the connected members when the name or presence changes. */
+  profile: { ...broadcastFields, presence },
+  /** Replicates the member table of a large room. */
+  membership: { message: membershipMessage },
   broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payloadView },
   /** Gossipsub RPCs, encoded as protocol buffers. */
   gossip: { isFirst: bool, rpcs: list(bytesOf(gossipRpcBytesMax), gossipRpcsMax) },
@@ -73,8 +95,6 @@ export const roomMessage = variantOf({
   finish: { stream: uint },
   /** Either side aborts a stream. */
   reset: { stream: uint, isSender: bool, reason: textOf(reasonBytesMax) },
-  /** Asks peers that others suspect to send a heartbeat. */
-  probe: { ...broadcastFields, peers: list(peer, adapterPeersMax) },
 })
 export type RoomMessage = Infer<typeof roomMessage>
 

@@ -8,7 +8,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 export const adapterMessageBytesMax = 262_144
 /** A lecture hall of 300, with places to spare. Only a relay can introduce this many peers to each other. */
 export const roomMembersMax = 320
-/** The most peers that any other adapter discovers, and that one message between members lists. */
+/** The most peers that any other adapter discovers. */
 export const adapterPeersMax = 128
 
 /**

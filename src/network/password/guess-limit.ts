@@ -4,7 +4,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { setAsLatest } from '../limits/least-recently-used.ts'
-import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import { roomMembersMax } from '../network-adapters/network-adapter.ts'
 import { RateLimitedQueue } from './rate-limited-queue.ts'
 
 /** Lets a class of 60 join at once. Identities are free, so all peers share this allowance. */
@@ -16,7 +16,7 @@ export const guessIntervalMs = 10_000
  * because a relay can send in that peer's name.
  */
 export const unfinishedExchangesMax = 10
-const provenPeersMax = 2 * adapterPeersMax
+const provenPeersMax = 2 * roomMembersMax
 
 export class GuessLimit {
   readonly #queue = new RateLimitedQueue({ perSecond: 1000 / guessIntervalMs, capacity: guessesAtOnceMax })

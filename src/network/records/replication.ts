@@ -34,8 +34,8 @@ export const reconcileIntervalMs = 5000
 const audienceReconcileIntervals = 3
 /** Changes within this time leave together. */
 const coalesceMs = 20
-/** Several neighbors usually announce the same record. We ask a second one only after this time. */
-const refetchMs = 1000
+/** Several neighbors usually announce the same record. We ask a second one only after this time plus two round trips. */
+const refetchMsMin = 1000
 const headersPerMessage = 512
 
 export const recordsMessage = variantOf({
@@ -63,8 +63,8 @@ export class RecordReplication {
   readonly #store: RecordStore
   readonly #channel: Channel<never, never, RecordsMessage>
   readonly #links = new Map<PeerId, Link>()
-  /** When we asked for each version that has not arrived yet. */
-  readonly #wantedMs = new Map<string, number>()
+  /** Until when we wait for each version that we have asked for. */
+  readonly #deadlinesMs = new Map<string, number>()
   /** Cancels each pending `#refetchFromAuthor`. */
   readonly #refetches = new Map<string, () => void>()
   readonly #stopReconciling = startInterval(reconcileIntervalMs, () => this.#reconcile())
@@ -75,12 +75,16 @@ export class RecordReplication {
   constructor(room: Room, store: RecordStore) {
     this.#room = room
     this.#store = store
-    this.#channel = room.channel(recordsChannelName, { message: recordsMessage, mayBeBroadcast: () => false })
+    this.#channel = room.channel(recordsChannelName, {
+      message: recordsMessage,
+      mayBeBroadcast: () => false,
+      isTransient: ({ type }) => type === 'digest' || type === 'differs',
+    })
     this.#channel.onMessage((from, message) => this.#receive(from, message))
     store.isPresent = author => room.peers.has(author)
     store.subscribe(change => this.#spread(change))
-    room.on('peer-join', ({ id }) => this.#linkTo(id))
-    room.on('peer-change', ({ id }) => this.#linkTo(id))
+    for (const name of ['peer-join', 'peer-change'] as const)
+      room.on(name, ({ id, route }) => (route === viaOtherPeers ? this.#links.delete(id) : this.#linkTo(id)))
     room.on('peer-leave', ({ id }) => {
       this.#links.delete(id)
       store.evict()
@@ -149,24 +153,26 @@ export class RecordReplication {
 
   #fetchMissing(from: PeerId, headers: readonly RecordHeader[]): void {
     const nowMs = performance.now()
+    const deadlineMs = nowMs + refetchMsMin + 2 * (this.#room.peers.get(from)?.roundTripMs ?? 0)
     const names: RecordName[] = []
     for (const header of headers) {
       const key = `${keyOf(header)} ${header.version}`
       if (!this.#store.wants(header)) continue
-      if (nowMs - (this.#wantedMs.get(key) ?? -refetchMs) < refetchMs) {
-        if (from === header.author) this.#refetchFromAuthor(key, header)
+      const waitMs = (this.#deadlinesMs.get(key) ?? nowMs) - nowMs
+      if (waitMs > 0) {
+        if (from === header.author) this.#refetchFromAuthor(key, header, waitMs)
         continue
       }
-      if (this.#wantedMs.size < headersPerMessage) this.#wantedMs.set(key, nowMs)
+      if (this.#deadlinesMs.size < headersPerMessage) this.#deadlinesMs.set(key, deadlineMs)
       names.push({ author: header.author, topic: header.topic })
     }
     if (names.length > 0) void this.#channel.send(from, { type: 'want', names })
   }
 
   /** The neighbor that we asked first may have left or dropped the record, and the author will not announce it again. */
-  #refetchFromAuthor(key: string, header: RecordHeader): void {
+  #refetchFromAuthor(key: string, header: RecordHeader, waitMs: number): void {
     if (this.#refetches.has(key)) return
-    const cancel = startTimeout(refetchMs, () => {
+    const cancel = startTimeout(waitMs, () => {
       this.#refetches.delete(key)
       if (this.#links.has(header.author)) this.#fetchMissing(header.author, [header])
     })
@@ -219,9 +225,11 @@ export class RecordReplication {
   }
 
   #reconcile(): void {
-    this.#wantedMs.clear()
+    for (const [key, deadlineMs] of this.#deadlinesMs)
+      if (deadlineMs <= performance.now()) this.#deadlinesMs.delete(key)
     if (++this.#intervalCount % audienceReconcileIntervals !== 0 && this.#room.roster?.standing === 'audience') return
-    const peer = randomElement([...this.#links.keys()])
+    const { peers } = this.#room
+    const peer = randomElement([...this.#links.keys()].filter(id => peers.get(id)?.isReachable))
     if (peer !== undefined && this.#store.all().length > 0)
       void this.#channel.send(peer, { type: 'digest', digest: this.#digest(peer) })
   }

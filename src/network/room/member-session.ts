@@ -27,6 +27,8 @@ export interface MemberSessionOptions {
   readonly now: () => number
   readonly route: () => PeerRoute
   readonly status: () => SessionStatus | undefined
+  /** Applies while we have no connection to the member. */
+  readonly isReachableByOthers: () => boolean
   readonly send: (bytes: Uint8Array, delivery?: Delivery) => Promise<void> | undefined
   /** Opens a connection, and keeps it while messages flow. */
   readonly keepConnected: () => void
@@ -95,7 +97,7 @@ export class MemberSession {
     this.isConnected = false
     this.hasReceivedHello = false
     if (!this.#outbox.isEmpty) this.#options.keepConnected()
-    if (this.peer !== null) this.peer = { ...this.peer, route: viaOtherPeers, isReachable: true, roundTripMs: null }
+    this.updateConnection()
   }
 
   /**
@@ -146,7 +148,7 @@ export class MemberSession {
   }
 
   get #connection(): Pick<RoomPeer, 'route' | 'isReachable' | 'roundTripMs'> {
-    if (!this.isConnected) return { route: viaOtherPeers, isReachable: true, roundTripMs: null }
+    if (!this.isConnected) return { route: viaOtherPeers, isReachable: this.#options.isReachableByOthers(), roundTripMs: null }
     const { isReachable = true, roundTripMs = null } = this.#options.status() ?? {}
     return { route: this.#options.route(), isReachable, roundTripMs }
   }

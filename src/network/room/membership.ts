@@ -1,15 +1,16 @@
-// Tracks the members of a room: connected ones by their sessions, and the others by their broadcast heartbeats. Every
+// Tracks the members of a room: connected ones by their sessions, and the others through gossip. Every
 // incoming message enters here and is charged to a member's budget.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
+import { waitAtMost } from '../async/sleep.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
 import type { Budget } from '../limits/budget.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
-import { introductionsChannelName, type RoomMessage, roomMessage } from '../messaging/messages.ts'
+import { type Announcement, introductionsChannelName, type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { RequestHandler } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax, roomMembersMax } from '../network-adapters/network-adapter.ts'
@@ -18,6 +19,9 @@ import type { Delivery } from '../sessions/resend-buffer.ts'
 import type { RoomLimits } from './limits.ts'
 import { isBackground, MemberSession } from './member-session.ts'
 import type { RoomNetworkAdapter } from './room-network-adapter.ts'
+
+/** How long a member that has left stays listed while its last broadcasts are verified. */
+const lastBroadcastsTimeoutMs = 1000
 
 const endDescriptions: Readonly<Record<SessionEndReason, string>> = {
   left: 'it left',
@@ -76,17 +80,27 @@ export class RoomMembership {
       now,
       openGossip,
       send: (to, bytes, isTransient = false) => this.#send(to, bytes, { isTransient, isBroadcast: true }),
-      hasMet: author => adapter.hasMet?.(author) ?? true,
+      statusOf: peer => adapter.statusOf?.(peer),
+      hasMet: author => !this.#bannedPeers.has(author) && (adapter.hasMet?.(author) ?? true),
       accepts: (author, length) => this.#acceptsBroadcast(author, length),
       received: (author, message) =>
         budget.measure(budget.accountOf(author), () => this.#handleBroadcast(author, message)),
-      peerFailed: peer => this.#removeMember(peer, 'it was silent'),
+      announced: (announcement, isStale) =>
+        budget.measure(budget.accountOf(announcement.member), () => this.#handleAnnouncement(announcement, isStale)),
+      reachabilityChanged: peer => this.#statusChanged(peer),
+      left: peer => {
+        if (!this.#members.get(peer)?.isConnected) this.#removeMember(peer, endDescriptions.left)
+      },
       failed: reason => options.failed('gossip', reason),
     })
     this.#closeAdapter = adapter.open({
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => this.#connectionsChanged(peers),
       statusChanged: peer => this.#statusChanged(peer),
+      departed: peer => {
+        const member = this.#members.get(peer)
+        if (member?.isConnected === false) this.#broadcaster.reportDeparture(peer, member.session)
+      },
       sessionEnded: (peer, end) => this.#sessionEnded(peer, end),
     })
   }
@@ -140,17 +154,20 @@ export class RoomMembership {
 
   #connectionsChanged(connected: readonly PeerId[]): void {
     if (this.#isClosed) return
-    this.#broadcaster.setUnconnectedPeers(this.#adapter.unconnectedPeers?.() ?? [], connected)
+    const unconnected = this.#adapter.unconnectedPeers?.() ?? []
+    this.#broadcaster.setUnconnectedPeers(unconnected)
     const remaining = new Set(connected)
     for (const [id, member] of [...this.#members])
       if (member.isConnected && !remaining.has(id)) {
         member.close(`the connection to ${id} was lost`)
-        this.#memberDisconnected(id, member)
+        // No session has ended, so either the roster hides the member now, or the adapter has no sessions.
+        if (unconnected.includes(id)) this.#memberDisconnected(id, member)
+        else this.#memberDeparted(id, member)
       }
     for (const id of connected) {
       const member = this.#members.get(id) ?? this.#addMember(id)
       if (!member.isConnected) member.connected()
-      if (member.updateConnection()) this.#options.changed(member.peer!)
+      this.#statusChanged(id)
     }
   }
 
@@ -158,7 +175,10 @@ export class RoomMembership {
     const member = this.#members.get(id)
     const wasReachable = member?.peer?.isReachable
     if (!member?.updateConnection()) return
-    if (wasReachable && !member.peer!.isReachable) this.#broadcaster.suspect(id)
+    if (member.hasReceivedHello && wasReachable !== member.peer!.isReachable) {
+      if (wasReachable) this.#broadcaster.suspect(id)
+      else this.#broadcaster.peerResumed(id)
+    }
     this.#options.changed(member.peer!)
   }
 
@@ -167,7 +187,23 @@ export class RoomMembership {
     const member = this.#members.get(id)
     if (!member?.isConnected) return
     if (reason === 'released' && !undelivered.some(isDirect)) this.#memberDisconnected(id, member)
-    else this.#removeMember(id, endDescriptions[reason], undelivered)
+    else if (reason === 'left') this.#memberDeparted(id, member, undelivered)
+    else {
+      if (reason !== 'closed') this.#broadcaster.suspect(id)
+      this.#removeMember(id, endDescriptions[reason], undelivered)
+    }
+  }
+
+  #memberDeparted(id: PeerId, member: MemberSession, undelivered: readonly Uint8Array[] = []): void {
+    const remove = () => this.#removeMember(id, endDescriptions.left, undelivered)
+    if (this.#adapter.hasMet?.(id) === false) return remove() // The roster hides it from us, but perhaps not from others.
+    this.#broadcaster.reportDeparture(id, member.session)
+    const backlog = this.#broadcaster.backlogOf(id)
+    if (backlog === undefined || !this.#broadcaster.peerDisconnected(id)) return remove()
+    member.disconnected()
+    void waitAtMost(lastBroadcastsTimeoutMs, backlog).then(() => {
+      if (this.#members.get(id) === member && !member.isConnected) remove()
+    })
   }
 
   #addMember(id: PeerId): MemberSession {
@@ -181,6 +217,7 @@ export class RoomMembership {
       now,
       route: () => adapter.routeTo?.(id) ?? 'link',
       status: () => adapter.statusOf?.(id),
+      isReachableByOthers: () => this.#broadcaster.isReachable(id),
       send: (bytes, delivery) => this.#send(id, bytes, delivery),
       keepConnected: () => adapter.keepConnected?.(id),
       connectFailed: reason => this.#removeMember(id, endDescriptions[reason]),
@@ -199,7 +236,6 @@ export class RoomMembership {
 
   #removeMember(id: PeerId, reason: string, unacknowledged: readonly Uint8Array[] = []): void {
     const member = this.#members.get(id)
-    if (member?.isConnected) this.#broadcaster.peerDisconnected(id)
     this.#broadcaster.removePeer(id)
     this.#members.delete(id)
     if (member !== undefined) this.#reportLeave(id, member, reason, unacknowledged)
@@ -242,7 +278,7 @@ export class RoomMembership {
     if (message.type === 'hello') return this.#handleHello(from, member, message)
     if (!member.hasReceivedHello) return // The hello must come first.
     if (isBroadcastMessage(message)) this.#broadcaster.receiveBroadcast(from, message)
-    else if (message.type === 'gossip') this.#broadcaster.receiveGossip(from, message)
+    else if (message.type === 'gossip' || message.type === 'membership') this.#broadcaster.receiveGossip(from, message)
     else member.receive(message)
     if (message.type === 'message') this.#options.received(from, message)
   }
@@ -277,13 +313,22 @@ export class RoomMembership {
     return this.#options.budget.accountOf(author).chargeGossip(length)
   }
 
+  #handleAnnouncement(announcement: Announcement, isStale: boolean): void {
+    const { member: id, session } = announcement
+    const member = this.#members.get(id) ?? this.#addMember(id)
+    if (session !== (member.hasReceivedHello ? member.session : this.#broadcaster.currentSessionOf(id))) return
+    this.#setSession(member, session)
+    if (!this.#members.has(id)) return // A listener banned it.
+    if (!isStale || member.peer === null) this.#setProfile(member, announcement)
+  }
+
   #handleBroadcast(author: PeerId, message: BroadcastMessage): void {
     const member = this.#members.get(author) ?? this.#addMember(author)
     const latestSession = () => this.#broadcaster.currentSessionOf(author) ?? member.session ?? message.session
     if (!member.hasReceivedHello) this.#setSession(member, latestSession())
     else if (message.session !== member.session && message.session !== latestSession()) return // It predates a reload.
     if (!this.#members.has(author)) return // A listener banned it.
-    if (message.type === 'heartbeat') this.#setProfile(member, message)
+    if (message.type === 'profile') this.#setProfile(member, message)
     else if (member.peer === null) this.#setProfile(member, { name: message.name, presence: '' })
     if (this.#bannedPeers.has(author)) return // A listener banned it on arrival.
     this.#options.received(author, message)
@@ -301,4 +346,4 @@ function isDirect(bytes: Uint8Array): boolean {
 
 /** Gossip and introductions carry the traffic of other members. */
 const isForwarded = (message: RoomMessage | null): boolean =>
-  message?.type === 'gossip' || (message?.type === 'message' && message.channel === introductionsChannelName)
+  message?.type === 'gossip' || message?.type === 'membership' || (message?.type === 'message' && message.channel === introductionsChannelName)

@@ -54,7 +54,10 @@ export const gateMessage = variantOf({
 export const gateTag = 0xff
 const backupTopic = 'backup'
 const olderRostersTopic = 'older rosters'
-const gossipTag = encodeWithSchema(roomMessage, { type: 'gossip', isFirst: false, rpcs: [] })[0]
+const gossipTags = [
+  encodeWithSchema(roomMessage, { type: 'gossip', isFirst: false, rpcs: [] })[0],
+  encodeWithSchema(roomMessage, { type: 'membership', message: { type: 'digest', digest: 0 } })[0],
+]
 
 class Link {
   received: Greeting | null = null
@@ -122,7 +125,7 @@ export class AdmissionGate {
       peers: () => this.exposedPeers(),
       send: (to, bytes, delivery) => (this.#passes(to, bytes) ? inner.send(to, bytes, delivery) : undefined),
       unconnectedPeers: () => inner.unconnectedPeers?.().filter(id => this.#accepts(id)) ?? [],
-      hasMet: id => this.#accepts(id) && (inner.hasMet?.(id) ?? true),
+      hasMet: id => this.#sharesGossipWith(id) && (inner.hasMet?.(id) ?? true),
       keepConnected: id => this.#accepts(id) && (inner.keepConnected?.(id) ?? true),
       open: listener => this.#open(listener),
     }
@@ -219,6 +222,11 @@ export class AdmissionGate {
     return standing === 'member' && this.ownVerdict?.standing === 'member' && !this.#areApart(id, this.self)
   }
 
+  #sharesGossipWith(id: PeerId): boolean {
+    const isMember = this.#accepts(id) && this.verdictOn(id)?.standing === 'member'
+    return isMember && this.ownVerdict?.standing === 'member' && this.#groupOf(id) === this.#groupOf(this.self)
+  }
+
   #groupOf(id: PeerId): number | undefined {
     const roster = this.list.value
     if (this.#groups === null || this.#groups.of !== roster) {
@@ -248,10 +256,10 @@ export class AdmissionGate {
     return isLookingForRoster || this.#accepts(id) ? 'topology' : 'never'
   }
 
-  /** The audience takes no part in gossip, which would show it everyone's heartbeats. Nor does gossip leave a group. */
+  /** The audience takes no part in gossip, which would show it every member. Nor does gossip leave a group. */
   #passes(id: PeerId, bytes: Uint8Array): boolean {
     const exposedAs = this.#links.get(id)?.exposedAs
-    if (bytes[0] !== gossipTag) return exposedAs === 'peer' || exposedAs === 'audience'
+    if (!gossipTags.includes(bytes[0])) return exposedAs === 'peer' || exposedAs === 'audience'
     return exposedAs === 'peer' && this.#groupOf(id) === this.#groupOf(this.self)
   }
 

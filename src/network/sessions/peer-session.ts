@@ -29,6 +29,8 @@ export interface SessionEnd {
 export interface SessionStatus {
   readonly isReachable: boolean
   readonly roundTripMs: number | null
+  /** The size of the messages that the peer has not acknowledged. */
+  readonly bufferedBytes: number
   /** A closing session still receives messages, but drops new ones. */
   readonly isClosing: boolean
   /** The total time for which messages were held up by other data. Deadlines do not count it. */
@@ -78,6 +80,10 @@ export class PeerSession implements SessionStatus {
 
   get roundTripMs(): number | null {
     return this.#liveness.roundTripMs
+  }
+
+  get bufferedBytes(): number {
+    return this.#buffer.size
   }
 
   get isClosing(): boolean {

@@ -175,7 +175,7 @@ describe('with simulated time', () => {
       const neighbor = await connect(bob)
       ann.channel('test', { message: uint }).onMessage(from => void vi.advanceTimersByTime(from === eve ? 1000 : 0))
       const forward = (author: PeerId, number: number) => {
-        const content = { type: 'broadcast', channel: 'test', bytes: Uint8Array.of(0), heard: [] } as const
+        const content = { type: 'broadcast', channel: 'test', bytes: Uint8Array.of(0), newcomers: [] } as const
         const bytes = encodeWithSchema(roomMessage, { ...content, ...profile, number })
         const isAccepted = gossip().shouldForward(author, bytes)
         const firstFrom = number === 0 ? author : bob // The first one proves that the session is current.
@@ -352,7 +352,7 @@ describe('with simulated time', () => {
     await send(
       ...times(
         3000,
-        (number): RoomMessage => ({ type: 'heartbeat', ...profile, name: `${number}`, number, heard: [] }),
+        (number): RoomMessage => ({ type: 'profile', ...profile, name: `${number}`, number, newcomers: [] }),
       ),
     )
     await vi.advanceTimersByTimeAsync(100)

@@ -84,6 +84,42 @@ it('forged, altered and malformed messages are dropped, and do not suppress the 
   await eventually(() => ann.receivedSizes).toEqual([1])
 })
 
+it("an announcement needs its author's signature over every field", async () => {
+  const track = ({ self, gossip }: Member) => {
+    const detector = gossip.trackMembers({
+      self,
+      now: () => 0,
+      ownAnnouncement: () => ({ name: 'honest', presence: '', session: 1, number: 0 }),
+      send: () => undefined,
+      isReachable: () => true,
+      roundTripMsTo: () => null,
+      admits: () => true,
+      accepts: () => true,
+      announced() {},
+      suspected() {},
+      reachabilityChanged() {},
+      left() {},
+    })
+    onTestFinished(() => detector.close())
+    return detector.table
+  }
+  const [ann, bob, eve] = [await join(), await join(), await join()]
+  const [table, tableOfBob] = [track(ann), track(bob)]
+  await eventually(() => tableOfBob.get(bob.self)).toBeDefined()
+  const original = tableOfBob.get(bob.self)!
+  table.connected(eve.self)
+  const keptAfter = async (change: object, status: 'alive' | 'suspected' = 'alive') => {
+    const announcement = { ...original.announcement, ...change }
+    table.receive(eve.self, { type: 'entries', entries: [{ ...original, announcement, status }] })
+    await eventually(() => table.isVerifying).toBe(false)
+    return table.get(announcement.member)?.announcement
+  }
+  const forgeries = { member: eve.self, incarnation: 1, name: 'forged', presence: '1', session: 2, number: 1 }
+  for (const [field, value] of Object.entries(forgeries)) expect(await keptAfter({ [field]: value })).toBeUndefined()
+  expect(await keptAfter({})).toEqual(original.announcement)
+  expect(await keptAfter({ name: 'forged' }, 'suspected')).toEqual(original.announcement)
+})
+
 it('an author cannot get a second identity by encoding its key differently', async () => {
   const [ann, eve] = [await join(), await join()]
   await connect(ann, eve)

@@ -46,7 +46,8 @@ async function enter(network: InMemoryNetwork, passwordKey: Uint8Array | null): 
   return guest
 }
 
-const seen = (all: readonly Guest[]) => all.map(({ room }) => [...room.peers.keys()].sort())
+const seen = (all: readonly Guest[]) =>
+  all.map(({ room }) => [...room.peers.values()].flatMap(({ id, isReachable }) => (isReachable ? [id] : [])).sort())
 const others = (all: readonly Guest[]) => {
   const ids = all.map(({ room }) => room.self).sort()
   return all.map(({ room }) => ids.filter(id => id !== room.self))

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { type Infer, list, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
-import { adapterPeersMax, type PeerRoute, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
+import { roomMembersMax, type PeerRoute, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Records } from '../../../network/records/records.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import { reachablePeers } from '../../../services/reachability.ts'
@@ -18,7 +18,7 @@ export const memberRecord = record({
   /** Orders the members, and picks their colors. */
   number: uint,
   widgets: list(textOf(32), 16),
-  links: list(record({ to: peer, route: textOf(16) }), adapterPeersMax),
+  links: list(record({ to: peer, route: textOf(16) }), roomMembersMax),
 })
 
 export type MemberRecord = Infer<typeof memberRecord>

@@ -1,13 +1,23 @@
 // Neighbors of a member in a large room, when dials are slow, and when somebody announces invented peers.
 
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { NeighborSelection, neighborTimeoutMs } from '../../../../src/network/connections/neighbor-selection.ts'
 import { neighborsOf } from '../../../../src/network/connections/topology.ts'
 
+vi.mock(import('../../../../src/network/connections/topology.ts'), { spy: true })
+
 const self = peerId('self')
 const peers = (kind: string, count: number): PeerId[] =>
   Array.from({ length: count }, (_, number) => peerId(`${kind}${number}`))
+
+it('computes the topology only when the members change', () => {
+  const [known, selection] = [peers('member', 30), new NeighborSelection()]
+  vi.mocked(neighborsOf).mockClear()
+  for (const members of [known, known.toReversed(), known.with(0, peerId('newcomer'))])
+    selection.select(self, members, [], 0)
+  expect(neighborsOf).toHaveBeenCalledTimes(2)
+})
 
 it('finds two of six members among a hundred fake peers within two minutes, and all within ten', () => {
   const members = peers('member', 6)

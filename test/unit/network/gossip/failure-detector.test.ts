@@ -1,103 +1,112 @@
-// Failure detector and heartbeat schedule, with time as an input.
+// One peer's view of suspicions, refutations and departures in a large room.
 
-import { describe, expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import {
-  churnHeartbeatIntervalMs,
-  churnPeriodMs,
-  FailureDetector,
+  checkIntervalMs,
   failureTimeoutMs,
-  HeartbeatSchedule,
-  heartbeatIntervalMs,
-  probeDelayMs,
-  probeIntervalMs,
-  refutationIntervalMs,
+  successorProbeIntervalMs,
   suspicionTimeoutMs,
 } from '../../../../src/network/gossip/failure-detector.ts'
+import { digestIntervalMs, refutationIntervalMs } from '../../../../src/network/gossip/member-table.ts'
+import { leaveRooms } from '../room/in-memory-rooms.ts'
+import { ann, bob, cleo, eve, joinLargeRoom } from './scripted-gossip.ts'
 
-const ann = peerId('ann')
+afterEach(leaveRooms)
 
-/** Times at which heartbeats are sent within a period. */
-function wordsOf(heartbeat: HeartbeatSchedule, fromMs: number, toMs: number): number[] {
-  const messages: number[] = []
-  for (let nowMs = fromMs; nowMs < toMs; nowMs += 250) {
-    if (!heartbeat.isDue(nowMs)) continue
-    messages.push(nowMs)
-    heartbeat.heartbeatSent(nowMs)
+async function joinWithBob() {
+  const scripted = await joinLargeRoom([bob])
+  await scripted.announce()
+  /** Undefined once Bob has left. */
+  const isReachableAfter = async (ms: number) => {
+    await vi.advanceTimersByTimeAsync(ms)
+    return scripted.room.peers.get(bob)?.isReachable
   }
-  return messages
+  return { ...scripted, isReachableAfter }
 }
 
-describe('a heartbeat is sent', () => {
-  it('at once, and every eight seconds in a stable room', () => {
-    expect(wordsOf(new HeartbeatSchedule(), 0, 3 * heartbeatIntervalMs)).toEqual([
-      0,
-      heartbeatIntervalMs,
-      2 * heartbeatIntervalMs,
-    ])
-  })
-  it('every three seconds while members join, and for ten more seconds', () => {
-    const heartbeat = new HeartbeatSchedule()
-    heartbeat.heartbeatSent(0)
-    heartbeat.peerJoined(1000)
-    const messages = wordsOf(heartbeat, 1000, churnPeriodMs + 2 * heartbeatIntervalMs)
-    expect(messages.slice(0, 3)).toEqual([1, 2, 3].map(count => count * churnHeartbeatIntervalMs))
-    expect(messages[3]! - messages[2]!).toBe(heartbeatIntervalMs)
-  })
-  it('at once when the peer may be suspected, but at most once a second', () => {
-    const heartbeat = new HeartbeatSchedule()
-    heartbeat.heartbeatSent(0)
-    heartbeat.suspected(2000)
-    expect(wordsOf(heartbeat, 2000, 3000)).toEqual([2000])
-    for (let nowMs = 2000; nowMs < 3000; nowMs += 10) heartbeat.suspected(nowMs)
-    expect(wordsOf(heartbeat, 3000, 4000)).toEqual([2000 + refutationIntervalMs])
-  })
+it('a suspect becomes unreachable, and later leaves', async () => {
+  const { announce, isReachableAfter } = await joinWithBob()
+  await announce({}, 'suspected')
+  expect(await isReachableAfter(suspicionTimeoutMs - 2 * checkIntervalMs)).toBe(true)
+  expect(await isReachableAfter(2 * checkIntervalMs)).toBe(false)
+  expect(await isReachableAfter(failureTimeoutMs - 2 * suspicionTimeoutMs)).toBe(false)
+  expect(await isReachableAfter(suspicionTimeoutMs)).toBeUndefined()
 })
 
-describe('a peer without a connection', () => {
-  it('fails when it is silent for too long', () => {
-    const presence = new FailureDetector()
-    presence.heartbeatReceived(ann, 0)
-    expect(presence.takeFailed(failureTimeoutMs - 1)).toEqual([])
-    expect(presence.takeFailed(failureTimeoutMs)).toEqual([ann])
-    expect(presence.takeFailed(2 * failureTimeoutMs)).toEqual([])
-  })
-  it('fails soon when it is suspected, unless it sends a heartbeat', () => {
-    const presence = new FailureDetector()
-    presence.heartbeatReceived(ann, 0)
-    presence.suspect(ann, 1000)
-    presence.heartbeatReceived(ann, 1500)
-    expect(presence.takeFailed(1000 + suspicionTimeoutMs)).toEqual([])
-    presence.suspect(ann, 5000)
-    presence.suspect(ann, 6000)
-    expect(presence.takeFailed(5000 + suspicionTimeoutMs)).toEqual([ann])
-  })
-  it('is probed, at a limited rate, when another member has reported it and it has not refuted that', () => {
-    const presence = new FailureDetector()
-    const reportAt = (nowMs: number) => {
-      presence.heartbeatReceived(ann, nowMs)
-      presence.suspicionReceived(ann, nowMs)
-    }
-    reportAt(0)
-    expect([probeDelayMs - 1, probeDelayMs].map(nowMs => presence.takeReported(nowMs))).toEqual([[], [ann]])
-    reportAt(probeDelayMs)
-    const nextMs = probeDelayMs + probeIntervalMs
-    expect([nextMs - 1, nextMs].map(nowMs => presence.takeReported(nowMs))).toEqual([[], [ann]])
-    reportAt(nextMs)
-    presence.heartbeatReceived(ann, nextMs)
-    expect(presence.takeReported(2 * nextMs)).toEqual([])
-  })
-  it('gets an extension when this page itself was suspended', () => {
-    const presence = new FailureDetector()
-    presence.heartbeatReceived(ann, 0)
-    presence.suspect(ann, 0)
-    presence.extendDeadlines(5000)
-    expect(presence.takeFailed(5000 + suspicionTimeoutMs - 1)).toEqual([])
-    expect(presence.takeFailed(5000 + suspicionTimeoutMs)).toEqual([ann])
-  })
-  it('cannot be suspected when it is not monitored', () => {
-    const presence = new FailureDetector()
-    presence.suspect(ann, 0)
-    expect(presence.takeFailed(failureTimeoutMs)).toEqual([])
-  })
+it.each(['suspected', 'departed'] as const)(
+  'a refutation outranks being %s, even if that is repeated',
+  async status => {
+    const { announce, isReachableAfter } = await joinWithBob()
+    await announce({}, status)
+    expect(await isReachableAfter(suspicionTimeoutMs)).toBe(status === 'suspected' ? false : undefined)
+    await announce({ incarnation: 2 })
+    await announce({}, status)
+    expect(await isReachableAfter(2 * suspicionTimeoutMs)).toBe(true)
+  },
+)
+
+it('waits longer for a refutation on a slow network', async () => {
+  const { announce, statusOfEve, isReachableAfter } = await joinWithBob()
+  statusOfEve.roundTripMs = 1000
+  await announce({}, 'departed')
+  expect(await isReachableAfter(suspicionTimeoutMs + 4000)).toBe(true)
+  expect(await isReachableAfter(1000)).toBeUndefined()
+})
+
+it('does not count the time for which the page was suspended', async () => {
+  const { announce, isReachableAfter } = await joinWithBob()
+  await announce({}, 'suspected')
+  const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + failureTimeoutMs)
+  expect(await isReachableAfter(checkIntervalMs)).toBe(true)
+  now.mockRestore()
+})
+
+it('a peer that reaches no neighbor shows everyone as unreachable, but suspects nobody', async () => {
+  const { statusOfEve, isReachableAfter } = await joinWithBob()
+  statusOfEve.isReachable = false
+  expect(await isReachableAfter(30_000)).toBe(false)
+  statusOfEve.isReachable = true
+  expect(await isReachableAfter(checkIntervalMs)).toBe(true)
+})
+
+it('notices hundreds of members that have vanished without a witness', async () => {
+  const others = Array.from({ length: 200 }, (_, index) => peerId(`peer${index}`))
+  const { room, announce } = await joinLargeRoom(others)
+  for (const member of others) await announce({ member })
+  expect(room.peers.size).toBe(201)
+  await vi.advanceTimersByTimeAsync(successorProbeIntervalMs + 6 * suspicionTimeoutMs + failureTimeoutMs)
+  expect([...room.peers.keys()]).toEqual([eve])
+})
+
+it('refutes at once, and then at most once per interval', async () => {
+  const { announce, sentEntriesOf } = await joinLargeRoom([bob])
+  for (let count = 0; count < 5; count++) await announce(sentEntriesOf(ann).at(-1)!.announcement, 'suspected')
+  expect(sentEntriesOf(ann)).toHaveLength(2)
+  await vi.advanceTimersByTimeAsync(refutationIntervalMs)
+  expect(sentEntriesOf(ann)).toHaveLength(3)
+})
+
+it('outranks its announcement from before a reload, when the clock was ahead', async () => {
+  const { announce, sentEntriesOf } = await joinLargeRoom([bob])
+  const incarnation = Date.now() + 3_600_000
+  await announce({ member: ann, incarnation })
+  expect(sentEntriesOf(ann).at(-1)!.announcement.incarnation).toBeGreaterThan(incarnation)
+})
+
+it('asks for missing entries only if a digest differs', async () => {
+  const { sent, tell, announce } = await joinWithBob()
+  await vi.advanceTimersByTimeAsync(digestIntervalMs)
+  const digest = sent.splice(0).findLast(({ type }) => type === 'digest')!
+  await tell(digest)
+  expect(sent).toEqual([])
+  await announce({ incarnation: 2 })
+  await tell(digest)
+  expect(sent).toMatchObject([{ type: 'summary' }])
+})
+
+it('ignores the announcement of a peer that it has not discovered', async () => {
+  const { room, announce } = await joinWithBob()
+  await announce({ member: cleo })
+  expect([...room.peers.keys()]).toEqual([eve, bob])
 })

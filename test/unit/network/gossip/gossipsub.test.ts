@@ -7,7 +7,7 @@ import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.
 import { type GossipNetwork, openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { nameBytesMax, payloadBytesMax, roomMessage } from '../../../../src/network/messaging/messages.ts'
-import { adapterPeersMax, assertMessageFits } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { assertMessageFits } from '../../../../src/network/network-adapters/network-adapter.ts'
 import { eventually } from '../eventually.ts'
 
 interface Member {
@@ -86,7 +86,7 @@ describe('gossipsub', () => {
     connect(left, right)
     await eventually(() => subscriberCounts(members)).toEqual([1, 1])
     const [session, name] = [2 ** 32 - 1, 'x'.repeat(nameBytesMax)]
-    const fields = { session, number: 2 ** 52, name, heard: Array(adapterPeersMax).fill(session), channel: name }
+    const fields = { session, number: 2 ** 52, name, newcomers: [], channel: name }
     const bytes = encodeWithSchema(roomMessage, {
       type: 'broadcast',
       ...fields,

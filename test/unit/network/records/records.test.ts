@@ -9,6 +9,8 @@ import { absentBytesMax, RecordStore, recordBytesMax } from '../../../../src/net
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { delayed } from '../network-adapters/delayed-adapter.ts'
 import { join, leaveRooms } from '../room/in-memory-rooms.ts'
+import { SimulatedLinks } from '../sessions/simulated-links.ts'
+import { advanceTimeUntilSettled } from '../simulated-time.ts'
 
 const [ann, bob, cleo, dan] = ['ann', 'bob', 'cleo', 'dan'].map(peerId) as [PeerId, PeerId, PeerId, PeerId]
 const settle = () => vi.advanceTimersByTimeAsync(200)
@@ -110,6 +112,20 @@ it('repairs a lost push by comparing digests', async () => {
   expect(second.records.get(ann)).toBeUndefined()
   await vi.advanceTimersByTimeAsync(reconcileIntervalMs)
   expect(second.records.get(ann)).toBe('hello')
+})
+
+it('fetches a record only once when the round trip takes seconds', async () => {
+  const links = new SimulatedLinks()
+  links.delayMs = (from, to) => ([from, to].includes(ann) ? 800 : 700)
+  const holders = [ann, bob].map(id => motto(id, links.adapter(id)))
+  holders[0]!.records.publish('hello')
+  await vi.advanceTimersByTimeAsync(10_000)
+  const recordStore = new RecordStore({ self: cleo, roomId: '' })
+  const receive = vi.spyOn(recordStore, 'receive')
+  const newcomer = join(network, cleo, { adapter: links.adapter(cleo), recordStore })
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(receive).toHaveBeenCalledTimes(1)
+  await advanceTimeUntilSettled(Promise.all([newcomer.leave(), ...holders.map(({ room }) => room.leave())]))
 })
 
 it('asks the author for a record that a neighbor announced but never sent', async () => {

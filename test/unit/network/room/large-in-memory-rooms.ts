@@ -19,8 +19,6 @@ export interface Guest {
   gossip?: GossipNetwork
   /** Called for each message that gossipsub delivers. */
   onGossip?: GossipListener['received']
-  /** Fails silently: neither sends nor receives anything. */
-  fallSilent(): void
 }
 
 const guests: Guest[] = []
@@ -34,9 +32,13 @@ export class PartialMeshNetwork {
   readonly #hub = new InMemoryNetwork()
   readonly onDemandLinks = new Set<string>()
   readonly #adapters = new Map<PeerId, { tell: () => void }>()
-  readonly silent = new Set<PeerId>()
-  /** Two peers whose messages are dropped, although their adapters list each other. */
-  broken: readonly [PeerId, PeerId] | null = null
+  #isBroken: (ends: readonly PeerId[]) => boolean = () => false
+
+  /** These links drop their messages, and their ends see each other as unreachable. */
+  breakLinks(isBroken: (ends: readonly PeerId[]) => boolean): void {
+    this.#isBroken = isBroken
+    for (const { tell } of this.#adapters.values()) tell()
+  }
 
   adapter(self: PeerId): RoomNetworkAdapter {
     const inner = this.#hub.adapter(self)
@@ -46,15 +48,15 @@ export class PartialMeshNetwork {
       if (present.join() !== members) [neighbors, members] = [neighborsOf(self, present), present.join()]
       return neighbors.has(peer) || this.onDemandLinks.has([self, peer].sort().join())
     }
+    const isReachable = (peer: PeerId) => !this.#isBroken([self, peer])
+    const status = { roundTripMs: null, bufferedBytes: 0, isClosing: false, congestedMs: 0, stalledMs: 0 }
     return {
       ...inner,
       routeTo: peer => (isLinked(peer) ? 'memory' : null),
       peers: () => inner.peers().filter(isLinked),
       unconnectedPeers: () => inner.peers().filter(peer => !isLinked(peer)),
-      send: (to, bytes) => {
-        const isBroken = this.broken?.includes(self) && this.broken.includes(to)
-        return isLinked(to) && !isBroken && !this.silent.has(self) ? inner.send(to, bytes) : undefined
-      },
+      statusOf: peer => ({ ...status, isReachable: isReachable(peer) }),
+      send: (to, bytes) => (isLinked(to) && isReachable(to) ? inner.send(to, bytes) : undefined),
       keepConnected: peer => {
         this.onDemandLinks.add([self, peer].sort().join())
         for (const id of [self, peer]) this.#adapters.get(id)?.tell()
@@ -64,7 +66,7 @@ export class PartialMeshNetwork {
         const tell = () => listener.peersChanged(inner.peers().filter(isLinked))
         this.#adapters.set(self, { tell })
         return inner.open({
-          receive: (from, bytes) => void (this.silent.has(self) || listener.receive(from, bytes)),
+          receive: (from, bytes) => listener.receive(from, bytes),
           peersChanged: tell,
         })
       },
@@ -114,7 +116,6 @@ export function enterWithKey(
     room: withServices(room),
     broadcasts: [],
     gossips: 0,
-    fallSilent: () => void place.silent.add(self),
   }
   room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${message}`))
   guests.push(guest)

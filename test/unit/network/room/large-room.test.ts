@@ -8,6 +8,7 @@ import { largeRoomNeighborsMax } from '../../../../src/network/connections/topol
 import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
 import { decodeBroadcast } from '../../../../src/network/gossip/broadcast-message.ts'
 import type { BroadcastCopies } from '../../../../src/network/gossip/gossipsub.ts'
+import { MemberTable } from '../../../../src/network/gossip/member-table.ts'
 import { generateKeyPair } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
@@ -18,7 +19,7 @@ import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../si
 import { join, leaveRooms } from './in-memory-rooms.ts'
 import { enter, enterWithKey, type Guest, leaveLargeRooms, PartialMeshNetwork } from './large-in-memory-rooms.ts'
 
-// All members share one thread. In real time, a busy machine has more heartbeats to verify, and its delays extend all deadlines.
+// All members share one thread. In real time, a busy machine has delays that would decide the outcome.
 beforeEach(() => void vi.useFakeTimers())
 afterEach(async () => {
   vi.useRealTimers()
@@ -116,18 +117,19 @@ describe('a room of thirty', longSimulation, () => {
     expect(await msUntilMissed(rest)).toBeLessThan(6000)
     expect(new Set(left)).toEqual(new Set([first.room.self]))
   })
-  it('everyone drops a silent member, but silence toward one peer affects no others', async () => {
+  it('silence between two neighbors affects no other member', async () => {
     const place = new PartialMeshNetwork()
-    const [first, ...rest] = (await enterLarge(place)) as [Guest, ...Guest[]]
-    const one = rest[0]!.room.self
-    const other = linksOf(rest[0]!).find(id => id !== first.room.self)!
-    const left: PeerId[] = []
-    for (const { room } of rest)
-      if (room.self !== one && room.self !== other) room.on('peer-leave', ({ id }) => left.push(id))
-    place.broken = [one, other]
-    first.fallSilent()
-    expect(await msUntilMissed(rest)).toBeLessThan(20_000)
-    expect(new Set(left)).toEqual(new Set([first.room.self]))
+    const all = await enterLarge(place)
+    const ends = [all[0]!.room.self, linksOf(all[0]!)[0]!] as const
+    const affected = new Set<PeerId>()
+    for (const { room } of all) {
+      room.on('peer-leave', () => affected.add(room.self))
+      room.on('peer-change', ({ isReachable }) => isReachable || affected.add(room.self))
+    }
+    place.breakLinks(link => ends.every(end => link.includes(end)))
+    const untilMs = performance.now() + 30_000
+    await advanceTimeUntil(() => performance.now() > untilMs)
+    expect(affected).toEqual(new Set(ends))
   })
 })
 
@@ -153,7 +155,7 @@ it('broadcasts above the limit are dropped, and their author stays', longSimulat
   for (const { room } of rest) room.on('peer-ban', onBanned)
   for (let number = 0; number < 1000; number++) void first.room.broadcast(new Uint8Array(1))
   await advanceTimeUntil(() => rest.every(({ broadcasts }) => broadcasts.length > 100))
-  first.room.setPresence('later') // each heartbeat repeats it
+  first.room.setPresence('later') // If it is over the limit too, a digest repairs it.
   await advanceTimeUntil(() => rest.every(({ room }) => room.peers.get(first.room.self)?.presence === 'later'))
   expect(onBanned).not.toHaveBeenCalled()
   for (const { broadcasts } of rest) expect(broadcasts.length).toBeLessThan(400)
@@ -193,6 +195,8 @@ it('a quick reload is reported to neighbors and to the others, before the next b
 
 it('a member is not dropped over a suspicion that it never got to see', longSimulation, async () => {
   const place = new PartialMeshNetwork()
+  const received = vi.spyOn(MemberTable.prototype, 'receive')
+  onTestFinished(() => received.mockRestore())
   const adapters = vi.spyOn(place, 'adapter')
   const all = await enter(place, fullMeshNeighborsMax + 2)
   await advanceTimeUntil(() => seen(all).every(count => count === all.length - 1))
@@ -201,7 +205,11 @@ it('a member is not dropped over a suspicion that it never got to see', longSimu
   const [peer, left] = [farFrom(bob), vi.fn()]
   bob.room.on('peer-leave', left)
   for (let number = 0; number < 8; number++) {
-    const suspicion = { type: 'suspect', peer, session: 1, number, heard: [], name: '' } as const
+    const entry = (received.mock.contexts[0] as MemberTable).get(peer)!
+    const suspicion = {
+      type: 'membership',
+      message: { type: 'entries', entries: [{ ...entry, status: 'departed' }] },
+    } as const
     adapterOfEve.send(bob.room.self, encodeWithSchema(roomMessage, suspicion))
     const nextMs = performance.now() + 3000
     await advanceTimeUntil(() => performance.now() > nextMs)

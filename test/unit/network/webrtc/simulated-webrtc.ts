@@ -22,6 +22,10 @@ export class SimulatedWebRtc {
   /** By ICE user name. */
   readonly connections = new Map<string, SimulatedPeerConnection>()
   createdCount = 0
+  /** The computers on one side of a partition. */
+  partitioned: ReadonlySet<string> = new Set()
+  /** What each computer has sent over data channels. */
+  readonly sentBytes = new Map<string, number>()
 
   /** The class `RTCPeerConnection`. The first of its ICE servers names the computer. */
   readonly PeerConnection = SimulatedPeerConnection.bind(null, this)
@@ -124,6 +128,8 @@ class SimulatedPeerConnection extends EventTarget {
 
   /** Null closes the other end. */
   transmit(data: ArrayBuffer | null): void {
+    const { sentBytes } = this.#network
+    sentBytes.set(this.#computer, (sentBytes.get(this.#computer) ?? 0) + (data?.byteLength ?? 0))
     this.#pipe.send(data?.byteLength ?? 0, () => {
       const channel = this.#remote!.#channel
       if (channel.readyState === 'open')
@@ -146,6 +152,7 @@ class SimulatedPeerConnection extends EventTarget {
   get #hasPath(): boolean {
     return (
       this.#remote !== undefined &&
+      this.#network.partitioned.has(this.#computer) === this.#network.partitioned.has(this.#remote.#computer) &&
       [this, this.#remote].every(
         end => this.#network.isOnline(end.#computer) && this.#network.addressOf(end.#computer) === end.#address,
       )
