@@ -140,8 +140,9 @@ export class FailureDetector {
     const overdueMs = this.#clockMs - this.#refutationTimeoutMs(partners)
     for (const [peer, member] of this.#members) {
       const silentMs = Math.min(member.suspectedMs, this.#isolatedMs)
-      if (silentMs > overdueMs) this.#setState(peer, member, 'reachable')
-      else if (this.table.isNeighbor(peer)) this.#setState(peer, member, 'unreachable')
+      if (silentMs === Infinity && member.state === 'unreachable') this.#setState(peer, member, 'reachable')
+      if (silentMs > overdueMs) continue
+      if (this.table.isNeighbor(peer)) this.#setState(peer, member, 'unreachable')
       else if (this.#clockMs - silentMs >= failureTimeoutMs) this.#remove(peer, member)
       else this.#setState(peer, member, member.departedMs <= overdueMs ? 'left' : 'unreachable')
     }
@@ -161,10 +162,8 @@ export class FailureDetector {
     this.table.admissionChanged()
   }
 
-  /** Only a refutation helps a suspect. A timeout that has grown since does not. */
   #setState(peer: PeerId, member: Member, state: Member['state']): void {
     if (member.state === state || member.state === 'left') return
-    if (state === 'reachable' && Math.min(member.suspectedMs, this.#isolatedMs) < Infinity) return
     member.state = state
     if (state !== 'left') this.#options.reachabilityChanged(peer)
     else if (!this.table.isNeighbor(peer)) this.#options.left(peer)

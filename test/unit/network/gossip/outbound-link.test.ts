@@ -34,13 +34,13 @@ it('limits the size of a batch, and sends a large RPC alone', () => {
   expect(many.map(({ length }) => length)).toEqual([1, gossipRpcsMax])
 })
 
-it('keeps room for heartbeats on a slow link, and for large RPCs again once it drains', async () => {
+it('keeps room for small RPCs on a slow link, and for large RPCs again once it drains', async () => {
   const unread: (() => void)[] = []
   const link = new OutboundLink(() => new Promise(resolve => unread.push(resolve)))
-  const [large, heartbeat] = [new Uint8Array(100_000), new Uint8Array(2000)]
+  const [large, small] = [new Uint8Array(100_000), new Uint8Array(2000)]
   while (link.hasRoomFor(large)) link.write(large)
-  for (let count = 0; count < 100; count++) link.write(heartbeat)
-  expect(link.hasRoomFor(heartbeat)).toBe(true)
+  for (let count = 0; count < 100; count++) link.write(small)
+  expect(link.hasRoomFor(small)).toBe(true)
   for (const read of unread) read()
   await Promise.resolve()
   expect(link.hasRoomFor(large)).toBe(true)

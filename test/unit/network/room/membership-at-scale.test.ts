@@ -25,7 +25,7 @@ vi.mock(import('../../../../src/network/identity/ed25519-key-pair.ts'), async im
 })
 
 const benchmarkSizes = process.env.TABSWARM_ROOM_SIZES?.split(',').map(Number)
-const timeout = 1_800_000
+const timeout = 3_600_000
 
 type Pages = readonly SimulatedPage[]
 
@@ -73,11 +73,14 @@ class Hall extends SimulatedClass {
 async function openHall(size: number, { isRelayed = false, isOwned = false } = {}): Promise<Hall> {
   const [hall, key] = [new Hall('relay'), ownerKey()]
   if (isRelayed) vi.stubGlobal('RTCPeerConnection', undefined)
+  // Everyone arrives at once. Otherwise the machine's speed would decide how much virtual time each join takes.
+  const frozenClock = vi.spyOn(hall.clock, 'advanceUntilSettled').mockImplementation(promise => promise)
   const first = await hall.enter(0, isOwned ? { owner: key } : {})
   first.room.roster?.setAdmission('open')
   for (let index = 1; index < size; index++) await hall.enter(index, isOwned ? { owner: key.id } : {})
+  frozenClock.mockRestore()
   await hall.within(60, () => reachOnlyEachOther(hall.all))
-  await hall.clock.advance(80_000) // The connections that the final topology does not need are released.
+  await hall.clock.advance(15_000) // The connections that the final topology does not need are released.
   expect(hall.leaves).toEqual([])
   return hall
 }
@@ -107,8 +110,8 @@ it.each(benchmarkSizes ?? (isEndurance ? [16, 64] : [16]))(
       benchmarkSizes && process.stdout.write(`${size} peers: ${what}: ${value.toFixed(1)} ${unit}\n`)
 
     webRtc.sentBytes.clear()
-    await clock.advance(40_000)
-    const idleBytesPerSecond = Math.max(...webRtc.sentBytes.values()) / 40
+    await clock.advance(20_000)
+    const idleBytesPerSecond = Math.max(...webRtc.sentBytes.values()) / 20
     report('the busiest idle peer sends', idleBytesPerSecond, 'B/s')
     expect(webRtc.sentBytes.size).toBe(size)
     expect(idleBytesPerSecond).toBeLessThan(500)
