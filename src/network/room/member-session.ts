@@ -49,6 +49,8 @@ export class MemberSession {
   isConnected = false
   /** Refers to the current connection. */
   hasReceivedHello = false
+  /** Set once its session has ended, with the messages that it did not acknowledge. */
+  unacknowledged: readonly Uint8Array[] | null = null
   readonly #options: MemberSessionOptions
   readonly #outbox: Outbox
   #presence = ''
@@ -81,15 +83,14 @@ export class MemberSession {
   send(message: RoomMessage, delivery: Delivery = {}): Promise<void> | undefined {
     if (!isBackground(message)) this.#options.keepConnected()
     const bytes = encodeWithSchema(roomMessage, message)
-    if (this.isConnected && !this.#options.status()?.isClosing) return this.#options.send(bytes, delivery)
+    const isOpen = isBackground(message) ? this.isConnected : this.hasReceivedHello
+    if (isOpen && !this.#options.status()?.isClosing) return this.#options.send(bytes, delivery)
     return isBackground(message) ? undefined : this.#outbox.enqueue(bytes, delivery, this.peer?.isReachable ?? true)
   }
 
-  /** Sends the hello and then the queued messages. */
   connected(): void {
     this.isConnected = true
     this.#sendHello(true)
-    this.#outbox.flush(this.#options.send)
   }
 
   /** The member is still present through gossip. Its requests and streams continue on the next connection. */
@@ -110,6 +111,8 @@ export class MemberSession {
     const isFirst = !this.hasReceivedHello
     this.hasReceivedHello = true
     if (expectsReply) this.#sendHello(false)
+    // Only the hello shows whether this is still the page that the queued messages were meant for.
+    if (!this.#options.status()?.isClosing) this.#outbox.flush(this.#options.send)
     return isReconnection || isFirst
   }
 
@@ -148,7 +151,8 @@ export class MemberSession {
   }
 
   get #connection(): Pick<RoomPeer, 'route' | 'isReachable' | 'roundTripMs'> {
-    if (!this.isConnected) return { route: viaOtherPeers, isReachable: this.#options.isReachableByOthers(), roundTripMs: null }
+    if (!this.isConnected)
+      return { route: viaOtherPeers, isReachable: this.#options.isReachableByOthers(), roundTripMs: null }
     const { isReachable = true, roundTripMs = null } = this.#options.status() ?? {}
     return { route: this.#options.route(), isReachable, roundTripMs }
   }

@@ -166,9 +166,15 @@ export class RoomMembership {
       }
     for (const id of connected) {
       const member = this.#members.get(id) ?? this.#addMember(id)
-      if (!member.isConnected) member.connected()
+      if (!member.isConnected) this.#memberConnected(id, member)
       this.#statusChanged(id)
     }
+  }
+
+  #memberConnected(id: PeerId, member: MemberSession): void {
+    // It is back before we have reported its departure.
+    if (member.unacknowledged !== null) this.#reportLeave(id, member, endDescriptions.left)
+    member.connected()
   }
 
   #statusChanged(id: PeerId): void {
@@ -186,16 +192,17 @@ export class RoomMembership {
   #sessionEnded(id: PeerId, { reason, undelivered }: SessionEnd): void {
     const member = this.#members.get(id)
     if (!member?.isConnected) return
-    if (reason === 'released' && !undelivered.some(isDirect)) this.#memberDisconnected(id, member)
-    else if (reason === 'left') this.#memberDeparted(id, member, undelivered)
+    if (reason === 'released' && !undelivered.some(isDirect)) return this.#memberDisconnected(id, member)
+    member.unacknowledged = undelivered
+    if (reason === 'left') this.#memberDeparted(id, member)
     else {
       if (reason !== 'closed') this.#broadcaster.suspect(id)
-      this.#removeMember(id, endDescriptions[reason], undelivered)
+      this.#removeMember(id, endDescriptions[reason])
     }
   }
 
-  #memberDeparted(id: PeerId, member: MemberSession, undelivered: readonly Uint8Array[] = []): void {
-    const remove = () => this.#removeMember(id, endDescriptions.left, undelivered)
+  #memberDeparted(id: PeerId, member: MemberSession): void {
+    const remove = () => this.#removeMember(id, endDescriptions.left)
     if (this.#adapter.hasMet?.(id) === false) return remove() // The roster hides it from us, but perhaps not from others.
     this.#broadcaster.reportDeparture(id, member.session)
     const backlog = this.#broadcaster.backlogOf(id)
@@ -234,19 +241,20 @@ export class RoomMembership {
     this.#options.changed(member.peer)
   }
 
-  #removeMember(id: PeerId, reason: string, unacknowledged: readonly Uint8Array[] = []): void {
+  #removeMember(id: PeerId, reason: string): void {
     const member = this.#members.get(id)
     this.#broadcaster.removePeer(id)
     this.#members.delete(id)
-    if (member !== undefined) this.#reportLeave(id, member, reason, unacknowledged)
+    if (member !== undefined) this.#reportLeave(id, member, reason)
   }
 
-  #reportLeave(id: PeerId, member: MemberSession, reason: string, unacknowledged: readonly Uint8Array[] = []): void {
-    const { peer } = member
+  #reportLeave(id: PeerId, member: MemberSession, reason: string): void {
+    const { peer, unacknowledged } = member
     member.peer = null
+    member.unacknowledged = null
     const unsent = member.close(`the connection to ${id} was lost: ${reason}`)
     if (peer === null) return
-    this.#options.undelivered(id, [...unacknowledged, ...unsent], reason)
+    this.#options.undelivered(id, [...(unacknowledged ?? []), ...unsent], reason)
     this.#options.left(peer)
   }
 
@@ -258,7 +266,7 @@ export class RoomMembership {
   #receive(from: PeerId, bytes: Uint8Array): void {
     if (this.#isClosed || this.#bannedPeers.has(from)) return // The message arrived before the connection closed.
     const member = this.#members.get(from) ?? this.#addMember(from)
-    if (!member.isConnected) member.connected() // Its first message can precede the adapter's notification.
+    if (!member.isConnected) this.#memberConnected(from, member) // Its first message can precede the adapter's notification.
     const { account } = member
     const { budget, limits, limitExceeded } = this.#options
     budget.measure(account, () => {
@@ -346,4 +354,6 @@ function isDirect(bytes: Uint8Array): boolean {
 
 /** Gossip and introductions carry the traffic of other members. */
 const isForwarded = (message: RoomMessage | null): boolean =>
-  message?.type === 'gossip' || message?.type === 'membership' || (message?.type === 'message' && message.channel === introductionsChannelName)
+  message?.type === 'gossip' ||
+  message?.type === 'membership' ||
+  (message?.type === 'message' && message.channel === introductionsChannelName)
