@@ -5,9 +5,9 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { waitAtMost } from '../async/sleep.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import { messageBudgetBytes } from '../limits/unsent-bytes.ts'
 import { type Announcement, payloadBytesMax, type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { MemberProfile } from '../messaging/room-peer.ts'
-import { messageBudgetBytes } from '../limits/unsent-bytes.ts'
 import type { SessionStatus } from '../sessions/peer-session.ts'
 import { AuthorSessions, type SequenceNumber } from './author-sessions.ts'
 import { type BroadcastContent, type BroadcastMessage, decodeBroadcast } from './broadcast-message.ts'
@@ -46,6 +46,8 @@ export interface BroadcasterOptions {
   readonly received: (author: PeerId, message: BroadcastMessage) => void
   /** A member is present. `isStale` means that a later profile of the same session has already arrived. */
   readonly announced: (announcement: Announcement, isStale: boolean) => void
+  /** A suspected member has shown that it is present. */
+  readonly refuted: (peer: PeerId) => void
   readonly reachabilityChanged: (peer: PeerId) => void
   /** A member without a connection has left, or has been unreachable for too long. */
   readonly left: (peer: PeerId) => void
@@ -296,5 +298,6 @@ export class Broadcaster {
     if (wasSuspected) this.#sessions.addNewcomer(member) // It may have missed the broadcasts that listed it.
     session.profileFrom = Math.max(session.profileFrom, number)
     this.#options.announced(announcement, number < session.profileFrom)
+    if (wasSuspected) this.#options.refuted(member)
   }
 }

@@ -147,6 +147,10 @@ export class ByteStreams {
     this.#options = options
   }
 
+  get isIdle(): boolean {
+    return this.#outgoing.size + this.#incoming.size === 0
+  }
+
   open({ name, size }: StreamOptions): WritableStream<Uint8Array> {
     const { send, concurrentStreamsMax } = this.#options
     if (this.#outgoing.size >= concurrentStreamsMax)

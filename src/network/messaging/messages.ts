@@ -4,12 +4,12 @@ import {
   bool,
   bytesOf,
   enumOf,
-  record,
   type Infer,
   intBetween,
   list,
   nullable,
   peer,
+  record,
   textOf,
   uint,
   variantOf,
@@ -55,7 +55,13 @@ const sequenceNumber = { session, number: uint }
 const broadcastFields = { ...sequenceNumber, name: textOf(nameBytesMax), newcomers: list(session, roomMembersMax) }
 
 /** What a member of a large room signs about itself. A higher incarnation supersedes a lower one. */
-export const announcement = record({ member: peer, incarnation: uint, name: textOf(nameBytesMax), presence, ...sequenceNumber })
+export const announcement = record({
+  member: peer,
+  incarnation: uint,
+  name: textOf(nameBytesMax),
+  presence,
+  ...sequenceNumber,
+})
 export type Announcement = Infer<typeof announcement>
 
 const memberEntry = record({ announcement, signature: bytesOf(64), status: enumOf('alive', 'suspected', 'departed') })
@@ -71,8 +77,11 @@ const membershipMessage = variantOf({
 export type MembershipMessage = Infer<typeof membershipMessage>
 
 export const roomMessage = variantOf({
-  /** Sent when a connection opens. A hello with `expectsReply` is answered with another. */
-  hello: { name: textOf(nameBytesMax), presence, ...sequenceNumber, expectsReply: bool },
+  /**
+   * Sent when a connection opens. A hello with `expectsReply` is answered with another. `epoch` changes whenever the sender
+   * has dropped the receiver from its members, and with it their requests and streams.
+   */
+  hello: { name: textOf(nameBytesMax), presence, ...sequenceNumber, epoch: session, expectsReply: bool },
   message: { channel: textOf(nameBytesMax), bytes: payloadView },
   /** Sent to the connected members when the name or presence changes. */
   profile: { ...broadcastFields, presence },

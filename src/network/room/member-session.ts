@@ -6,6 +6,7 @@ import { controlCharacters } from '../encoding/control-characters.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { SequenceNumber } from '../gossip/author-sessions.ts'
+import { randomInteger } from '../identity/random-id.ts'
 import type { Account } from '../limits/budget.ts'
 import { ByteStreams, type IncomingStream } from '../messaging/byte-streams.ts'
 import { type RoomMessage, recordsChannelName, roomMessage } from '../messaging/messages.ts'
@@ -46,12 +47,15 @@ export class MemberSession {
   peer: RoomPeer | null = null
   /** The random number that identifies its page load. */
   session: number | null = null
+  /** From its latest hello. */
+  epoch: number | null = null
   isConnected = false
   /** Refers to the current connection. */
   hasReceivedHello = false
   /** Set once its session has ended, with the messages that it did not acknowledge. */
   unacknowledged: readonly Uint8Array[] | null = null
   readonly #options: MemberSessionOptions
+  readonly #ownEpoch = randomInteger(32)
   readonly #outbox: Outbox
   #presence = ''
 
@@ -158,7 +162,14 @@ export class MemberSession {
   }
 
   #sendHello(expectsReply: boolean): void {
-    void this.#options.send(encodeWithSchema(roomMessage, { type: 'hello', ...this.#options.ownHello(), expectsReply }))
+    void this.#options.send(
+      encodeWithSchema(roomMessage, {
+        type: 'hello',
+        ...this.#options.ownHello(),
+        epoch: this.#ownEpoch,
+        expectsReply,
+      }),
+    )
   }
 }
 

@@ -87,6 +87,10 @@ export class RoomMembership {
         budget.measure(budget.accountOf(author), () => this.#handleBroadcast(author, message)),
       announced: (announcement, isStale) =>
         budget.measure(budget.accountOf(announcement.member), () => this.#handleAnnouncement(announcement, isStale)),
+      refuted: peer => {
+        // It may have dropped us meanwhile. Without its hello, our streams would wait forever.
+        if (this.#members.get(peer)?.streams.isIdle === false) adapter.keepConnected?.(peer)
+      },
       reachabilityChanged: peer => this.#statusChanged(peer),
       left: peer => {
         if (!this.#members.get(peer)?.isConnected) this.#removeMember(peer, endDescriptions.left)
@@ -251,6 +255,7 @@ export class RoomMembership {
   #reportLeave(id: PeerId, member: MemberSession, reason: string): void {
     const { peer, unacknowledged } = member
     member.peer = null
+    member.epoch = null
     member.unacknowledged = null
     const unsent = member.close(`the connection to ${id} was lost: ${reason}`)
     if (peer === null) return
@@ -293,6 +298,10 @@ export class RoomMembership {
 
   #handleHello(from: PeerId, member: MemberSession, hello: Extract<RoomMessage, { type: 'hello' }>): void {
     this.#setSession(member, hello.session)
+    // It has dropped us since our last connection was released, so what we kept for it is void.
+    if (!member.hasReceivedHello && (member.epoch ?? hello.epoch) !== hello.epoch)
+      this.#reportLeave(from, member, endDescriptions.restarted)
+    member.epoch = hello.epoch
     if (!this.#members.has(from)) return // A listener banned it.
     this.#setProfile(member, hello, () => {
       if (member.handleHello(hello.expectsReply)) this.#broadcaster.peerConnected(from, hello)

@@ -40,6 +40,8 @@ export type { RoomEvents } from './events.ts'
 const changeIntervalMs = 50
 /** Of the channel that `send` and `broadcast` use. */
 const defaultChannelName = ''
+/** The channels of built-in features, which recover from losses by themselves. */
+const reservedChannelName = /^(tabswarm |cluster |vote |\p{Cc})/u
 
 export interface RoomOptions<Presence = unknown> {
   readonly adapter: RoomNetworkAdapter
@@ -367,7 +369,8 @@ export class Room<Presence = unknown> {
     for (const message of messages.map(bytes => decodeOrNull(roomMessage, bytes, 'room')))
       if (message?.type === 'message' || message?.type === 'broadcast')
         counts.set(message.channel, (counts.get(message.channel) ?? 0) + 1)
-    for (const [channel, count] of counts) this.#events.emit('undelivered', { peer, channel, count, reason })
+    for (const [channel, count] of counts)
+      if (!reservedChannelName.test(channel)) this.#events.emit('undelivered', { peer, channel, count, reason })
   }
 
   #deliver(...[from, message]: Parameters<RoomMembershipOptions['received']>): void {

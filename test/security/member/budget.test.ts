@@ -26,7 +26,7 @@ import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from '../
 
 const [bob, eve] = [peerId('bob'), peerId('eve')]
 const profile = { name: 'eve', presence: '', session: 1, number: 0 }
-const hello: RoomMessage = { type: 'hello', ...profile, expectsReply: true }
+const hello: RoomMessage = { type: 'hello', epoch: 0, ...profile, expectsReply: true }
 const message = (length = 1, channel = 'test'): RoomMessage => ({
   type: 'message',
   channel,

@@ -51,6 +51,7 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
     opened.open({ receive: () => {}, peersChanged: () => {} })
     const hello = encodeWithSchema(roomMessage, {
       type: 'hello',
+      epoch: 0,
       name: 'Eve',
       presence: '',
       session: 0,

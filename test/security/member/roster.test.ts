@@ -31,7 +31,15 @@ async function intrude(name: string, targets: readonly string[]): Promise<string
   const greeting = { accepts: true, name, verdict: { standing: 'removed', role: null } } as const
   const messages = [
     concatBytes(Uint8Array.of(gateTag), encodeWithSchema(gateMessage, { type: 'greeting', isFirst: true, greeting })),
-    encodeWithSchema(roomMessage, { type: 'hello', name, presence: '', session: 0, number: 0, expectsReply: true }),
+    encodeWithSchema(roomMessage, {
+      type: 'hello',
+      epoch: 0,
+      name,
+      presence: '',
+      session: 0,
+      number: 0,
+      expectsReply: true,
+    }),
   ]
   for (const target of targets) for (const message of messages) adapter.send(peerId(target), message)
   await settle()

@@ -78,7 +78,7 @@ export async function joinLargeRoom(others: readonly PeerId[], limits: Partial<R
   }
   const tell = (message: MembershipMessage) => send({ type: 'membership', message })
   const profile = { name: '', presence: '', session: 1, number: 0 }
-  await send({ type: 'hello', ...profile, expectsReply: false })
+  await send({ type: 'hello', epoch: 0, ...profile, expectsReply: false })
   await tell({ type: 'summary', hashes: [], expectsReply: false })
   const sentEntriesOf = (member: PeerId) =>
     sent

@@ -141,7 +141,7 @@ describe('a multipart payload that differs from its announced size', () => {
       receive: (_, bytes) => received.push(decodeOrNull(roomMessage, bytes, 'room')!),
     })
     const send = (message: RoomMessage) => void adapter.send(ann, encodeWithSchema(roomMessage, message))
-    send({ type: 'hello', name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
+    send({ type: 'hello', epoch: 0, name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
     await eventually(() => room.peers.size).toBe(1)
     const refusals = () =>
       received.flatMap(message => (message.type === 'refuse' ? [`${message.call} ${message.reason}`] : []))

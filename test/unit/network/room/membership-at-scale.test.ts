@@ -217,6 +217,24 @@ describe.each(isEndurance ? [16, 64] : [16])('in a room of %i', { timeout }, siz
     await hall.broadcastAmong(hall.all)
   })
 
+  it('an idle stream outlives its connection, but fails once the other end has dropped it', async () => {
+    const hall = await openHall(size)
+    const [reader, ...rest] = hall.all as [SimulatedPage, ...Pages]
+    const writer = rest.find(page => !areNeighbors(reader, page))!
+    const failed = vi.fn()
+    reader.room.on('stream', ({ readable }) => void readable.getReader().read().catch(failed))
+    writer.room.stream(reader.room.self, { name: 'idle' })
+    await hall.within(5, () => areNeighbors(reader, writer))
+    await hall.within(70, () => !areNeighbors(reader, writer))
+    expect(failed).not.toHaveBeenCalled()
+    hall.setOnline(writer, false) // Its goodbyes are lost.
+    writer.room.disconnect()
+    await hall.clock.advance(1000)
+    hall.setOnline(writer, true)
+    writer.room.reconnect()
+    await hall.within(20, () => failed.mock.calls.length > 0 && reachOnlyEachOther(hall.all))
+  })
+
   it('everyone drops a member that the owner removes', async () => {
     const hall = await openHall(size, { isOwned: true })
     const rest = hall.all.slice(0, -1)

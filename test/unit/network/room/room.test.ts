@@ -300,7 +300,7 @@ describe('a hostile member', () => {
     room.on('message', event => received.push(event))
     const send = openRawMember(network)
     send({ type: 'message', channel: '', bytes: encodeWithSchema(untypedMessage, 1) })
-    send({ type: 'hello', name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
+    send({ type: 'hello', epoch: 0, name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
     send({ type: 'message', channel: '', bytes: encodeWithSchema(untypedMessage, 2) })
     await eventually(() => received).toEqual([{ from: eve, message: 2 }])
   })
@@ -310,7 +310,7 @@ describe('a hostile member', () => {
     const failures: string[] = []
     room.on('stream', ({ readable }) => void readable.getReader().closed.catch(error => failures.push(error.message)))
     const send = openRawMember(network)
-    send({ type: 'hello', name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
+    send({ type: 'hello', epoch: 0, name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
     send({ type: 'open', stream: 1, name: 'flood', size: null })
     for (let sent = 0; sent <= streamCreditBytes; sent += 32_768)
       send({ type: 'chunk', stream: 1, bytes: new Uint8Array(32_768) })

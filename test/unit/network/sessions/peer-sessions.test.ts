@@ -30,7 +30,7 @@ function watch(room: Room) {
   for (const type of ['message', 'broadcast'] as const) room.on(type, ({ message }) => received.push(message))
   room.on('peer-leave', ({ id }) => events.push(`${id} left`))
   room.on('peer-leave', ({ id }) => unreachable.delete(id))
-  room.on('undelivered', ({ channel, count }) => channel === '' && events.push(`${count} undelivered`))
+  room.on('undelivered', ({ count }) => events.push(`${count} undelivered`))
   room.on('peer-change', ({ id, isReachable }) => {
     if (isReachable !== unreachable.has(id)) return
     events.push(`${id} ${isReachable ? 'back' : 'unreachable'}`)
@@ -215,6 +215,7 @@ describe('failure detection', () => {
     const [a, b] = await joinPair()
     network.silent.add(bob)
     await a.room.send(bob, 'lost')
+    await a.room.channel('tabswarm internal').send(bob, 'not reported')
     expect(await timeUntil(() => a.events.length > 0)).toBeLessThanOrEqual(4000)
     await advance(40_000)
     expect(a.events).toEqual(['bob unreachable'])
