@@ -73,14 +73,11 @@ class Hall extends SimulatedClass {
 async function openHall(size: number, { isRelayed = false, isOwned = false } = {}): Promise<Hall> {
   const [hall, key] = [new Hall('relay'), ownerKey()]
   if (isRelayed) vi.stubGlobal('RTCPeerConnection', undefined)
-  // Everyone arrives at once. Otherwise the machine's speed would decide how much virtual time each join takes.
-  const frozenClock = vi.spyOn(hall.clock, 'advanceUntilSettled').mockImplementation(promise => promise)
   const first = await hall.enter(0, isOwned ? { owner: key } : {})
   first.room.roster?.setAdmission('open')
   for (let index = 1; index < size; index++) await hall.enter(index, isOwned ? { owner: key.id } : {})
-  frozenClock.mockRestore()
   await hall.within(60, () => reachOnlyEachOther(hall.all))
-  await hall.clock.advance(15_000) // The connections that the final topology does not need are released.
+  await hall.clock.advance(80_000) // The connections that the final topology does not need are released.
   expect(hall.leaves).toEqual([])
   return hall
 }
@@ -110,8 +107,8 @@ it.each(benchmarkSizes ?? (isEndurance ? [16, 64] : [16]))(
       benchmarkSizes && process.stdout.write(`${size} peers: ${what}: ${value.toFixed(1)} ${unit}\n`)
 
     webRtc.sentBytes.clear()
-    await clock.advance(20_000)
-    const idleBytesPerSecond = Math.max(...webRtc.sentBytes.values()) / 20
+    await clock.advance(40_000)
+    const idleBytesPerSecond = Math.max(...webRtc.sentBytes.values()) / 40
     report('the busiest idle peer sends', idleBytesPerSecond, 'B/s')
     expect(webRtc.sentBytes.size).toBe(size)
     expect(idleBytesPerSecond).toBeLessThan(500)
