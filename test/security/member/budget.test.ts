@@ -21,6 +21,7 @@ import { recordsMessage } from '../../../src/network/records/replication.ts'
 import { type RecordSigner, RecordStore } from '../../../src/network/records/store.ts'
 import { defaultLimits, type RoomLimits } from '../../../src/network/room/limits.ts'
 import { Room } from '../../../src/network/room/room.ts'
+import { sendWindowBytes } from '../../../src/network/sessions/resend-buffer.ts'
 import { eventually } from '../../unit/network/eventually.ts'
 import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from '../real-network.ts'
 
@@ -398,7 +399,7 @@ describe('over real connections, a member that floods', () => {
     const { send, events } = await joinTwo(limits, handle)
     const startMs = performance.now()
     for (let number = 0; number < 1100; number++) await send(number, 'x'.repeat(2000))
-    expect(events.length).toBeGreaterThan(700) // Two flow control windows hold 260 messages.
+    expect(events.length).toBeGreaterThan(1100 - sendWindowBytes / 2000)
     await eventually(() => events).toEqual(times(1100, number => number))
     expect(performance.now() - startMs).toBeGreaterThan(990)
   })
