@@ -37,7 +37,7 @@ test('edits made while the relay is down are merged once it is back', async () =
   await type('before')
   const { port } = relay
   await relay.stop()
-  await expect.poll(status).toEqual(['alone', 'alone'])
+  await expect.poll(status).toEqual(['reconnecting', 'reconnecting'])
   await type('apart')
   expect(new Set((await read()).map(({ digest }) => digest)).size).toBe(2)
   relay = await startRelay({ port, host: '127.0.0.1', pagesFolder: builtTestPagesFolder() })
