@@ -35,6 +35,7 @@ export interface MemberSessionOptions {
   readonly keepConnected: () => void
   /** Called when messages can wait no longer for a connection. It must close this object. */
   readonly connectFailed: (reason: 'timeout' | 'overflow') => void
+  readonly peerReplaced: () => void
   readonly requestHandlerOf: (channel: string) => RequestHandler | undefined
   readonly streamOpened: (stream: IncomingStream) => void
 }
@@ -43,8 +44,6 @@ export class MemberSession {
   readonly account: Account
   readonly requests: RequestResponse
   readonly streams: ByteStreams
-  /** Null until its hello arrives. */
-  peer: RoomPeer | null = null
   /** The random number that identifies its page load. */
   session: number | null = null
   /** From its latest hello. */
@@ -57,6 +56,7 @@ export class MemberSession {
   readonly #options: MemberSessionOptions
   readonly #ownEpoch = randomInteger(32)
   readonly #outbox: Outbox
+  #peer: RoomPeer | null = null
   #presence = ''
 
   constructor(options: MemberSessionOptions) {
@@ -81,6 +81,16 @@ export class MemberSession {
       opened: options.streamOpened,
       concurrentStreamsMax: limits.concurrentStreamsMax,
     })
+  }
+
+  /** Null until the member has sent its name. */
+  get peer(): RoomPeer | null {
+    return this.#peer
+  }
+
+  set peer(peer: RoomPeer | null) {
+    if (peer !== this.#peer) this.#options.peerReplaced()
+    this.#peer = peer
   }
 
   /** Sends a message to this member, or queues it until a connection opens. */

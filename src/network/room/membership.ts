@@ -65,7 +65,8 @@ export class RoomMembership {
   /** Their broadcasts are rejected even when others forward them. */
   readonly #bannedPeers = new Set<PeerId>()
   readonly #closeAdapter: () => void
-  #peers: ReadonlyMap<PeerId, RoomPeer> = new Map()
+  /** Null when a member has changed. */
+  #peers: ReadonlyMap<PeerId, RoomPeer> | null = null
   #profile: MemberProfile
   #isClosed = false
 
@@ -111,9 +112,7 @@ export class RoomMembership {
 
   /** Every member that has sent its name. Returns the same map until one of them changes. */
   peers(): ReadonlyMap<PeerId, RoomPeer> {
-    const peers = [...this.#members.values()].map(({ peer }) => peer).filter(peer => peer !== null)
-    if (peers.length !== this.#peers.size || peers.some(peer => this.#peers.get(peer.id) !== peer))
-      this.#peers = new Map(peers.map(peer => [peer.id, peer]))
+    this.#peers ??= new Map([...this.#members].flatMap(([id, { peer }]) => (peer === null ? [] : [[id, peer]])))
     return this.#peers
   }
 
@@ -148,6 +147,7 @@ export class RoomMembership {
     this.#isClosed = true
     for (const member of this.#members.values()) member.close(reason)
     this.#members.clear()
+    this.#peers = null
     const closed = this.#broadcaster.close() // This comes first, because it flushes pending gossip.
     for (const last of lastMessages.length > 0 ? await Promise.allSettled(lastMessages) : [])
       if (last.status === 'fulfilled')
@@ -232,6 +232,7 @@ export class RoomMembership {
       send: (bytes, delivery) => this.#send(id, bytes, delivery),
       keepConnected: () => adapter.keepConnected?.(id),
       connectFailed: reason => this.#removeMember(id, endDescriptions[reason]),
+      peerReplaced: () => (this.#peers = null),
       requestHandlerOf: channel => requestHandlerOf(id, channel),
       streamOpened: stream => streamOpened(id, stream),
     })
