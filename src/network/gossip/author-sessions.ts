@@ -74,7 +74,8 @@ export class AuthorSessions {
   announced(author: PeerId, session: number, nowMs: number): AuthorSession {
     const state = this.touch(author, session)
     const others = [...this.#authors.get(author)!.values()]
-    if (others.some(({ rank, announcedMs }) => announcedMs < Infinity && rank > state.rank)) state.rank = this.#nextRank++
+    if (others.some(({ rank, announcedMs }) => announcedMs < Infinity && rank > state.rank))
+      state.rank = this.#nextRank++
     if (state.announcedMs === Infinity) this.addNewcomer(author)
     state.announcedMs = Math.min(state.announcedMs, nowMs)
     return state

@@ -18,14 +18,14 @@ import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
 import { FifoQueue } from '../../engine/core/fifo-queue.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { record, text } from '../../engine/core/schema.ts'
-import { signedFormat } from '../identity/signed-format.ts'
-import { FailureDetector, type FailureDetectorOptions } from './failure-detector.ts'
 import { isSignedBy, peerIdOfKey } from '../identity/ed25519-key-pair.ts'
+import { signedFormat } from '../identity/signed-format.ts'
 import { noopLogger } from '../libp2p/noop-logger.ts'
 import { arrayOverheadBytes } from '../limits/array-overhead.ts'
 import { TimeSlice } from '../limits/time-slice.ts'
 import { type Announcement, announcement, gossipRpcBytesMax } from '../messaging/messages.ts'
 import { peerIdOfMultihash } from './author-id.ts'
+import { FailureDetector, type FailureDetectorOptions } from './failure-detector.ts'
 import { OutboundLink } from './outbound-link.ts'
 import { virtualConnection } from './virtual-connection.ts'
 
@@ -121,7 +121,10 @@ class GossipsubNetwork implements GossipNetwork {
   readonly #listener: GossipListener
   readonly #neighbors = new Map<PeerId, { readonly id: Libp2pPeerId; readonly link: OutboundLink }>()
   /** A queue exists while it is being read. It outlives its connection, because it may hold a member's last broadcasts. */
-  readonly #unverified = new Map<PeerId, { readonly rpcs: FifoQueue<Uint8Array>; bytes: number; read?: Promise<void> }>()
+  readonly #unverified = new Map<
+    PeerId,
+    { readonly rpcs: FifoQueue<Uint8Array>; bytes: number; read?: Promise<void> }
+  >()
   readonly #timeSlice = new TimeSlice()
   readonly #gossipsub: Gossipsub
   /** How gossipsub learns of connections. It registers this when it starts. */

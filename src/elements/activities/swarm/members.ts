@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { type Infer, list, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
-import { roomMembersMax, type PeerRoute, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
+import { type PeerRoute, roomMembersMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Records } from '../../../network/records/records.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import { reachablePeers } from '../../../services/reachability.ts'
