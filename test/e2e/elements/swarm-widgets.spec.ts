@@ -13,7 +13,8 @@ const tags = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'v
 
 let site: ServedSite
 test.beforeAll(async () => {
-  const pageWith = (body: string) => `<!doctype html><script type="module" src="./elements.js"></script>${body}`
+  const pageWith = (body: string) =>
+    `<!doctype html><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>${body}`
   await writeFile(join(builtSiteFolder(), 'widgets.html'), pageWith(tags.map(tag => `<${tag}></${tag}>`).join('')))
   await writeFile(join(builtSiteFolder(), 'widget-room.html'), pageWith('<swarm-gossip room="cs101"></swarm-gossip>'))
   site = await serveSite()
