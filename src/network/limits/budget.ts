@@ -22,7 +22,7 @@ export const defaultBudget = {
 
 export type BudgetLimits = { readonly [name in keyof typeof defaultBudget]: number }
 
-/** No single charge pauses a member for longer than this, or it would miss its pings and seem to have failed. */
+/** No single charge pauses a member for longer than this, so its later messages are never held up for long. */
 export const pauseMsMax = 3000
 /** Reading in batches lets the replies leave together. Hundreds of separate ones per second would exhaust a relay's rate limit. */
 export const pauseMsMin = 50
