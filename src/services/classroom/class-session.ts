@@ -137,7 +137,7 @@ export class ClassSession {
       room.on('peer-join', ({ id }) => {
         if (this.#own?.receiver === id) this.#own.receiver = null
       }),
-      startInterval(resendIntervalMs, () => void this.#sendPrediction()),
+      startInterval(resendIntervalMs, () => void this.#sendPrediction(this.instructor)),
     ]
     if (room.peers.size > 0) this.#meetClass()
   }
@@ -343,7 +343,8 @@ export class ClassSession {
     if (question === null) return
     this.#own = { question: question.id, option, receiver: null }
     this.#savePrediction?.({ question: question.id, option })
-    void this.#sendPrediction()
+    // This goes even to an unreachable instructor, because the peer session may be holding an earlier choice.
+    void this.#sendPrediction(this.roster.owner)
     this.#changed()
   }
 
@@ -397,8 +398,8 @@ export class ClassSession {
     this.#changed()
   }
 
-  async #sendPrediction(): Promise<void> {
-    const [own, instructor, question] = [this.#own, this.instructor, currentQuestionOf(this.lesson)]
+  async #sendPrediction(instructor: PeerId | null): Promise<void> {
+    const [own, question] = [this.#own, currentQuestionOf(this.lesson)]
     if (own === null || instructor === null || own.receiver === instructor) return
     if (question?.id !== own.question || question.phase !== 'open') return
     try {

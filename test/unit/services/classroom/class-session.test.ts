@@ -1,6 +1,7 @@
 // The lesson reaches every student, and predictions reach only the instructor.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { OwnerKey } from '../../../../src/network/roster/owner-key.ts'
 import { NotOwnerError } from '../../../../src/network/roster/owner-record.ts'
 import {
@@ -13,6 +14,8 @@ import type { Question } from '../../../../src/services/classroom/lesson.ts'
 import { studentNameOf } from '../../../../src/services/classroom/student-names.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom, settle } from '../../network/roster/owned-rooms.ts'
+import { SimulatedLinks } from '../../network/sessions/simulated-links.ts'
+import { detectionMs } from '../impaired-rooms.ts'
 
 const shown = { type: 'simulated', link: 'v=1&protocol=raft', beside: null, isPlaying: false, isAtEnd: false } as const
 const attributes = { protocol: 'raft', scenario: null, mutant: null, options: null, isPlayed: false }
@@ -248,6 +251,27 @@ it('resends a prediction until the instructor has saved it', async () => {
   await vi.advanceTimersByTimeAsync(3 * resendIntervalMs)
   expect([ann.isPredictionPending, save.mock.calls.length]).toEqual([false, 1])
   expect(Object.fromEntries(instructor.predictions)).toEqual({ ann: 1 })
+})
+
+it('counts a prediction that was changed during a blackout as soon as the blackout ends', async () => {
+  const links = new SimulatedLinks()
+  const open = async (name: string, owner?: OwnerKey) => {
+    const room = await place.join(name, owner, { adapter: links.adapter(peerId(name)) })
+    const session = new ClassSession({ room, changed: () => {} })
+    room.onLeave(() => session.close())
+    return session
+  }
+  const [instructor, ann] = [await open('instructor', key), await open('ann')]
+  instructor.change({ questions: [question] })
+  await vi.advanceTimersByTimeAsync(1500)
+  links.silent.add(peerId('ann'))
+  ann.predict(0)
+  await vi.advanceTimersByTimeAsync(detectionMs)
+  expect(ann.instructor).toBeNull()
+  ann.predict(1)
+  links.silent.clear()
+  await settle()
+  expect([Object.fromEntries(instructor.predictions), ann.isPredictionPending]).toEqual([{ ann: 1 }, false])
 })
 
 it('publishes a summary only when it has changed, and within the bandwidth limit', async () => {
