@@ -19,6 +19,7 @@ import { invitationAdapter } from './invitations/network-adapter.ts'
 import { createLibp2pNode } from './libp2p/node.ts'
 import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
 import { broadcastChannelAdapter } from './network-adapters/broadcast-channel.ts'
+import { viaTabs } from './network-adapters/network-adapter.ts'
 import type { MeetAnywhereOptions, MeetingAnywhere } from './nostr/meet-anywhere.ts'
 import { type SignalingProtection, signalingProtection } from './password/signaling-protection.ts'
 import { RecordStore } from './records/store.ts'
@@ -297,7 +298,7 @@ function tabSignalingAdapters(
   protect: SignalingProtection['local'],
 ): SignalingAdapter[] {
   if (typeof BroadcastChannel === 'undefined') return []
-  return [{ name: 'tabs', adapter: protect(broadcastChannelAdapter({ channel: `tabswarm ${rendezvousId}`, self })) }]
+  return [{ name: viaTabs, adapter: protect(broadcastChannelAdapter({ channel: `tabswarm ${rendezvousId}`, self })) }]
 }
 
 /**

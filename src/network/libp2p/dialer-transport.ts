@@ -18,7 +18,7 @@ import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../async/handshake-deadline.ts'
 import { parseCanonicalPeerId } from '../identity/ed25519-key-pair.ts'
 import type { Port } from '../message-ports/message-port.ts'
-import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { directRoute, type PeerRoute, viaTabs } from '../network-adapters/network-adapter.ts'
 import type { Dialer } from '../webrtc/dialer.ts'
 import { DataChannelMultiaddrConnection } from './data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer } from './data-channel-muxer.ts'
@@ -97,7 +97,8 @@ export class DialerTransport implements Transport {
   #createConnection(remotePeer: Ed25519PeerId, route: PeerRoute, port: Port, direction: MessageStreamDirection) {
     const log = this.#components.logger.forComponent('tabswarm:dialer')
     const init = { port, remoteAddr: multiaddrOf(peerId(remotePeer.toString()), route), direction, log }
-    if (route !== directRoute) return [new PortMultiaddrConnection(init), {}] as const
+    if (route !== directRoute)
+      return [new PortMultiaddrConnection({ ...init, isLocal: route === viaTabs }), {}] as const
     const connection = new DataChannelMultiaddrConnection(init)
     const muxerFactory = dataChannelMuxer(connection)
     return [connection, { remotePeer, skipEncryption: true, skipProtection: true, muxerFactory }] as const

@@ -17,6 +17,8 @@ export interface PortMultiaddrConnectionOptions {
   readonly remoteAddr: Multiaddr
   readonly direction: MessageStreamDirection
   readonly log: Logger
+  /** A port within one browser is never slow, so it gets full-size messages, which cost less per byte. */
+  readonly isLocal?: boolean
 }
 
 /** A handshake takes a few hundred bytes. The limits on Noise and yamux apply only after it. */
@@ -27,13 +29,15 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   /** Unlike a `message` listener, this does not consume the bytes. */
   onReceived: (() => void) | undefined
   readonly #port: Port
+  readonly #batchBytesMax: number
   readonly #unsent = new Uint8ArrayList()
   #isFlushScheduled = false
   #receivableBytes = handshakeBytesMax
 
-  constructor({ port, ...rest }: PortMultiaddrConnectionOptions) {
+  constructor({ port, isLocal = false, ...rest }: PortMultiaddrConnectionOptions) {
     super({ ...rest, inactivityTimeout: Number.POSITIVE_INFINITY })
     this.#port = port
+    this.#batchBytesMax = isLocal ? portMessageBytesMax : pieceBytesMax
     port.listen({
       message: bytes => this.#receive(bytes),
       drained: () => this.safeDispatchEvent('drain'),
@@ -49,7 +53,7 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   }
 
   sendData(bytes: Uint8ArrayList): SendResult {
-    if (this.#unsent.byteLength + bytes.byteLength > pieceBytesMax) this.#flush()
+    if (this.#unsent.byteLength + bytes.byteLength > this.#batchBytesMax) this.#flush()
     this.#unsent.append(bytes)
     while (this.#unsent.byteLength >= portMessageBytesMax) this.#sendMessage(portMessageBytesMax)
     if (!this.#isFlushScheduled) {

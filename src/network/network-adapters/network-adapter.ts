@@ -22,6 +22,8 @@ export const directRoute: PeerRoute = 'direct'
 export const turnRoute: PeerRoute = 'turn'
 /** No connection: broadcasts are forwarded by other members, and a message to the peer opens a connection. */
 export const viaOtherPeers: PeerRoute = 'others'
+/** A tunnel between the tabs of one browser. */
+export const viaTabs: PeerRoute = 'tabs'
 /** A tunnel through a member that both peers are connected to. */
 export const viaMember: PeerRoute = 'member'
 
