@@ -34,7 +34,8 @@ const stuckMs = 90_000
 
 const units = {
   'first message': 'ms',
-  '1 KiB there and back': 'ms',
+  '1 KiB round trip, early': 'ms',
+  '1 KiB round trip, steady': 'ms',
   bulk: 'MB/s',
   file: 'MB/s',
   'mesh of six': 'ms',
@@ -103,7 +104,9 @@ interface Meeting {
 async function measurePair(meeting: Meeting, record: Recorder, measuresIdle: boolean): Promise<void> {
   await withTabs(meeting, 2, async ([tab, other], connectMs) => {
     record('first message', connectMs)
-    record('1 KiB there and back', await tab.evaluate(() => window.swarmBench.roundTrip()))
+    // V8 optimizes a function after about 400 calls, so the early figure includes compiling the message path.
+    record('1 KiB round trip, early', await tab.evaluate(() => window.swarmBench.roundTrip(400)))
+    record('1 KiB round trip, steady', await tab.evaluate(() => window.swarmBench.roundTrip(800)))
     record('bulk', await tab.evaluate(() => window.swarmBench.bulk()))
     await other!.evaluate(() => window.swarmBench.receiveFiles())
     const fileRate = await tab.evaluate(() => window.swarmBench.file())
@@ -199,7 +202,8 @@ function judge(table: Table, libraries: readonly NetworkLibrary[], skipsIdle: bo
   }
   return [
     check(hasRaw, 'first message, over raw', overRaw('first message'), 1.5),
-    check(hasRaw, '1 KiB there and back, over raw', overRaw('1 KiB there and back'), 1.2),
+    check(hasRaw, 'early round trip, over raw', overRaw('1 KiB round trip, early'), 1.2),
+    check(hasRaw, 'steady round trip, over raw', overRaw('1 KiB round trip, steady'), 1.2),
     check(hasRaw, 'bulk, raw over ours', 1 / overRaw('bulk'), 1 / 0.8),
     check(true, 'file, bulk over files', ours('bulk') / ours('file'), 4),
     check(hasRaw, 'mesh of six, over raw', overRaw('mesh of six'), 1.5),

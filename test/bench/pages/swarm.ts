@@ -25,8 +25,8 @@ interface SwarmBench {
   load(kind: NetworkLibrary): Promise<void>
   /** Until every path has carried a word there and back. */
   connect(tab: MeasuredTab): Promise<number>
-  /** Of 1 KiB, once the code has run: the mean, for the clock of a page is coarse. */
-  roundTrip(): Promise<number>
+  /** The mean time for 1 KiB, after `warmUpCount` round trips that are not measured. A page's clock is too coarse for one. */
+  roundTrip(warmUpCount: number): Promise<number>
   /** Megabytes a second. */
   bulk(): Promise<number>
   receiveFiles(): void
@@ -61,9 +61,9 @@ window.swarmBench = {
       connections = await openConnections(tab)
       await askEach()
     }),
-  async roundTrip() {
-    await askOften() // for the compiler
-    return (await taking(askOften)) / roundTrips
+  async roundTrip(warmUpCount) {
+    await askOften(warmUpCount)
+    return (await taking(() => askOften(roundTrips))) / roundTrips
   },
   async bulk() {
     const took = await taking(async () => {
@@ -90,9 +90,8 @@ window.swarmBench = {
   },
 }
 
-async function askOften(): Promise<void> {
-  for (let number = 0; number < roundTrips; number++)
-    await roundTrip(connections.each[0] as MeasuredConnection, wordBytes)
+async function askOften(count: number): Promise<void> {
+  for (let number = 0; number < count; number++) await roundTrip(connections.each[0] as MeasuredConnection, wordBytes)
 }
 
 async function sayOften(): Promise<void> {
