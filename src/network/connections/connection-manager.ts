@@ -127,11 +127,14 @@ export class ConnectionManager {
     return [...this.connectors].filter(([, connector]) => connector.route !== null).map(([peer]) => peer)
   }
 
-  /** Discovered peers that are neither connected nor neighbors. */
+  /** Discovered peers that are neither connected nor neighbors. The room needs gossip if there are any. */
   unconnectedPeers(): PeerId[] {
-    return this.#knownPeers().filter(
-      peer => !this.#bannedPeers.has(peer) && !this.#isNeighbor(peer) && !this.connectors.get(peer)?.route,
-    )
+    // A full mesh is about to include its newcomers. Gossip would reorder its broadcasts in the meantime.
+    const candidates = this.#candidatesAmong(this.#members())
+    const fullMesh = candidates.length <= fullMeshNeighborsMax ? candidates : []
+    return this.#knownPeers()
+      .filter(peer => !this.#isNeighbor(peer) && !fullMesh.includes(peer))
+      .filter(peer => !this.#bannedPeers.has(peer) && !this.connectors.get(peer)?.route)
   }
 
   hasMet(peer: PeerId): boolean {
@@ -209,6 +212,17 @@ export class ConnectionManager {
     return [...new Set([...this.#node.dialer.peers(), ...this.peers()])]
   }
 
+  /** Other members may not know the peers that are no longer discovered, so those must not make a small room large. */
+  #members(): PeerId[] {
+    const discovered = this.#node.dialer.peers()
+    return discovered.length <= fullMeshNeighborsMax ? discovered : this.#knownPeers()
+  }
+
+  /** The members that the topology chooses from. */
+  #candidatesAmong(members: readonly PeerId[]): PeerId[] {
+    return members.filter(peer => this.#dialRuleFor(peer) === 'topology')
+  }
+
   #peersChanged(peers: readonly PeerId[]): void {
     for (const peer of peers) addAsLatest(this.#metPeers, peer, metPeersMax)
     this.#dialPinned()
@@ -231,13 +245,10 @@ export class ConnectionManager {
 
   selectNeighbors(): void {
     this.#dialPinned()
-    // Other members may not know the peers that are no longer discovered, so those must not make a small room large.
-    const discovered = this.#node.dialer.peers()
-    const members = discovered.length <= fullMeshNeighborsMax ? discovered : this.#knownPeers()
+    const members = this.#members()
     this.#node.dialSemaphore.permits =
       members.length <= fullMeshNeighborsMax ? concurrentDialsMax : largeRoomConcurrentDialsMax
-    const candidates = members.filter(peer => this.#dialRuleFor(peer) === 'topology')
-    this.#selection.select(this.#node.self, candidates, this.peers(), performance.now())
+    this.#selection.select(this.#node.self, this.#candidatesAmong(members), this.peers(), performance.now())
     for (const peer of this.#neighbors) void this.#connectorFor(peer)?.connect()
     this.#prune()
     this.#listener.peersChanged(this.peers())

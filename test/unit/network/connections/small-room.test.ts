@@ -57,6 +57,19 @@ it('a newcomer requests a dial, with backoff, from a member that considers the r
   expect(dialer.requestDial).toHaveBeenCalledTimes(6)
 })
 
+it.each([
+  { size: 13, unconnectedCount: 0 },
+  { size: 14, unconnectedCount: 1 },
+])('a newcomer that awaits its dial needs gossip only above 13 members ($size)', ({ size, unconnectedCount }) => {
+  let discovered = memberIds(size - 2)
+  const { manager, dialer } = openManager('ann', () => discovered)
+  manager.selectNeighbors()
+  discovered = memberIds(size - 1)
+  dialer.open.mock.lastCall![0].peersChanged(discovered)
+  expect(manager.peers()).toHaveLength(size - 2)
+  expect(manager.unconnectedPeers()).toHaveLength(unconnectedCount)
+})
+
 it('a member stays connected to all others during and after connections from undiscovered IDs', () => {
   let discovered = memberIds(37)
   const [honest, idsOfEve] = [discovered.slice(0, 7), discovered.slice(7)]
