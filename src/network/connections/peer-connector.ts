@@ -14,7 +14,7 @@ import { type DirectConnectionFailure, NegotiationError } from '../webrtc/negoti
 import { DialBackoff } from './dial-backoff.ts'
 import { PeerStream } from './peer-stream.ts'
 
-export const peerStreamProtocol = '/tabswarm/link/9.0.0'
+export const peerStreamProtocol = '/tabswarm/link/10.0.0'
 
 /** Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it. */
 export const directHeadStartMs = 1000

@@ -72,13 +72,13 @@ export class Broadcaster {
   }
 
   /** If it returns a promise, the caller should wait for the slowest next hop. */
-  send(content: BroadcastContent, isTransient = false): Promise<void> | undefined {
+  send(content: BroadcastContent): Promise<void> | undefined {
     const isFullMesh = !this.#hasUnconnectedPeers && !this.#detector?.hasDistantMembers
     const bytes = isFullMesh ? this.#encode(content) : this.#encodeWithNewcomers(content)
     const subscribers = isFullMesh ? null : this.#gossip?.subscribers()
     const waits: Promise<void>[] = isFullMesh ? [] : [this.#publish(bytes)]
     for (const peer of this.#connectedPeers) {
-      const wait = subscribers?.has(peer) ? undefined : this.#options.send(peer, bytes, isTransient)
+      const wait = subscribers?.has(peer) ? undefined : this.#options.send(peer, bytes, isTransient(content))
       if (wait !== undefined) waits.push(wait)
     }
     return waits.length === 0 ? undefined : waitAtMost(slowestHopTimeoutMs, Promise.all(waits))
@@ -249,6 +249,8 @@ export class Broadcaster {
       changed: () => this.#publishBuffered(),
       hasMet: author => this.#connectedPeers.has(author) || hasMet(author),
       shouldForward: (author, bytes) => this.#shouldForward(author, bytes),
+      shouldSkip: (to, bytes) =>
+        this.#options.statusOf(to)?.isReachable === false && isTransient(decodeBroadcast(bytes)),
       received: (author, bytes, { firstFrom }) => {
         const message = decodeBroadcast(bytes)
         if (message !== null) this.receiveBroadcast(author, message, firstFrom)
@@ -301,3 +303,5 @@ export class Broadcaster {
     if (wasSuspected) this.#options.refuted(member)
   }
 }
+
+const isTransient = (content: BroadcastContent | null): boolean => content?.type === 'broadcast' && content.isTransient

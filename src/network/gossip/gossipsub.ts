@@ -42,6 +42,8 @@ export interface GossipListener {
   hasMet(author: PeerId): boolean
   /** Decides whether a verified message is delivered and forwarded. */
   shouldForward(author: PeerId, bytes: Uint8Array): boolean
+  /** Decides whether one neighbor goes without a message. */
+  shouldSkip?(to: PeerId, bytes: Uint8Array): boolean
   received(author: PeerId, bytes: Uint8Array, copies: BroadcastCopies): void
   /** The mesh or the duplicates of a message may have changed. */
   changed?(): void
@@ -293,7 +295,7 @@ class GossipsubNetwork implements GossipNetwork {
       if (bytes.length <= gossipRpcBytesMax && (isOwn || link.hasRoomFor(bytes))) link.write(bytes)
     }
     if (subscriptions.length > 0) this.#sendSubscription(to, true) // Gossipsub sends it once, on a new stream.
-    for (const message of messages)
+    for (const message of messages.filter(({ data = noBytes }) => !this.#listener.shouldSkip?.(to, data)))
       write({ messages: [withoutKey(message)] }, peerIdOfMultihash(message.from!) === this.#self)
     if (control !== undefined) write({ control }, false)
     return true

@@ -46,6 +46,8 @@ export interface ByteStreamsOptions {
 interface OutgoingStreamState {
   creditBytes: number
   wake: (() => void) | null
+  /** Set while `close()` waits for the receiver to confirm that everything has arrived. */
+  finished?: () => void
   readonly failed: AbortSignal
   fail(reason: string): void
 }
@@ -179,7 +181,9 @@ export class ByteStreams {
       },
       write: bytes => this.#write(stream, outgoing, bytes),
       close: () => {
-        if (this.#outgoing.delete(stream)) send({ type: 'finish', stream })
+        const finished = new Promise<void>(resolve => (outgoing.finished = resolve))
+        send({ type: 'finish', stream })
+        return raceWithSignal(outgoing.failed, finished)
       },
     })
     send({ type: 'open', stream, name, size: size ?? null })
@@ -189,15 +193,18 @@ export class ByteStreams {
   receive(message: RoomMessage): void {
     if (message.type === 'open') return this.#handleOpen(message)
     if (message.type === 'chunk') return this.#handleChunk(message)
+    if (message.type === 'finish') return this.#handleFinish(message)
+    if (message.type === 'reset') return this.#handleReset(message)
+    if (message.type !== 'credit' && message.type !== 'finished') return
+    const outgoing = this.#outgoing.get(message.stream)
+    if (outgoing === undefined) return // We aborted the stream while this was in transit.
     if (message.type === 'credit') {
-      const outgoing = this.#outgoing.get(message.stream)
-      if (outgoing === undefined) return // The stream finished before the credit arrived.
       outgoing.creditBytes += message.bytes
       outgoing.wake?.()
-    } else if (message.type === 'finish') {
-      this.#incoming.get(message.stream)?.finish()
-      this.#incoming.delete(message.stream)
-    } else if (message.type === 'reset') this.#handleReset(message)
+    } else if (outgoing.finished !== undefined) {
+      this.#outgoing.delete(message.stream)
+      outgoing.finished()
+    }
   }
 
   /** Streams that have arrived completely can still be read. */
@@ -249,6 +256,15 @@ export class ByteStreams {
     if (refusal === null) return
     incoming.fail(refusal)
     this.#reset(this.#incoming, stream, false, refusal)
+  }
+
+  #handleFinish({ stream }: Extract<RoomMessage, { type: 'finish' }>): void {
+    const incoming = this.#incoming.get(stream)
+    if (incoming === undefined)
+      return void this.#options.send({ type: 'reset', stream, isSender: false, reason: 'the stream was dropped' })
+    this.#incoming.delete(stream)
+    void this.#options.send({ type: 'finished', stream })
+    incoming.finish()
   }
 
   #handleReset({ stream, isSender, reason }: Extract<RoomMessage, { type: 'reset' }>): void {

@@ -87,7 +87,8 @@ export const roomMessage = variantOf({
   profile: { ...broadcastFields, presence },
   /** Replicates the member table of a large room. */
   membership: { message: membershipMessage },
-  broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payloadView },
+  /** `isTransient` tells the members that forward it not to keep it for an unreachable neighbor. */
+  broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payloadView, isTransient: bool },
   /** Gossipsub RPCs, encoded as protocol buffers. */
   gossip: { isFirst: bool, rpcs: list(bytesOf(gossipRpcBytesMax), gossipRpcsMax) },
   /** Payloads that exceed one message continue in `part` messages. */
@@ -104,6 +105,8 @@ export const roomMessage = variantOf({
   finish: { stream: uint },
   /** Either side aborts a stream. */
   reset: { stream: uint, isSender: bool, reason: textOf(reasonBytesMax) },
+  /** Answers `finish`: the whole stream has arrived. */
+  finished: { stream: uint },
 })
 export type RoomMessage = Infer<typeof roomMessage>
 

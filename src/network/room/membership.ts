@@ -132,8 +132,8 @@ export class RoomMembership {
     this.#broadcaster.sendProfile()
   }
 
-  broadcast(content: BroadcastContent, isTransient: boolean): Promise<void> | undefined {
-    return this.#broadcaster.send(content, isTransient)
+  broadcast(content: BroadcastContent): Promise<void> | undefined {
+    return this.#broadcaster.send(content)
   }
 
   ban(peer: PeerId, reason: string): void {

@@ -136,7 +136,7 @@ export class Room<Presence = unknown> {
       send: (to, channel, bytes, isTransient) =>
         this.#member(to)?.send({ type: 'message', channel, bytes: assertPayloadFits(bytes) }, { isTransient }),
       broadcast: async (channel, bytes, isTransient) =>
-        await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes) }, isTransient),
+        await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes), isTransient }),
     })
     this.#defaultChannel = this.channel(defaultChannelName)
     this.#recordStore = recordStore
@@ -311,7 +311,7 @@ export class Room<Presence = unknown> {
     return this.#left.signal
   }
 
-  /** Leaves the room permanently, after waiting up to two seconds for the other members to read pending messages. */
+  /** Leaves the room permanently. It first waits for pending messages to be delivered, as long as they make progress. */
   leave(): Promise<void> {
     this.#leaving ??= this.#leave()
     return this.#leaving

@@ -2,6 +2,7 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { HandshakeDeadline } from '../async/handshake-deadline.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { withResolvers } from '../libp2p/promise-with-resolvers-polyfill.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
@@ -88,6 +89,8 @@ class SessionTable {
   readonly #frameRate = new RateLimiter<PeerId>(frameRate)
   /** Null once the adapter is closing. */
   #listener: RoomAdapterListener | null = null
+  /** All sessions share it, because their last messages may be taking turns on one uplink. */
+  #goodbyeDeadline: HandshakeDeadline | null = null
   #closeLinks: (() => void) | null = null
   #cancelTick: (() => void) | null = null
 
@@ -139,11 +142,13 @@ class SessionTable {
     for (const session of [...this.sessions.values()])
       if (session.isEstablished) session.close('goodbye')
       else session.end('closed')
-    if (this.sessions.size === 0) this.#drained.resolve()
-    else void this.closed.then(startTimeout(lingerTimeoutMs, this.#drained.resolve))
+    if (this.sessions.size === 0) return this.#drained.resolve()
+    this.#goodbyeDeadline ??= new HandshakeDeadline(lingerTimeoutMs)
+    this.#goodbyeDeadline.signal.addEventListener('abort', () => this.#drained.resolve())
   }
 
   #closeNow(): void {
+    this.#goodbyeDeadline?.clear()
     this.endAll()
     this.#cancelTick?.()
     for (const peer of this.#lingering.keys()) this.#stopLingering(peer)
@@ -217,6 +222,7 @@ class SessionTable {
     }
     const session = this.sessions.get(from)
     if (session === undefined) return false
+    if (frame.type === 'ack') this.#goodbyeDeadline?.signal.progress?.()
     const wasEstablished = session.isEstablished
     const hasAcknowledged = session.receiveFrame(frame)
     if (session.isEstablished !== wasEstablished) this.#listener?.peersChanged(this.peers())

@@ -77,7 +77,7 @@ it('delayed broadcasts neither keep a departed member listed nor bring it back',
 it("a delayed profile does not roll back its author's presence", async () => {
   const { room, hear } = await joinLargeRoom([bob])
   hear(bob, 0, profile)
-  hear(bob, 3, { type: 'broadcast', channel: '', bytes: new Uint8Array(0) })
+  hear(bob, 3, { type: 'broadcast', channel: '', bytes: new Uint8Array(0), isTransient: false })
   for (const number of [2, 1]) hear(bob, number, { ...profile, presence: `${number}` })
   expect(room.peers.get(bob)!.presence).toBe(2)
 })
@@ -109,7 +109,12 @@ it('the first broadcast of a member that is banned on arrival is not delivered',
   room.on('peer-join', ({ id }) => id === cleo && room.ban(id, 'not on the list'))
   room.on('broadcast', ({ from }) => authors.push(from))
   for (const author of [cleo, bob])
-    hear(author, 1, { type: 'broadcast', channel: '', bytes: encodeWithSchema(untypedMessage, 'hello') })
+    hear(author, 1, {
+      type: 'broadcast',
+      channel: '',
+      bytes: encodeWithSchema(untypedMessage, 'hello'),
+      isTransient: false,
+    })
   expect(authors).toEqual([bob])
 })
 

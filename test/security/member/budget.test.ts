@@ -176,7 +176,13 @@ describe('with simulated time', () => {
       const neighbor = await connect(bob)
       ann.channel('test', { message: uint }).onMessage(from => void vi.advanceTimersByTime(from === eve ? 1000 : 0))
       const forward = (author: PeerId, number: number) => {
-        const content = { type: 'broadcast', channel: 'test', bytes: Uint8Array.of(0), newcomers: [] } as const
+        const content = {
+          type: 'broadcast',
+          channel: 'test',
+          bytes: Uint8Array.of(0),
+          isTransient: false,
+          newcomers: [],
+        } as const
         const bytes = encodeWithSchema(roomMessage, { ...content, ...profile, number })
         const isAccepted = gossip().shouldForward(author, bytes)
         const firstFrom = number === 0 ? author : bob // The first one proves that the session is current.
@@ -407,7 +413,8 @@ describe('over real connections, a member that floods', () => {
   it('and then leaves does not stay listed while its backlog is read', async () => {
     const { flooder, send, events } = await joinTwo({ messagesPerSecondMax: 10, messageBurstMax: 350 })
     for (let number = 0; number < 1000; number++) void send(number)
-    await flooder.leave()
+    await eventually(() => events.length).toBeGreaterThanOrEqual(250)
+    flooder.disconnect() // Like closing the page. `leave()` would wait for the backlog to be read.
     await eventually(() => events.at(-1)).toBe('peer-leave')
     expect(events.slice(0, 250)).toEqual(times(250, number => number))
   })

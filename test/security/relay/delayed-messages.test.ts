@@ -37,7 +37,7 @@ it('an interrupted stream fails instead of being continued by the next one', asy
 
   const second = ann.stream(ben.self, { name: 'second' }).getWriter()
   await second.write(Buffer.from('BBB'))
-  await second.close()
+  await advanceTimeUntilSettled(second.close())
   await vi.advanceTimersByTimeAsync(100)
   expect(received).toEqual({ first: 'failed', second: 'BBB' })
 })

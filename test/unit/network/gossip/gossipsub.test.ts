@@ -86,7 +86,7 @@ describe('gossipsub', () => {
     connect(left, right)
     await eventually(() => subscriberCounts(members)).toEqual([1, 1])
     const [session, name] = [2 ** 32 - 1, 'x'.repeat(nameBytesMax)]
-    const fields = { session, number: 2 ** 52, name, newcomers: [], channel: name }
+    const fields = { session, number: 2 ** 52, name, newcomers: [], channel: name, isTransient: false }
     const bytes = encodeWithSchema(roomMessage, {
       type: 'broadcast',
       ...fields,

@@ -111,7 +111,8 @@ export async function joinLargeRoom(others: readonly PeerId[], limits: Partial<R
     /** Eve passes on a broadcast of Bob. Returns whether Ann forwards it. */
     forward(session: number, number: number, newcomers: number[] = []) {
       const bytes = encodeWithSchema(untypedMessage, Uint8Array.of(number))
-      return gossip(bob, eve, { type: 'broadcast', channel: '', bytes, name: '', session, number, newcomers })
+      const content = { type: 'broadcast', channel: '', bytes, isTransient: false } as const
+      return gossip(bob, eve, { ...content, name: '', session, number, newcomers })
     },
     /** The sessions that Ann's next broadcast lists. */
     async nextNewcomers() {

@@ -241,6 +241,22 @@ describe.each(isEndurance ? [16, 64] : [16])('in a room of %i', { timeout }, siz
   })
 })
 
+it('gossip keeps only non-transient broadcasts for an unreachable member', { timeout }, async () => {
+  const hall = await openHall(14)
+  const [sleeper, ...rest] = hall.all as [SimulatedPage, ...Pages]
+  const channelOf = ({ room }: SimulatedPage) => room.channel('moves', { isTransient: move => move === 'transient' })
+  const received = new Set<string>()
+  channelOf(sleeper).onMessage((_, move) => received.add(move))
+  hall.setStalled(sleeper, true)
+  await hall.within(15, () => reachOnlyEachOther(rest))
+  for (const page of rest) for (const move of ['transient', 'kept']) void channelOf(page).broadcast(move)
+  await hall.clock.advance(10_000) // Gossipsub offers a message to its neighbors for a few seconds.
+  hall.setStalled(sleeper, false)
+  await hall.within(10, () => reachOnlyEachOther(hall.all))
+  await hall.clock.advance(2000)
+  expect([...received]).toEqual(['kept'])
+})
+
 it('gossip neither waits for an unreachable neighbor nor overflows its session', {
   timeout,
   tags: ['full'],

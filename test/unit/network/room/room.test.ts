@@ -182,10 +182,15 @@ describe('channel messages', () => {
 
 describe('streams', () => {
   it('with an invalid size are refused without using a slot', async () => {
-    const [room] = await joinPair()
+    const [room, other] = await joinPair()
+    other.on('stream', () => {})
     for (let count = 0; count < defaultLimits.concurrentStreamsMax; count++)
       expect(() => room.stream(bob, { name: 'file', size: -1 })).toThrow('size: expected')
     await room.stream(bob, { name: 'file', size: 0 }).close()
+  })
+  it('fail to close if the receiver declines them', async () => {
+    const [room] = await joinPair()
+    await expect(room.stream(bob, { name: 'file' }).close()).rejects.toThrow('nobody accepts streams')
   })
   it('fail on both sides if a chunk is not a Uint8Array', async () => {
     const [room, other] = await joinPair()

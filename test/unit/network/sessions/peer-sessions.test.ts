@@ -107,6 +107,28 @@ describe('delivery', () => {
     expect(handler).toHaveBeenCalledOnce()
   })
 
+  it.each([
+    { blackoutMs: 30_000, outcome: 'closed' },
+    { blackoutMs: 60_000, outcome: 'StreamError' },
+  ])('reports $outcome for a stream that ends in a blackout of $blackoutMs ms', async ({ blackoutMs, outcome }) => {
+    const [a, b] = await joinPair()
+    b.room.on('stream', () => {})
+    network.silent.add(bob)
+    const settled = vi.fn()
+    const writer = a.room.stream(bob, { name: 'log' }).getWriter()
+    await writer.write(new Uint8Array(1000))
+    writer.close().then(
+      () => settled('closed'),
+      error => settled(error.name),
+    )
+    await advance(30_000)
+    expect(settled).not.toHaveBeenCalled()
+    await advance(blackoutMs - 30_000)
+    network.silent.clear()
+    await advance(1000)
+    expect(settled.mock.calls).toEqual([[outcome]])
+  })
+
   it.each([0, 1])('does not time out a request that waits behind a slow transfer by peer %i', async sender => {
     const pair = await joinPair()
     const [a, b] = pair
@@ -299,6 +321,27 @@ describe('leaving', () => {
     network.replaceLink(ann, bob)
     expect(await timeUntil(() => closed.mock.calls.length > 0)).toBeLessThan(100)
     expect([b.received, b.events]).toEqual([['last'], ['1 undelivered', 'ann left']])
+  })
+
+  it('waits for as long as a slow peer keeps reading', async () => {
+    const [a, b] = await joinPair()
+    network.bytesPerSecond = 32_000
+    await a.room.send(bob, new Uint8Array(200_000))
+    void a.room.leave()
+    await advanceTimeUntilSettled(a.adapter.closed)
+    expect([b.received.length, b.events]).toEqual([1, ['ann left']])
+  })
+
+  it('stops waiting for a slow peer that goes silent', async () => {
+    const [a] = await joinPair()
+    network.bytesPerSecond = 32_000
+    await a.room.send(bob, new Uint8Array(200_000))
+    void a.room.leave()
+    await advance(3000)
+    network.silent.add(bob)
+    const startMs = performance.now()
+    await advanceTimeUntilSettled(a.adapter.closed)
+    expect(performance.now() - startMs).toBeLessThan(2 * lingerTimeoutMs)
   })
 
   it.each([
