@@ -79,8 +79,9 @@ export async function enter(
   count: number,
   options: Partial<RoomOptions> = {},
 ): Promise<Guest[]> {
-  for (let number = 0; number < count; number++)
-    enterWithKey(place, await generateKeyPair(), { name: `guest ${number}`, ...options })
+  // Everyone enters in one turn. A link that moved before gossipsub had loaded would count as a departure at one end.
+  const keys = await Promise.all(Array.from({ length: count }, () => generateKeyPair()))
+  for (const [number, key] of keys.entries()) enterWithKey(place, key, { name: `guest ${number}`, ...options })
   return guests
 }
 
