@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import { StoreError } from '../../services/documents/storage/document-store.ts'
-import { readFileIfAny, syncDirectory, withFile, writeFileAtomically } from './durable-files.ts'
+import { readFileIfAny, syncDirectory, withFile, writeFileAtomically } from '../../storage/files/durable-files.ts'
 
 const headerBytes = 12
 const fullDiskCodes = ['ENOSPC', 'EDQUOT', 'EFBIG']

@@ -8,9 +8,9 @@ import type { SeedStore } from '../../network/identity/tab-identity.ts'
 import type { RosterStorage } from '../../network/roster/ownership.ts'
 import type { DocumentStore } from '../../services/documents/storage/document-store.ts'
 import type { ReplicaStorage } from '../../services/replicated-state/public-types.ts'
+import { makeDirectory, readFileIfAny, writeFileAtomically } from '../../storage/files/durable-files.ts'
 import { AppendLog } from './append-log.ts'
 import { lockDirectory } from './directory-lock.ts'
-import { makeDirectory, readFileIfAny, writeFileAtomically } from './durable-files.ts'
 import { fileDocumentStore } from './file-document-store.ts'
 
 /** Appending takes one fsync, and replacing a file two, so a replica's old values are only dropped now and then. */

@@ -36,7 +36,17 @@ const foundations: { readonly [protocol: string]: string } = {
   'lease-lock': 'raft',
 }
 /** Modules that elements and pages may use. */
-const browser = [...base, 'simulator', 'network', 'lab', 'services', 'locales', 'diagrams', 'diagram model'] as const
+const browser = [
+  ...base,
+  'simulator',
+  'storage',
+  'network',
+  'lab',
+  'services',
+  'locales',
+  'diagrams',
+  'diagram model',
+] as const
 
 const codeModules: readonly CodeModule[] = [
   { name: 'core', path: 'src/engine/core', isPure: true, mayImport: [] },
@@ -70,19 +80,25 @@ const codeModules: readonly CodeModule[] = [
   { name: 'state machine', path: 'src/protocols', isPure: true, mayImport: publicApi },
   { name: 'protocol template', path: 'src/cli/protocol-templates', isPure: true, mayImport: publicApi },
 
+  { name: 'storage', path: 'src/storage', mayImport: ['core'], packages: ['platform'] },
   {
     name: 'network',
     path: 'src/network',
-    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host'],
+    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', 'storage'],
     packages: ['platform', 'arithmetic'],
   },
   {
     name: 'services',
     path: 'src/services',
-    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', 'network', 'state machine'],
+    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', 'storage', 'network', 'state machine'],
     packages: ['platform', 'arithmetic'],
   },
-  { name: 'peer', path: 'src/server/peer', mayImport: ['core', 'network', 'services'], packages: ['platform'] },
+  {
+    name: 'peer',
+    path: 'src/server/peer',
+    mayImport: ['core', 'storage', 'network', 'services'],
+    packages: ['platform'],
+  },
   { name: 'server', path: 'src/server', mayImport: ['core', 'network'], packages: ['platform', 'arithmetic'] },
   {
     name: 'tooling',
