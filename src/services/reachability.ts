@@ -14,6 +14,11 @@ export interface Membership {
   on(name: 'peer-join' | 'peer-change' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
 }
 
+/** A room or a group that this peer can leave. */
+export interface NodeMembership extends Membership {
+  onLeave(handler: () => void): void
+}
+
 /** A peer can always reach itself. */
 export const canReach = (room: Membership, id: PeerId): boolean =>
   id === room.self || room.peers.get(id)?.isReachable === true

@@ -15,11 +15,10 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message, Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
-import { randomInteger } from '../../network/identity/random-id.ts'
+import { type ForwardingResult, NodeHost } from '../node/node-host.ts'
 import { type Membership, slowestRoundTripMs } from '../reachability.ts'
 import type { SynchronizedClock } from './clock.ts'
 import { faultsBetween, initialConditions, liveNetwork, type RunConditions } from './conditions.ts'
-import { type ForwardingResult, LiveHostEnvironment } from './hosting/host-environment.ts'
 import { hostOf, nodesOn, type RunManifest } from './manifest.ts'
 import type { ClusterChannel, NodeMessage } from './messages.ts'
 import type { Warn } from './options.ts'
@@ -45,7 +44,7 @@ export interface RunOptions<V extends ProtocolSchema, Node> {
 export class Run<V extends ProtocolSchema = any, Node = any> {
   readonly options: RunOptions<V, Node>
   readonly initialMembers: readonly PeerId[]
-  readonly environment: LiveHostEnvironment<V, Node>
+  readonly environment: NodeHost<V, Node>
   readonly log: EventLog
   manifest: RunManifest
   conditions = initialConditions
@@ -65,26 +64,24 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     this.manifest = manifest
     this.initialMembers = manifest.nodes.slice(0, manifest.initialCount).map(({ id }) => id)
     this.members = new MemberList(this.initialMembers)
-    // Event IDs count up from a random point, which makes them unique across peers and reloads.
-    const firstId = randomInteger(20) * 2 ** 32 + randomInteger(32) + 1
-    this.log = new EventLog({ id: firstId, nowMs: () => this.nowMs, checkpoint: () => this.#checkpoint() })
-    this.environment = new LiveHostEnvironment(protocol, liveNetwork, {
+    this.environment = new NodeHost({
+      protocol,
+      conditions: liveNetwork,
       nowUs: () => Math.max(0, clock.nowUs - manifest.startMs * 1000),
-      seed: randomInteger(32),
-      firstRequestId: firstId,
-      firstLogIndex: firstId,
       members: () => this.members,
       roundTripMs: () => slowestRoundTripMs(options.room),
-      appendToLog: event => {
+      onEvent: event => {
         this.log.append(encodeEvent(event))
         options.onEvent(event)
       },
       isSendable: (from, message) => this.#isSendable(from, message),
-      forwardMessage: (from, to, message, cause) => this.#forward(from, to, message, cause),
-      saveDisk: (node, durable) => this.#saveDisk(node, durable),
-      failed: (node, error) => warn(node, error.message),
-      callbackFailed: error => warn('client', error.message),
+      send: (from, to, message, cause) => this.#forward(from, to, message, cause),
+      save: (node, durable) => this.#saveDisk(node, durable),
+      onFailure: (node, error) => warn(node, error.message),
+      onCallbackFailure: error => warn('client', error.message),
     })
+    const id = this.environment.latestLogIndex + 1
+    this.log = new EventLog({ id, nowMs: () => this.nowMs, checkpoint: () => this.#checkpoint() })
   }
 
   get nowMs(): number {

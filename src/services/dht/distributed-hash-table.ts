@@ -6,7 +6,7 @@ import { bytesOf } from '../../engine/core/schema.ts'
 import { deadline, raceWithSignal } from '../../network/async/deadline.ts'
 import { loadOnce } from '../../network/async/load-once.ts'
 import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
-import type { NodeMembership } from '../cluster/hosting/room-node.ts'
+import type { NodeMembership } from '../reachability.ts'
 import { slowestRoundTripMs } from '../reachability.ts'
 import type { RoomKademlia } from './kademlia.ts'
 

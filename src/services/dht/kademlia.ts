@@ -15,8 +15,14 @@ import { closestPeers } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocols/shared/distributed-hash-tables/versioned-values.ts'
-import { type NodeMembership, RoomNode } from '../cluster/hosting/room-node.ts'
-import { canReach, reachablePeers, slowestRoundTripMs } from '../reachability.ts'
+import { type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
+import {
+  canReach,
+  type NodeMembership,
+  reachablePeers,
+  slowestRoundTripMs,
+  watchReachability,
+} from '../reachability.ts'
 import type { DhtChannel } from './distributed-hash-table.ts'
 import { OpenPut } from './open-put.ts'
 import {
@@ -48,7 +54,7 @@ export class RoomKademlia {
   readonly #room: NodeMembership
   readonly #channel: DhtChannel
   readonly #settings: TableSettings
-  readonly #node: RoomNode<Kademlia, KademliaNode>
+  readonly #node: RunningNode<Kademlia, KademliaNode>
   /** For each stored key, the members that should already have a copy. */
   readonly #holders = new Map<string, readonly PeerId[]>()
   readonly #openPuts = new Set<OpenPut>()
@@ -62,15 +68,17 @@ export class RoomKademlia {
     this.#room = room
     this.#channel = channel
     this.#settings = settings
-    this.#node = new RoomNode(room, {
+    this.#node = runNode({
       protocol: roomProtocol(settings),
+      members: reachableMembers(room),
       send: (to, message) => this.#send(to, message),
-      stepped: (step, node) => {
+      onStep: (step, node) => {
         this.#recordStoredValues(step)
         stepped?.(step, node)
       },
-      membersChanged: () => this.#membersChanged(),
     })
+    room.onLeave(watchReachability(room, () => this.#membersChanged()))
+    room.onLeave(() => this.#node.close())
     room.onLeave(() => this.#cancelHandOver?.())
   }
 

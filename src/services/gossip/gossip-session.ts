@@ -11,7 +11,7 @@ import { truncateText } from '../../network/messaging/messages.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { GossipNode } from '../../protocols/gossip/protocol.ts'
 import type { Gossip } from '../../protocols/gossip/schemas.ts'
-import { RoomNode } from '../cluster/hosting/room-node.ts'
+import { type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
 import { RoomGroup } from '../room-group.ts'
 import { openGossipsubTopic } from './gossipsub-topic.ts'
 import { keptMessagesMax, messageSchema, roomProtocol } from './room-protocol.ts'
@@ -41,7 +41,7 @@ export class GossipSession {
   error: string | null = null
   sentCount = 0
   readonly #room: Room
-  readonly #node: RoomNode<Gossip, GossipNode>
+  readonly #node: RunningNode<Gossip, GossipNode>
   #messages: readonly GossipMessage[] = []
   #topic: ReturnType<typeof openGossipsubTopic> | null = null
   #closeTopic = new AbortController()
@@ -51,10 +51,12 @@ export class GossipSession {
     const settings = { version: 0, router: 'rumors', fanout: 2 } as const
     this.group = new RoomGroup(room, 'tabswarm gossip', gossipStatus, { settings, newest: null, mesh: [] })
     const channel = this.group.channel('rumors', { message: messageSchema })
-    this.#node = new RoomNode<Gossip, GossipNode>(this.group, {
+    this.#node = runNode({
       protocol: roomProtocol(() => this.settings.fanout),
+      members: reachableMembers(this.group),
       send: (to, message) => void channel.send(to, message),
     })
+    this.group.onLeave(() => this.#node.close())
     channel.onMessage((from, message) => this.#receive(from, message))
     this.group.on('change', () => this.#adoptNewestSettings())
     this.group.onLeave(() => this.#closeTopic.abort())

@@ -1,13 +1,9 @@
 // Hosts one Raft server with real timers and a real disk, and builds the disks that a new group starts from.
 
 import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
-import { MemberList } from '../../engine/core/cluster-members.ts'
 import type { PeerId, RequestId } from '../../engine/core/ids.ts'
 import type { Durable, Message, Protocol, Request } from '../../engine/core/protocol.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
-import { healthyNetwork, networkLatency } from '../../engine/faults/network-conditions.ts'
-import { throwLater } from '../../network/async/throw-later.ts'
-import { randomInteger } from '../../network/identity/random-id.ts'
 import { isSingleVoter, simpleConfiguration } from '../../protocols/raft/extensions/membership.ts'
 import {
   handleAppendEntriesAccepted,
@@ -19,7 +15,7 @@ import {
 import { createLog } from '../../protocols/raft/log.ts'
 import { raft } from '../../protocols/raft/protocol.ts'
 import type { Raft, RaftMessage } from '../../protocols/raft/schemas.ts'
-import { LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
+import { fixedMembers, type RunningNode, runNode } from '../node/run-node.ts'
 import type { MachineState } from './machine.ts'
 
 /** Heartbeats do not wait for replies, so their interval need not grow with the round trip. */
@@ -40,14 +36,13 @@ export interface RaftServerOptions {
 
 export class RaftServer {
   readonly id: PeerId
-  readonly #environment: LiveHostEnvironment<Raft, RaftNode>
+  readonly #node: RunningNode<Raft, RaftNode>
 
   constructor({ id, machine, durable, electionTimeoutMs, send, save, onDurableStep, onFailure }: RaftServerOptions) {
     this.id = id
     const protocol: Protocol<Raft, RaftNode> = raft({ heartbeatIntervalMs, machine, initialVoters: [] })
-    const members = new MemberList([id])
-    this.#environment = new LiveHostEnvironment(
-      {
+    this.#node = runNode({
+      protocol: {
         ...protocol,
         options: {
           ...protocol.options,
@@ -58,48 +53,33 @@ export class RaftServer {
         onMessage: { ...protocol.onMessage, appendEntriesAccepted: acceptAndAnnounceCommit as never },
         onRequest: { ...protocol.onRequest, propose: proposeAndAnnounceCommit as never },
       },
-      { ...healthyNetwork, ...networkLatency(0, 0) },
-      {
-        nowUs: () => Math.round(performance.now() * 1000),
-        seed: randomInteger(32),
-        // The reply to a ReadIndex request from before a reload must not match a later request.
-        firstRequestId: randomInteger(20) * 2 ** 32 + randomInteger(32) + 1,
-        members: () => members,
-        appendToLog: event => {
-          const isDurable = event.type === 'synced' || (event.type === 'step' && !event.isSaving)
-          if (isDurable) onDurableStep(this.node!)
-        },
-        forwardMessage: (_, to, message) => {
-          send(to, message)
-          return 'sent'
-        },
-        saveDisk: (_, saved) => save(saved!),
-        failed: (_, error) => onFailure(error),
-        callbackFailed: throwLater,
-      },
-    )
-    this.#environment.startNode(id, durable ?? undefined, null)
+      members: fixedMembers(id),
+      send,
+      storage: { durable: durable ?? undefined, save },
+      onDurableStep,
+      onFailure,
+    })
     // An only voter has no leader to wait for.
     const { configuration } = this.node!
     if (isSingleVoter(configuration) && configuration.incoming[0] === id)
-      this.#environment.hosts.get(id)!.receive({ type: 'timer', timer: { type: 'electionTimeout' } }, null)
+      this.#node.fireTimer({ type: 'electionTimeout' })
   }
 
   /** Undefined once the server is closed. */
   get node(): RaftNode | undefined {
-    return this.#environment.hosts.get(this.id)?.node
+    return this.#node.state
   }
 
   receive(from: PeerId, message: Message<Raft>): void {
-    this.#environment.deliverMessage(from, this.id, message, 0)
+    this.#node.receive(from, message)
   }
 
   request(request: Request<Raft>): Promise<Outcome> {
-    return new Promise(resolve => this.#environment.request(this.id, request, resolve, null))
+    return this.#node.request(request)
   }
 
   close(): void {
-    this.#environment.close()
+    this.#node.close()
   }
 }
 

@@ -1,18 +1,14 @@
 // A voter's PBFT node. It is a replica if the voter is on the committee, and otherwise only a client.
 
 import { compareMembers } from '../../algorithms/member-order.ts'
-import { MemberList } from '../../engine/core/cluster-members.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message } from '../../engine/core/protocol.ts'
-import type { Outcome } from '../../engine/core/request-outcome.ts'
-import { healthyNetwork, networkLatency } from '../../engine/faults/network-conditions.ts'
-import { randomInteger } from '../../network/identity/random-id.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { pbft } from '../../protocols/pbft/protocol.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
 import type { PbftNode } from '../../protocols/pbft/server/node-state.ts'
 import { createSigner } from '../../protocols/pbft/server/signatures.ts'
-import { LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
+import { fixedMembers, type RunningNode, runNode } from '../node/run-node.ts'
 import { BallotBox, type VoteCommand } from './ballot-box.ts'
 import type { SignedElection } from './election.ts'
 import { agreementSignatures, type CertifiedState } from './result-certificate.ts'
@@ -46,7 +42,7 @@ export interface Replica {
 
 export class VoteReplica implements Replica {
   readonly #options: VoteReplicaOptions
-  readonly #environment: LiveHostEnvironment<Pbft, PbftNode>
+  readonly #node: RunningNode<Pbft, PbftNode>
   /** By deduplication key. */
   readonly #pendingCommands = new Map<string, Promise<void>>()
 
@@ -61,23 +57,13 @@ export class VoteReplica implements Replica {
       checkpointInterval: 1, // so that a quorum signs each state
       ...timeouts,
     })
-    const members = new MemberList(signed.election.voters.map(({ id }) => id))
-    this.#environment = new LiveHostEnvironment(protocol, immediateDelivery, {
-      nowUs: () => Math.round(performance.now() * 1000),
-      seed: randomInteger(32),
-      firstRequestId: 1,
-      members: () => members,
-      appendToLog: () => {},
-      forwardMessage: (_self, to, message) => {
-        send(to, message)
-        return 'sent'
-      },
-      saveDisk: (_self, saved) =>
-        saved === undefined ? null : save(saved).then(() => this.#reportCertifiedState(saved)),
-      failed: (_self, error) => globalThis.reportError?.(error), // missing in Node 20
-      callbackFailed: error => globalThis.reportError?.(error),
+    const voters = signed.election.voters.map(({ id }) => id)
+    this.#node = runNode({
+      protocol,
+      members: fixedMembers(self, voters),
+      send,
+      storage: { durable, save: saved => save(saved).then(() => this.#reportCertifiedState(saved)) },
     })
-    this.#environment.startNode(self, durable, null)
     if (durable !== undefined) this.#reportCertifiedState(durable)
   }
 
@@ -91,19 +77,16 @@ export class VoteReplica implements Replica {
   }
 
   async #request(command: VoteCommand): Promise<void> {
-    const { self } = this.#options
-    const outcome = await new Promise<Outcome>(resolve =>
-      this.#environment.request(self, { type: 'execute', command }, resolve, null),
-    )
+    const outcome = await this.#node.request({ type: 'execute', command })
     if (outcome.type !== 'answered') throw new RequestError(outcome.type, outcome.reason)
   }
 
   receive(from: PeerId, message: Message<Pbft>): void {
-    this.#environment.deliverMessage(from, this.#options.self, message, 0)
+    this.#node.receive(from, message)
   }
 
   close(): void {
-    this.#environment.close()
+    this.#node.close()
   }
 
   /** Reports only saved states. Otherwise a committee of one could reload, sign a different state and look like a traitor. */
@@ -124,6 +107,3 @@ function deduplicationKey(command: VoteCommand): string {
   if (command.type === 'end') return `end ${command.phase} ${command.by}`
   return `${command.type} ${command.type === 'admit' ? command.voter.id : command.voter}`
 }
-
-/** The room's connections add their own delays. */
-const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }

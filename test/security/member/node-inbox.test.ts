@@ -6,8 +6,8 @@ import { memberIds } from '../../../src/engine/core/ids.ts'
 import { pbft } from '../../../src/protocols/pbft/protocol.ts'
 import { stateChunkBytesMax } from '../../../src/protocols/pbft/schemas.ts'
 import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
-import { LiveHostEnvironment } from '../../../src/services/cluster/hosting/host-environment.ts'
-import { inboxBytesMax } from '../../../src/services/cluster/hosting/inbox-limit.ts'
+import { inboxBytesMax } from '../../../src/services/node/inbox-limit.ts'
+import { NodeHost } from '../../../src/services/node/node-host.ts'
 import { BallotBox } from '../../../src/services/voting/ballot-box.ts'
 import { acceptElection, createVoter } from '../../../src/services/voting/election.ts'
 import { agreementSignatures } from '../../../src/services/voting/result-certificate.ts'
@@ -22,21 +22,17 @@ function startReplica() {
   const election = { ...zooOrSea, chair: ann, startedMs: 0, voters: [own.voter] }
   const machine = new BallotBox({ election, acceptances: [acceptElection(election, own)] })
   const protocol = pbft({ machine, signer: createSigner(agreementSignatures(election, own.secretKey)) })
-  const environment = new LiveHostEnvironment(
+  const environment = new NodeHost({
     protocol,
-    {},
-    {
-      nowUs: () => 0,
-      seed: 1,
-      firstRequestId: 1,
-      members: () => new MemberList(members),
-      appendToLog() {},
-      forwardMessage: () => 'sent',
-      saveDisk: () => null,
-      failed: () => expect.unreachable(),
-      callbackFailed: () => expect.unreachable(),
-    },
-  )
+    conditions: {},
+    nowUs: () => 0,
+    members: () => new MemberList(members),
+    onEvent() {},
+    send: () => 'sent',
+    save: () => null,
+    onFailure: () => expect.unreachable(),
+    onCallbackFailure: () => expect.unreachable(),
+  })
   environment.startNode(ann, undefined, null)
   return { environment, host: environment.hosts.get(ann)!, ann, eve }
 }

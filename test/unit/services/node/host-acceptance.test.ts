@@ -7,7 +7,7 @@ import type { Fault } from '../../../../src/engine/faults/fault.ts'
 import type { Cluster } from '../../../../src/engine/trace/cluster-interface.ts'
 import { TraceEventListeners } from '../../../../src/engine/trace/event-listeners.ts'
 import { liveNetwork } from '../../../../src/services/cluster/conditions.ts'
-import { LiveHostEnvironment } from '../../../../src/services/cluster/hosting/host-environment.ts'
+import { NodeHost } from '../../../../src/services/node/node-host.ts'
 import { type EffectsNode, type EffectsSchema, effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
 import { hostAcceptance } from '../../engine/host/host.acceptance.ts'
 
@@ -32,16 +32,16 @@ function openEnvironment(
 ): Cluster<EffectsSchema, EffectsNode> {
   let members = new MemberList(nodes)
   const listeners = new TraceEventListeners<EffectsSchema>(report)
-  const environment = new LiveHostEnvironment(effectsProtocol, liveNetwork, {
+  const environment = new NodeHost({
+    protocol: effectsProtocol,
+    conditions: liveNetwork,
     nowUs: () => Math.round(1000 * performance.now()),
-    seed: 1,
-    firstRequestId: 1,
     members: () => members,
-    appendToLog: event => listeners.report(event),
-    forwardMessage: () => 'gone',
-    saveDisk: () => (saveMs === 0 ? null : new Promise(resolve => setTimeout(resolve, saveMs))),
-    failed: (_, error) => report(error),
-    callbackFailed: report,
+    onEvent: event => listeners.report(event),
+    send: () => 'gone',
+    save: () => (saveMs === 0 ? null : new Promise(resolve => setTimeout(resolve, saveMs))),
+    onFailure: (_, error) => report(error),
+    onCallbackFailure: report,
   })
   const apply = (fault: Fault, index: number) => {
     if (fault.type !== 'join' && fault.type !== 'leave') return environment.applyFault(fault, index)

@@ -1,10 +1,10 @@
 // Runs nonce searches in workers to keep the page responsive. All other jobs run on the main thread.
 
-import type { BlockHeader } from '../../../algorithms/blockchain/block-header.ts'
-import type { JobDefinition } from '../../../engine/core/protocol.ts'
-import { loadOnce } from '../../../network/async/load-once.ts'
+import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
+import type { JobDefinition } from '../../engine/core/protocol.ts'
+import { loadOnce } from '../../network/async/load-once.ts'
 
-const loadMiner = loadOnce(async () => (await import('../../mining/page-miner.ts')).pageMiner)
+const loadMiner = loadOnce(async () => (await import('../mining/page-miner.ts')).pageMiner)
 const miningNodes = new Set<object>()
 
 /** Returns null if the job must run on the main thread. A node's next search cancels this one, which then never resolves. */

@@ -1,9 +1,9 @@
-// The clock, timers, storage and network of the nodes on one real peer. Messages to nodes elsewhere go to its owner,
-// which may be a cluster, a vote or the DHT.
+// The clock, timers, storage and network of the nodes on one real peer: the counterpart of the simulator's environment.
+// Every service runs its protocol here. Those with one node per peer use `runNode`.
 
-import type { MemberList } from '../../../engine/core/cluster-members.ts'
-import { encodedLength, schemasOf } from '../../../engine/core/codec.ts'
-import type { PeerId, RequestId } from '../../../engine/core/ids.ts'
+import type { MemberList } from '../../engine/core/cluster-members.ts'
+import { encodedLength, schemasOf } from '../../engine/core/codec.ts'
+import type { PeerId, RequestId } from '../../engine/core/ids.ts'
 import type {
   Choice,
   Durable,
@@ -13,22 +13,28 @@ import type {
   Protocol,
   ProtocolSchema,
   Request,
-} from '../../../engine/core/protocol.ts'
-import type { Outcome } from '../../../engine/core/request-outcome.ts'
-import { deriveSeed, SeededRandom } from '../../../engine/core/seeded-random.ts'
-import { step } from '../../../engine/core/step.ts'
-import type { Fault } from '../../../engine/faults/fault.ts'
-import { FaultyNetwork } from '../../../engine/faults/faulty-network.ts'
-import { linkKey, type NetworkConditions } from '../../../engine/faults/network-conditions.ts'
-import { applyFault } from '../../../engine/host/apply-fault.ts'
-import type { HostEnvironment } from '../../../engine/host/environment.ts'
-import { FaultInjector } from '../../../engine/host/fault-injector.ts'
-import { Host, type Player } from '../../../engine/host/host.ts'
-import { type OnOutcome, PendingRequests } from '../../../engine/host/pending-requests.ts'
-import type { ActiveTimer } from '../../../engine/host/timers.ts'
-import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../../engine/trace/event.ts'
-import { TimeoutGroup } from '../../../network/async/timeout-group.ts'
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
+} from '../../engine/core/protocol.ts'
+import type { Outcome } from '../../engine/core/request-outcome.ts'
+import { deriveSeed, SeededRandom } from '../../engine/core/seeded-random.ts'
+import { step } from '../../engine/core/step.ts'
+import type { Fault } from '../../engine/faults/fault.ts'
+import { FaultyNetwork } from '../../engine/faults/faulty-network.ts'
+import {
+  healthyNetwork,
+  linkKey,
+  type NetworkConditions,
+  networkLatency,
+} from '../../engine/faults/network-conditions.ts'
+import { applyFault } from '../../engine/host/apply-fault.ts'
+import type { HostEnvironment } from '../../engine/host/environment.ts'
+import { FaultInjector } from '../../engine/host/fault-injector.ts'
+import { Host, type Player } from '../../engine/host/host.ts'
+import { type OnOutcome, PendingRequests } from '../../engine/host/pending-requests.ts'
+import type { ActiveTimer } from '../../engine/host/timers.ts'
+import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../engine/trace/event.ts'
+import { TimeoutGroup } from '../../network/async/timeout-group.ts'
+import { startTimeout } from '../../network/async/unthrottled-timers.ts'
+import { randomInteger } from '../../network/identity/random-id.ts'
 import { DelayedMessages } from './delayed-messages.ts'
 import { InboxLimit } from './inbox-limit.ts'
 import { abandonJobs, runInWorkers } from './job-workers.ts'
@@ -39,59 +45,63 @@ export type LiveHost<V extends ProtocolSchema, Node> = Host<V, Node, CancelTimeo
 /** `gone` if the receiver's peer is unreachable, and `loss` if the link to it is congested. */
 export type ForwardingResult = 'sent' | 'gone' | 'loss'
 
-export interface LiveHostEnvironmentOptions<V extends ProtocolSchema> {
-  readonly nowUs: () => number
-  /** Different on every page load, or a node would repeat its earlier random draws. */
-  readonly seed: number
-  /** Peers whose logs are merged must use ranges of request IDs and log indexes that do not overlap. */
-  readonly firstRequestId: number
-  readonly firstLogIndex?: number
+export interface NodeHostOptions<V extends ProtocolSchema, Node> {
+  readonly protocol: Protocol<V, Node>
   readonly members: () => MemberList
-  /** Extends the timeout of each call. A protocol's options are fixed, so they cannot allow for the real network. */
-  readonly roundTripMs?: () => number
-  appendToLog(event: TraceEvent<V>): void
+  /** Sends a message to the peer that runs the node. */
+  send(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult
+  /** Returns null when the disk is saved synchronously. */
+  save(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null
+  onEvent(event: TraceEvent<V>): void
+  /** A handler threw or a save failed, which crashes the node. */
+  onFailure(node: PeerId, error: Error): void
+  /** A request's callback threw. */
+  onCallbackFailure?(error: Error): void
   /** A message that fails this check is dropped without a trace event. */
   isSendable?(from: PeerId, message: Message<V>): boolean
-  /** Sends a message to the peer that runs the node. */
-  forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult
-  /** Returns null when the disk is saved synchronously. */
-  saveDisk(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null
-  failed(node: PeerId, error: Error): void
-  /** A request's callback threw. */
-  callbackFailed(error: Error): void
+  /** Extends the timeout of each call. A protocol's options are fixed, so they cannot allow for the real network. */
+  readonly roundTripMs?: () => number
+  /** Defaults to the wall clock, made monotonic. */
+  readonly nowUs?: () => number
+  /** Simulated on top of the real network. By default, nothing is added. */
+  readonly conditions?: Partial<NetworkConditions>
 }
 
-export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements HostEnvironment<V, Node, CancelTimeout> {
+const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
+
+/** Node 20 lacks the global function. */
+export const reportError = (error: Error): void => globalThis.reportError?.(error)
+
+export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment<V, Node, CancelTimeout> {
   readonly protocol: Protocol<V, Node>
-  readonly seed: number
+  /** Different on every page load, or a node would repeat its earlier random draws. */
+  readonly seed = randomInteger(32)
   readonly startCounts = new Map<PeerId, number>()
   readonly hosts = new Map<PeerId, LiveHost<V, Node>>()
   readonly requestIds: PendingRequests
   readonly network: FaultyNetwork<V>
   readonly step = step
-  readonly #options: LiveHostEnvironmentOptions<V>
+  readonly #options: NodeHostOptions<V, Node>
   readonly #faultInjector = new FaultInjector()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
   readonly #timeouts = new TimeoutGroup()
   readonly #delayedMessages = new DelayedMessages(this.#timeouts)
   readonly #players = new Map<PeerId, Player>()
-  #nextLogIndex: number
+  /**
+   * Log indexes and request IDs count up from a random point, which makes them unique across peers and reloads. Logs can
+   * then be merged, and a late reply that names a request from before a reload cannot match a new one.
+   */
+  #nextLogIndex = randomInteger(20) * 2 ** 32 + randomInteger(32) + 1
 
-  constructor(
-    protocol: Protocol<V, Node>,
-    initialConditions: Partial<NetworkConditions>,
-    options: LiveHostEnvironmentOptions<V>,
-  ) {
-    this.protocol = protocol
-    this.seed = options.seed
-    this.requestIds = new PendingRequests(options.callbackFailed, options.firstRequestId)
+  constructor(options: NodeHostOptions<V, Node>) {
+    this.protocol = options.protocol
+    this.requestIds = new PendingRequests(options.onCallbackFailure ?? reportError, this.#nextLogIndex)
     this.#options = options
-    this.#nextLogIndex = options.firstLogIndex ?? 0
-    this.network = new FaultyNetwork(protocol.schema, initialConditions)
+    this.network = new FaultyNetwork(options.protocol.schema, options.conditions ?? immediateDelivery)
   }
 
   get nowUs(): number {
-    return this.#options.nowUs()
+    return this.#options.nowUs?.() ?? Math.round((performance.timeOrigin + performance.now()) * 1000)
   }
 
   get latestLogIndex(): number {
@@ -102,7 +112,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
   recordTraceEvent(event: UntimedTraceEvent<TraceEvent<V>>, atUs = this.nowUs): number {
     const index = this.#nextLogIndex++
     const timedEvent = { index, atMs: atUs / 1000, ...this.#withPeers(event) } as TraceEvent<V>
-    this.#faultInjector.report(() => this.#options.appendToLog(timedEvent))
+    this.#faultInjector.report(() => this.#options.onEvent(timedEvent))
     return index
   }
 
@@ -172,8 +182,8 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     this.#crashNodeOnError(host, () => applyFault(fault, host, cause, this.nowUs))
     if (fault.type !== 'crash') return
     abandonJobs(host)
-    const saved = this.#options.saveDisk(host.peer, host.disk.durable)
-    saved?.catch((error: Error) => this.#options.failed(host.peer, error))
+    const saved = this.#options.save(host.peer, host.disk.durable)
+    saved?.catch((error: Error) => this.#options.onFailure(host.peer, error))
   }
 
   setAlarm(host: LiveHost<V, Node>, timer: ActiveTimer<V, CancelTimeout>): CancelTimeout {
@@ -192,7 +202,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
 
   save(host: LiveHost<V, Node>): boolean {
     const { incarnation } = host
-    const saved = this.#options.saveDisk(host.peer, host.disk.inFlight)
+    const saved = this.#options.save(host.peer, host.disk.inFlight)
     if (saved === null) return true
     saved.then(
       () => this.#crashNodeOnError(host, () => host.onSynced(incarnation)),
@@ -212,7 +222,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     }
     inWorkers.then(
       result => this.#crashNodeOnError(host, () => finish(result)),
-      error => this.#options.failed(host.peer, error),
+      error => this.#options.onFailure(host.peer, error),
     )
     return () => {} // The node's next search cancels this one.
   }
@@ -272,7 +282,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
 
   #deliverOrForward(from: PeerId, to: PeerId, message: Message<V>, cause: number): void {
     if (this.hosts.has(to)) return this.deliverMessage(from, to, message, cause)
-    const result = this.#options.forwardMessage(from, to, message, cause)
+    const result = this.#options.send(from, to, message, cause)
     if (result !== 'sent') this.#recordLostMessage({ from, to, message, reason: result, cause })
   }
 
@@ -289,7 +299,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     try {
       call()
     } catch (error) {
-      this.#options.failed(host.peer, error as Error)
+      this.#options.onFailure(host.peer, error as Error)
       if (!host.isUp) return
       const fault = { type: 'crash', node: host.peer, disk: 'synced' } as const
       this.applyFault(fault, this.recordTraceEvent({ type: 'fault', fault, cause: null }))

@@ -3,8 +3,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { MemberList } from '../../../../src/engine/core/cluster-members.ts'
 import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'
-import { delayedBytesMax } from '../../../../src/services/cluster/hosting/delayed-messages.ts'
-import { LiveHostEnvironment } from '../../../../src/services/cluster/hosting/host-environment.ts'
+import { delayedBytesMax } from '../../../../src/services/node/delayed-messages.ts'
+import { NodeHost } from '../../../../src/services/node/node-host.ts'
 import { effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
 
 const dayMs = 86_400_000
@@ -14,24 +14,20 @@ it.each([false, true])('drops delayed messages over the limit until earlier ones
   onTestFinished(() => void vi.useRealTimers())
   const [from, to] = memberIds(2) as [PeerId, PeerId]
   const counts = { forwarded: 0, lost: 0 }
-  const environment = new LiveHostEnvironment(
-    effectsProtocol,
-    { isFifo },
-    {
-      nowUs: () => 1000 * performance.now(),
-      seed: 1,
-      firstRequestId: 1,
-      members: () => new MemberList([from, to]),
-      appendToLog: ({ type }) => void (type === 'lost' && counts.lost++),
-      forwardMessage() {
-        counts.forwarded++
-        return 'sent'
-      },
-      saveDisk: () => null,
-      failed: () => expect.unreachable(),
-      callbackFailed: () => expect.unreachable(),
+  const environment = new NodeHost({
+    protocol: effectsProtocol,
+    conditions: { isFifo },
+    nowUs: () => 1000 * performance.now(),
+    members: () => new MemberList([from, to]),
+    onEvent: ({ type }) => void (type === 'lost' && counts.lost++),
+    send() {
+      counts.forwarded++
+      return 'sent'
     },
-  )
+    save: () => null,
+    onFailure: () => expect.unreachable(),
+    onCallbackFailure: () => expect.unreachable(),
+  })
   environment.startNode(from, undefined, null)
   environment.applyFault({ type: 'delay', from: null, to: null, lowMs: dayMs, highMs: dayMs }, 0)
   const message = { type: 'told', total: 0, padding: new Uint8Array(0.3 * delayedBytesMax) } as const

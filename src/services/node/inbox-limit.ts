@@ -1,6 +1,6 @@
 // Bounds the messages and requests that pile up for a node while it is paused, slow or saving.
 
-import { estimatedBytes } from '../../../engine/core/estimated-bytes.ts'
+import { estimatedBytes } from '../../engine/core/estimated-bytes.ts'
 
 const inboxLengthMax = 1000
 /** Encoded. */
