@@ -85,3 +85,13 @@ export {
   type ReplicatedStateStatus,
 } from './services/replicated-state/public-types.ts'
 export { createReplicatedState, joinReplicatedState } from './services/replicated-state/replicated-state.ts'
+export { browserStorage } from './storage/indexeddb.ts'
+export { memoryStorage } from './storage/memory.ts'
+export {
+  type KeyRange,
+  type KeyValueStorage,
+  type StorageChange,
+  type StorageEntry,
+  StorageError,
+  type StorageErrorReason,
+} from './storage/storage.ts'

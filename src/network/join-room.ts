@@ -4,6 +4,8 @@
 import { assert } from '../engine/core/assert.ts'
 import type { PeerId } from '../engine/core/ids.ts'
 import type { Schema } from '../engine/core/schema.ts'
+import { openStorage, type StorageOption } from '../storage/open-storage.ts'
+import type { KeyValueStorage } from '../storage/storage.ts'
 import { listenForPageClose } from './async/page-close.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
 import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
@@ -98,8 +100,13 @@ export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> {
   readonly iceServers?: IceOptions['iceServers']
   /** Set to `relay` to hide the user's IP address from other members. This requires a TURN server. */
   readonly iceTransportPolicy?: RTCIceTransportPolicy
-  /** Where to store this peer's key. Defaults to IndexedDB. With `memory`, every page load gets a new identity. */
-  readonly storage?: 'browser' | 'memory' | SeedStore
+  /**
+   * Where to save this peer's key and the data of the room's services. Defaults to `browser`, which is IndexedDB. With `memory`,
+   * every page load starts afresh with a new identity.
+   */
+  readonly storage?: StorageOption
+  /** @internal */
+  readonly seeds?: SeedStore
   /** Where the roster is kept between runs, if not in the browser. @internal */
   readonly rosterStorage?: (key: string) => RosterStorage
   /** Lets one page join a room several times. Each label gets its own identity, which survives a reload. */
@@ -131,7 +138,9 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     throw new TypeError(
       "joinRoom: this runtime has no WebSocket. Import it from the 'ws' package and pass openWebSocket: url => new WebSocket(url)",
     )
-  const seeds = storage === 'browser' ? browserSeedStore() : storage // opens in parallel with the steps below
+  const opening = openStorage(storage)
+  opening.catch(() => {}) // It is awaited below.
+  const seeds = options.seeds ?? (storage === 'browser' ? browserSeedStore() : 'memory') // opens in parallel with the steps below
   const { iceServers = options.meet === 'anywhere' ? publicStunServers : [], iceTransportPolicy = 'all' } = options
   const ice: IceOptions = { iceServers, iceTransportPolicy }
   const preparedConnection = preparePeerConnection(ice)
@@ -153,7 +162,17 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     }
     // It starts before the room opens, so that the caller can register protocols before any member dials.
     if (options.libp2p !== undefined) libp2p = await options.libp2p.start(identity.privateKey)
-    return await openRoom({ options, ice, address, keys, ownership, identity, libp2p, preparedConnection })
+    return await openRoom({
+      options,
+      storage: await opening,
+      ice,
+      address,
+      keys,
+      ownership,
+      identity,
+      libp2p,
+      preparedConnection,
+    })
   } catch (error) {
     void libp2p?.stop()
     identity?.release()
@@ -178,6 +197,7 @@ async function roomNameIn(options: Partial<RoomByName & RoomByInvitation>): Prom
 
 interface OpenRoomOptions<Presence> {
   readonly options: CommonJoinOptions<Presence>
+  readonly storage: KeyValueStorage
   readonly ice: IceOptions
   readonly address: RoomAddress
   readonly keys: RoomKeys
@@ -189,6 +209,7 @@ interface OpenRoomOptions<Presence> {
 
 async function openRoom<Presence>({
   options,
+  storage,
   ice,
   address,
   keys,
@@ -243,6 +264,7 @@ async function openRoom<Presence>({
     }),
     id: roomId,
     address,
+    storage,
     presence: options.presence,
     ice,
     invitations,

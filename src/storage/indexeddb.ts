@@ -23,7 +23,7 @@ export async function browserStorage(): Promise<KeyValueStorage> {
 
 async function connect(onClosed: () => void): Promise<KeyValueStorage> {
   try {
-    const database = await openDB<Stores>('tabswarm', 1, {
+    const database = await openDB<Stores>('tabswarm storage', 1, {
       upgrade: database => void database.createObjectStore('entries'),
       // Another tab is upgrading or deleting the database.
       blocking() {

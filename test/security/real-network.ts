@@ -47,7 +47,7 @@ export async function joinAsRealPeer({ relay, seed = newSeed(), ...options }: Re
   const room = await joinRoom({
     ...options,
     relays: [relay, ...(options.relays ?? [])],
-    storage: { load: async () => seed, save: async () => {} },
+    seeds: { load: async () => seed, save: async () => {} },
     openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
   })
   undo.push(() => room.leave())

@@ -4,6 +4,8 @@
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
+import { memoryStorage } from '../../storage/memory.ts'
+import type { KeyValueStorage } from '../../storage/storage.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import { decodeIfValid, decodeOrNull } from '../encoding/schema-codec.ts'
@@ -50,6 +52,8 @@ export interface RoomOptions<Presence = unknown> {
   /** Unique per room. Persistent data of the room is stored under it. */
   readonly id?: string
   readonly address?: RoomAddress
+  /** Defaults to memory. */
+  readonly storage?: KeyValueStorage
   readonly limits?: Partial<RoomLimits>
   /** Opens gossipsub, for rooms too large for a full mesh. */
   readonly openGossip?: OpenGossipNetwork
@@ -74,6 +78,8 @@ export class Room<Presence = unknown> {
   readonly id: string
   /** How this peer found the room, including the password. `roomLink` turns it into a link. */
   readonly address: RoomAddress | null
+  /** Where this peer saves its data, as chosen by the `storage` option. The room's services use it by default. */
+  readonly storage: KeyValueStorage
   /** The room's STUN and TURN settings, for opening further WebRTC connections to its members. */
   readonly ice: IceOptions
   /** The member list and the owner's controls. Null unless the room was joined with an `owner`. */
@@ -106,6 +112,7 @@ export class Room<Presence = unknown> {
     name = '',
     id = '',
     address,
+    storage = memoryStorage(),
     limits = {},
     ice = { iceServers: [] },
     invitations,
@@ -121,6 +128,7 @@ export class Room<Presence = unknown> {
     this.#adapter = adapter
     this.id = id
     this.address = address ?? null
+    this.storage = storage
     this.ice = ice
     this.#relays = usesRelays ? new Map() : null
     this.openGossipsub = openGossip ?? (() => Promise.reject(new Error('this room has no key to sign with')))

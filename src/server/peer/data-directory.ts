@@ -8,6 +8,7 @@ import type { SeedStore } from '../../network/identity/tab-identity.ts'
 import type { RosterStorage } from '../../network/roster/ownership.ts'
 import type { DocumentStore } from '../../services/documents/storage/document-store.ts'
 import type { ReplicaStorage } from '../../services/replicated-state/public-types.ts'
+import { type DirectoryStorage, directoryStorage } from '../../storage/files/directory.ts'
 import { makeDirectory, readFileIfAny, writeFileAtomically } from '../../storage/files/durable-files.ts'
 import { AppendLog } from './append-log.ts'
 import { lockDirectory } from './directory-lock.ts'
@@ -21,6 +22,7 @@ export class DataDirectoryError extends Error {
 }
 
 export class DataDirectory {
+  readonly storage: DirectoryStorage
   readonly #path: string
   readonly #unlock: () => Promise<void>
   /** One per file, so that a document that is reopened waits for its earlier writes. */
@@ -36,6 +38,7 @@ export class DataDirectory {
   }
 
   private constructor(path: string, unlock: () => Promise<void>) {
+    this.storage = directoryStorage(join(path, 'tables'))
     this.#path = path
     this.#unlock = unlock
   }
@@ -85,7 +88,7 @@ export class DataDirectory {
 
   async close(): Promise<void> {
     this.#isClosed = true
-    await Promise.all([this.#rosterWrites, ...[...this.#logs.values()].map(log => log.close())])
+    await Promise.all([this.storage.close(), this.#rosterWrites, ...[...this.#logs.values()].map(log => log.close())])
     await this.#unlock()
   }
 

@@ -68,7 +68,8 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
     ...address,
     ...access,
     name,
-    storage: directory.seeds,
+    storage: directory.storage,
+    seeds: directory.seeds,
     rosterStorage: key => directory.roster(key, error => logError('Cannot save the roster', error)),
     openWebSocket: url => new WebSocket(url),
   }).catch(async error => {

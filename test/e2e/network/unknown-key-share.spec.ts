@@ -53,7 +53,7 @@ async function joinWithSeed(page: Page, url: string, seed: Uint8Array): Promise<
   await page.goto(url)
   await page.waitForFunction(() => window.join !== undefined)
   const id = await page.evaluate(
-    ({ place, seed }) => window.join({ ...place, storage: { load: async () => seed, save: async () => {} } }),
+    ({ place, seed }) => window.join({ ...place, seeds: { load: async () => seed, save: async () => {} } }),
     { place, seed },
   )
   return { page, id }

@@ -83,7 +83,7 @@ describe('joinRoom', () => {
     expect(url).toBe('http://127.0.0.1:1/course/relay')
   })
   it("keeps a page's ID if it rejoins while a handler from its previous room is running", async () => {
-    const options = { room: 'again', storage: memorySeedStore() }
+    const options = { room: 'again', seeds: memorySeedStore() }
     const first = await join(options)
     const { promise, resolve } = withResolvers<void>()
     first.onLeave(() => promise)

@@ -7,7 +7,7 @@ import { storageAcceptance } from './storage.acceptance.ts'
 
 const entry = { key: 'a', value: Uint8Array.of(1) }
 
-beforeEach(() => deleteDB('tabswarm'))
+beforeEach(() => deleteDB('tabswarm storage'))
 
 storageAcceptance('IndexedDB', () => browserStorage)
 
@@ -20,7 +20,7 @@ it('saves nothing from a batch that fails', async () => {
 
 it('fails once its database is deleted, and can be opened again', async () => {
   const storage = await browserStorage()
-  await deleteDB('tabswarm')
+  await deleteDB('tabswarm storage')
   await expect(storage.write('a', [entry])).rejects.toMatchObject({ name: 'StorageError', reason: 'failed' })
   await (await browserStorage()).write('a', [entry])
 })

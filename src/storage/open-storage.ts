@@ -1,0 +1,17 @@
+// Turns the `storage` option of the public API into a storage.
+
+import { browserStorage } from './indexeddb.ts'
+import { memoryStorage } from './memory.ts'
+import { type KeyValueStorage, StorageError } from './storage.ts'
+
+export type StorageOption = 'browser' | 'memory' | KeyValueStorage
+
+/** Falls back to memory where there is no IndexedDB, as in Node or a sandboxed frame. `isPersistent` tells the two apart. */
+export async function openStorage(option: StorageOption = 'browser'): Promise<KeyValueStorage> {
+  if (option === 'memory') return memoryStorage()
+  if (option !== 'browser') return option
+  return await browserStorage().catch(error => {
+    if (error instanceof StorageError && error.reason === 'missing') return memoryStorage()
+    throw error
+  })
+}
