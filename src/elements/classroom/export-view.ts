@@ -4,11 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { serializeTrace } from '../../engine/trace/json-lines.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { Seat } from '../../services/classroom/attendance.ts'
+import { type ClassReport, serializePredictions, serializeReport } from '../../services/classroom/class-report.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
+import type { LabSynchronizer } from '../../services/classroom/lab-synchronizer.ts'
 import { downloadFile } from '../shared/download-file.ts'
-import type { Seat } from './attendance.ts'
-import { type ClassReport, serializePredictions, serializeReport } from './class-report.ts'
-import type { LabSynchronizer } from './lab-synchronizer.ts'
 
 export interface SavingOptions {
   readonly classCode: string

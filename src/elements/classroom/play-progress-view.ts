@@ -7,10 +7,11 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import { LocalizedFormatter } from '../../lab/localized-formatter.ts'
 import type { LabTexts } from '../../lab/texts.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { ClassCluster } from '../../services/classroom/class-cluster.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { isHandedBack } from '../../services/classroom/lesson.ts'
+import { awaitedNodesOf, isBeforeFirstQuestion } from '../../services/classroom/node-player.ts'
 import type { PlayProgress } from '../../services/classroom/play-progress.ts'
-import type { ClassCluster } from './class-cluster.ts'
 
 /** For a student's seat, or their row in a group's card. */
 export function renderProgress(progress: PlayProgress | null, t: Translator): TemplateResult | typeof nothing {
@@ -40,19 +41,6 @@ export function nextTimerText(
   const seconds = Math.max(0, Math.ceil((next.dueAtMs - session.atMs) / 1000))
   return t('Next timer: {timer} in {seconds} s.', { timer: formatter.name(next.timer.type), seconds })
 }
-
-/** Whether the instructor is showing a played run in which no student has been asked anything yet. */
-export function isBeforeFirstQuestion({ attributes, cluster }: ClassCluster, session: ClassSession): boolean {
-  if (!session.isInstructor || !attributes.isPlayed) return false
-  const reports = cluster.nodes.map(({ peer }) => session.progressOf(peer))
-  return !reports.some(progress => progress !== null && (progress.isWaiting || progress.answerCount > 0))
-}
-
-/** The nodes whose students are present and have a question to answer. */
-export const awaitedNodesOf = ({ cluster }: ClassCluster, session: ClassSession): readonly PeerId[] =>
-  cluster.nodes.flatMap(({ id, peer, isBot, isReachable }) =>
-    !isBot && isReachable && session.progressOf(peer)?.isWaiting ? [id] : [],
-  )
 
 /** The projector shows this too, so it refers to nodes rather than students. */
 export function renderPlayStatus(

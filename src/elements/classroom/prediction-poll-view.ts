@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { randomId } from '../../network/identity/random-id.ts'
+import { countPredictions } from '../../services/classroom/class-report.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { isSplit } from '../../services/classroom/groups.ts'
 import {
@@ -17,7 +18,6 @@ import {
 } from '../../services/classroom/lesson.ts'
 import { barOf } from '../activities/vote/result-view.ts'
 import { voteOptions } from '../activities/vote/vote-options.ts'
-import { countPredictions } from './class-report.ts'
 
 /** A UTF-8 character takes up to four bytes. */
 const questionLengthMax = Math.floor(questionBytesMax / 4)

@@ -11,9 +11,10 @@ import { LocalizedFormatter } from '../../lab/localized-formatter.ts'
 import type { LabTexts } from '../../lab/texts.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { RunSummary, SummaryNode } from '../../services/classroom/run-summary.ts'
+import { presenceOf } from '../../services/live-lab/lab-cluster.ts'
 import { loadElement } from '../element-loaders.ts'
 import { nodeLabel } from '../lab/live-cluster/node-labels.ts'
-import { ownerLabel, presenceOf } from '../lab/node-owners.ts'
+import { ownerLabel } from '../lab/node-owners.ts'
 
 export interface RunSummaryViewOptions {
   readonly summary: RunSummary

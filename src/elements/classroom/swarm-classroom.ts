@@ -1,20 +1,21 @@
 // The <swarm-classroom> element.
 
 import { html, LitElement, nothing, type TemplateResult } from 'lit'
-import { deepEqual } from '../../engine/core/state-value.ts'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import { ownerKey, shortIdOf } from '../../network/roster/owner-key.ts'
-import { ClassSession, classRoomName } from '../../services/classroom/class-session.ts'
-import { mayMine, mayUseLab } from '../../services/classroom/lesson.ts'
+import { classRoomName } from '../../services/classroom/class-session.ts'
+import { JoinedClass } from '../../services/classroom/joined-class.ts'
+import { mayUseLab } from '../../services/classroom/lesson.ts'
+import { protocolOf } from '../../services/classroom/shown-run.ts'
 import { generatedNameOf } from '../../services/classroom/student-names.ts'
 import { animalsIn, randomPeerName } from '../activities/swarm/peer-names.ts'
 import { saveDisplayName, savedDisplayName, setClientAlias } from '../documents/saved-display-name.ts'
 import { loadElement } from '../element-loaders.ts'
-import { SameBrowserPeers } from '../lab/live-cluster/same-browser-peers.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
+import { requireLab } from '../lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { LabTextsController } from '../lab/view/texts-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
@@ -25,8 +26,9 @@ import { joinRoomOfElement, usesServers } from '../room/room-from-attributes.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
+import { classLabOf } from './class-lab.ts'
 import { type FirstLab, renderClassLab, renderSharedRun } from './class-lab-view.ts'
-import { type ClassRecords, loadOwnPrediction, loadRecords, storeOwnPrediction, storeRecords } from './class-records.ts'
+import { classWordsIn, summaryDrawerFor } from './class-texts.ts'
 import type { ClassConnections } from './connection-check.ts'
 import { ClassJoinedEvent } from './events.ts'
 import type { SkippedGroups } from './groups-view.ts'
@@ -34,30 +36,15 @@ import { initialClass } from './initial-class.ts'
 import { renderInstructorView } from './instructor-view.ts'
 import { classLink } from './join-link.ts'
 import { LabChoice } from './lab-choice.ts'
-import { LabSynchronizer } from './lab-synchronizer.ts'
 import { LinkedRun } from './linked-run.ts'
 import { renderRunSummary } from './run-summary-view.ts'
 import { claimClass, forgetClass, hasSavedClass, restoreSavedClass, saveClass } from './saved-class.ts'
 import { SeatMap } from './seat-map.ts'
-import { protocolOf } from './shown-run.ts'
 import { renderEntrance, type WayIn } from './start-or-join-view.ts'
 import { renderStudentView } from './student-view.ts'
 import { classroomStyles } from './styles.ts'
 import { remember, remembered } from './tab-storage.ts'
 import { WakeLock } from './wake-lock.ts'
-
-interface JoinedClass {
-  readonly classCode: string
-  /** Only a prefix of the hash if the student typed the class code. */
-  readonly keyHash: string
-  /** Null for students. */
-  readonly recoveryCode: string | null
-  readonly room: Room
-  readonly session: ClassSession
-  readonly lab: LabSynchronizer
-  readonly records: ClassRecords
-  readonly sameBrowserPeers: SameBrowserPeers
-}
 
 const errorMessages = {
   badClassCode: msg('A class code has eight letters and digits.'),
@@ -176,12 +163,7 @@ export class SwarmClassroom extends LitElement {
     void this.#leave()
   }
 
-  readonly #storeRecords = (): void => {
-    const { joined } = this
-    if (joined === null || joined.recoveryCode === null) return
-    storeRecords(joined.classCode, joined.records, joined.session.lesson)
-    saveClass(joined.recoveryCode)
-  }
+  readonly #storeRecords = (): void => this.joined?.save()
 
   async #resume(): Promise<void> {
     const attempt = ++this.#joinCount
@@ -215,7 +197,6 @@ export class SwarmClassroom extends LitElement {
       if (release !== null) room.onLeave(release)
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode)
-      this.#storeRecords()
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {
       console.warn(error)
@@ -226,30 +207,20 @@ export class SwarmClassroom extends LitElement {
   }
 
   #openClass(room: Room, keyHash: string, recoveryCode: string | null): JoinedClass {
-    const classCode = shortIdOf(keyHash)
-    const records = loadRecords(classCode)
-    const { predictions, storedLesson } = records
-    const changed = () => this.requestUpdate()
-    const session = new ClassSession({
+    const onChange = () => this.requestUpdate()
+    connectionStatusOf(room).addEventListener('change', onChange)
+    return new JoinedClass({
       room,
-      predictions,
-      storedLesson,
-      save: this.#storeRecords,
-      storedPrediction: loadOwnPrediction(),
-      savePrediction: storeOwnPrediction,
-      changed,
+      keyHash,
+      recoveryCode,
+      storage: { get: remembered, set: remember },
+      loadLab: requireLab,
+      words: () => classWordsIn(this.#language.t),
+      summaryDrawer: () => this.#labTexts.texts && summaryDrawerFor(this.#labTexts.texts, this.#language.t),
+      onChange,
+      onSave: saveClass,
+      onError: key => (this.errorText = key === null ? null : () => this.#language.t(errorMessages[key])),
     })
-    const lab = new LabSynchronizer({
-      host: this,
-      room,
-      session,
-      texts: () => ({ labTexts: this.#labTexts.texts, t: this.#language.t }),
-      showError: key => (this.errorText = key === null ? null : () => this.#language.t(errorMessages[key])),
-    })
-    const sameBrowserPeers = new SameBrowserPeers(room.self, changed)
-    room.onLeave(() => sameBrowserPeers.close())
-    connectionStatusOf(room).addEventListener('change', changed)
-    return { classCode, keyHash, recoveryCode, room, session, lab, records, sameBrowserPeers }
   }
 
   async #leave(): Promise<void> {
@@ -258,9 +229,7 @@ export class SwarmClassroom extends LitElement {
     this.#wakeLock.set(false)
     if (joined === null) return
     setClientAlias(null)
-    joined.session.close()
-    await joined.lab.close()
-    await joined.room.leave()
+    await joined.leave()
   }
 
   /** Leaves permanently, unlike a reload, which rejoins the class. */
@@ -313,19 +282,18 @@ export class SwarmClassroom extends LitElement {
       this.#leaveAndForget()
     }
     if (this.joined === null) return
-    const { classCode, records, session, room, lab } = this.joined
+    this.joined.beforeRender()
+    const { classCode, session, room, lab, isHosting } = this.joined
     const { shown } = session.lesson
-    if (session.isInstructor) records.attendance.update(session.present, session.lesson, Date.now())
     // Only admitted students receive the lesson.
-    else if (session.lesson.revision > 0 && remembered('admitted class') !== classCode)
+    if (!session.isInstructor && session.lesson.revision > 0 && remembered('admitted class') !== classCode)
       remember('admitted class', classCode)
     const stems = session.lesson.generatedNameStems
     if (!session.isInstructor)
       setClientAlias(generatedNameOf(stems.length > 0 ? stems : animalsIn(this.#language.t), room.self))
     if (lab.showsSummary) this.#firstLab = null
     else if (shown !== null && !this.#isAwaitingRun) this.#firstLab ??= { protocol: protocolOf(shown) }
-    lab.run?.allowMining(mayMine(session.lesson, room))
-    this.#wakeLock.set(lab.run !== null && lab.run.nodesOf(room.self).length > 0)
+    this.#wakeLock.set(isHosting)
   }
 
   protected override updated(): void {
@@ -334,15 +302,7 @@ export class SwarmClassroom extends LitElement {
       'data-projecting',
       this.joined?.session.isInstructor === true && this.joined.records.isProjecting,
     )
-    this.joined?.lab.update(this.#lab)
-    if (this.joined !== null) this.#replaceTakenNames(this.joined)
-  }
-
-  /** Only the instructor's page sees every student's name. */
-  #replaceTakenNames({ session, records }: JoinedClass): void {
-    if (!session.isLeading || session.isProvisional) return
-    const replacedNames = records.attendance.replacedNames(session.lesson, this.#language.t)
-    if (!deepEqual(replacedNames, session.lesson.replacedNames)) session.change({ replacedNames })
+    this.joined?.afterRender(this.#lab && classLabOf(this.#lab))
   }
 
   protected override render(): TemplateResult {
@@ -446,13 +406,12 @@ export class SwarmClassroom extends LitElement {
     })
   }
 
-  #connectionsOf({ keyHash, room, session, sameBrowserPeers }: JoinedClass): ClassConnections {
+  #connectionsOf({ keyHash, room, otherDevices }: JoinedClass): ClassConnections {
     const { servers, isRoomFull, failures } = connectionStatusOf(room)
-    const devices = [...session.present.values()].filter(({ id }) => !sameBrowserPeers.has(id))
     return {
       servers: !this.#usesServers ? 'none' : isRoomFull ? 'full' : servers,
       isLinkLocal: isLocalUrl(classLink(keyHash)),
-      routes: devices.map(({ route }) => route),
+      routes: otherDevices.map(({ route }) => route),
       unreachedCount: failures.unreachedCount,
     }
   }

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
+import type { ClassCluster } from '../../services/classroom/class-cluster.ts'
 import { loadElement } from '../element-loaders.ts'
-import type { ClassCluster } from './class-cluster.ts'
 
 export function renderRunWallet(run: ClassCluster | null, t: Translator): TemplateResult | typeof nothing {
   const wallet = run?.lab.onRealPeers?.wallet

@@ -1,7 +1,7 @@
 // DOM events of <swarm-lab>. Each bubbles and crosses shadow boundaries.
 
+import type { OpenedSession } from '../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
-import type { OpenedSession } from './session/open-from-attributes.ts'
 
 const bubblingAndComposed = { bubbles: true, composed: true } as const
 

@@ -3,7 +3,6 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession, NodeHost } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { ClusterNode } from '../../services/cluster/cluster.ts'
 
 /** The label of each node at the session's position: "You", "Bob", "Bot" or "Bob's tab closed". */
 export function ownerLabelsOf(session: LabSession, t: Translator): ReadonlyMap<string, string> {
@@ -49,15 +48,6 @@ export const ownerLabel = (host: NodeHost, t: Translator): string =>
   host.isBot ? t('Bot') : (absenceText(host, t) ?? (host.isYou ? t('You') : hostName(host, t)))
 
 export const hostName = ({ name }: Pick<NodeHost, 'name'>, t: Translator): string => name || t('Instructor')
-
-export function presenceOf(
-  node: Pick<ClusterNode, 'isReachable' | 'isReconnecting'>,
-  hasClosed = false,
-): NodeHost['presence'] {
-  if (node.isReachable) return 'present'
-  if (node.isReconnecting) return 'reconnecting'
-  return hasClosed ? 'closed' : 'unreachable'
-}
 
 /** Returns null while the participant is present. */
 export function absenceText(host: Pick<NodeHost, 'name' | 'presence'>, t: Translator): string | null {

@@ -2,11 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
+import type { LabAttributes } from '../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../lab/key-moments.ts'
 import type { LabTexts } from '../../lab/texts.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { LabAttributes } from './session/experiment-from-attributes.ts'
 
 export const defaultRun: LabAttributes = {
   seed: null,

@@ -3,7 +3,7 @@
 import { html, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import type { Translator } from '../../locales/translator.ts'
-import { type ChatMessage, chatMessageLengthMax } from './chat-history.ts'
+import { type ChatMessage, chatMessageLengthMax } from '../../services/chat.ts'
 
 export function renderChat(
   messages: readonly ChatMessage[],

@@ -7,6 +7,15 @@ import type { LessonContent } from './lesson.ts'
 /** For text fields. Most letters take one or two bytes, and a name that needs more is truncated. */
 export const nameLengthMax = nameBytesMax / 2
 
+/** The names that a class uses for its own purposes, in the page's language. */
+export interface ClassWords {
+  readonly removedStudent: string
+  /** No student may go by one of these. */
+  readonly reserved: readonly string[]
+  /** Generated names start with one of these. */
+  readonly nameStems: readonly string[]
+}
+
 type Naming = Pick<LessonContent, 'assignedNames' | 'replacedNames' | 'generatedNameStems'>
 
 /** The name that the instructor has imposed, or null if the student may choose one. */

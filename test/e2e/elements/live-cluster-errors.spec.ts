@@ -4,7 +4,7 @@
 
 import { expect, type Locator, test } from '@playwright/test'
 import type { SwarmLiveCluster } from '../../../src/elements/lab/live-cluster/swarm-live-cluster.ts'
-import type { LabAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'
+import type { LabAttributes } from '../../../src/lab/experiment-from-attributes.ts'
 import { portuguese, spanish } from '../../support/translators.ts'
 import { runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'

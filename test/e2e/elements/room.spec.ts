@@ -3,8 +3,8 @@
 // @module-tag full
 
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
-import { chatMessagesMax } from '../../../src/elements/room/chat-history.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
+import { chatMessagesMax } from '../../../src/services/chat.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'

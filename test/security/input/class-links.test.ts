@@ -4,14 +4,13 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { initialClass } from '../../../src/elements/classroom/initial-class.ts'
 import { classLink, typedAddress } from '../../../src/elements/classroom/join-link.ts'
-import { followSimulatedRun } from '../../../src/elements/classroom/shown-run.ts'
-import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { joinRoomOfElement } from '../../../src/elements/room/room-from-attributes.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { serializeShareLink, shareLinkPositionMax } from '../../../src/lab/interactive/share-link.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
 import { ownerKey, shortIdOf } from '../../../src/network/roster/owner-key.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
+import { type ClassLab, followSimulatedRun } from '../../../src/services/classroom/shown-run.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -51,7 +50,7 @@ it('a link to another page cannot name the room of a class', async () => {
 
 it("a lesson's link cannot advance an open run beyond the step limit", async () => {
   const run = new SimulatedRun({ lab: ping, seed: 1 })
-  const lab = { session: new LabSession(run) } as SwarmLab
+  const lab = { session: new LabSession(run) } as ClassLab
   const link = serializeShareLink(run, shareLinkPositionMax + 1)
   const shown = { type: 'simulated', link, beside: null, isPlaying: false, isAtEnd: false } as const
   await expect(followSimulatedRun(lab, shown, false)).rejects.toThrow('link.step: expected a whole number')

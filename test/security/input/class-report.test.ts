@@ -1,9 +1,9 @@
 // Guarantee: input never runs as code. A student's name cannot inject a formula into the instructor's spreadsheet.
 
 import { expect, it } from 'vitest'
-import type { Seat } from '../../../src/elements/classroom/attendance.ts'
-import { serializePredictions } from '../../../src/elements/classroom/class-report.ts'
 import { peerId } from '../../../src/engine/core/ids.ts'
+import type { Seat } from '../../../src/services/classroom/attendance.ts'
+import { serializePredictions } from '../../../src/services/classroom/class-report.ts'
 
 it.each([
   ['Eve;=1+1', "Eve;'=1+1"],

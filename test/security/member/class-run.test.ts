@@ -2,18 +2,18 @@
 // the run, inject faults, send requests without the role for it, or speak for another student's node.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { ClassCluster } from '../../../src/elements/classroom/class-cluster.ts'
 import { requireLab } from '../../../src/elements/lab/session/open-from-attributes.ts'
 import { encode, schemasOf } from '../../../src/engine/core/codec.ts'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import type { Room } from '../../../src/network/room/room.ts'
+import type { ClassCluster } from '../../../src/services/classroom/class-cluster.ts'
 import type { StudentRole } from '../../../src/services/classroom/lesson.ts'
 import type { RoomCluster } from '../../../src/services/cluster/cluster.ts'
 import { runManifest } from '../../../src/services/cluster/manifest.ts'
 import { clusterMessage, clusterRequest, clusterResponse } from '../../../src/services/cluster/messages.ts'
 import { joinCluster } from '../../../src/services/cluster/open-cluster.ts'
-import { ann, InMemoryClass, runId } from '../../unit/elements/classroom/in-memory-class.ts'
 import { advanceTimeUntilSettled as settled } from '../../unit/network/simulated-time.ts'
+import { ann, InMemoryClass, runId } from '../../unit/services/classroom/in-memory-class.ts'
 
 const [eve, n1, n2] = [peerId('eve'), peerId('n1'), peerId('n2')]
 const crash = { type: 'crash', node: n1, disk: 'lost' } as const

@@ -1,9 +1,7 @@
 // Guarantee: a member cannot corrupt a run for the others. Unexpected requests and events do not break their views.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { rolesIn } from '../../../src/elements/classroom/available-roles.ts'
 import { LabOverview, type OverviewOptions } from '../../../src/elements/lab/diagram-and-player.ts'
-import { LiveLabSession } from '../../../src/elements/lab/live-cluster/live-lab-session.ts'
 import type { Lab } from '../../../src/lab/define-lab.ts'
 import type { LabSession } from '../../../src/lab/interactive/session.ts'
 import { englishLabTexts } from '../../../src/lab/texts.ts'
@@ -11,6 +9,8 @@ import { english } from '../../../src/locales/translator.ts'
 import kademlia from '../../../src/protocols/kademlia/lab.ts'
 import pbft from '../../../src/protocols/pbft/lab.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
+import { rolesIn } from '../../../src/services/classroom/available-roles.ts'
+import { LiveLabSession } from '../../../src/services/live-lab/live-lab-session.ts'
 import { InMemoryPages } from '../../unit/services/cluster/in-memory-pages.ts'
 
 const pages = new InMemoryPages()

@@ -48,6 +48,18 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['src/network/a.ts', `import '../engine/simulator/simulator.ts'`, 'network may not import simulator'],
       ['src/network/a.ts', `import '../services/files/room-files.ts'`, 'network may not import services'],
       ['src/network/a.ts', `import '../protocols/raft/protocol.ts'`, 'network may not import state machine'],
+      ['src/services/dht/a.ts', `import '../../lab/define-lab.ts'`, 'services may not import lab'],
+      ['src/services/a.ts', `import './live-lab/lab-cluster.ts'`, 'services may not import lab services'],
+      [
+        'src/services/classroom/a.ts',
+        `import '../../elements/lab/swarm-lab.ts'`,
+        'lab services may not import elements',
+      ],
+      [
+        'src/services/live-lab/a.ts',
+        `import type { LitElement } from 'lit'`,
+        'lab services may not import elements packages',
+      ],
       ['src/lab/a.ts', `import '../network/room.ts'`, 'lab may not import network'],
       ['src/lab/a.ts', `new Worker(new URL('../network/clock.ts', import.meta.url))`, 'lab may not import network'],
       ['src/lab/a.ts', `const labs = import.meta.glob('../protocols/*/lab.ts')`, 'lab may not import lab content'],
@@ -83,6 +95,7 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['src/algorithms/a.ts', `import { sha256 } from '@noble/hashes/sha2.js'\nimport { b } from './b.ts'`],
       ['src/engine/core/a.ts', `// import '../simulator/run.ts'\nconst text = "import '../simulator/run.ts'"`],
       ['src/lab/a.ts', `import '../engine/simulator/simulator.ts'\nimport '../engine/checkers/rule.ts'`],
+      ['src/services/classroom/a.ts', `import '../../lab/define-lab.ts'\nimport '../live-lab/lab-cluster.ts'`],
       ['src/network/a.ts', `import { createLibp2p } from 'libp2p'\nimport '../engine/core/step.ts'`],
       [
         'src/protocols/raft/protocol.ts',

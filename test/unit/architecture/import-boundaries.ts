@@ -43,6 +43,7 @@ const browser = [
   'network',
   'lab',
   'services',
+  'lab services',
   'locales',
   'diagrams',
   'diagram model',
@@ -86,6 +87,12 @@ const codeModules: readonly CodeModule[] = [
     path: 'src/network',
     mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', 'storage'],
     packages: ['platform', 'arithmetic'],
+  },
+  // The only services that may import labs. Other services cannot import these, so applications bundle no lab code.
+  {
+    name: 'lab services',
+    path: /^src\/services\/(classroom|live-lab)\//,
+    mayImport: ['core', 'faults', 'trace', 'network', 'services', 'lab'],
   },
   {
     name: 'services',

@@ -4,10 +4,10 @@
 // @module-tag full
 
 import { describe, expect, test } from 'vitest'
-import { experimentFromAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'
 import { goToOpeningPosition } from '../../../src/elements/lab/session/opening-position.ts'
 import { toText } from '../../../src/engine/core/text.ts'
 import { type Experiment, runExperiment } from '../../../src/lab/experiment.ts'
+import { experimentFromAttributes } from '../../../src/lab/experiment-from-attributes.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { momentsOf, violationsOf } from '../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'

@@ -9,6 +9,7 @@ import { canReach } from '../../../services/reachability.ts'
 import type { CurrentVote } from '../../../services/voting/current-vote.ts'
 import { optionBytesMax, optionsMax } from '../../../services/voting/option-limits.ts'
 import type { VoteDraft } from '../../../services/voting/roll-call.ts'
+import type { BallotQueue, VotePeer } from '../../../services/voting/vote-peer.ts'
 import type { ObservedMessage } from '../../../services/voting/vote-session.ts'
 import { RoomSettingError } from '../../room/join-error.ts'
 import { downloadFile } from '../../shared/download-file.ts'
@@ -26,7 +27,6 @@ import { ResultFileCheck } from './result-file-check.ts'
 import { renderRounds, stepsOf } from './rounds-view.ts'
 import { voteStyles } from './styles.ts'
 import { voteOptions } from './vote-options.ts'
-import type { BallotQueue, VotePeer } from './vote-peer.ts'
 
 const voting = new Lazy(() => import('./voting-chunk.ts'))
 

@@ -4,12 +4,12 @@
 import { actionAt } from '../../../engine/trace/manual-actions.ts'
 import type { Lab } from '../../../lab/define-lab.ts'
 import type { Experiment } from '../../../lab/experiment.ts'
+import { experimentFromAttributes, type LabAttributes } from '../../../lab/experiment-from-attributes.ts'
 import { LabSession } from '../../../lab/interactive/session.ts'
 import { inputsFromTraceOf } from '../../../lab/interactive/share-link.ts'
+import { InvalidAttributeError } from '../../../lab/invalid-attribute-error.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { type LabTexts, loadLabTexts } from '../../../lab/texts.ts'
-import { experimentFromAttributes, type LabAttributes } from '../session/experiment-from-attributes.ts'
-import { InvalidAttributeError } from '../session/invalid-attribute-error.ts'
 import { requireLab } from '../session/open-from-attributes.ts'
 
 /** The `beside` value that selects the protocol without the lab's mutant. */

@@ -3,13 +3,13 @@
 
 import { css, html, type LitElement, nothing, type TemplateResult } from 'lit'
 import { protocolOptionsOf } from '../../../lab/experiment.ts'
+import type { LabAttributes } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { adoptStyles } from '../../shared/lazy-loading.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { LabOverview } from '../diagram-and-player.ts'
-import type { LabAttributes } from '../session/experiment-from-attributes.ts'
 import { FormatterController } from '../view/formatter-controller.ts'
 import { type ComparedRun, followTime, openComparedRuns } from './compared-run.ts'
 

@@ -7,18 +7,16 @@ import type { Fault } from '../../../engine/faults/fault.ts'
 import { isLinkCut, linkKey } from '../../../engine/faults/network-conditions.ts'
 import type { Attacks } from '../../../lab/define-lab.ts'
 import { protocolOptionsOf } from '../../../lab/experiment.ts'
+import { type FaultInjection, traitorFaults } from '../../../lab/interactive/inject-faults.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
 import { mayInjectAll } from '../../../lab/permitted-faults.ts'
 import type { Translator } from '../../../locales/translator.ts'
 
-export interface NodeFaultAction {
+export interface NodeFaultAction extends FaultInjection {
   readonly label: string
-  readonly faults: readonly Fault[]
   /** Shown at the top level of the node menu instead of under "More". */
   readonly isCommon?: true
-  /** Applied at the start of the run, because the protocol may already have finished by the current position. */
-  readonly isFromStart?: true
 }
 
 const clockSkewMs = 1_000
@@ -114,21 +112,6 @@ export function adversaryActions(
   return permitted(session, actions)
 }
 
-/**
- * The faults that make a node Byzantine, by default by telling each peer a different lie. Empty if the lab defines
- * none.
- */
-export function traitorFaults(session: LabSession, node: PeerId): readonly Fault[] {
-  const { lab, members } = session
-  const attacks = lab.attacksOn?.(node, session.replayedNode(node).node)
-  if (attacks !== undefined) return attacks.makeTraitor
-  const lies = lab.explorationBounds?.byzantineActions?.(node) ?? []
-  if (lies.length === 0) return []
-  const others = members.filter(member => member !== node)
-  const actions = others.flatMap((to, index) => lies[index % lies.length]!.map(lie => ({ ...lie, to })))
-  return [{ type: 'byzantine', node, actions }]
-}
-
 const attackLabels = {
   makeTraitor: msg('Make Byzantine'),
   surround: msg('Surround with Sybil nodes'),
@@ -141,15 +124,3 @@ const attackActions = (attacks: Attacks, members: readonly PeerId[], t: Translat
         attacks[name].length > 0 && !attacks[name].some(fault => fault.type === 'join' && members.includes(fault.node)),
     )
     .map(name => common(t(attackLabels[name]), ...attacks[name]))
-
-/** Returns false if any of the faults can no longer be injected. */
-export function injectFaults(
-  session: LabSession,
-  { faults, isFromStart }: Pick<NodeFaultAction, 'faults' | 'isFromStart'>,
-): boolean {
-  const { atMs } = session
-  if (isFromStart) session.goTo(0)
-  const isDone = faults.every(fault => session.perform({ type: 'fault', fault }))
-  if (isFromStart) session.play(atMs)
-  return isDone
-}

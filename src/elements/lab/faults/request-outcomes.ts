@@ -2,11 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
+import { requestFormsOf, type SentRequest, statusOf } from '../../../lab/interactive/send-request.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
 import { isOver } from '../../../lab/player-moments.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { requestFormsOf, type SentRequest, statusOf } from './send-request.ts'
 
 export interface OutcomeContext {
   readonly session: LabSession

@@ -3,6 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Fields } from '../../../engine/core/schema.ts'
+import { injectFaults } from '../../../lab/interactive/inject-faults.ts'
+import { nodeToAsk, requestFormsOf, type SentRequest, sendRequest } from '../../../lab/interactive/send-request.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
 import type { RequestForm } from '../../../lab/request-forms.ts'
@@ -17,11 +19,10 @@ import {
 } from '../../shared/schema-control.ts'
 import { LabViewElement } from '../view/base-element.ts'
 import { selectionOf } from '../view/selection.ts'
-import { adversaryActions, injectFaults, type NodeFaultAction, nodeFaultActions } from './node-fault-actions.ts'
+import { adversaryActions, type NodeFaultAction, nodeFaultActions } from './node-fault-actions.ts'
 import { parsePartitionGroups, twoHalvesText } from './partition-groups-parser.ts'
 import { PendingEventList } from './pending-event-list.ts'
 import { renderRequestOutcomes } from './request-outcomes.ts'
-import { nodeToAsk, requestFormsOf, type SentRequest, sendRequest } from './send-request.ts'
 import { faultStyles } from './styles.ts'
 
 /** Default amounts of link faults: per mille, ms, per mille. */

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { RoomCluster } from '../../../services/cluster/cluster.ts'
-import type { LiveLabSession } from './live-lab-session.ts'
+import type { LiveLabSession } from '../../../services/live-lab/live-lab-session.ts'
 
 export const nodeLabel = ({ id, isBot }: Pick<RoomCluster['nodes'][number], 'id' | 'isBot'>, t: Translator): string =>
   isBot ? t('{node} (bot)', { node: id }) : id

@@ -4,11 +4,18 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool } from '../../../engine/core/schema.ts'
 import { msg } from '../../../engine/core/text.ts'
+import type { LabAttributes, OpenedSession } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { MainAction } from '../../../lab/main-action.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { randomId } from '../../../network/identity/random-id.ts'
 import { sharedPageUrl } from '../../../network/room/shared-page-url.ts'
+import type { ActionReport } from '../../../services/live-lab/action-feed.ts'
+import { type LiveActionOptions, performLiveAction } from '../../../services/live-lab/live-action.ts'
+import type { LiveLabSession } from '../../../services/live-lab/live-lab-session.ts'
+import { type Destination, RoomMoves } from '../../../services/live-lab/room-moves.ts'
+import { announceTabsRoom, findTabsRoom } from '../../../services/live-lab/tabs-room.ts'
+import { liveNodesMax, TooManyNodesError } from '../../../services/live-lab/too-many-nodes-error.ts'
 import { pageHasRelay, renderInvitation, renderPublicServerConsent } from '../../activities/swarm/invite-panel.ts'
 import { load, save } from '../../activities/swarm/web-storage.ts'
 import { loadElement } from '../../element-loaders.ts'
@@ -22,17 +29,10 @@ import { LocalizeController } from '../../shared/localize-controller.ts'
 import { LiveSessionOpenedEvent } from '../events.ts'
 import { type LiveLink, liveLinkInUrl, withLiveLink } from '../live-link.ts'
 import { absenceText } from '../node-owners.ts'
-import type { LabAttributes } from '../session/experiment-from-attributes.ts'
-import { type OpenedSession, requireLab } from '../session/open-from-attributes.ts'
-import type { ActionReport } from './action-feed.ts'
-import { type LiveActionOptions, performLiveAction } from './live-action.ts'
-import type { LiveLabSession } from './live-lab-session.ts'
+import { requireLab } from '../session/open-from-attributes.ts'
 import { hostedNodesText, lostQuorumText, nodeLabel, restartText } from './node-labels.ts'
 import { nameLengthMax, ParticipantNames } from './participant-names.ts'
-import { type Destination, RoomMoves } from './room-moves.ts'
 import { liveClusterStyles } from './styles.ts'
-import { announceTabsRoom, findTabsRoom } from './tabs-room.ts'
-import { liveNodesMax, TooManyNodesError } from './too-many-nodes-error.ts'
 
 type ClusterOperation = 'join' | 'restart'
 
@@ -201,14 +201,14 @@ export class SwarmLiveCluster extends LitElement {
 
   /** @internal */
   reportAction(report: ActionReport): void {
-    this.#joined?.live.actionFeed?.publish(report)
+    this.#joined?.live.actionFeed.publish(report)
   }
 
   /** @internal */
   actionsOfOthers(): readonly (ActionReport & { readonly name: string })[] {
     if (this.#joined === null) return []
     const { live, names } = this.#joined
-    return live.actionFeed?.ofOthers.map(report => ({ ...report, name: names.nameOf(report.author) })) ?? []
+    return live.actionFeed.ofOthers.map(report => ({ ...report, name: names.nameOf(report.author) }))
   }
 
   /** Starts the next run of a one-shot protocol without asking, since a finished run has nothing to lose. */
@@ -278,10 +278,10 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   async #open(link: LiveLink, signal: AbortSignal): Promise<void> {
-    const [lab, { LiveLabSession }] = await Promise.all([requireLab(link.protocol), import('./live-lab-session.ts')])
-    // A link joins without a click, even in a hidden frame, and must not start mining.
-    if (lab.onRealPeers?.wallet !== undefined && navigator.userActivation?.hasBeenActive === false)
-      (await import('../../../services/mining/page-miner.ts')).pageMiner.stop('user')
+    const [lab, { LiveLabSession }] = await Promise.all([
+      requireLab(link.protocol),
+      import('../../../services/live-lab/live-lab-session.ts'),
+    ])
     await this.#leaving
     signal.throwIfAborted()
     const room = await joinRoomOfElement({
@@ -447,7 +447,7 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   #renderWorkloadSwitch({ workload, workloadSwitch }: LiveLabSession, t: Translator): TemplateResult | typeof nothing {
-    if (workload === undefined || workloadSwitch === null) return nothing
+    if (workload === undefined) return nothing
     return html`<label class="row"><input type="checkbox" .checked=${workloadSwitch.isOn}
       @change=${({ target }: Event) => workloadSwitch.set((target as HTMLInputElement).checked)}>${t('Background requests')}</label>`
   }

@@ -1,10 +1,10 @@
 // Renders the switch that toggles between a scenario and its faulty counterpart.
 
 import { html, nothing, type TemplateResult } from 'lit'
+import type { LabAttributes } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { defaultRun } from '../scenario-choice.ts'
-import type { LabAttributes } from '../session/experiment-from-attributes.ts'
 
 export function renderFaultSwitch(
   { lab, run }: LabSession,

@@ -2,22 +2,22 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { LabSession } from '../../../lab/interactive/session.ts'
-import type { MainAction } from '../../../lab/main-action.ts'
-import { mayCrashNodes, mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
-import { clientName } from '../../documents/saved-display-name.ts'
-import { describeOutcome, type OutcomeContext } from '../faults/request-outcomes.ts'
-import type { ActionProgress } from '../live-cluster/live-action.ts'
-import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
-import { restartHint } from '../node-owners.ts'
-import type { PlaybackController } from '../playback/controller.ts'
 import {
   type ActionContext,
   mainActionsOf,
   performMainAction,
   runAgain,
   undoingFaultOf,
-} from './perform-main-action.ts'
+} from '../../../lab/interactive/perform-main-action.ts'
+import type { LabSession } from '../../../lab/interactive/session.ts'
+import type { MainAction } from '../../../lab/main-action.ts'
+import { mayCrashNodes, mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
+import type { ActionProgress } from '../../../services/live-lab/live-action.ts'
+import { clientName } from '../../documents/saved-display-name.ts'
+import { describeOutcome, type OutcomeContext } from '../faults/request-outcomes.ts'
+import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
+import { restartHint } from '../node-owners.ts'
+import type { PlaybackController } from '../playback/controller.ts'
 import { renderActionsOfOthers, undoingLabel } from './shared-actions.ts'
 
 /** Stands in for a reader who has no name. */

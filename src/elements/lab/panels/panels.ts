@@ -5,6 +5,12 @@ import { html, type LitElement, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { demonstrationOf } from '../../../lab/define-lab.ts'
+import type { OpenedSession } from '../../../lab/experiment-from-attributes.ts'
+import {
+  attributesForChallenge,
+  attributesForMutant,
+  type LabAttributes,
+} from '../../../lab/experiment-from-attributes.ts'
 import { type Challenge, isChangeAllowed } from '../../../lab/interactive/challenge.ts'
 import { PredictionQuiz } from '../../../lab/interactive/prediction-quiz.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
@@ -25,12 +31,6 @@ import { renderControlBar } from '../playback/control-bar.ts'
 import type { PlaybackController } from '../playback/controller.ts'
 import { listenForShortcuts, type PlaybackCommand } from '../playback/keyboard-shortcuts.ts'
 import { setupPositionOf } from '../playback/steps.ts'
-import {
-  attributesForChallenge,
-  attributesForMutant,
-  type LabAttributes,
-} from '../session/experiment-from-attributes.ts'
-import type { OpenedSession } from '../session/open-from-attributes.ts'
 import type { Opening } from '../session/opening-position.ts'
 import { optionsWith } from '../session/options-attribute.ts'
 import { attributesForSettings, fixFor, settingsOfFix } from '../session/run-settings.ts'

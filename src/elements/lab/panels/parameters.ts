@@ -4,12 +4,12 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { live } from 'lit/directives/live.js'
 import type { LabParameter } from '../../../lab/define-lab.ts'
 import { displayNamesOf } from '../../../lab/display-names.ts'
+import type { LabAttributes } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import type { LabAttributes } from '../session/experiment-from-attributes.ts'
 import {
   attributesForSettings,
   changedOptionsOf,

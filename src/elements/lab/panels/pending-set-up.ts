@@ -2,9 +2,9 @@
 // that.
 
 import type { LitElement } from 'lit'
+import type { LabAttributes } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
-import type { LabAttributes } from '../session/experiment-from-attributes.ts'
 import { discardOptionChanges } from '../session/options-attribute.ts'
 
 type LabElement = LitElement & { readonly session: LabSession | null }

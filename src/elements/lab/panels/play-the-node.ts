@@ -6,6 +6,8 @@ import { deepEqual } from '../../../engine/core/state-value.ts'
 import type { Lab } from '../../../lab/define-lab.ts'
 import type { AnyExercises, Exercise } from '../../../lab/exercise.ts'
 import { protocolOptionsOf } from '../../../lab/experiment.ts'
+import type { OpenedSession } from '../../../lab/experiment-from-attributes.ts'
+import { experimentFromAttributes } from '../../../lab/experiment-from-attributes.ts'
 import {
   currentQuestion,
   type JudgedAnswer,
@@ -27,8 +29,6 @@ import type { Translator } from '../../../locales/translator.ts'
 import { adoptStyles } from '../../shared/lazy-loading.ts'
 import { nodeNamesOf } from '../node-owners.ts'
 import type { PlaybackController } from '../playback/controller.ts'
-import { experimentFromAttributes } from '../session/experiment-from-attributes.ts'
-import type { OpenedSession } from '../session/open-from-attributes.ts'
 import { questionStyles, renderFeedback, renderQuestion } from './question-view.ts'
 import { reveal } from './sections.ts'
 

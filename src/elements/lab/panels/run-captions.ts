@@ -5,6 +5,7 @@ import type { ByzantineAction } from '../../../engine/faults/byzantine-action.ts
 import type { Fault } from '../../../engine/faults/fault.ts'
 import type { ManualAction } from '../../../engine/trace/manual-actions.ts'
 import { appliedDelayOf } from '../../../lab/interactive/offered-delay.ts'
+import { mainActionsOf, targetsOf } from '../../../lab/interactive/perform-main-action.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
@@ -17,7 +18,6 @@ import { absenceText } from '../node-owners.ts'
 import { renderCaptionActions } from './caption-actions.ts'
 import { instructorActions } from './instructor-actions.ts'
 import { describeChangedSettings } from './parameters.ts'
-import { mainActionsOf, targetsOf } from './perform-main-action.ts'
 
 /** These are read for each caption, because the language can change. */
 export interface CaptionSources {

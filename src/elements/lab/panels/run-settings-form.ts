@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { type Fields, intBetween, uint } from '../../../engine/core/schema.ts'
 import { labTitleOf } from '../../../lab/catalog.ts'
 import { protocolOptionsOf } from '../../../lab/experiment.ts'
+import { attributesForMutant, type LabAttributes, simulatedNodesMax } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import type { Translator } from '../../../locales/translator.ts'
@@ -15,7 +16,6 @@ import {
   renderSchemaControl,
 } from '../../shared/schema-control.ts'
 import { withoutMutantName } from '../comparison/compared-run.ts'
-import { attributesForMutant, type LabAttributes, simulatedNodesMax } from '../session/experiment-from-attributes.ts'
 import { optionsWith } from '../session/options-attribute.ts'
 import { showDiagram } from './sections.ts'
 

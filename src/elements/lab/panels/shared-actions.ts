@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
+import type { ActionReport } from '../../../services/live-lab/action-feed.ts'
 import type { OutcomeContext } from '../faults/request-outcomes.ts'
-import type { ActionReport } from '../live-cluster/action-feed.ts'
 import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 
 /** The label of a toggle's button while its fault is in effect. */

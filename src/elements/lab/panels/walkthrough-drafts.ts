@@ -2,11 +2,11 @@
 // opening a link, changing the run or working in a second tab never overwrites other work.
 
 import { list, record, textOf, uint } from '../../../engine/core/schema.ts'
+import type { OpenedSession } from '../../../lab/experiment-from-attributes.ts'
 import { serializeShareLink } from '../../../lab/interactive/share-link.ts'
 import type { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { isEmptyWalkthrough, setWalkthrough, type Walkthrough, walkthroughOf } from '../../../lab/walkthrough.ts'
 import { load, save } from '../../activities/swarm/web-storage.ts'
-import type { OpenedSession } from '../session/open-from-attributes.ts'
 import { openFromShareLink } from '../session/open-from-share-link-or-trace.ts'
 
 export interface Draft {

@@ -2,6 +2,7 @@
 // moves between them. Every keystroke is saved, and every removal can be undone.
 
 import { css, html, type LitElement, nothing, type TemplateResult } from 'lit'
+import type { OpenedSession } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { shareLinkPositionMax } from '../../../lab/interactive/share-link.ts'
 import type { SimulatedRun } from '../../../lab/simulated-run.ts'
@@ -16,7 +17,6 @@ import type { Translator } from '../../../locales/translator.ts'
 import { adoptStyles } from '../../shared/lazy-loading.ts'
 import type { PlaybackController } from '../playback/controller.ts'
 import { secondsText } from '../playback/steps.ts'
-import type { OpenedSession } from '../session/open-from-attributes.ts'
 import { type Draft, draftsOf, isDraftOf, openDraft, replaceDraft, saveDraft } from './walkthrough-drafts.ts'
 
 interface EditorHost extends LitElement {

@@ -1,18 +1,16 @@
 // Opens a session from the attributes of <swarm-lab>.
 
 import type { Lab } from '../../../lab/define-lab.ts'
+import {
+  experimentFromAttributes,
+  findPlannedMoments,
+  type LabAttributes,
+} from '../../../lab/experiment-from-attributes.ts'
 import { LabSession } from '../../../lab/interactive/session.ts'
+import { InvalidAttributeError } from '../../../lab/invalid-attribute-error.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { labNames, loadLab } from '../protocol-loaders.ts'
-import { experimentFromAttributes, findPlannedMoments, type LabAttributes } from './experiment-from-attributes.ts'
-import { InvalidAttributeError } from './invalid-attribute-error.ts'
 import { goToOpeningPosition, type Opening } from './opening-position.ts'
-
-/** A session, and the attributes that describe its experiment. */
-export interface OpenedSession {
-  readonly session: LabSession
-  readonly attributes: LabAttributes
-}
 
 /** Throws `InvalidAttributeError`. */
 export async function openFromAttributes(

@@ -1,6 +1,12 @@
 // Opens a session from a link, from a trace file, or by simulating a recorded run again. All input is validated.
 
 import type { Lab } from '../../../lab/define-lab.ts'
+import {
+  experimentFromAttributes,
+  findPlannedMoments,
+  type LabAttributes,
+  type OpenedSession,
+} from '../../../lab/experiment-from-attributes.ts'
 import { experimentFromTrace } from '../../../lab/experiment-from-trace.ts'
 import { LabSession } from '../../../lab/interactive/session.ts'
 import {
@@ -11,14 +17,13 @@ import {
   sessionFromShareLink,
   shareLinkParameters,
 } from '../../../lab/interactive/share-link.ts'
+import { InvalidAttributeError } from '../../../lab/invalid-attribute-error.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { parseRecordedRun, traceTextLengthMax } from '../../../lab/recorded-run.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { loadLab } from '../protocol-loaders.ts'
-import { experimentFromAttributes, findPlannedMoments, type LabAttributes } from './experiment-from-attributes.ts'
-import { InvalidAttributeError } from './invalid-attribute-error.ts'
-import { type OpenedSession, openFromAttributes, requireLab } from './open-from-attributes.ts'
+import { openFromAttributes, requireLab } from './open-from-attributes.ts'
 
 /** Throws an error that names the field. */
 export async function openFromShareLink(text: string): Promise<OpenedSession> {

@@ -3,10 +3,10 @@
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import type { LabParameter, PropertyFix } from '../../../lab/define-lab.ts'
 import { protocolOptionsOf } from '../../../lab/experiment.ts'
+import { type LabAttributes, simulatedNodesMax } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import type { Run } from '../../../lab/run-interface.ts'
-import { type LabAttributes, simulatedNodesMax } from './experiment-from-attributes.ts'
 import { optionsWith } from './options-attribute.ts'
 
 /** The protocol's options by name, and `nodes` for the size of the cluster. */

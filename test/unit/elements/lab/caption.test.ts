@@ -3,7 +3,7 @@
 // @module-tag ci
 
 import { expect, test } from 'vitest'
-import { openRunOfInstructor } from '../../../../src/elements/classroom/shown-run.ts'
+import { openRunOfInstructor } from '../../../../src/elements/classroom/class-lab.ts'
 import {
   type CaptionTexts,
   captionOf,

@@ -1,25 +1,25 @@
 // Performs each lab's main actions in the simulator and on three in-memory tabs.
 
 import { afterEach, assert, beforeEach, describe, expect, it, vi } from 'vitest'
-import { statusOf } from '../../../../src/elements/lab/faults/send-request.ts'
-import { performLiveAction } from '../../../../src/elements/lab/live-cluster/live-action.ts'
-import { LiveLabSession } from '../../../../src/elements/lab/live-cluster/live-lab-session.ts'
-import { SameBrowserPeers } from '../../../../src/elements/lab/live-cluster/same-browser-peers.ts'
-import {
-  type ActionResult,
-  mainActionsOf,
-  performMainAction,
-  undoingFaultOf,
-} from '../../../../src/elements/lab/panels/perform-main-action.ts'
 import { labNames } from '../../../../src/elements/lab/protocol-loaders.ts'
 import { openFromAttributes, requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { msg } from '../../../../src/engine/core/text.ts'
 import { type Lab, openingScenarioOf } from '../../../../src/lab/define-lab.ts'
+import {
+  type ActionResult,
+  mainActionsOf,
+  performMainAction,
+  undoingFaultOf,
+} from '../../../../src/lab/interactive/perform-main-action.ts'
+import { statusOf } from '../../../../src/lab/interactive/send-request.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import type { MainAction } from '../../../../src/lab/main-action.ts'
 import type { Scenario } from '../../../../src/lab/scenario.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
+import { performLiveAction } from '../../../../src/services/live-lab/live-action.ts'
+import { LiveLabSession } from '../../../../src/services/live-lab/live-lab-session.ts'
+import { SameBrowserPeers } from '../../../../src/services/live-lab/same-browser-peers.ts'
 import { isInSample } from '../../../support/tiers.ts'
 import { advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
 import { pagesWithFakeTimers } from '../../services/cluster/in-memory-pages.ts'

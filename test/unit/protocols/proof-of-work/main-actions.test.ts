@@ -2,8 +2,8 @@
 
 import { assert, expect, test } from 'vitest'
 import { describeOutcome } from '../../../../src/elements/lab/faults/request-outcomes.ts'
-import { statusOf } from '../../../../src/elements/lab/faults/send-request.ts'
-import { performMainAction } from '../../../../src/elements/lab/panels/perform-main-action.ts'
+import { performMainAction } from '../../../../src/lab/interactive/perform-main-action.ts'
+import { statusOf } from '../../../../src/lab/interactive/send-request.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { LocalizedFormatter } from '../../../../src/lab/localized-formatter.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'

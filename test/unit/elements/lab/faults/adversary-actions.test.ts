@@ -2,9 +2,10 @@
 // replicas that are selling a seat.
 
 import { describe, expect, test } from 'vitest'
-import { adversaryActions, injectFaults } from '../../../../../src/elements/lab/faults/node-fault-actions.ts'
+import { adversaryActions } from '../../../../../src/elements/lab/faults/node-fault-actions.ts'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import type { Lab } from '../../../../../src/lab/define-lab.ts'
+import { injectFaults } from '../../../../../src/lab/interactive/inject-faults.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'
 import { LocalizedFormatter } from '../../../../../src/lab/localized-formatter.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'

@@ -2,9 +2,10 @@
 // Kademlia and the lost-writes lab, whose scenario isolates n1 from 1.0 s to 2.5 s.
 
 import { expect, test } from 'vitest'
-import { injectFaults, nodeFaultActions } from '../../../../../src/elements/lab/faults/node-fault-actions.ts'
+import { nodeFaultActions } from '../../../../../src/elements/lab/faults/node-fault-actions.ts'
 import { connectedGroupsOf } from '../../../../../src/elements/lab/network/state/active-partitions.ts'
 import type { PeerId } from '../../../../../src/engine/core/ids.ts'
+import { injectFaults } from '../../../../../src/lab/interactive/inject-faults.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'
 import { readerActionsOf } from '../../../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'

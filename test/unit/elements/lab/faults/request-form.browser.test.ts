@@ -2,10 +2,10 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import { loadElement } from '../../../../../src/elements/element-loaders.ts'
-import { injectFaults } from '../../../../../src/elements/lab/faults/node-fault-actions.ts'
-import { requestFormsOf } from '../../../../../src/elements/lab/faults/send-request.ts'
 import type { SwarmFaults } from '../../../../../src/elements/lab/faults/swarm-faults.ts'
 import type { Lab } from '../../../../../src/lab/define-lab.ts'
+import { injectFaults } from '../../../../../src/lab/interactive/inject-faults.ts'
+import { requestFormsOf } from '../../../../../src/lab/interactive/send-request.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'
 

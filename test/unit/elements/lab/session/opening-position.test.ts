@@ -1,9 +1,9 @@
 // Where a lab opens, whatever a link or the page around it asks for.
 
 import { expect, it } from 'vitest'
-import { experimentFromAttributes } from '../../../../../src/elements/lab/session/experiment-from-attributes.ts'
 import { goToOpeningPosition } from '../../../../../src/elements/lab/session/opening-position.ts'
 import { openingScenarioOf } from '../../../../../src/lab/define-lab.ts'
+import { experimentFromAttributes } from '../../../../../src/lab/experiment-from-attributes.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../../../src/lab/key-moments.ts'
 import { momentsOf } from '../../../../../src/lab/player-moments.ts'

@@ -1,0 +1,35 @@
+// Injects the user's faults into a session, and finds the faults that make a node a traitor.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Fault } from '../../engine/faults/fault.ts'
+import type { LabSession } from './session.ts'
+
+export interface FaultInjection {
+  readonly faults: readonly Fault[]
+  /** Applied at the start of the run, because the protocol may already have finished by the current position. */
+  readonly isFromStart?: true
+}
+
+/** Returns false if any of the faults can no longer be injected. */
+export function injectFaults(session: LabSession, { faults, isFromStart }: FaultInjection): boolean {
+  const { atMs } = session
+  if (isFromStart) session.goTo(0)
+  const isDone = faults.every(fault => session.perform({ type: 'fault', fault }))
+  if (isFromStart) session.play(atMs)
+  return isDone
+}
+
+/**
+ * The faults that make a node Byzantine, by default by telling each peer a different lie. Empty if the lab defines
+ * none.
+ */
+export function traitorFaults(session: LabSession, node: PeerId): readonly Fault[] {
+  const { lab, members } = session
+  const attacks = lab.attacksOn?.(node, session.replayedNode(node).node)
+  if (attacks !== undefined) return attacks.makeTraitor
+  const lies = lab.explorationBounds?.byzantineActions?.(node) ?? []
+  if (lies.length === 0) return []
+  const others = members.filter(member => member !== node)
+  const actions = others.flatMap((to, index) => lies[index % lies.length]!.map(lie => ({ ...lie, to })))
+  return [{ type: 'byzantine', node, actions }]
+}

@@ -1,0 +1,92 @@
+// Saves the instructor's lesson, seats and predictions, or a student's own prediction, so that they survive a reload.
+// The records are written to disk, so students are stored by peer ID and never by a name that they chose.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import { bool, type Infer, list, nullable, peer, record, text, uint } from '../../engine/core/schema.ts'
+import { Attendance, seatsMax } from './attendance.ts'
+import { type Prediction, prediction } from './class-session.ts'
+import { contentOf, emptyLesson, type Lesson, type LessonContent, lessonContent } from './lesson.ts'
+
+/** Text that a tab keeps across reloads. */
+export interface ClassStorage {
+  get(key: 'records' | 'prediction'): string | null
+  set(key: 'records' | 'prediction', value: string): void
+}
+
+export interface ClassRecords {
+  readonly attendance: Attendance
+  /** Each student's chosen option, keyed by question ID. */
+  readonly predictions: Map<string, Map<PeerId, number>>
+  /** The lesson as it was before the reload. */
+  readonly storedLesson: LessonContent & Pick<Lesson, 'revision'>
+  /** A page that reopens on the projector must not show the seats and controls. */
+  isProjecting: boolean
+}
+
+const storedRecords = record({
+  classCode: text,
+  lesson: lessonContent,
+  revision: uint,
+  isProjecting: bool,
+  seats: list(record({ student: peer, joinedMs: uint, leftMs: nullable(uint) }), seatsMax),
+  questions: list(record({ id: text, predictions: list(record({ student: peer, option: uint })) })),
+})
+type StoredRecords = Infer<typeof storedRecords>
+
+export function storeRecords(storage: ClassStorage, classCode: string, records: ClassRecords, latest: Lesson): void {
+  const { attendance, predictions, isProjecting } = records
+  const stored: StoredRecords = {
+    classCode,
+    lesson: contentOf(latest),
+    revision: latest.revision,
+    isProjecting,
+    seats: attendance.all.slice(0, seatsMax).map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
+    questions: [...predictions].map(([id, options]) => ({
+      id,
+      predictions: [...options].map(([student, option]) => ({ student, option })),
+    })),
+  }
+  storage.set('records', JSON.stringify(stored))
+}
+
+/** Returns empty records unless this tab led the same class before a reload. */
+export function loadRecords(storage: ClassStorage, classCode: string): ClassRecords {
+  const stored = parseRecords(storage.get('records'))
+  const {
+    seats = [],
+    questions = [],
+    lesson = emptyLesson,
+    revision = 0,
+    isProjecting = false,
+  } = stored?.classCode === classCode ? stored : {}
+  return {
+    storedLesson: { ...lesson, revision },
+    isProjecting,
+    attendance: new Attendance(seats),
+    predictions: new Map(
+      questions.map(({ id, predictions }) => [
+        id,
+        new Map(predictions.map(({ student, option }) => [student, option])),
+      ]),
+    ),
+  }
+}
+
+function parseRecords(json: string | null): StoredRecords | null {
+  try {
+    return json === null ? null : storedRecords.check(JSON.parse(json), 'records')
+  } catch {
+    return null // written by another version
+  }
+}
+
+export const storeOwnPrediction = (storage: ClassStorage, own: Prediction): void =>
+  storage.set('prediction', JSON.stringify(own))
+
+export function loadOwnPrediction(storage: ClassStorage): Prediction | null {
+  try {
+    return prediction.check(JSON.parse(storage.get('prediction') ?? ''), 'prediction')
+  } catch {
+    return null // Nothing is saved, or another version saved it.
+  }
+}

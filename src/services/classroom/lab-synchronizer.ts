@@ -1,0 +1,458 @@
+// Keeps a class on the same run. The instructor's lab is published as part of the lesson, and students' labs simulate it
+// too. During a live run, students see a summary of their group's cluster instead, and join it only if they take part.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Lab } from '../../lab/define-lab.ts'
+import type { LabSession } from '../../lab/interactive/session.ts'
+import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
+import { randomId } from '../../network/identity/random-id.ts'
+import { Throttle } from '../../network/limits/throttle.ts'
+import { type ClassCluster, chooseHosts, groupNodesFor } from './class-cluster.ts'
+import type { ClassSession } from './class-session.ts'
+import { groupSizeMax, groupSizeMin, groupsOf, isSplit, membersOf, splitIntoGroups, withLatecomers } from './groups.ts'
+import { isHandedBack, type LessonGroup, type LiveRuns, mayUseLab, type ShownRun } from './lesson.ts'
+import { isBeforeFirstQuestion } from './node-player.ts'
+import { OpenRuns, type OpenRunsOptions } from './open-runs.ts'
+import {
+  type ClassLab,
+  followClassRun,
+  followSimulatedRun,
+  goToFirstKeyMoment,
+  isNews,
+  shownRunOf,
+} from './shown-run.ts'
+import { type DrawSummary, summarizeRun } from './summarize-run.ts'
+
+/** Throttles lesson updates while the instructor drags the player's track. */
+const publishIntervalMs = 100
+/** How often a live run is summarized, and a student's page redraws its own node. */
+const refreshIntervalMs = 500
+/** How long a page waits before looking again for a run that it could not find. */
+const retryMs = 5_000
+/** Error text can come from other members, so it is truncated. */
+const errorLengthMax = 300
+
+export type RunError = 'runNotFound' | 'runNotOpened' | 'onlyInstructor' | 'runProblem'
+
+export interface LabSynchronizerOptions extends Pick<OpenRunsOptions, 'room' | 'loadLab' | 'words'> {
+  readonly session: ClassSession
+  /** Returns null until the page has the texts of `liveLab`. */
+  readonly summaryDrawer: () => DrawSummary | null
+  /** The page must redraw and then call `update`. */
+  readonly onChange: () => void
+  /** Null withdraws the previous error. */
+  readonly onError: (error: RunError | null) => void
+}
+
+export class LabSynchronizer {
+  readonly #options: LabSynchronizerOptions
+  readonly #published: Throttle<'shown', ShownRun>
+  readonly #stopRefreshing = startInterval(refreshIntervalMs, () => this.#refresh())
+  #lab: ClassLab | null = null
+  #liveLab: Lab | undefined
+  /** The part of the lab's state that is shared in the lesson. */
+  #shown: ShownRun | null = null
+  readonly #runs: OpenRuns
+  /** The open run that this page shows. */
+  #run: ClassCluster | null = null
+  #recording: LabSession | null = null
+  #previousRecording: LabSession | null = null
+  #playsNextRun: boolean | null = null
+  #isBusy = false
+  #isClosed = false
+  /** When any of this changes, the page follows the lesson from scratch. */
+  #part = ''
+
+  constructor(options: LabSynchronizerOptions) {
+    this.#options = options
+    this.#published = new Throttle(publishIntervalMs, shown => options.session.change({ shown }))
+    this.#runs = new OpenRuns({ ...options, onError: why => this.#showRunProblem(why) })
+  }
+
+  /** The live run that this page shows: a student's own, or the one that the instructor is projecting. */
+  get run(): ClassCluster | null {
+    return this.#run
+  }
+
+  /** Null until that group's run is open. Only the instructor's page opens more than one. */
+  runOf({ runId }: LessonGroup): ClassCluster | null {
+    return this.#runs.get(runId)
+  }
+
+  /** The lab of the latest live run, which the audience needs for its translations. */
+  get liveLab(): Lab | undefined {
+    return this.#liveLab
+  }
+
+  /** Whether the page shows the summary of a live run in place of the lab. */
+  get showsSummary(): boolean {
+    const { room, session } = this.#options
+    const { isInstructor, lesson } = session
+    if (isInstructor || lesson.shown?.type !== 'live') return false
+    return !mayUseLab(lesson, room.self) || this.#run === null || this.#run.runId !== session.group?.runId
+  }
+
+  /** The recording of the latest live run, even if it has ended. Falls back to the lab's current session. */
+  get recording(): LabSession | null {
+    return this.#recording ?? this.#lab?.session ?? null
+  }
+
+  /** The recording of the live run before that. Only the instructor's page keeps it. */
+  get previousRecording(): LabSession | null {
+    return this.#previousRecording
+  }
+
+  /** Whether students will play their nodes in the next run. Until the instructor chooses, it follows the current run. */
+  get playsNextRun(): boolean {
+    const { shown } = this.#options.session.lesson
+    return this.#playsNextRun ?? (shown?.type === 'live' && shown.attributes.isPlayed)
+  }
+
+  set playsNextRun(isPlayed: boolean) {
+    this.#playsNextRun = isPlayed
+  }
+
+  get isBusy(): boolean {
+    return this.#isBusy
+  }
+
+  /** While this is true, the lab still shows a simulation that could be mistaken for the class's run. */
+  get isJoiningRun(): boolean {
+    return this.#options.session.lesson.shown?.type === 'live' && this.#run === null && this.#isBusy
+  }
+
+  /** Brings back a student who has opened a different run. */
+  returnToLesson(): void {
+    this.#shown = null
+    this.#options.onChange()
+  }
+
+  /** Called after each update of the page. A student's page has no lab while it shows the summary. */
+  update(lab: ClassLab | null): void {
+    const { room, session } = this.#options
+    const { isInstructor, isLeading, lesson } = session
+    if (isInstructor && lab === null) return
+    if (isInstructor && lab !== this.#lab) this.#watch(lab!)
+    this.#lab = lab
+    const runId = session.group?.runId ?? null
+    const part = JSON.stringify(
+      isInstructor
+        ? [isLeading, session.hasAdoptedLesson]
+        : [lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
+    )
+    if (part !== this.#part) {
+      this.#shown = null
+      this.#published.clear()
+    }
+    this.#part = part
+    // A run that the lesson no longer names may still be opening, which would hold up the next one.
+    if (!isInstructor || this.#shown === null) void this.#keepRuns(lesson.shown)
+    // An instructor's tab follows only once, to pick up the lesson from the tab that led before it.
+    if (!isInstructor || this.#shown === null) void this.#follow()
+    if (isInstructor) this.#applyLesson()
+    this.#run?.player?.handBack(isHandedBack(lesson, this.#run.runId, room.self))
+  }
+
+  #applyLesson(): void {
+    const { session } = this.#options
+    for (const run of this.#runs.all) if (!run.applyLesson(session.lesson)) session.change({ sides: [] })
+    if (session.isLeading && this.#shown?.type === 'live') {
+      const groups = withLatecomers(this.#shown.groups, this.#students)
+      if (groups !== null) this.#announce({ ...this.#shown, groups })
+    }
+    // An outdated lesson would send the hosts of the current run back to the audience.
+    if (session.isProvisional) return
+    const [run, { lesson, group }] = [this.#run, session]
+    // After a reload, the lesson and the run come back from the hosts, so they must stay peers until both are here.
+    if (lesson.shown?.type === 'simulated' || isSplit(lesson)) session.assignPeers(() => false)
+    else if (run !== null && run.runId === group?.runId) session.assignPeers(student => run.isHost(student))
+  }
+
+  /** The students who are reachable. */
+  get #students(): readonly PeerId[] {
+    const { present, lesson, roster } = this.#options.session
+    return [...present.keys()].filter(
+      id => present.get(id)!.isReachable && !lesson.instructors.includes(id) && !roster.removed.includes(id),
+    )
+  }
+
+  /** Starts the lab's current setup as a live run on the first of these students' devices. Instructor only. */
+  startRun(students: readonly PeerId[], nodes: number | null): Promise<void> {
+    return this.#startLab((lab, attributes) => {
+      const size = nodes?.toString() ?? null
+      return [
+        {
+          runId: randomId(),
+          hosts: chooseHosts(lab, { ...attributes, nodes: size }, students),
+          latecomers: [],
+          nodes: size,
+        },
+      ]
+    })
+  }
+
+  /**
+   * Splits these students into groups of about this size, and starts a run of the lab's current setup in each. Bots bring
+   * a smaller group up to that size. Instructor only.
+   */
+  startGroups(students: readonly PeerId[], size: number): Promise<void> {
+    return this.#startLab((lab, attributes) =>
+      splitIntoGroups(students, size).map(members => newGroup(lab, attributes, members, size)),
+    )
+  }
+
+  /** Gives one group a new run, with a node for each of its students who is present. Instructor only. */
+  async restartGroup(index: number): Promise<void> {
+    const [shown, lab, students] = [this.#shown, this.#liveLab, this.#students]
+    if (shown?.type !== 'live' || lab === undefined) return
+    const members = membersOf(shown.groups[index]!).filter(member => students.includes(member))
+    if (members.length === 0) return
+    await this.#lead(() => {
+      const size = Math.min(...shown.groups.map(({ nodes }) => Number(nodes ?? groupSizeMin)))
+      const groups = shown.groups.with(index, newGroup(lab, shown.attributes, members, size))
+      return { ...shown, groups, atMs: index === shown.projected ? null : shown.atMs }
+    })
+  }
+
+  /** Shows a group's run in the instructor's lab, which records only that one. Instructor only. */
+  async project(index: number): Promise<void> {
+    const shown = this.#shown
+    if (shown?.type === 'live') await this.#lead(() => ({ ...shown, projected: index, atMs: null }))
+  }
+
+  async #startLab(formGroups: (lab: Lab, attributes: LiveRuns['attributes']) => readonly LessonGroup[]): Promise<void> {
+    const [lab, current] = [this.#lab, this.#lab?.session]
+    if (lab === null || current == null) return
+    const { protocol, mutant, options } = lab.attributes
+    const isPlayed = this.playsNextRun && current.lab.exercises !== undefined
+    const attributes = { protocol, scenario: current.run.header.scenario, mutant, options, isPlayed }
+    await this.#lead(() => ({
+      type: 'live',
+      attributes,
+      groups: formGroups(current.lab, attributes),
+      projected: 0,
+      atMs: null,
+    }))
+  }
+
+  /** Moves the class to the planned runs, and creates those that are new. */
+  async #lead(plan: () => LiveRuns): Promise<void> {
+    const { session } = this.#options
+    if (this.#isBusy) return
+    await this.#attempt(async () => {
+      const shown = plan()
+      const existing = groupsOf(session.lesson).map(({ runId }) => runId)
+      // Students get ready only once the lesson names their run, so it is announced before it is created.
+      this.#announce(shown)
+      session.assignPeers(student => shown.groups.some(({ hosts }) => hosts.includes(student)))
+      void this.#keepRuns(shown)
+      for (const [index, { runId }] of shown.groups.entries())
+        if (!existing.includes(runId)) this.#runs.open(shown, index, true).catch(warnUnlessAborted)
+      await this.#show(shown)
+    })
+  }
+
+  #announce(shown: LiveRuns): void {
+    this.#published.clear()
+    this.#shown = shown
+    this.#options.session.change({ shown, sides: [] })
+  }
+
+  /** Ends the live run and returns to a simulation of the same scenario. Instructor only. */
+  async endRun(): Promise<void> {
+    if (this.#run !== null) await this.#lab?.openSimulation(this.#run.attributes)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#stopRefreshing()
+    this.#published.clear()
+    await this.#keepRuns(null)
+  }
+
+  #watch(lab: ClassLab): void {
+    let previous = ''
+    let definition = lab.session?.lab
+    lab.watch({
+      onRun: session => {
+        const { protocol, scenario, backend } = session.run.header
+        const opened = `${protocol} ${scenario} ${backend}`
+        if (opened !== previous && !this.#isBusy) goToFirstKeyMoment(session)
+        previous = opened
+      },
+      onChange: () => {
+        this.#publish(lab)
+        // The classroom controls depend on which lab is open.
+        if (lab.session?.lab !== definition) this.#options.onChange()
+        definition = lab.session?.lab
+      },
+    })
+  }
+
+  #publish(lab: ClassLab): void {
+    const { session } = lab
+    const shown = this.#isBusy ? null : shownRunOf(lab, this.#run, this.#shown)
+    if (session === null || shown === null || !isNews(shown, this.#shown, session)) return
+    this.#shown = shown
+    this.#published.receive('shown', shown)
+    if (shown.type === 'live') return
+    if (this.#run !== null) this.#options.session.change({ sides: [] })
+    void this.#keepRuns(shown)
+  }
+
+  #refresh(): void {
+    const { onChange, session } = this.#options
+    const run = this.#run
+    // The instructor's page counts down to the first question of a played run.
+    if (run !== null && (this.showsSummary || isBeforeFirstQuestion(run, session))) onChange()
+    if (run?.player && run.cluster.ownNode !== null)
+      session.reportProgress({ runId: run.runId, ...run.player.progress })
+    this.#summarize()
+    const shown = this.#shown
+    // After a reload, the instructor's page joins every group's run again. It keeps looking for any that it misses.
+    if (!session.isInstructor || shown?.type !== 'live' || !isSplit({ shown })) return
+    for (const index of shown.groups.keys()) this.#runs.open(shown, index).catch(() => {})
+  }
+
+  /** The instructor's page summarizes a run for the whole class, and a group's first host summarizes the group's. */
+  #summarize(): void {
+    const { session, summaryDrawer } = this.#options
+    const [run, lab, draw] = [this.#run, this.#lab, summaryDrawer()]
+    if (run === null || draw === null || this.#isBusy) return
+    const isRecorder = isSplit(session.lesson)
+      ? !session.isInstructor && run.isFirstHost
+      : session.isLeading && lab?.session === run.session
+    if (!isRecorder) {
+      session.withdrawSummary()
+      if (lab === null) run.stopRecording()
+      return
+    }
+    // A page that has just taken over the recording must not publish the run's past as its current state.
+    if (run.session.history.length === 0 || run.session.run.catchUpProgress != null) return
+    const isPaused = lab?.session === run.session && !lab.isPlaying
+    session.publishSummary(() => {
+      const { atMs } = run.session
+      const summary = summarizeRun(run, draw, isPaused && session.isInstructor)
+      // A student who has rewound their own lab stays there, while the group sees the present.
+      if (isPaused && !session.isInstructor) run.session.goToTime(atMs)
+      return summary
+    })
+  }
+
+  /** A host stays in the run whatever its standing, which is in flux while the instructor recovers the class. */
+  #takesPart(runId: string | null): boolean {
+    const { room, session } = this.#options
+    const isHosting = this.#run?.runId === runId && this.#run.isHost(room.self)
+    return isHosting || session.roster.standing === 'member'
+  }
+
+  async #follow(): Promise<void> {
+    const { shown } = this.#options.session.lesson
+    if (this.#isClosed || this.#isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown))
+      return
+    this.#shown = shown
+    const isDone = await this.#attempt(() => this.#show(shown))
+    if (!isDone)
+      startTimeout(retryMs, () => {
+        if (this.#shown === shown || (this.#shown?.type === 'live' && this.#run === null)) this.#shown = null
+        this.#options.onChange()
+      })
+    else void this.#follow() // the lesson may have changed in the meantime
+  }
+
+  async #show(shown: ShownRun): Promise<void> {
+    const { onChange, session } = this.#options
+    if (shown.type === 'simulated') {
+      await this.#keepRuns(shown)
+      if (this.#lab !== null) await followSimulatedRun(this.#lab, shown, session.isInstructor)
+      return
+    }
+    this.#liveLab = await this.#options.loadLab(shown.attributes.protocol)
+    onChange()
+    if (this.#isClosed) return
+    void this.#keepRuns(shown)
+    const index = session.isInstructor
+      ? shown.projected
+      : shown.groups.findIndex(({ runId }) => runId === this.#ownRunId)
+    if (shown.groups[index] === undefined) return
+    const run = await this.#runs.open(shown, index)
+    if (run !== this.#run) this.#switchTo(run)
+    const lab = this.#lab
+    if (lab === null) return
+    const isShown = lab.session === run.session
+    if (!isShown) await showRun(lab, run)
+    if (session.isInstructor || !isSplit({ shown })) followClassRun(lab, shown.atMs)
+    else if (!isShown) followClassRun(lab, null)
+  }
+
+  #switchTo(run: ClassCluster): void {
+    this.#run?.stopRecording()
+    this.#run = run
+    this.#options.onChange()
+    if (!this.#options.session.isInstructor) return
+    this.#previousRecording = this.#recording
+    this.#recording = run.session
+  }
+
+  /** The run that this student takes part in. */
+  get #ownRunId(): string | null {
+    const runId = this.#options.session.group?.runId ?? null
+    return this.#takesPart(runId) ? runId : null
+  }
+
+  /** Closes the runs that this page no longer needs. */
+  #keepRuns(shown: ShownRun | null): Promise<void> {
+    const { isInstructor } = this.#options.session
+    const runIds = groupsOf({ shown }).flatMap(({ runId }) => (isInstructor || runId === this.#ownRunId ? [runId] : []))
+    if (this.#run !== null && !runIds.includes(this.#run.runId)) this.#run = null
+    return this.#runs.keepOnly(runIds)
+  }
+
+  async #attempt(work: () => Promise<void>): Promise<boolean> {
+    this.#isBusy = true
+    this.#options.onError(null)
+    this.#options.onChange()
+    try {
+      await work()
+      return true
+    } catch (error) {
+      if (isAbort(error)) return true
+      const { name, message } = error as Error
+      const isRunNotFound = name === 'ClusterError' || name === 'TimeoutError'
+      this.#options.onError(isRunNotFound ? 'runNotFound' : 'runNotOpened')
+      console.warn(message.slice(0, errorLengthMax))
+      return false
+    } finally {
+      this.#isBusy = false
+      this.#options.onChange()
+    }
+  }
+
+  #showRunProblem(why: string): void {
+    this.#options.onError(why.startsWith('fault: ') ? 'onlyInstructor' : 'runProblem')
+    console.warn(why.slice(0, errorLengthMax))
+  }
+}
+
+/** Throws if the attributes are invalid. */
+function newGroup(lab: Lab, attributes: LiveRuns['attributes'], members: readonly PeerId[], size: number): LessonGroup {
+  const candidates = members.slice(0, groupSizeMax)
+  const nodes = groupNodesFor(lab, attributes, Math.max(candidates.length, size))
+  const hosts = chooseHosts(lab, { ...attributes, nodes }, candidates)
+  return { runId: randomId(), hosts, latecomers: members.slice(hosts.length), nodes }
+}
+
+/** An abort only means that the lesson has moved on. */
+const isAbort = (error: unknown): boolean => (error as Error).name === 'AbortError'
+
+function warnUnlessAborted(error: Error): void {
+  if (!isAbort(error)) console.warn(error.message.slice(0, errorLengthMax))
+}
+
+function showRun(
+  lab: ClassLab,
+  { session, attributes: { protocol: _, isPlayed: __, ...attributes } }: ClassCluster,
+): Promise<void> {
+  lab.beside = null // only simulated runs can be compared
+  return lab.openLive({ session, attributes: { ...attributes, seed: null, hasRandomFaults: false } })
+}

@@ -1,0 +1,165 @@
+// The pages of a class on the in-memory network.
+
+import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { classLabOf } from '../../../../src/elements/classroom/class-lab.ts'
+import { classWordsIn, summaryDrawerFor } from '../../../../src/elements/classroom/class-texts.ts'
+import { openFromAttributes, requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
+import type { SwarmLab } from '../../../../src/elements/lab/swarm-lab.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import type { Lab } from '../../../../src/lab/define-lab.ts'
+import type { OpenedSession } from '../../../../src/lab/experiment-from-attributes.ts'
+import type { LabSession } from '../../../../src/lab/interactive/session.ts'
+import { englishLabTexts, type LabTexts } from '../../../../src/lab/texts.ts'
+import { english } from '../../../../src/locales/translator.ts'
+import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+import type { Room } from '../../../../src/network/room/room.ts'
+import type { OwnerKey } from '../../../../src/network/roster/owner-key.ts'
+import { ClassSession } from '../../../../src/services/classroom/class-session.ts'
+import { LabSynchronizer } from '../../../../src/services/classroom/lab-synchronizer.ts'
+import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
+import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
+import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { DialedLinks } from './dialed-links.ts'
+
+/** As much of `<swarm-lab>` as a class needs. */
+class FakeLab {
+  session: LabSession | null = null
+  protocol = ''
+  readonly mutant = null
+  options: string | null = null
+  beside = null
+  readonly playback = {
+    isPlaying: false,
+    play: () => this.#setPlaying(true),
+    pause: () => this.#setPlaying(false),
+  }
+  #controller: { hostUpdated(): void } | undefined
+
+  async openSession(opening: Promise<OpenedSession>): Promise<void> {
+    this.session = (await opening).session
+    this.protocol = this.session.lab.name
+    this.playback.pause()
+  }
+
+  addEventListener(): void {}
+
+  addController(controller: { hostUpdated(): void }): void {
+    this.#controller = controller
+    this.#updateSoon()
+  }
+
+  #setPlaying(isPlaying: boolean): void {
+    this.playback.isPlaying = isPlaying
+    this.#updateSoon()
+  }
+
+  #updateSoon(): void {
+    setTimeout(() => this.#controller?.hostUpdated())
+  }
+}
+
+const labTexts = new Map<Lab, LabTexts>()
+const textsOf = (lab: Lab) => labTexts.get(lab) ?? labTexts.set(lab, englishLabTexts(lab)).get(lab)!
+
+/** Updates its synchronizer as `<swarm-classroom>` does. */
+export class ClassPage {
+  readonly room: Room
+  readonly session: ClassSession
+  readonly synchronizer: LabSynchronizer
+  readonly lab = new FakeLab()
+  #isUpdatePending = false
+
+  constructor(room: Room, storedLesson: Lesson) {
+    this.room = room
+    this.session = new ClassSession({ room, storedLesson, changed: () => this.requestUpdate() })
+    this.synchronizer = new LabSynchronizer({
+      room,
+      session: this.session,
+      loadLab: requireLab,
+      words: () => classWordsIn(english),
+      summaryDrawer: () => summaryDrawerFor(textsOf(this.synchronizer.liveLab ?? raft.lab), english),
+      onChange: () => this.requestUpdate(),
+      onError: error => error === null || errors.push(`${room.self}: ${error}`),
+    })
+    room.onLeave(() => {
+      this.session.close()
+      return this.synchronizer.close()
+    })
+  }
+
+  requestUpdate(): void {
+    if (this.#isUpdatePending) return
+    this.#isUpdatePending = true
+    queueMicrotask(() => {
+      this.#isUpdatePending = false
+      if (this.room.signal.aborted) return
+      this.synchronizer.update(this.synchronizer.showsSummary ? null : classLabOf(this.lab as unknown as SwarmLab))
+    })
+  }
+}
+
+export const raft = await openFromAttributes('raft', {})
+// Loaded up front, because fake time would run out during an import.
+await Promise.all(['ping', 'all-reduce', 'gossip', 'kademlia'].map(requireLab))
+await raft.lab.exercises!()
+export const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms)
+let place: OwnedRoom
+/** Null in a small class, whose full mesh checks that the roster is also enforced on receipt. */
+let dialedLinks: DialedLinks | null
+let errors: string[]
+/** The bytes sent over each link, in both directions together. */
+let traffic: Map<string, number>
+
+/** Gives each test fake timers. Every test file must call this, because files share a worker and load this module once. */
+export function useClassPages(): void {
+  beforeEach(() => {
+    vi.useFakeTimers()
+    errors = []
+  })
+  afterEach(async () => {
+    await leaveRooms()
+    vi.restoreAllMocks()
+    expect(errors).toEqual([])
+  })
+}
+
+export async function join(name: string, owner?: OwnerKey, storedLesson = emptyLesson): Promise<ClassPage> {
+  const adapter = place.network.adapter(peerId(name))
+  const inner = dialedLinks?.wrap(adapter) ?? adapter
+  const send: NetworkAdapter['send'] = (to, bytes) => {
+    const link = [name, to].sort().join(' ')
+    traffic.set(link, (traffic.get(link) ?? 0) + bytes.length)
+    return inner.send(to, bytes)
+  }
+  return new ClassPage(await place.join(name, owner, { adapter: { ...inner, send } }), storedLesson)
+}
+
+export async function openClass(studentCount: number, protocol = 'raft', { isLarge = false } = {}) {
+  place = new OwnedRoom()
+  traffic = new Map()
+  dialedLinks = isLarge ? new DialedLinks() : null
+  const instructor = await join('instructor', key)
+  instructor.session.setAdmission('open')
+  const showLab = () =>
+    instructor.lab.openSession(openFromAttributes(protocol, {}).then(session => ({ session, attributes: {} })))
+  if (!isLarge) await showLab()
+  const students: ClassPage[] = []
+  while (students.length < studentCount) students.push(await join(`s${students.length + 1}`))
+  await wait(2000)
+  // A run that starts now spares every student's page from simulating the lab first.
+  if (isLarge) await showLab()
+  const startRun = async (nodes: number | null, order = students) => {
+    const ids = order.map(({ room }) => room.self)
+    await advanceTimeUntilSettled(instructor.synchronizer.startRun(ids, nodes))
+    await wait(5000)
+  }
+  return { instructor, students: students as [ClassPage, ClassPage, ClassPage, ClassPage, ...ClassPage[]], startRun }
+}
+
+export async function measureTraffic(durationMs: number) {
+  traffic.clear()
+  await wait(durationMs)
+  const bytes = [...traffic.values()].reduce((sum, count) => sum + count, 0)
+  return { links: traffic.size, bytesPerSecond: (1000 * bytes) / durationMs }
+}

@@ -1,0 +1,147 @@
+// Tests a class's seats and the files that the instructor exports.
+
+import { expect, test } from 'vitest'
+import { classWordsIn } from '../../../../src/elements/classroom/class-texts.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import { english } from '../../../../src/locales/translator.ts'
+import type { RoomPeer } from '../../../../src/network/room/room.ts'
+import { Attendance, seatsMax } from '../../../../src/services/classroom/attendance.ts'
+import { loadRecords, storeRecords } from '../../../../src/services/classroom/class-records.ts'
+import {
+  type ClassReport,
+  serializePredictions,
+  serializeReport,
+} from '../../../../src/services/classroom/class-report.ts'
+import { emptyLesson, mayMine } from '../../../../src/services/classroom/lesson.ts'
+
+const peerOf = (id: string, name = id): RoomPeer => ({
+  id: peerId(id),
+  name,
+  presence: null,
+  route: 'direct',
+  isReachable: true,
+  roundTripMs: 5,
+  firstSeenMs: 0,
+})
+const peersOf = (...ids: string[]) => new Map(ids.map(id => [peerId(id), peerOf(id)]))
+
+test('only miners mine, unless none is present', () => {
+  const lesson = { ...emptyLesson, roles: [{ student: peerId('ann'), role: 'miner' as const }] }
+  expect(mayMine(lesson, { self: peerId('ann'), peers: peersOf('bob') })).toBe(true)
+  expect(mayMine(lesson, { self: peerId('bob'), peers: peersOf('ann') })).toBe(false)
+  expect(mayMine(lesson, { self: peerId('bob'), peers: peersOf('cleo') })).toBe(true)
+})
+
+test('a reconnecting student has not left, but is not counted on for a run or for mining', () => {
+  const ann = peerId('ann')
+  const peers = peersOf('ann', 'bob').set(ann, { ...peerOf('ann'), isReachable: false })
+  const list = new Attendance()
+  list.update(peers, emptyLesson, 1)
+  expect(list.all.map(({ leftMs }) => leftMs)).toEqual([null, null])
+  expect(list.present.map(({ name }) => name)).toEqual(['bob'])
+  expect(mayMine({ ...emptyLesson, roles: [{ student: ann, role: 'miner' }] }, { self: peerId('bob'), peers })).toBe(
+    true,
+  )
+})
+
+test('a student who leaves and returns keeps the same seat', () => {
+  const list = new Attendance()
+  list.update(peersOf('instructor', 'ann', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 1)
+  list.update(peersOf('instructor', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 2)
+  expect(list.all.map(({ name, leftMs }) => [name, leftMs])).toEqual([
+    ['ann', 2],
+    ['bob', null],
+  ])
+  list.update(peersOf('ann', 'bob'), { ...emptyLesson, instructors: [peerId('instructor')] }, 3)
+  expect(list.all.map(({ name, joinedMs, leftMs }) => [name, joinedMs, leftMs])).toEqual([
+    ['ann', 1, null],
+    ['bob', 1, null],
+  ])
+})
+
+test('a seat shows the name that the instructor has assigned, even after its student has left', () => {
+  const list = new Attendance()
+  list.update(peersOf('rude'), emptyLesson, 1)
+  list.update(peersOf(), { ...emptyLesson, assignedNames: [{ student: peerId('rude'), name: 'Eve' }] }, 2)
+  expect(list.all).toMatchObject([{ name: 'Eve', leftMs: 2 }])
+})
+
+test('seat order, times, predictions and the lesson survive a reload, and no names are stored', () => {
+  const stored = new Map<string, string>()
+  const storage = { get: (key: string) => stored.get(key) ?? null, set: stored.set.bind(stored) }
+  const [ann, bob] = [peerOf('p1', 'Ann'), peerOf('p2', 'Bob')]
+  const before = loadRecords(storage, 'ABCDEFGH')
+  before.attendance.update(new Map([ann, bob].map(peer => [peer.id, peer])), emptyLesson, 1)
+  before.predictions.set('q', new Map([[bob.id, 1]]))
+  const lesson = { ...emptyLesson, revision: Date.now(), mayExplore: true }
+  before.isProjecting = true
+  storeRecords(storage, 'ABCDEFGH', before, lesson)
+  expect([...stored.values()].join()).not.toMatch(/Ann|Bob/)
+
+  const { attendance, predictions, storedLesson } = loadRecords(storage, 'ABCDEFGH')
+  expect({ ...emptyLesson, ...storedLesson }).toEqual(lesson)
+  attendance.update(new Map([bob, ann].map(peer => [peer.id, peer])), emptyLesson, 2)
+  expect(attendance.all).toEqual(before.attendance.all)
+  expect(predictions).toEqual(before.predictions)
+  expect(loadRecords(storage, 'ANOTHER1').attendance.all).toEqual([])
+  expect(loadRecords(storage, 'ABCDEFGH').predictions).toEqual(before.predictions)
+  expect(['ABCDEFGH', 'ANOTHER1'].map(code => loadRecords(storage, code).isProjecting)).toEqual([true, false])
+})
+
+test('students who come and go do not fill the class', () => {
+  const list = new Attendance()
+  for (let number = 0; number < 2 * seatsMax; number++) list.update(peersOf(`student ${number}`), emptyLesson, number)
+  expect(list.all).toHaveLength(seatsMax)
+  expect(list.present.map(({ name }) => name)).toEqual([`student ${2 * seatsMax - 1}`])
+})
+
+const list = new Attendance()
+list.update(new Map([[peerId('ann'), peerOf('ann', '=HYPERLINK("x")')]]), emptyLesson, 0)
+const report: ClassReport = {
+  classCode: 'ABCDEFGH',
+  seats: null,
+  questions: [
+    {
+      question: { id: 'q', text: 'Yes, or no?', options: ['Yes', 'No'], phase: 'closed', counts: [1, 0], outcome: 1 },
+      predictions: new Map([[peerId('ann'), 0]]),
+    },
+  ],
+}
+
+test('exports include names and attendance only on request, and escape formulas in names', () => {
+  const header = 'question,option'
+  expect(serializePredictions(report)).toBe(
+    `${header},predictions,happened\r\n"Yes, or no?",Yes,1,no\r\n"Yes, or no?",No,0,yes\r\n`,
+  )
+  expect(serializePredictions({ ...report, seats: list.all })).toBe(
+    `${header},student,happened\r\n"Yes, or no?",Yes,"'=HYPERLINK(""x"")",no\r\n`,
+  )
+  const asked = { question: 'Yes, or no?', options: ['Yes', 'No'], predictions: [1, 0], outcome: 'No' }
+  expect(JSON.parse(serializeReport(report))).toEqual({ class: 'ABCDEFGH', questions: [asked] })
+  expect(JSON.parse(serializeReport({ ...report, seats: list.all })).attendance).toEqual([
+    { name: '=HYPERLINK("x")', joined: '1970-01-01T00:00:00.000Z', left: null },
+  ])
+})
+
+test('predictions from before a recovery are exported without names', () => {
+  const questions = report.questions.map(({ question }) => ({ question, predictions: new Map() }))
+  expect(serializePredictions({ ...report, questions, seats: [] })).toContain('"Yes, or no?",Yes,,no')
+})
+
+test('a name belongs to the student who chose it first, and nobody can pose as the instructor', () => {
+  let [attendance, lesson] = [new Attendance(), emptyLesson]
+  const generated = expect.stringMatching(/^[A-Z][a-z]+ \d{3}$/)
+  const seatsAfter = (names: Record<string, string>) => {
+    const peers = new Map(Object.entries(names).map(([id, name]) => [peerId(id), peerOf(id, name)]))
+    attendance.update(peers, lesson, 0)
+    lesson = { ...lesson, replacedNames: attendance.replacedNames(lesson, classWordsIn(english)) }
+    attendance.update(peers, lesson, 0)
+    return attendance.present.map(({ name }) => name)
+  }
+  expect(seatsAfter({ eve: 'Eve', ann: 'Ann' })).toEqual(['Eve', 'Ann'])
+  expect(seatsAfter({ eve: 'a\u200bNN.', ann: 'Ann' })).toEqual([generated, 'Ann'])
+  attendance = new Attendance() // The instructor reloads, and Eve reconnects first.
+  expect(seatsAfter({ eve: 'Ann', ann: 'Ann' })).toEqual([generated, 'Ann'])
+  expect(seatsAfter({ eve: 'instructor', ann: 'Ann' })).toEqual([generated, 'Ann'])
+  expect(seatsAfter({ eve: 'Eve', ann: 'Ann' })).toEqual(['Eve', 'Ann'])
+})
