@@ -10,7 +10,7 @@ import type { Attendance } from '../../services/classroom/attendance.ts'
 import { isPresent } from '../../services/classroom/attendance.ts'
 import type { ClassCluster } from '../../services/classroom/class-cluster.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
-import { faultsFor, type GroupFault } from '../../services/classroom/group-faults.ts'
+import type { GroupFault, SkippedGroups } from '../../services/classroom/group-faults.ts'
 import { groupSizeMax, groupSizeMin, groupsOf, isSplit, membersOf } from '../../services/classroom/groups.ts'
 import type { LabSynchronizer } from '../../services/classroom/lab-synchronizer.ts'
 import type { LessonGroup } from '../../services/classroom/lesson.ts'
@@ -29,12 +29,6 @@ export interface GroupsViewOptions {
   /** The texts of the live run's lab. */
   readonly labTexts: LabTexts | null
   readonly t: Translator
-}
-
-/** The groups in which a command had nothing to act on. */
-export interface SkippedGroups {
-  readonly command: GroupFault
-  readonly runIds: readonly string[]
 }
 
 export interface GroupCommandOptions {
@@ -114,23 +108,9 @@ function renderCommands(options: GroupsViewOptions & GroupCommandOptions): Templ
   const hasLeader = forms.some(form => form.leaderKnownTo !== undefined)
   const commands = (Object.keys(faultMessages) as GroupFault[]).filter(name => hasLeader || name !== 'crashLeader')
   return html`<div class="row" role="group" aria-labelledby="all-groups"><span id="all-groups">${t('In every group:')}</span>
-      ${commands.map(command => html`<button type="button" @click=${() => options.reportSkipped(injectIntoGroups(options, command))}>${t(faultMessages[command])}</button>`)}
+      ${commands.map(command => html`<button type="button" @click=${() => options.reportSkipped(labSynchronizer.injectIntoGroups(command))}>${t(faultMessages[command])}</button>`)}
     </div>
     <p class="news" role="status">${skippedText(options)}</p>`
-}
-
-export function injectIntoGroups(
-  { session, labSynchronizer }: Pick<GroupsViewOptions, 'session' | 'labSynchronizer'>,
-  command: GroupFault,
-): SkippedGroups {
-  const runIds: string[] = []
-  for (const group of groupsOf(session.lesson)) {
-    const cluster = labSynchronizer.runOf(group)?.cluster
-    const faults = cluster === undefined ? [] : faultsFor(command, cluster.nodes, session.summaryOf(group))
-    for (const fault of faults) cluster?.injectFault(fault)
-    if (faults.length === 0) runIds.push(group.runId)
-  }
-  return { command, runIds }
 }
 
 function skippedText({ session, skippedGroups, t }: GroupsViewOptions & GroupCommandOptions): string | typeof nothing {

@@ -146,30 +146,19 @@ function renderNextRunOffer({
   t,
 }: InstructorViewOptions): TemplateResult | typeof nothing {
   const { run, isBusy } = labSynchronizer
-  if (run === null) return nothing
-  const { cluster } = run
   const students = attendance.present.map(seat => seat.student)
-  const clientCount = students.filter(student => run.nodesOf(student).length === 0).length
-  const offer = (style: string, text: string, label: string, nodes: number | null) =>
+  const next = run?.nextRunFor(students) ?? null
+  if (run === null || next === null) return nothing
+  const offer = (style: string, text: string, label: string) =>
     html`<div class="${style} row"><p role="status">${text}</p>
-      <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.startRun(students, nodes)}>${label}</button></div>`
-  const { acceptsJoins, initialCount, author } = cluster.manifest
-  if (!cluster.hasQuorum)
-    return offer(
-      'error',
-      lostQuorumText(cluster, t),
-      t('Restart with those who are here'),
-      acceptsJoins ? null : initialCount,
-    )
-  const nodes = Math.max(initialCount, Math.min(students.length, automaticNodesMax))
-  // Where the protocol supports joining, the page that started the run gives latecomers a node.
-  const needsNextRun = acceptsJoins ? author !== cluster.self : nodes > students.length - clientCount
-  if (clientCount === 0 || !needsNextRun) return nothing
+      <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.startRun(students, next.nodes)}>${label}</button></div>`
+  if (next.reason === 'lostQuorum')
+    return offer('error', lostQuorumText(run.cluster, t), t('Restart with those who are here'))
   const text = t(
     '{count, plural, one {1 student has no node in this run.} other {{count} students have no node in this run.}}',
-    { count: clientCount },
+    { count: next.clientCount },
   )
-  return offer('next-run', text, t('Start the next run with everyone'), acceptsJoins ? null : nodes)
+  return offer('next-run', text, t('Start the next run with everyone'))
 }
 
 function statusOf({ labSynchronizer: { run, isBusy }, session, t }: InstructorViewOptions): string {

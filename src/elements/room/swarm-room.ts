@@ -3,9 +3,8 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { truncateText } from '../../network/messaging/messages.ts'
 import type { RoomPeer } from '../../network/room/room.ts'
-import { ChatHistory, type ChatMessage, chatChannelOf, chatMessageBytesMax } from '../../services/chat.ts'
+import { Chat, type ChatMessage } from '../../services/chat.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
@@ -83,7 +82,7 @@ export class SwarmRoom extends LitElement {
   declare private announcement: string
   readonly #language = new LocalizeController(this)
   readonly #invitation = new InvitationController(this)
-  #chat = new ChatHistory()
+  #chat: Chat | null = null
   /** Invitation from the URL, until the room is joined. */
   #invitationFromUrl = ''
 
@@ -171,10 +170,9 @@ export class SwarmRoom extends LitElement {
       this.relayState = status.servers === 'joined' ? 'joined' : 'sought'
       updatePeers()
     })
-    chatChannelOf(room).onMessage((from, text) => {
-      const peer = room.peers.get(from)
-      if (peer) this.#chat.receive(from, { sender: this.#nameOf(peer), text }, performance.now())
-      this.chatMessages = this.#chat.messages
+    this.#chat = new Chat(room, {
+      nameOf: peer => this.#nameOf(peer),
+      onChange: messages => (this.chatMessages = messages),
     })
     updatePeers()
   }
@@ -187,18 +185,16 @@ export class SwarmRoom extends LitElement {
     this.joinState = { type: 'outside', error: null }
     this.peers = []
     this.chatMessages = []
-    this.#chat = new ChatHistory()
+    this.#chat = null
     this.#invitation.reset()
   }
 
-  #sendChatMessage(event: SubmitEvent, room: RoomWithServices): void {
+  #sendChatMessage(event: SubmitEvent): void {
     event.preventDefault()
     const form = event.target as HTMLFormElement
     const text = String(new FormData(form).get('line') ?? '').trim()
     if (text === '') return
-    void chatChannelOf(room).broadcast(truncateText(text, chatMessageBytesMax))
-    this.#chat.append({ sender: null, text })
-    this.chatMessages = this.#chat.messages
+    this.#chat?.send(text)
     form.reset()
   }
 
@@ -258,7 +254,7 @@ export class SwarmRoom extends LitElement {
       <div class="columns">
         <div class="column">
           <div>${this.#renderPeers(room)}</div>
-          <div class="talk">${renderChat(this.chatMessages, t, event => this.#sendChatMessage(event, room))}</div>
+          <div class="talk">${renderChat(this.chatMessages, t, event => this.#sendChatMessage(event))}</div>
         </div>
         <div class="column">
           <div>${this.#renderConnectivity(room)}</div>

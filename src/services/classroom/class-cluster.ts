@@ -16,7 +16,7 @@ import type { RoomCluster } from '../cluster/cluster.ts'
 import { memoryClusterStore } from '../cluster/hosting/durable-store.ts'
 import { nodesOn } from '../cluster/manifest.ts'
 import { createCluster, joinCluster } from '../cluster/open-cluster.ts'
-import { LabClusterConfigReader, nodeCountFor } from '../live-lab/cluster-config.ts'
+import { automaticNodesMax, LabClusterConfigReader, nodeCountFor } from '../live-lab/cluster-config.ts'
 import { LabCluster, type LabClusterOptions, type OpenedCluster, openLabCluster } from '../live-lab/lab-cluster.ts'
 import { pageMiner } from '../mining/page-miner.ts'
 import { rolesIn } from './available-roles.ts'
@@ -65,6 +65,12 @@ export interface OwnNode extends Pick<SummaryNode, 'id' | 'status' | 'role'> {
   readonly sent: number
   readonly received: number
 }
+
+/** Why a class should start another run, and with how many nodes. Null leaves the size to the lab. */
+export type NextRun = { readonly nodes: number | null } & (
+  | { readonly reason: 'lostQuorum' }
+  | { readonly reason: 'studentsWithoutNodes'; readonly clientCount: number }
+)
 
 /** Picks the students who get a node, in order of arrival. Throws if the attributes are invalid. */
 export function chooseHosts(lab: Lab, attributes: RunAttributes, students: readonly PeerId[]): readonly PeerId[] {
@@ -180,6 +186,19 @@ export class ClassCluster extends LabCluster {
   isHost(student: PeerId): boolean {
     const { manifest } = this.cluster
     return manifest.acceptsJoins || nodesOn(manifest, student).length > 0
+  }
+
+  /** Returns null unless this run has lost its quorum, or another one would give a node to students who have none. */
+  nextRunFor(students: readonly PeerId[]): NextRun | null {
+    const { manifest, hasQuorum, self } = this.cluster
+    const { acceptsJoins, initialCount, author } = manifest
+    if (!hasQuorum) return { reason: 'lostQuorum', nodes: acceptsJoins ? null : initialCount }
+    const clientCount = students.filter(student => this.nodesOf(student).length === 0).length
+    const nodes = Math.max(initialCount, Math.min(students.length, automaticNodesMax))
+    // Where the protocol supports joining, the page that started the run gives latecomers a node.
+    const needsNextRun = acceptsJoins ? author !== self : nodes > students.length - clientCount
+    if (clientCount === 0 || !needsNextRun) return null
+    return { reason: 'studentsWithoutNodes', nodes: acceptsJoins ? null : nodes, clientCount }
   }
 
   get ownNode(): OwnNode | null {

@@ -7,6 +7,12 @@ import type { RunSummary } from './run-summary.ts'
 
 export type GroupFault = 'crashLeader' | 'crashNode' | 'restart' | 'partition' | 'heal'
 
+/** The groups in which a command had nothing to act on. */
+export interface SkippedGroups {
+  readonly command: GroupFault
+  readonly runIds: readonly string[]
+}
+
 /** `nodes` comes from the run's manifest. The summary comes from a student, so it only selects among those nodes. */
 export function faultsFor(
   command: GroupFault,

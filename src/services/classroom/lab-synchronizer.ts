@@ -9,6 +9,7 @@ import { randomId } from '../../network/identity/random-id.ts'
 import { Throttle } from '../../network/limits/throttle.ts'
 import { type ClassCluster, chooseHosts, groupNodesFor } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
+import { faultsFor, type GroupFault, type SkippedGroups } from './group-faults.ts'
 import { groupSizeMax, groupSizeMin, groupsOf, isSplit, membersOf, splitIntoGroups, withLatecomers } from './groups.ts'
 import { isHandedBack, type LessonGroup, type LiveRuns, mayUseLab, type ShownRun } from './lesson.ts'
 import { isBeforeFirstQuestion } from './node-player.ts'
@@ -212,6 +213,19 @@ export class LabSynchronizer {
       const groups = shown.groups.with(index, newGroup(lab, shown.attributes, members, size))
       return { ...shown, groups, atMs: index === shown.projected ? null : shown.atMs }
     })
+  }
+
+  /** Carries out a command in every group's run. Instructor only. */
+  injectIntoGroups(command: GroupFault): SkippedGroups {
+    const { session } = this.#options
+    const runIds: string[] = []
+    for (const group of groupsOf(session.lesson)) {
+      const cluster = this.runOf(group)?.cluster
+      const faults = cluster === undefined ? [] : faultsFor(command, cluster.nodes, session.summaryOf(group))
+      for (const fault of faults) cluster?.injectFault(fault)
+      if (faults.length === 0) runIds.push(group.runId)
+    }
+    return { command, runIds }
   }
 
   /** Shows a group's run in the instructor's lab, which records only that one. Instructor only. */

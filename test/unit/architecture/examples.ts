@@ -12,6 +12,7 @@ import { importBoundaries } from './import-boundaries.ts'
 import { requiredProtocolFiles, uniformProtocolFolders } from './protocol-folders.ts'
 import { deterministicModules } from './purity.ts'
 import type { TidyRule } from './source-tree.ts'
+import { viewsOnly } from './views-only.ts'
 
 export interface TidyRuleExamples {
   readonly rule: TidyRule
@@ -151,6 +152,27 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['src/engine/core/a.ts', 'const asynchronous = 1\nconst update = 2\nfunction setTimer() {}'],
       ['src/network/a.ts', 'const now = Date.now()'],
       ['src/protocols/raft/view.ts', 'const now = Date.now()'],
+    ],
+  },
+  {
+    rule: viewsOnly,
+    breaks: [
+      ['src/elements/room/a.ts', `room.channel('chat', schemas)`, 'a.ts:1 .channel: channels belong in a service'],
+      ['src/elements/room/a.ts', `this.#room?.channel<Request>('chat')`, 'channels belong in a service'],
+      ['src/elements/room/a.ts', `new BroadcastChannel('tabs')`, 'channels belong in a service'],
+      ['src/elements/room/a.ts', `room.records('names', text)`, 'records belong in a service'],
+      ['src/elements/lab/a.ts', 'room.createCluster(raft)', 'clusters are opened by a service'],
+      [
+        'src/elements/lab/a.ts',
+        `import { joinOrCreateCluster as open } from './b.ts'`,
+        'clusters are opened by a service',
+      ],
+      ['src/elements/lab/a.ts', 'new RoomCluster(options)', 'clusters are opened by a service'],
+    ],
+    keeps: [
+      ['src/services/a.ts', `room.channel('chat', schemas)\nroom.records('names', text)\ncreateCluster(room)`],
+      ['src/elements/room/a.ts', `new Chat(room, options).send('room.channel()') // Not room.records().`],
+      ['src/elements/classroom/a.ts', 'joined.records.isProjecting\nconst shown: RoomCluster = run.cluster'],
     ],
   },
   {

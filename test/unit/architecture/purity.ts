@@ -2,7 +2,7 @@
 
 import { moduleOf } from './import-boundaries.ts'
 import type { SourceFile, TidyRule } from './source-tree.ts'
-import { isTypeScript, parseSource } from './typescript-parser.ts'
+import { forbiddenCodeIn, isTypeScript } from './typescript-parser.ts'
 
 interface ForbiddenPattern {
   readonly pattern: RegExp
@@ -32,16 +32,7 @@ const forbiddenPatterns: readonly ForbiddenPattern[] = [
 
 export const deterministicModules: TidyRule = {
   sentence: 'pure modules use no clock, no randomness, no locale, and no arithmetic that differs between engines',
-  violations: files => files.filter(isPure).flatMap(impurities),
+  violations: files => files.filter(isPure).flatMap(file => forbiddenCodeIn(file, forbiddenPatterns)),
 }
 
 const isPure = (file: SourceFile): boolean => isTypeScript(file) && moduleOf(file.path)?.isPure === true
-
-function impurities(file: SourceFile): string[] {
-  const { bare } = parseSource(file)
-  return forbiddenPatterns.flatMap(({ pattern, reason }) =>
-    [...bare.matchAll(pattern)].map(({ 0: found, index }) => `${file.path}:${lineOf(bare, index)} ${found}: ${reason}`),
-  )
-}
-
-const lineOf = (text: string, index: number): number => text.slice(0, index).split('\n').length

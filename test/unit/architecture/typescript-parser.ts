@@ -59,3 +59,16 @@ function blankOut(text: string, ranges: readonly { start: number; end: number }[
 }
 
 export const isTypeScript = ({ path }: SourceFile): boolean => /\.tsx?$/.test(path)
+
+/** Reports every match outside comments and strings, with its line number. The patterns must be global. */
+export function forbiddenCodeIn(
+  file: SourceFile,
+  patterns: readonly { readonly pattern: RegExp; readonly reason: string }[],
+): string[] {
+  const { bare } = parseSource(file)
+  return patterns.flatMap(({ pattern, reason }) =>
+    [...bare.matchAll(pattern)].map(({ 0: found, index }) => `${file.path}:${lineOf(bare, index)} ${found}: ${reason}`),
+  )
+}
+
+const lineOf = (text: string, index: number): number => text.slice(0, index).split('\n').length

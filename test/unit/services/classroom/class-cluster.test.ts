@@ -3,6 +3,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { ownerLabelsOf } from '../../../../src/elements/lab/node-owners.ts'
 import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import type { ClassCluster } from '../../../../src/services/classroom/class-cluster.ts'
 import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
@@ -43,6 +44,16 @@ it('gives each student a node and the instructor none, and makes a latecomer a c
   }
   expect(latecomer.session.history.length).toBeGreaterThan(4)
   expect(theClass.errors).toEqual([])
+})
+
+it('proposes another run when a student has no node, or when the run has lost its quorum', async () => {
+  const { ofInstructor, ofBob } = await startClass('pbft')
+  expect(ofInstructor.nextRunFor([ann, bob])).toBeNull()
+  const withLatecomer = ofInstructor.nextRunFor([ann, bob, peerId('cleo')])
+  expect(withLatecomer).toEqual({ reason: 'studentsWithoutNodes', nodes: 4, clientCount: 1 })
+  await ofBob.close()
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(ofInstructor.nextRunFor([ann])).toEqual({ reason: 'lostQuorum', nodes: 4 })
 })
 
 it('names the students in the instructor’s diagram, even after they have left', async () => {

@@ -3,7 +3,6 @@
 // @module-tag ci
 
 import { beforeEach, expect, it, vi } from 'vitest'
-import { injectIntoGroups } from '../../../../src/elements/classroom/groups-view.ts'
 import { openFromAttributes } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { utf8Encode } from '../../../../src/engine/core/bytes.ts'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
@@ -44,8 +43,7 @@ const membersOn = ({ session }: ClassPage) => groupsOf(session.lesson).map(group
 const runIdsOn = ({ session }: ClassPage) => groupsOf(session.lesson).map(({ runId }) => runId)
 const statusesOn = (page: ClassPage) =>
   summariesOn(page).map(summary => summary?.nodes.map(node => node.status).join(' '))
-const inject = ({ session, synchronizer }: ClassPage, command: GroupFault) =>
-  injectIntoGroups({ session, labSynchronizer: synchronizer }, command)
+const inject = ({ synchronizer }: ClassPage, command: GroupFault) => synchronizer.injectIntoGroups(command)
 
 function ownStateOf({ synchronizer }: ClassPage) {
   const { cluster } = synchronizer.run!

@@ -1,0 +1,56 @@
+// A page takes part in a class without any element: it keeps names apart, and saves the instructor's records.
+
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
+import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
+import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+
+let place: OwnedRoom
+beforeEach(() => {
+  vi.useFakeTimers()
+  place = new OwnedRoom()
+})
+afterEach(leaveRooms)
+
+async function join(id: string, name = id) {
+  const isInstructor = id === 'instructor'
+  const stored = new Map<string, string>()
+  const joined: JoinedClass = new JoinedClass({
+    room: await place.join(id, isInstructor ? key : key.id, { name }),
+    keyHash: key.id,
+    recoveryCode: isInstructor ? key.recoveryCode : null,
+    storage: { get: key => stored.get(key) ?? null, set: (key, value) => stored.set(key, value) },
+    loadLab: expect.unreachable,
+    words: () => ({ removedStudent: 'Removed', reserved: ['Instructor'], nameStems: ['Elk'] }),
+    summaryDrawer: () => null,
+    onChange: () =>
+      queueMicrotask(() => {
+        joined.beforeRender()
+        joined.afterRender(null)
+      }),
+    onSave() {},
+    onError: error => expect(error).toBeNull(),
+  })
+  await vi.advanceTimersByTimeAsync(2000)
+  return { joined, stored }
+}
+
+test('replaces the name of a student who has chosen a classmate’s name', async () => {
+  const { joined: instructor } = await join('instructor')
+  await join('ann', 'Ann')
+  const { joined: eve } = await join('eve', 'Ann')
+  const generated = expect.stringMatching(/^Elk \d+$/)
+  expect(instructor.records.attendance.present.map(({ name }) => name)).toEqual(['Ann', generated])
+  expect(eve.session.lesson.replacedNames).toEqual([{ student: 'eve', name: generated }])
+})
+
+test('saves only the instructor’s records, and only until the page leaves', async () => {
+  const [instructor, student] = [await join('instructor'), await join('ann')]
+  for (const { joined } of [instructor, student]) joined.save()
+  expect([instructor.stored.has('records'), student.stored.has('records')]).toEqual([true, false])
+  instructor.stored.clear()
+  await advanceTimeUntilSettled(instructor.joined.leave())
+  instructor.joined.save()
+  expect(instructor.stored.size).toBe(0)
+})
