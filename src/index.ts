@@ -41,6 +41,7 @@ export { type OwnerKey, ownerKey } from './network/roster/owner-key.ts'
 export { NotOwnerError, type OwnerRecord } from './network/roster/owner-record.ts'
 export type { Roster } from './network/roster/roster.ts'
 export type { Admission, RosterMember, Standing } from './network/roster/roster-state.ts'
+export type { Incompatibility } from './network/versions/version-tracker.ts'
 export type { ClusterNode, RoomCluster, RoomClusterEvents } from './services/cluster/cluster.ts'
 export type { RunManifest } from './services/cluster/manifest.ts'
 export {

@@ -34,6 +34,7 @@ import { baseUrlOfPage, relayMetaName, siteOfPage } from './room/site.ts'
 import type { OwnerKey } from './roster/owner-key.ts'
 import type { Ownership, RosterStorage } from './roster/ownership.ts'
 import { type PeerSessionAdapter, peerSessions } from './sessions/peer-sessions.ts'
+import { VersionTracker } from './versions/version-tracker.ts'
 import type { SignalingAdapter } from './webrtc/dialer.ts'
 import {
   type IceOptions,
@@ -117,6 +118,8 @@ export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> {
   readonly libp2p?: Libp2pSetup<Libp2p>
   /** Opens a WebSocket to a relay. Node.js 20 needs this because it has no global `WebSocket`. */
   readonly openWebSocket?: WebSocketFactory
+  /** Lets a test pose as another release. @internal */
+  readonly wireVersion?: number | undefined
 }
 
 /** Of the rooms that this page is leaving. Joining one of them again waits, as it could otherwise not claim the same identity. */
@@ -223,6 +226,7 @@ async function openRoom<Presence>({
   const { name, meet, nostrRelays, limits, openWebSocket } = options
   const { privateKey } = identity
   const self = peerIdOfKey(privateKey)
+  const versions = new VersionTracker(options.wireVersion)
   const invitations = invitationAdapter({ self, privateKey, room: roomName, ice })
   let room: Room | undefined
   const usesRelays = relays.length > 0 || meet === 'anywhere'
@@ -235,7 +239,7 @@ async function openRoom<Presence>({
   })
   const { local, throughServer } = protection
   const onStatus = (url: string, error: string | null) => room?.relayChanged(url, error)
-  const common = { self, rendezvousId, openWebSocket, onStatus }
+  const common = { self, rendezvousId, versions, openWebSocket, onStatus }
   const meeting =
     meet === 'anywhere' ? await openMeeting({ ...common, privateKey, relays: nostrRelays, protection }) : null
   const relaySignaling = relays.length > 0 ? await loadRelaySignaling({ ...common, relays, throughServer }) : null
@@ -243,9 +247,10 @@ async function openRoom<Presence>({
     privateKey,
     preparedConnection,
     ice,
+    wireVersion: versions.own,
     relayTransport: relaySignaling?.transport,
     signalingAdapters: dialRelay => [
-      ...tabSignalingAdapters(rendezvousId, self, local),
+      ...tabSignalingAdapters(rendezvousId, self, versions, local),
       { name: 'invitation', adapter: local(invitations) },
       ...(relaySignaling?.adapters(dialRelay) ?? []),
       ...(meeting?.signalingAdapters ?? []),
@@ -270,6 +275,7 @@ async function openRoom<Presence>({
     invitations,
     libp2p,
     usesRelays,
+    versions,
     openGossip: async (listener, topic) => {
       const { openGossipNetwork } = await import('./gossip/gossipsub.ts')
       const name = topic === undefined ? roomId : `${roomId} ${topic.name}`
@@ -317,10 +323,12 @@ async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywher
 function tabSignalingAdapters(
   rendezvousId: string,
   self: PeerId,
+  versions: VersionTracker,
   protect: SignalingProtection['local'],
 ): SignalingAdapter[] {
   if (typeof BroadcastChannel === 'undefined') return []
-  return [{ name: viaTabs, adapter: protect(broadcastChannelAdapter({ channel: `tabswarm ${rendezvousId}`, self })) }]
+  const adapter = broadcastChannelAdapter({ channel: `tabswarm ${rendezvousId}`, self, versions })
+  return [{ name: viaTabs, adapter: protect(adapter) }]
 }
 
 /**

@@ -1,10 +1,11 @@
-// One client in one room. Forwards its messages to other members, and delivers theirs through a fair queue.
+// One client in one room. Forwards its messages to other members, and delivers theirs through a fair queue. A client of
+// another version stays in the room, so that the members know of it, but exchanges only greetings with the relay.
 
 import { setImmediate } from 'node:timers/promises'
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { type PeerId, peerId } from '../engine/core/ids.ts'
-import { LengthPrefixDecoder, withLengthPrefix } from '../network/encoding/length-prefix-framing.ts'
+import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../network/encoding/length-prefix-framing.ts'
 import { decodeOrNull, encodeWithSchema } from '../network/encoding/schema-codec.ts'
 import { resumeStream } from '../network/libp2p/unpause-stream.ts'
 import { whenWritable } from '../network/libp2p/when-writable.ts'
@@ -18,6 +19,7 @@ import {
   relayServerMessage,
   roomFullError,
 } from '../network/network-adapters/relay-protocol.ts'
+import { decodeGreeting, encodeGreeting, type Greeting, greetingBytesMax } from '../network/versions/greeting.ts'
 import { networkOf } from './client-address.ts'
 import { FairQueue, type Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
@@ -31,6 +33,9 @@ export interface ClientSessionOptions {
   readonly rooms: RoomRegistry
   readonly limits: RelayLimits
   readonly metrics: Metrics
+  /** The relay's own ID and wire version. */
+  readonly relay: Omit<Greeting, 'type'>
+  readonly onIncompatible: (peer: PeerId, version: number) => void
 }
 
 /** A smaller message is charged as this size, which allows about 1,500 messages per second at the default rate. */
@@ -47,19 +52,23 @@ const refusalMs = 1000
 export class ClientSession implements RoomMember {
   readonly peer: PeerId
   readonly network: string
+  otherVersion: number | undefined
+  #state: 'greeting' | 'joined' | 'closing' = 'greeting'
   readonly #roomId: string
   readonly #options: ClientSessionOptions
   readonly #decoder = new LengthPrefixDecoder(relayMessageBytesMax)
   readonly #readRate: TokenBucket
   readonly #unsent: FairQueue
   #pauseTimeout: ReturnType<typeof setTimeout> | undefined
+  /** Disconnects a client that does not greet, or that has been refused. */
+  #closeTimeout: ReturnType<typeof setTimeout> | undefined
   #isSending = false
   #sentMs = 0
   #unansweredBytes = 0
 
   constructor(options: ClientSessionOptions) {
     this.#options = options
-    const { stream, connection, rooms, limits, metrics } = options
+    const { stream, connection, limits } = options
     const { address, roomId } = clientOf(connection)
     this.peer = peerId(connection.remotePeer.toString())
     this.network = networkOf(address)
@@ -72,18 +81,38 @@ export class ClientSession implements RoomMember {
     connection.addEventListener('close', ({ error }) => error === pageClosedError && this.#depart())
     // This is deferred, because the stream closes just before the connection reports why.
     stream.addEventListener('close', () => queueMicrotask(() => this.disconnect('its stream has ended')))
-    // A stream that has already closed fires no event, so its member would stay in the room forever.
-    const hasJoined = stream.status === 'open' && rooms.join(roomId, this)
-    metrics.increment(hasJoined ? 'joins_total' : 'joins_refused_total')
-    if (hasJoined) stream.addEventListener('message', this.#receive)
-    else this.#refuse()
+    this.#closeTimeout = setTimeout(() => this.disconnect('it sent no greeting'), limits.joinTimeoutMs)
+    // A stream that has already closed fires no event.
+    if (stream.status === 'open') stream.addEventListener('message', this.#receive)
+    else this.disconnect('it left')
+  }
+
+  #join({ version }: Greeting): void {
+    const { rooms, metrics, relay, onIncompatible } = this.#options
+    clearTimeout(this.#closeTimeout)
+    this.#greet()
+    if (version !== relay.version) {
+      this.otherVersion = version
+      metrics.increment('joins_incompatible_total')
+      onIncompatible(this.peer, version)
+    }
+    this.#state = 'joined'
+    if (!rooms.join(this.#roomId, this)) this.#refuse()
+    else if (this.otherVersion === undefined) metrics.increment('joins_total')
+  }
+
+  #greet(): void {
+    this.#unsent.addNotice(this, withLengthPrefix(encodeGreeting({ type: 'here', ...this.#options.relay })))
+    this.#flush()
   }
 
   /** Disconnecting right away would discard the answer. Nothing that the client sends in the meantime is read. */
   #refuse(): void {
-    if (this.#options.stream.status !== 'open') return this.disconnect('it left')
+    this.#options.metrics.increment('joins_refused_total')
+    this.#options.stream.removeEventListener('message', this.#receive)
+    this.#state = 'closing'
     this.send({ type: 'full' }, this)
-    this.#pauseTimeout = setTimeout(() => this.disconnect(roomFullError), refusalMs)
+    this.#closeTimeout = setTimeout(() => this.disconnect(roomFullError), refusalMs)
   }
 
   get bufferedBytes(): number {
@@ -94,17 +123,23 @@ export class ClientSession implements RoomMember {
   /** Never blocks, so that a slow member cannot hold up the sender or anyone else. */
   send(message: RelayServerMessage, from: Sender): void {
     const { stream, metrics } = this.#options
-    if (stream.writeStatus !== 'writable') return
+    if (stream.writeStatus !== 'writable' || this.otherVersion !== undefined) return
     if (this.#unsent.senderCount >= queuedSendersMax) return this.#disconnectSlowReader()
     const bytes = withLengthPrefix(encodeWithSchema(relayServerMessage, message))
     if (message.type !== 'message') this.#unsent.addNotice(from, bytes)
     else if (!this.#unsent.add(from, bytes)) return metrics.increment('messages_dropped_total')
+    this.#flush()
+  }
+
+  #flush(): void {
     if (!this.#isSending) this.#sendQueue().catch(error => this.disconnect(error.message))
   }
 
   disconnect(reason: string): void {
     const { rooms, connection } = this.#options
+    this.#state = 'closing'
     clearTimeout(this.#pauseTimeout)
+    clearTimeout(this.#closeTimeout)
     rooms.leave(this.#roomId, this)
     if (connection.status === 'open') connection.abort(new Error(reason))
   }
@@ -144,13 +179,16 @@ export class ClientSession implements RoomMember {
     if (this.#unansweredBytes >= uploadPong.bytes && performance.now() - this.#sentMs >= uploadPong.intervalMs)
       this.#pong()
     if (this.#pauseTimeout === undefined) this.#read()
+    // The memory limit covers only members.
+    if (this.#state === 'greeting' && this.#decoder.bufferedBytes > lengthPrefixBytes + greetingBytesMax)
+      this.disconnect('its greeting is too long')
   }
 
   /** Handles buffered messages until none is left or the client exceeds its rate. */
   #read(): void {
     const { stream, metrics } = this.#options
     try {
-      while (stream.status === 'open') {
+      while (stream.status === 'open' && this.#state !== 'closing') {
         const bytes = this.#decoder.take()
         if (bytes === null) return
         this.#handle(bytes)
@@ -165,11 +203,18 @@ export class ClientSession implements RoomMember {
 
   #handle(bytes: Uint8Array): void {
     const { rooms, metrics } = this.#options
+    if (this.#state === 'greeting') {
+      const greeting = decodeGreeting(bytes)
+      if (greeting === null) throw new Error('malformed greeting')
+      return this.#join(greeting)
+    }
+    if (this.otherVersion !== undefined) return this.#pong()
     const message = decodeOrNull(relayClientMessage, bytes, 'relay')
     if (message === null) throw new Error('malformed message')
     if (message.type === 'ping') return this.#pong()
     const member = rooms.memberOf(this.#roomId, message.to)
-    if (member === null || member === this) return metrics.increment('messages_dropped_total')
+    if (member === null || member === this || member.otherVersion !== undefined)
+      return metrics.increment('messages_dropped_total')
     metrics.increment('messages_total')
     metrics.increment('bytes_total', message.bytes.length)
     member.send({ type: 'message', from: this.peer, bytes: message.bytes }, this)
@@ -177,7 +222,9 @@ export class ClientSession implements RoomMember {
 
   /** Any traffic shows the client that we are alive, so a busy session needs no pong. */
   #pong(): void {
-    if (!this.#isSending) this.send({ type: 'pong' }, this)
+    if (this.#isSending || this.#state !== 'joined') return
+    if (this.otherVersion === undefined) this.send({ type: 'pong' }, this)
+    else this.#greet()
   }
 
   /** A paused stream grants no flow-control credit, which slows the sender down without losing anything. */

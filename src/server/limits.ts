@@ -20,7 +20,7 @@ export const relayLimits = {
   /** Bytes buffered for all members together. Above this, the members with the largest buffers are disconnected. */
   bufferedBytesMax: 268_435_456,
   memoryCheckIntervalMs: 1000,
-  /** How long a new connection has for each step of its handshake, and then to open its stream. */
+  /** How long a new connection has for each step of its handshake, to open its stream, and to send its greeting. */
   joinTimeoutMs: 10_000,
   /** How long an HTTP download may stall. */
   downloadTimeoutMs: 30_000,

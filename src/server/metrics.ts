@@ -5,6 +5,7 @@ const counterDescriptions = {
   connections_refused_total: 'Connections refused because the relay was full, or the origin or room ID was invalid.',
   joins_total: 'Rooms joined.',
   joins_refused_total: 'Joins refused because the room was full.',
+  joins_incompatible_total: 'Clients that arrived with another wire version.',
   messages_total: 'Messages forwarded.',
   bytes_total: 'Bytes forwarded.',
   messages_dropped_total: 'Messages dropped because the recipient was absent or its queue was full.',

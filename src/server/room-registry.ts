@@ -6,6 +6,8 @@ import type { Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
 
 export interface RoomMember extends Sender {
+  /** The member's wire version, if it is not the relay's. Such a member is only reported to the others. */
+  readonly otherVersion?: number | undefined
   /** The memory that disconnecting this member would free. */
   readonly bufferedBytes: number
   /** `from` is the member that sent the message or, for a notice, the member that it is about. */
@@ -44,8 +46,10 @@ export class RoomRegistry {
     if (members.size >= this.#limits.membersPerRoomMax) return false
     const others = [...members.values()]
     this.#rooms.set(roomId, members.set(member.peer, member))
-    member.send({ type: 'members', peers: others.map(({ peer }) => peer) }, member)
-    for (const other of others) other.send({ type: 'joined', peer: member.peer }, member)
+    // These come first, so that a newcomer never takes the room for empty.
+    for (const other of others) if (!isCompatible(other)) member.send(arrivalOf(other), member)
+    member.send({ type: 'members', peers: others.filter(isCompatible).map(({ peer }) => peer) }, member)
+    for (const other of others) other.send(arrivalOf(member), member)
     return true
   }
 
@@ -68,3 +72,8 @@ export class RoomRegistry {
     }
   }
 }
+
+const isCompatible = ({ otherVersion }: RoomMember): boolean => otherVersion === undefined
+
+const arrivalOf = ({ peer, otherVersion }: RoomMember): RelayServerMessage =>
+  otherVersion === undefined ? { type: 'joined', peer } : { type: 'incompatible', peer, version: otherVersion }

@@ -5,7 +5,9 @@ import { createServer as createTlsServer } from 'node:https'
 import { type AddressInfo, isIPv6, type Socket } from 'node:net'
 import { peerIdOfKey } from '../network/identity/ed25519-key-pair.ts'
 import { multiaddrFromUrl } from '../network/libp2p/web-socket-transport.ts'
+import { TokenBucket } from '../network/limits/rate-limiter.ts'
 import { relayProtocol } from '../network/network-adapters/relay-protocol.ts'
+import { wireVersion } from '../network/versions/greeting.ts'
 import { Acceptor, isVisitor } from './acceptor.ts'
 import { ClientSession } from './client-session.ts'
 import { loadOrCreateRelayKey } from './identity-file.ts'
@@ -42,6 +44,8 @@ export interface RelayOptions {
   readonly limits?: Partial<RelayLimits>
   /** Receives one plain object per log line. */
   readonly log?: (line: Readonly<Record<string, unknown>>) => void
+  /** Lets a test pose as another release. @internal */
+  readonly wireVersion?: number
 }
 
 /** A running relay. */
@@ -57,6 +61,9 @@ export interface Relay {
   stop(): Promise<void>
 }
 
+/** Anyone can connect with any version, and must not be able to fill the log that way. */
+const incompatibleLogRate = { perSecond: 0.1, capacity: 20 }
+
 /** Starts a relay, which introduces peers and forwards their traffic. Resolves once it is listening. */
 export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   const {
@@ -71,6 +78,7 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     identityFile = null,
     tls,
     log = () => {},
+    wireVersion: version = wireVersion,
   } = options
   const limits = { ...relayLimits, ...options.limits }
   const metrics = new Metrics()
@@ -94,10 +102,13 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   const siteHandler =
     pagesFolder === undefined ? null : createSiteHandler({ folder: pagesFolder, site: id, hasFailover, sharedAddress })
   const { libp2p, accept } = await createRelayNode(privateKey, limits)
-  await libp2p.handle(
-    relayProtocol,
-    (stream, connection) => void new ClientSession({ stream, connection, rooms, limits, metrics }),
-  )
+  const logRate = new TokenBucket({ ...incompatibleLogRate, nowMs: performance.now() })
+  const onIncompatible = (peer: string, peerVersion: number) => {
+    if (!logRate.take(1, performance.now())) return
+    log({ event: 'incompatible', peer, version: peerVersion, mustUpdate: peerVersion > version ? 'self' : 'other' })
+  }
+  const shared = { rooms, limits, metrics, relay: { from: id, version }, onIncompatible }
+  await libp2p.handle(relayProtocol, (stream, connection) => void new ClientSession({ ...shared, stream, connection }))
   const visitors = await createVisitorNode(privateKey, limits)
   const stopNodes = () => Promise.all([libp2p.stop(), visitors.libp2p.stop()])
   const acceptor = new Acceptor({
@@ -135,7 +146,7 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
       log({ event: 'stopped' })
     },
   }
-  log({ event: 'started', id, host, port: relay.port })
+  log({ event: 'started', id, host, port: relay.port, wireVersion: version })
   return relay
 }
 

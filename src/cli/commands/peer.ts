@@ -102,6 +102,12 @@ function describe(event: PeerEvent): string {
       return `${event.name ? quote(event.name) : 'A member'} ${event.event === 'peer-join' ? 'joined' : 'left'} (${event.id}).`
     case 'other-password':
       return 'A member uses a different password. If nobody joins, check TABSWARM_PASSWORD.'
+    case 'incompatible': {
+      const subject = `${event.kind === 'relay' ? 'The relay' : 'Member'} ${quote(event.id)}`
+      return event.mustUpdate === 'self'
+        ? `${subject} runs a newer version (wire version ${event.version}). Update tabswarm and restart this peer.`
+        : `${subject} runs an older version (wire version ${event.version}), and cannot work with this peer until it is updated.`
+    }
     case 'document':
       return event.isServed
         ? `Keeping ${quote(event.document)}.`

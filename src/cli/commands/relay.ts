@@ -50,9 +50,17 @@ async function startFromSettings(settings: RelaySettings, io: ProcessIo): Promis
     ...(pages !== null && { pagesFolder: pages }),
     ...(identityFile !== null && { identityFile }),
     ...(tls !== null && { tls: { cert: readFileSync(tls.certFile), key: readFileSync(tls.keyFile) } }),
-    ...(isJson && { log: line => writeLogLine(io, line) }),
+    log(line) {
+      if (isJson) writeLogLine(io, line)
+      else if (line.event === 'incompatible') io.writeOutput(describeIncompatibleClient(line))
+    },
   })
 }
+
+const describeIncompatibleClient = ({ peer, version, mustUpdate }: Readonly<Record<string, unknown>>): string =>
+  mustUpdate === 'self'
+    ? `Client ${peer} runs a newer version (wire version ${version}). Update tabswarm and restart this relay.`
+    : `Client ${peer} runs an older version (wire version ${version}), and has been told to update.`
 
 function printStartup(
   { host, prefix, pages, identityFile, tls, isJson }: RelaySettings,

@@ -3,24 +3,14 @@
 import { html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { InvitationError } from '../../network/invitations/invitation-error.ts'
+import { InvitationError, type InvitationErrorCode } from '../../network/invitations/invitation-error.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import { qrCode } from '../shared/qr-code.ts'
 import { invitationLink, type LinkedRoom } from './room-link.ts'
 
 /** Why an invitation or its answer was not accepted. */
-type InvitationErrorKey =
-  | 'garbled'
-  | 'forged'
-  | 'expired'
-  | 'used'
-  | 'otherRoom'
-  | 'own'
-  | 'notAsked'
-  | 'tooMany'
-  | 'noWay'
-  | 'other'
+type InvitationErrorKey = InvitationErrorCode | 'other'
 
 type ManualSignalingState =
   | { readonly type: 'idle' }
@@ -32,6 +22,8 @@ type ManualSignalingState =
 
 const invitationErrorMessages = {
   garbled: msg('This text is incomplete. Copy all of it.'),
+  olderVersion: msg('The other device runs an older version. Ask its user to reload the page, then start over.'),
+  newerVersion: msg('The other device runs a newer version. Reload this page to update, then start over.'),
   forged: msg('This text was changed on the way, or is not meant for you.'),
   expired: msg('This invitation has expired. Ask for a new one.'),
   used: msg('This text was already used. Each invitation is valid for one device.'),

@@ -2,7 +2,6 @@
 // direct route opens. The peer session resends what that loses. Only the peer with the lower ID dials, so dials never cross.
 
 import type { Connection, Stream } from '@libp2p/interface'
-import { compareBytes, utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { HandshakeAttempts } from '../async/handshake-deadline.ts'
 import { nextTask, sleep } from '../async/sleep.ts'
@@ -10,11 +9,12 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import type { Libp2pNode } from '../libp2p/node.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { decodeGreeting, encodeGreeting } from '../versions/greeting.ts'
 import { type DirectConnectionFailure, NegotiationError } from '../webrtc/negotiation.ts'
 import { DialBackoff } from './dial-backoff.ts'
 import { PeerStream } from './peer-stream.ts'
 
-export const peerStreamProtocol = '/tabswarm/link/10.0.0'
+export const peerStreamProtocol = '/tabswarm/link'
 
 /** Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it. */
 export const directHeadStartMs = 1000
@@ -148,10 +148,10 @@ export class PeerConnector {
     void this.connect()
   }
 
-  /** Accepts an incoming stream. We greet with our ID, which confirms that we are now reading from it. */
+  /** Accepts an incoming stream. Our greeting confirms that we are now reading from it. */
   acceptStream(stream: Stream, connection: Connection): void {
     const peerStream = this.#createPeerStream(stream, connection, null)
-    peerStream.send(utf8Encode(this.#node.self))
+    peerStream.send(encodeGreeting({ type: 'here', version: this.#node.wireVersion, from: this.#node.self }))
     this.#switchTo(peerStream)
   }
 
@@ -304,8 +304,11 @@ export class PeerConnector {
       signal.addEventListener('abort', giveUp, { once: true })
       stream.addEventListener('close', giveUp, { once: true })
       const peerStream = this.#createPeerStream(stream, connection, bytes => {
+        const greeting = decodeGreeting(bytes)
         // A member could sign another's session description as its own (an unknown key-share attack, RFC 8844).
-        if (compareBytes(bytes, utf8Encode(this.#peer)) !== 0) return peerStream.abort('greeted by another peer')
+        if (greeting?.from !== this.#peer) return peerStream.abort('greeted by another peer')
+        // Discovery keeps versions apart, but it relies on a server that may lie.
+        if (greeting.version !== this.#node.wireVersion) return peerStream.abort('greeted by another version')
         signal.removeEventListener('abort', giveUp)
         this.#switchTo(peerStream)
         resolve()

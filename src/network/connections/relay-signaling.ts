@@ -7,11 +7,13 @@ import { multiaddrFromUrl, type WebSocketFactory, webSocketTransport } from '../
 import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
 import { type RelayAdapterOptions, relayAdapter } from '../network-adapters/relay.ts'
 import { backupUrlOf, roomFullError, urlOfRoom } from '../network-adapters/relay-protocol.ts'
+import { VersionTracker } from '../versions/version-tracker.ts'
 import type { SignalingAdapter } from '../webrtc/dialer.ts'
 
 export interface RelaySignalingOptions {
   readonly self: PeerId
   readonly rendezvousId: string
+  readonly versions?: VersionTracker
   readonly relays: readonly string[]
   readonly openWebSocket: WebSocketFactory | undefined
   /** See password/signaling-protection.ts. */
@@ -25,7 +27,7 @@ export interface RelaySignaling {
 }
 
 export function relaySignaling(options: RelaySignalingOptions): RelaySignaling {
-  const { self, rendezvousId, relays, openWebSocket, throughServer } = options
+  const { self, rendezvousId, relays, openWebSocket, throughServer, versions = new VersionTracker() } = options
   const relayLocks = new Map<string, Semaphore>()
   return {
     transport: webSocketTransport(openWebSocket),
@@ -34,7 +36,7 @@ export function relaySignaling(options: RelaySignalingOptions): RelaySignaling {
         const dialerOf = (relay: string) => (signal: AbortSignal) =>
           dialRelay(multiaddrFromUrl(urlOfRoom(relay, rendezvousId)), signal)
         const onStatus = (error: string | null) => options.onStatus(url, error)
-        const primary = { self, connect: dialerOf(url), relayLocks, onStatus }
+        const primary = { self, versions, url, connect: dialerOf(url), relayLocks, onStatus }
         const backupUrl = backupUrlOf(url)
         const adapters = backupUrl === null ? [relayAdapter(primary)] : withBackup(primary, dialerOf(backupUrl))
         const name = index === 0 ? 'relay' : `relay${index + 1}`
@@ -68,9 +70,10 @@ function withBackup(primary: RelayAdapterOptions, connectToBackup: RelayAdapterO
       throw error
     })
   const whenNeeded = () => new Promise<void>(resolve => (wakeBackup = resolve))
+  const { relayLocks: _, ...unlocked } = primary
   return [
     relayAdapter({ ...primary, connect, onStatus: statusOf(0) }),
     // The backup takes no lock. It shares its key with the primary, so the two would otherwise take turns.
-    relayAdapter({ self: primary.self, connect: connectToBackup, whenNeeded, onStatus: statusOf(1) }),
+    relayAdapter({ ...unlocked, connect: connectToBackup, whenNeeded, onStatus: statusOf(1) }),
   ]
 }

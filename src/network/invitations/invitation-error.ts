@@ -2,6 +2,8 @@
 
 export type InvitationErrorCode =
   | 'garbled'
+  | 'olderVersion'
+  | 'newerVersion'
   | 'forged'
   | 'expired'
   | 'used'

@@ -24,11 +24,12 @@ import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { isSignedBy, peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { signedFormat } from '../identity/signed-format.ts'
+import { wireVersion } from '../versions/greeting.ts'
 import { isValidSessionDescription, sessionDescription } from '../webrtc/compact-sdp.ts'
 import { InvitationError } from './invitation-error.ts'
 
-/** Identifies an invitation within other text, and its version. */
-const invitationPrefix = 'swarm1.'
+/** Identifies an invitation within other text. It serves as the greeting, so its form must never change. */
+const invitationPrefix = `swarm${wireVersion}.`
 /** Fits the longest room name, all six candidates, and a URL around the text. */
 export const invitationTextLengthMax = 8192
 const roomNameBytesMax = 1024
@@ -140,9 +141,8 @@ export function roomNameInInvitation(text: string): string {
 function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
   const fragmentStart = Math.max(0, text.indexOf('#invitation=')) // Skip the query string, which someone else may control.
   const compact = text.slice(fragmentStart).slice(0, invitationTextLengthMax).replace(/\s/g, '')
-  const [, base64] = /swarm1\.([\w-]+)/.exec(compact) ?? []
-  if (base64 === undefined)
-    throw new InvitationError('garbled', `invitation: expected text with ${invitationPrefix}..., got other text`)
+  const [, base64] = new RegExp(`swarm${wireVersion}\\.([\\w-]+)`).exec(compact) ?? []
+  if (base64 === undefined) throw unreadableTextError(compact)
   // Text after the invitation may be part of the match, but is never decoded. A single leftover character is invalid
   // base64.
   const bytes = fromBase64Url(base64.length % 4 === 1 ? base64.slice(0, -1) : base64)
@@ -151,6 +151,19 @@ function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
   } catch (error) {
     throw error instanceof MalformedError ? new InvitationError('garbled', 'invitation: malformed text') : error
   }
+}
+
+/** The length rules out a host name such as `swarm2.example`. */
+function unreadableTextError(text: string): InvitationError {
+  const [, version] = /swarm(\d{1,10})\.[\w-]{64}/.exec(text) ?? []
+  if (version === undefined)
+    return new InvitationError('garbled', `invitation: expected text with ${invitationPrefix}..., got other text`)
+  const [code, older] =
+    Number(version) > wireVersion ? (['newerVersion', 'this page'] as const) : (['olderVersion', 'its sender'] as const)
+  return new InvitationError(
+    code,
+    `invitation: expected wire version ${wireVersion}, got ${version}; ${older} must update`,
+  )
 }
 
 const isAddressComplete = ({ kind, address }: CompactIceCandidate): boolean =>

@@ -10,6 +10,7 @@ import { type HandshakeSignal, handshakeMsMax } from '../async/handshake-deadlin
 import { prefetch } from '../async/prefetch.ts'
 import { Semaphore } from '../async/semaphore.ts'
 import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
+import { wireVersion } from '../versions/greeting.ts'
 import { Dialer, type SignalingAdapter } from '../webrtc/dialer.ts'
 import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
 import { DialerTransport, type DialerTransportComponents } from './dialer-transport.ts'
@@ -24,6 +25,7 @@ export interface Libp2pNodeOptions {
   /** The adapters through which peers are discovered and dialed, best first. */
   readonly signalingAdapters: (dialRelay: DialRelay) => readonly SignalingAdapter[]
   readonly ice?: IceOptions
+  readonly wireVersion?: number
   /** Used for the first direct connection. */
   readonly preparedConnection?: PreparedPeerConnection | null
   /** Only pages that use relays load this. */
@@ -32,6 +34,7 @@ export interface Libp2pNodeOptions {
 
 export interface Libp2pNode {
   readonly self: PeerId
+  readonly wireVersion: number
   readonly libp2p: Libp2p
   readonly dialer: Dialer
   readonly transport: DialerTransport
@@ -88,6 +91,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
   const cancelPrefetch = prefetch(importNoiseAndYamux)
   return {
     self,
+    wireVersion: options.wireVersion ?? wireVersion,
     libp2p,
     dialer,
     transport,

@@ -1,10 +1,12 @@
 // A network adapter between the tabs of one browser. Tabs of one origin trust each other, and the transport above this
-// adapter authenticates peers.
+// adapter authenticates peers. Discovery consists of greetings, so it also finds tabs of other versions.
 
-import { type PeerId, peerIdBytesMax } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
 import { isRecord } from '../../engine/core/schema.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import { decodeGreeting, encodeGreeting, type Greeting } from '../versions/greeting.ts'
+import { VersionTracker } from '../versions/version-tracker.ts'
 import {
   adapterMessageBytesMax,
   adapterPeersMax,
@@ -25,23 +27,30 @@ const discoveryRoundMsMin = 0.9 * discoveryIntervalMs
 export const unansweredRoundsMax = 2
 
 /**
- * `hello` asks for a `here` on the same channel. `here.to` names the requester if the sender is already listening on
- * their pair channel. `bye` announces that a tab is closing.
+ * Every version posts a greeting as `{ greeting: bytes }`, and answers `hello` on the same channel. In a `here`, `to` names
+ * the requester if the sender is already listening on their pair channel.
  */
-type TabMessage = { readonly from: PeerId } & (
-  | { readonly type: 'hello' | 'bye' }
-  | { readonly type: 'here'; readonly to: PeerId | null }
-  | { readonly type: 'message'; readonly bytes: Uint8Array }
-)
+type TabMessage =
+  | (Greeting & { readonly to: unknown })
+  | { readonly type: 'message'; readonly from: string; readonly bytes: Uint8Array }
 
 export interface BroadcastChannelAdapterOptions {
   /** Tabs that use the same channel name are connected. */
   readonly channel: string
   readonly self: PeerId
+  readonly versions?: VersionTracker
 }
 
-export function broadcastChannelAdapter({ channel, self }: BroadcastChannelAdapterOptions): NetworkAdapter {
-  return sessionAdapter(self, adapterMessageBytesMax, listener => new BroadcastChannelSession(channel, self, listener))
+export function broadcastChannelAdapter({
+  channel,
+  self,
+  versions = new VersionTracker(),
+}: BroadcastChannelAdapterOptions): NetworkAdapter {
+  return sessionAdapter(
+    self,
+    adapterMessageBytesMax,
+    listener => new BroadcastChannelSession(channel, self, versions, listener),
+  )
 }
 
 interface DiscoveredTab {
@@ -56,16 +65,19 @@ interface DiscoveredTab {
 class BroadcastChannelSession {
   readonly #channelName: string
   readonly #self: PeerId
+  readonly #versions: VersionTracker
   readonly #listener: NetworkAdapterListener
   readonly #sharedChannel: BroadcastChannel
   readonly #otherTabs = new Map<PeerId, DiscoveredTab>()
+  readonly #incompatibleTabs = new Map<PeerId, { readonly version: number; unansweredRounds: number }>()
   #cancelNextRound: () => void = () => {}
   #roundStartedMs = Number.NEGATIVE_INFINITY
   #isOpen = true
 
-  constructor(channel: string, self: PeerId, listener: NetworkAdapterListener) {
+  constructor(channel: string, self: PeerId, versions: VersionTracker, listener: NetworkAdapterListener) {
     this.#channelName = channel
     this.#self = self
+    this.#versions = versions
     this.#listener = listener
     this.#sharedChannel = this.#openChannel(channel, message => this.#handleSharedMessage(message))
     globalThis.addEventListener?.('pagehide', this.close)
@@ -79,50 +91,72 @@ class BroadcastChannelSession {
   send(to: PeerId, bytes: Uint8Array): undefined {
     const other = this.#otherTabs.get(to)
     // A view would be cloned with its whole buffer.
-    if (other?.isReachable)
-      this.#post(other.pairChannel, { type: 'message', from: this.#self, bytes: new Uint8Array(bytes) })
+    if (other?.isReachable && this.#isOpen)
+      other.pairChannel.postMessage({ type: 'message', from: this.#self, bytes: new Uint8Array(bytes) })
   }
 
   readonly close = (): void => {
     if (!this.#isOpen) return
-    this.#post(this.#sharedChannel, { type: 'bye', from: this.#self })
+    this.#greet(this.#sharedChannel, 'bye')
     this.#isOpen = false
     this.#cancelNextRound()
     globalThis.removeEventListener?.('pagehide', this.close)
     this.#sharedChannel.close()
     for (const { pairChannel } of this.#otherTabs.values()) pairChannel.close()
+    this.#versions.report(this, [])
   }
 
   #openChannel(name: string, onMessage: (message: TabMessage) => void): BroadcastChannel {
     const channel = new BroadcastChannel(name)
-    channel.onmessage = ({ data: message }) => {
+    channel.onmessage = ({ data }) => {
       if (!this.#isOpen) return
-      if (!isTabMessage(message) || message.from === this.#self) return // Another script's message, or a tab with our ID.
+      const message = parseTabMessage(data)
+      if (message === null || message.from === this.#self) return // Another script's message, or a tab with our ID.
       onMessage(message)
-      if (message.type !== 'hello' || !this.#isOpen) return
-      this.#post(channel, {
-        type: 'here',
-        from: this.#self,
-        to: this.#otherTabs.has(message.from) ? message.from : null,
-      })
+      if (message.type === 'hello')
+        this.#greet(channel, 'here', this.#otherTabs.has(message.from) ? message.from : null)
     }
     return channel
   }
 
-  #post(channel: BroadcastChannel, message: TabMessage): void {
-    if (this.#isOpen) channel.postMessage(message)
+  #greet(channel: BroadcastChannel, type: Greeting['type'], to: PeerId | null = null): void {
+    if (!this.#isOpen) return
+    channel.postMessage({ greeting: encodeGreeting({ type, version: this.#versions.own, from: this.#self }), to })
   }
 
   #handleSharedMessage(message: TabMessage): void {
-    if (message.type === 'bye') {
-      this.#listener.departed?.(message.from)
-      return this.#removeTab(message.from)
-    }
     if (message.type === 'message') return // Data belongs on pair channels.
-    const other = this.#otherTabs.get(message.from) ?? this.#openPairChannel(message.from)
-    if (other !== null) other.unansweredRounds = 0
-    if (other !== null && message.type === 'here' && message.to === this.#self) this.#markReachable(other)
-    if (message.type === 'hello') this.#startDiscoveryRound()
+    const { type, from, version, to } = message
+    if (type === 'bye') {
+      this.#listener.departed?.(from)
+      this.#removeTab(from)
+      return this.#removeIncompatibleTab(from)
+    }
+    if (version === this.#versions.own) {
+      const other = this.#otherTabs.get(from) ?? this.#openPairChannel(from)
+      if (other !== null) other.unansweredRounds = 0
+      if (other !== null && type === 'here' && to === this.#self) this.#markReachable(other)
+      this.#removeIncompatibleTab(from)
+    } else this.#addIncompatibleTab(from, version)
+    if (type === 'hello' && this.#isOpen) this.#startDiscoveryRound()
+  }
+
+  #addIncompatibleTab(peer: PeerId, version: number): void {
+    if (!this.#incompatibleTabs.has(peer) && this.#incompatibleTabs.size === adapterPeersMax) return
+    this.#incompatibleTabs.set(peer, { version, unansweredRounds: 0 })
+    this.#reportIncompatibleTabs()
+  }
+
+  #removeIncompatibleTab(peer: PeerId): void {
+    if (this.#incompatibleTabs.delete(peer)) this.#reportIncompatibleTabs()
+  }
+
+  #reportIncompatibleTabs(): void {
+    const tabs = this.#isOpen ? [...this.#incompatibleTabs] : []
+    this.#versions.report(
+      this,
+      tabs.map(([id, { version }]) => ({ kind: 'peer', id, version })),
+    )
   }
 
   /** Opens the pair channel. The other tab confirms on either channel that it listens there. */
@@ -133,7 +167,7 @@ class BroadcastChannelSession {
     })
     const other: DiscoveredTab = { pairChannel, isReachable: false, unansweredRounds: 0 }
     this.#otherTabs.set(peer, other)
-    this.#post(pairChannel, { type: 'hello', from: this.#self })
+    this.#greet(pairChannel, 'hello')
     return other
   }
 
@@ -160,7 +194,7 @@ class BroadcastChannelSession {
   }
 
   #discoverTabs(): void {
-    this.#post(this.#sharedChannel, { type: 'hello', from: this.#self })
+    this.#greet(this.#sharedChannel, 'hello')
     this.#startDiscoveryRound()
   }
 
@@ -178,13 +212,18 @@ class BroadcastChannelSession {
     )
     for (const [peer, other] of this.#otherTabs)
       if (other.unansweredRounds++ >= unansweredRoundsMax) this.#removeTab(peer)
+    for (const [peer, other] of this.#incompatibleTabs)
+      if (other.unansweredRounds++ >= unansweredRoundsMax) this.#removeIncompatibleTab(peer)
   }
 }
 
-function isTabMessage(value: unknown): value is TabMessage {
-  if (!isRecord(value) || typeof value.from !== 'string') return false
-  const { type, from, bytes } = value
-  if (from === '' || from.length > peerIdBytesMax) return false
-  if (type === 'message') return bytes instanceof Uint8Array && bytes.length <= adapterMessageBytesMax
-  return type === 'hello' || type === 'here' || type === 'bye'
+function parseTabMessage(value: unknown): TabMessage | null {
+  if (!isRecord(value)) return null
+  const { greeting, to, type, from, bytes } = value
+  if (greeting instanceof Uint8Array) {
+    const decoded = decodeGreeting(greeting)
+    return decoded && { ...decoded, to }
+  }
+  const isValid = type === 'message' && typeof from === 'string' && bytes instanceof Uint8Array
+  return isValid && bytes.length <= adapterMessageBytesMax ? { type, from, bytes } : null
 }

@@ -1,10 +1,11 @@
-// The protocol between a relay and its clients. A client names its room in the WebSocket's URL, and joins it by opening
-// the connection's only libp2p stream.
+// The protocol between a relay and its clients. A client names its room in the WebSocket's URL, opens the connection's
+// only libp2p stream, and joins with a `hello` greeting. The relay's first message is a `here` greeting. Up to that point,
+// nothing may ever change. If the versions differ, the two stay connected but exchange only further greetings.
 
-import { bytesOf, type Infer, list, peer, variantOf } from '../../engine/core/schema.ts'
+import { bytesOf, type Infer, list, peer, uint, variantOf } from '../../engine/core/schema.ts'
 import { adapterMessageBytesMax, roomMembersMax } from './network-adapter.ts'
 
-export const relayProtocol = '/tabswarm/relay/3.0.0'
+export const relayProtocol = '/tabswarm/relay'
 /** The `error` of a room's `relay-change` event when the relay has answered `full`. */
 export const roomFullError = 'the room is full'
 /** Either end gives up on a connection after this much silence. It outlasts a blackout of 30 seconds. */
@@ -47,7 +48,7 @@ export const relayClientMessage = variantOf({
 })
 
 export const relayServerMessage = variantOf({
-  /** Sent first, to confirm that the client has joined. */
+  /** Confirms that the client has joined. Only `incompatible` notices precede it. */
   members: { peers: list(peer, roomMembersMax) },
   joined: { peer },
   /** The member's connection has ended, and it may be back soon. */
@@ -59,6 +60,8 @@ export const relayServerMessage = variantOf({
   full: {},
   /** Sent instead of `left` if the member has left on purpose or closed its page. */
   departed: { peer },
+  /** Sent instead of `joined` for a client of another version. It cannot be reached, and later leaves like a member. */
+  incompatible: { peer, version: uint },
 })
 
 export type RelayClientMessage = Infer<typeof relayClientMessage>

@@ -9,6 +9,8 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
+import { decodeGreeting, encodeGreeting } from '../versions/greeting.ts'
+import { type IncompatibleParty, VersionTracker } from '../versions/version-tracker.ts'
 import {
   adapterMessageBytesMax,
   directAudienceMax,
@@ -39,6 +41,9 @@ export interface RelayAdapterOptions {
   readonly self: PeerId
   /** Dials the relay. The URL names the room; see `urlOfRoom`. */
   readonly connect: ConnectToRelay
+  readonly versions?: VersionTracker
+  /** Names the relay if it turns out to be incompatible. */
+  readonly url?: string
   /** Awaited before each attempt to connect. By default, the adapter always tries to stay connected. */
   readonly whenNeeded?: () => Promise<void>
   /** Locks by relay ID, shared by all of a room's relay adapters. */
@@ -56,6 +61,11 @@ class RelaySession {
   readonly #listener: NetworkAdapterListener
   readonly #closed = new AbortController()
   readonly #peers = new Set<PeerId>()
+  readonly #versions: VersionTracker
+  /** Null until the relay has greeted us on the current connection. */
+  #relayVersion: number | null = null
+  /** The relay itself, or else its clients of other versions. */
+  readonly #incompatible = new Map<string, IncompatibleParty>()
   /** The peers that the listener was last told of. */
   #listed: readonly PeerId[] = []
   #cancelReport: (() => void) | null = null
@@ -71,6 +81,7 @@ class RelaySession {
   constructor(options: RelayAdapterOptions, listener: NetworkAdapterListener) {
     this.#options = options
     this.#listener = listener
+    this.#versions = options.versions ?? new VersionTracker()
     this.#dialer = new RelayDialer(options.connect)
     void this.#reconnectForever()
   }
@@ -102,6 +113,17 @@ class RelaySession {
   #sendToRelay(message: RelayClientMessage): Promise<void> | undefined {
     if (this.#stream === null) return // While disconnected, messages are lost.
     return sendWithBackpressure(this.#stream, withLengthPrefix(encodeWithSchema(relayClientMessage, message)))
+  }
+
+  #greet(stream: Stream): void {
+    const greeting = encodeGreeting({ type: 'hello', version: this.#versions.own, from: this.#options.self })
+    void sendWithBackpressure(stream, withLengthPrefix(greeting))
+  }
+
+  /** Why the relay is of no use, even though it answers. */
+  get #versionError(): string | null {
+    const [own, relay] = [this.#versions.own, this.#relayVersion]
+    return relay === null || relay === own ? null : `the relay has wire version ${relay}, and this peer has ${own}`
   }
 
   async #reconnectForever(): Promise<void> {
@@ -172,6 +194,8 @@ class RelaySession {
       }
     })
     this.#stream = stream
+    this.#relayVersion = null
+    this.#greet(stream)
     this.#liveness = this.#watch(stream, lock)
     await ended
     this.#liveness.stop()
@@ -187,9 +211,9 @@ class RelaySession {
   #watch(stream: Stream, lock: Semaphore): RelayLiveness {
     const reason = 'the relay does not answer'
     return new RelayLiveness(this.#dialer, {
-      ping: () => void this.#sendToRelay({ type: 'ping' }),
+      ping: () => (this.#versionError === null ? void this.#sendToRelay({ type: 'ping' }) : this.#greet(stream)),
       responsivenessChanged: isResponsive => {
-        this.#options.onStatus?.(isResponsive ? null : reason)
+        this.#options.onStatus?.(isResponsive ? this.#versionError : reason)
         if (!isResponsive && lock.waitingCount > 0) stream.abort(new Error(reason)) // Another URL may still work.
       },
       lost: replacement => {
@@ -202,10 +226,30 @@ class RelaySession {
   /** Returns true if the message confirms the join. */
   #handleMessage(stream: Stream, bytes: Uint8Array): boolean {
     if (stream !== this.#stream) return false
+    if (this.#relayVersion === null) this.#handleGreeting(bytes)
+    else if (this.#versionError === null) return this.#handleRelayMessage(bytes)
+    return false
+  }
+
+  #handleGreeting(bytes: Uint8Array): void {
+    const greeting = decodeGreeting(bytes)
+    if (greeting === null) throw new Error('the relay did not send a greeting')
+    this.#relayVersion = greeting.version
+    if (this.#versionError === null) return
+    this.#addIncompatible({ kind: 'relay', id: this.#options.url ?? greeting.from, version: greeting.version })
+    this.#options.onStatus?.(this.#versionError)
+  }
+
+  #handleRelayMessage(bytes: Uint8Array): boolean {
     const message = decodeOrNull(relayServerMessage, bytes, 'relay')
     if (message === null) throw new Error('malformed message from the relay')
     if (message.type === 'full') throw new Error(roomFullError)
     if (message.type === 'pong') return false
+    if (message.type === 'incompatible') {
+      this.#addIncompatible({ kind: 'peer', id: message.peer, version: message.version })
+      return false
+    }
+    if ('peer' in message && this.#incompatible.delete(message.peer)) this.#reportIncompatible()
     // The listener must know of a message's sender, and must see a peer leave even if it returns at once.
     if (message.type === 'message' || (message.type === 'joined' && this.#unreported === 'left')) this.#reportPeers()
     if (message.type === 'message') {
@@ -239,12 +283,23 @@ class RelaySession {
     this.#listener.peersChanged(this.#listed)
   }
 
+  #addIncompatible(party: IncompatibleParty): void {
+    if (this.#incompatible.size < roomMembersMax) this.#incompatible.set(party.id, party)
+    this.#reportIncompatible()
+  }
+
+  #reportIncompatible(): void {
+    this.#versions.report(this, [...this.#incompatible.values()])
+  }
+
   #forgetPeers(): void {
     this.#peers.clear()
     this.#listed = []
     this.#unreported = null
     this.#cancelReport?.()
     this.#cancelReport = null
+    this.#incompatible.clear()
+    this.#reportIncompatible()
   }
 
   #addPeer(peer: PeerId): void {

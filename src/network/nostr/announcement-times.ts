@@ -10,6 +10,6 @@ export const peerExpiryMs = 2.5 * announcementIntervalMs
 /** The delay lets one response serve all pages that open at the same moment. */
 export const responseDelayMs = 300
 
-/** `count` is the number of announcements so far. */
-export const nextAnnouncementDelayMs = (count: number, isConnected: boolean): number =>
-  announcementDelaysMs[count] ?? (isConnected ? roomAnnouncementIntervalMs : announcementIntervalMs)
+/** `count` is the number of announcements so far. A page is settled if it is connected and sees no other version. */
+export const nextAnnouncementDelayMs = (count: number, isSettled: boolean): number =>
+  announcementDelaysMs[count] ?? (isSettled ? roomAnnouncementIntervalMs : announcementIntervalMs)

@@ -1,5 +1,6 @@
 // The content of our Nostr events. It is encrypted with a key derived from the room's name, so a relay that has not
-// guessed the name sees no peer IDs.
+// guessed the name sees no peer IDs. The plaintext starts with a greeting. Every version must be able to read that, so
+// the topic, the key and the cipher must never change.
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { hkdfSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
@@ -7,6 +8,7 @@ import { concatBytes, fromHex, utf8Encode } from '../../engine/core/bytes.ts'
 import { bool, bytesOf, type Infer, list, peer, textOf, uint, variantOf } from '../../engine/core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { decodeGreeting, encodeGreeting, type Greeting, wireVersion } from '../versions/greeting.ts'
 import type { NostrEvent } from './events.ts'
 import { signatureBytes } from './page-signature.ts'
 
@@ -19,7 +21,7 @@ const nonceBytes = 24
  * `page` is the recipient's Nostr key, which changes on every reload. `signature` proves that the sender's Nostr key
  * belongs to `from`.
  */
-const envelope = variantOf({
+export const envelope = variantOf({
   announcement: { from: peer, signature: bytesOf(signatureBytes), isResponse: bool },
   messages: {
     from: peer,
@@ -36,8 +38,10 @@ export class EnvelopeCodec {
   /** The public tag under which the room's events are published. */
   readonly topic: string
   readonly #key: Uint8Array
+  readonly #version: number
 
-  constructor(rendezvousId: string) {
+  constructor(rendezvousId: string, version = wireVersion) {
+    this.#version = version
     this.topic = sha256Hex(utf8Encode(`tabswarm nostr topic 1 ${rendezvousId}`))
     this.#key = hkdfSha256({ secret: fromHex(rendezvousId), purpose: utf8Encode('tabswarm nostr content 1') })
   }
@@ -45,21 +49,28 @@ export class EnvelopeCodec {
   /** Binds the content to its author's key, so that nobody else can republish it. */
   encode(content: Envelope, pubkey: string): string {
     const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes))
+    const greeting = encodeGreeting({ type: greetingTypeOf(content), version: this.#version, from: content.from })
     const encrypted = xchacha20poly1305(this.#key, nonce, utf8Encode(pubkey)).encrypt(
-      encodeWithSchema(envelope, content),
+      concatBytes(greeting, encodeWithSchema(envelope, content)),
     )
     return toBase64Url(concatBytes(nonce, encrypted))
   }
 
-  /** Returns null for events that were not encrypted for this room. */
-  decode({ content, pubkey }: Pick<NostrEvent, 'content' | 'pubkey'>): Envelope | null {
+  /** Returns null for events that were not encrypted for this room, and only the greeting for those of other versions. */
+  decode({ content, pubkey }: Pick<NostrEvent, 'content' | 'pubkey'>): Envelope | Greeting | null {
     const bytes = fromBase64Url(content)
     if (bytes.length <= nonceBytes) return null
     try {
       const cipher = xchacha20poly1305(this.#key, bytes.subarray(0, nonceBytes), utf8Encode(pubkey))
-      return decodeOrNull(envelope, cipher.decrypt(bytes.subarray(nonceBytes)), 'nostr')
+      const greeting = decodeGreeting(cipher.decrypt(bytes.subarray(nonceBytes)))
+      return greeting?.version === this.#version ? decodeOrNull(envelope, greeting.rest, 'nostr') : greeting
     } catch {
       return null
     }
   }
+}
+
+function greetingTypeOf(content: Envelope): Greeting['type'] {
+  if (content.type === 'leaving') return 'bye'
+  return content.type === 'announcement' && !content.isResponse ? 'hello' : 'here'
 }

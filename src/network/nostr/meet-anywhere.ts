@@ -8,6 +8,7 @@ import { viaMember } from '../network-adapters/network-adapter.ts'
 import type { SignalingProtection } from '../password/signaling-protection.ts'
 import { introductionAdapter } from '../room/introductions.ts'
 import type { Room } from '../room/room.ts'
+import { VersionTracker } from '../versions/version-tracker.ts'
 import type { SignalingAdapter } from '../webrtc/dialer.ts'
 import { stayConnectedWithHosts } from './host-connections.ts'
 import { nostrAdapter } from './network-adapter.ts'
@@ -19,6 +20,7 @@ export interface MeetAnywhereOptions {
   /** The key of `self`. */
   readonly privateKey: PrivateKey
   readonly rendezvousId: string
+  readonly versions?: VersionTracker
   readonly relays?: readonly string[] | undefined
   readonly openWebSocket?: WebSocketFactory | undefined
   readonly protection: SignalingProtection
@@ -35,6 +37,7 @@ export function meetAnywhere({
   self,
   privateKey,
   rendezvousId,
+  versions = new VersionTracker(),
   relays = publicNostrRelays,
   openWebSocket = createBrowserWebSocket,
   protection: { throughServer },
@@ -42,7 +45,16 @@ export function meetAnywhere({
 }: MeetAnywhereOptions): MeetingAnywhere {
   const introductions = introductionAdapter(self)
   const clockOffsetMs = serverClockOffsetMs()
-  const nostr = nostrAdapter({ self, privateKey, rendezvousId, relays, openWebSocket, clockOffsetMs, onStatus })
+  const nostr = nostrAdapter({
+    self,
+    privateKey,
+    rendezvousId,
+    versions,
+    relays,
+    openWebSocket,
+    clockOffsetMs,
+    onStatus,
+  })
   return {
     signalingAdapters: [
       { name: viaMember, adapter: throughServer(introductions) },

@@ -10,10 +10,13 @@ import {
   type NetworkAdapterListener,
   sessionAdapter,
 } from '../network-adapters/network-adapter.ts'
+import type { Greeting } from '../versions/greeting.ts'
+import { VersionTracker } from '../versions/version-tracker.ts'
 import { announcementDelaysMs, nextAnnouncementDelayMs, responseDelayMs } from './announcement-times.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
 import { EventClock } from './event-clock.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
+import { IncompatiblePages } from './incompatible-pages.ts'
 import { KnownPages } from './known-pages.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
 import { RelayPool } from './relay-pool.ts'
@@ -35,6 +38,7 @@ export interface NostrAdapterOptions {
   /** The key of `self`. */
   readonly privateKey: PrivateKey
   readonly rendezvousId: string
+  readonly versions?: VersionTracker
   readonly relays: readonly string[]
   readonly openWebSocket: WebSocketFactory
   /** Null if it is unknown. */
@@ -70,6 +74,7 @@ class NostrSession {
   readonly #announcementRate = perMinute(announcementsPerMinuteMax)
   readonly #messageRate = perMinute(messageEventsPerMinuteMax)
   readonly #pages = new KnownPages(() => this.#pagesChanged())
+  readonly #incompatiblePages: IncompatiblePages
   readonly #election: HostElection
   #pool: RelayPool | null = null
   #author = new EventAuthor()
@@ -85,7 +90,9 @@ class NostrSession {
   constructor(options: NostrAdapterOptions, listener: NetworkAdapterListener) {
     this.#options = options
     this.#listener = listener
-    this.#codec = new EnvelopeCodec(options.rendezvousId)
+    const { versions = new VersionTracker() } = options
+    this.#codec = new EnvelopeCodec(options.rendezvousId, versions.own)
+    this.#incompatiblePages = new IncompatiblePages(versions)
     this.#election = new HostElection(options.self, this.#pages)
     this.#stopTryingHosts = startInterval(hostTimeoutMs, () => {
       if (this.#election.isAlone) listener.peersChanged(this.peers())
@@ -154,6 +161,7 @@ class NostrSession {
     this.#publish({ type: 'leaving', from: this.#options.self })
     this.#leaveRelays()
     this.#pages.clear()
+    this.#incompatiblePages.clear()
   }
 
   /** Only hosts and pages that are still alone stay on the relays. */
@@ -200,7 +208,8 @@ class NostrSession {
     const isFirstAnnouncement = this.#announcementCount < announcementDelaysMs.length
     if (isFirstAnnouncement || this.#election.isFirstOnRelays) this.#publishAnnouncement(false)
     this.#announcedMs = performance.now()
-    this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, !this.#election.isAlone))
+    const isSettled = !this.#election.isAlone && this.#incompatiblePages.isEmpty
+    this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, isSettled))
     this.#listener.peersChanged(this.peers()) // Peers expire, and the number of hosts grows, with time.
   }
 
@@ -220,8 +229,19 @@ class NostrSession {
     if (message === null || message.from === this.#options.self) return false
     if (message.type === 'messages' && message.page !== this.#author.publicKey) return false
     if (!isSignedByAuthor(event)) return false
-    void this.#handle(event, message)
+    if ('version' in message) this.#handleOtherVersion(event, message)
+    else void this.#handle(event, message)
     return true
+  }
+
+  /** The two sides never connect, so they keep greeting each other for as long as both are present. */
+  #handleOtherVersion({ pubkey }: NostrEvent, greeting: Greeting): void {
+    const wasEmpty = this.#incompatiblePages.isEmpty
+    this.#incompatiblePages.record(pubkey, greeting)
+    if (greeting.type === 'bye' || this.#pool === null) return
+    const dueMs = this.#announcedMs + nextAnnouncementDelayMs(this.#announcementCount, false)
+    if (wasEmpty) this.#scheduleAnnouncement(Math.max(0, dueMs - performance.now()))
+    if (greeting.type === 'hello') this.#respondSoon()
   }
 
   async #handle(event: NostrEvent, message: Envelope): Promise<void> {
@@ -238,7 +258,11 @@ class NostrSession {
   }
 
   #handleAnnouncement(event: NostrEvent, { from, isResponse }: Extract<Envelope, { type: 'announcement' }>): void {
-    if (this.#recordPage(event, from) === null || isResponse || !this.#election.isHost) return
+    if (this.#recordPage(event, from) !== null && !isResponse) this.#respondSoon()
+  }
+
+  #respondSoon(): void {
+    if (!this.#election.isHost) return
     this.#cancelResponse ??= startTimeout(responseDelayMs, () => {
       this.#cancelResponse = null
       this.#publishAnnouncement(true)

@@ -151,7 +151,7 @@ class PasswordSession {
 
   #receive(from: PeerId, bytes: Uint8Array): void {
     const message = decodeOrNull(passwordMessage, bytes, 'password')
-    if (message === null) return // The peer runs another version, or has no password.
+    if (message === null) return
     if (message.type === 'encrypted' || message.type === 'unchanged') return this.#handleContent(from, message)
     if (!this.#adapter.peers().includes(from)) return
     if (message.type === 'request') this.#handleRequest(from)

@@ -3,6 +3,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
+import type { Incompatibility } from '../versions/version-tracker.ts'
 import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 
 /** The events that you can listen for with `room.on`, and the value that each listener receives. */
@@ -28,6 +29,8 @@ export interface RoomEvents<Presence = unknown> {
   'peer-ban': { readonly peer: PeerId; readonly reason: string }
   /** The connection to a relay opened, closed or failed. */
   'relay-change': { readonly url: string; readonly isJoined: boolean; readonly error: string | null }
+  /** `room.incompatibilities` changed. The listener receives the new list. */
+  'incompatibility-change': readonly Incompatibility[]
   /** The browser went online or offline. When it goes online, pending retries start at once. */
   'network-change': { readonly isOnline: boolean }
   /** A connection attempt failed. `failure` is a code for the cause, and `reason` is a description for developers. */

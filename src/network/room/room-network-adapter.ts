@@ -9,6 +9,7 @@ import type {
 } from '../network-adapters/network-adapter.ts'
 import type { SessionEnd, SessionStatus } from '../sessions/peer-session.ts'
 import type { Delivery } from '../sessions/resend-buffer.ts'
+import type { VersionTracker } from '../versions/version-tracker.ts'
 
 export interface RoomAdapterListener extends NetworkAdapterListener {
   /** The peer's reachability or round-trip time has changed. */
@@ -18,6 +19,8 @@ export interface RoomAdapterListener extends NetworkAdapterListener {
 }
 
 export interface RoomNetworkAdapter extends NetworkAdapter {
+  /** Where the adapter reports peers of other versions. */
+  readonly versions?: VersionTracker
   open(listener: RoomAdapterListener): () => void
   /** The caller must not modify the bytes afterward. */
   send(to: PeerId, bytes: Uint8Array, delivery?: Delivery): Promise<void> | undefined

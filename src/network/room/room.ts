@@ -25,6 +25,7 @@ import { Records } from '../records/records.ts'
 import { RecordReplication } from '../records/replication.ts'
 import { RecordStore } from '../records/store.ts'
 import type { Roster } from '../roster/roster.ts'
+import { type Incompatibility, VersionTracker } from '../versions/version-tracker.ts'
 import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 import type { IceOptions } from '../webrtc/prepared-peer-connection.ts'
 import type { RoomEvents } from './events.ts'
@@ -67,6 +68,8 @@ export interface RoomOptions<Presence = unknown> {
   readonly libp2p?: RoomLibp2p<unknown> | undefined
   /** Whether the room finds other devices through relays, which report to `relayChanged`. @internal */
   readonly usesRelays?: boolean
+  /** Where the room's adapters report other versions. Defaults to the adapter's own tracker. @internal */
+  readonly versions?: VersionTracker
   /** Monotonic, in milliseconds. */
   readonly now?: () => number
 }
@@ -104,6 +107,8 @@ export class Room<Presence = unknown> {
   readonly #left = new AbortController()
   /** Whether each relay that has reported is joined. Null if the room uses none. */
   readonly #relays: Map<string, boolean> | null
+  readonly #versions: VersionTracker
+  #incompatibilities: readonly Incompatibility[] = []
   #leaving: Promise<void> | null = null
   #isConnected = true
 
@@ -122,6 +127,7 @@ export class Room<Presence = unknown> {
     libp2p,
     presence,
     usesRelays = false,
+    versions = adapter.versions ?? new VersionTracker(),
     now = () => performance.now(),
   }: RoomOptions<Presence>) {
     this.self = adapter.self
@@ -131,6 +137,7 @@ export class Room<Presence = unknown> {
     this.storage = storage
     this.ice = ice
     this.#relays = usesRelays ? new Map() : null
+    this.#versions = versions
     this.openGossipsub = openGossip ?? (() => Promise.reject(new Error('this room has no key to sign with')))
     this.#presenceSchema = presence ?? json
     this.roster = roster ?? null
@@ -157,10 +164,17 @@ export class Room<Presence = unknown> {
       budget: this.#budget,
       now,
       openGossip: openGossip ?? null,
-      joined: peer => this.#events.emit('peer-join', peer),
-      changed: peer => this.#changes.receive(peer.id, peer),
+      joined: peer => {
+        this.#updateIncompatibilities()
+        this.#events.emit('peer-join', peer)
+      },
+      changed: peer => {
+        this.#updateIncompatibilities()
+        this.#changes.receive(peer.id, peer)
+      },
       left: peer => {
         this.#changes.forget(peer.id)
+        this.#updateIncompatibilities()
         this.#events.emit('peer-leave', peer)
       },
       undelivered: (peer, messages, reason) => this.#reportUndelivered(peer, messages, reason),
@@ -179,6 +193,7 @@ export class Room<Presence = unknown> {
           void stream.readable.cancel('nobody accepts streams')
       },
     })
+    versions.onChange = () => this.#updateIncompatibilities()
     libp2p?.attach(this)
   }
 
@@ -314,6 +329,14 @@ export class Room<Presence = unknown> {
     return this.#relays.size === 0 ? 'connecting' : 'offline'
   }
 
+  /**
+   * The peers and relays that are present but run another version of Tabswarm. Such a peer is missing from `peers`, although
+   * it is not gone. Anyone who knows the room's name can claim a version, so show this to the user rather than acting on it.
+   */
+  get incompatibilities(): readonly Incompatibility[] {
+    return this.#incompatibilities
+  }
+
   /** Aborted as soon as `leave()` is called, before any `onLeave` handler runs. */
   get signal(): AbortSignal {
     return this.#left.signal
@@ -358,6 +381,16 @@ export class Room<Presence = unknown> {
   relayChanged(url: string, error: string | null): void {
     if (this.#isConnected) this.#relays?.set(url, error === null)
     this.#events.emit('relay-change', { url, isJoined: error === null, error })
+  }
+
+  /** A claim about a member that answers us is stale or forged, so it is left out. */
+  #updateIncompatibilities(): void {
+    const current = this.#versions
+      .incompatibilities()
+      .filter(({ id }) => !this.#member(id as PeerId)?.peer?.isReachable)
+    if (JSON.stringify(current) === JSON.stringify(this.#incompatibilities)) return
+    this.#incompatibilities = current
+    this.#events.emit('incompatibility-change', current)
   }
 
   #member(id: PeerId): MemberSession | undefined {

@@ -4,6 +4,7 @@ import WebSocket from 'ws'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { joinOptionsOfLink } from '../../network/room/link.ts'
 import type { Standing } from '../../network/roster/roster-state.ts'
+import type { Incompatibility } from '../../network/versions/version-tracker.ts'
 import { DocumentKeeper } from '../../services/documents/document-keeper.ts'
 import type { DocumentWarning, SharedDocument } from '../../services/documents/public-types.ts'
 import { StoreError } from '../../services/documents/storage/document-store.ts'
@@ -27,6 +28,8 @@ export interface PeerOptions {
   /** Shown to the other members. Default: "Always-on peer". */
   readonly name?: string
   readonly log?: (event: PeerEvent) => void
+  /** Lets a test pose as another release. @internal */
+  readonly wireVersion?: number
 }
 
 export type PeerEvent =
@@ -37,6 +40,8 @@ export type PeerEvent =
   | { readonly event: 'standing'; readonly id: PeerId; readonly standing: Standing }
   | { readonly event: 'peer-join' | 'peer-leave'; readonly id: PeerId; readonly name: string }
   | { readonly event: 'other-password' }
+  /** A peer or relay of another version has appeared. */
+  | ({ readonly event: 'incompatible' } & Incompatibility)
   /** `isServed` is false if the document has an owner and none of the permits is valid for it. */
   | { readonly event: 'document'; readonly document: string; readonly isServed: boolean }
   | { readonly event: 'document-warning'; readonly document: string; readonly warning: DocumentWarning }
@@ -68,6 +73,7 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
     ...address,
     ...access,
     name,
+    wireVersion: options.wireVersion,
     storage: directory.storage,
     seeds: directory.seeds,
     rosterStorage: key => directory.roster(key, error => logError('Cannot save the roster', error)),
@@ -116,6 +122,12 @@ function logRoom(room: RoomWithServices, log: (event: PeerEvent) => void): void 
   })
   for (const event of ['peer-join', 'peer-leave'] as const) room.on(event, ({ id, name }) => log({ event, id, name }))
   room.on('warning', ({ failure }) => failure === 'otherPassword' && log({ event: 'other-password' }))
+  let logged = new Set<string>()
+  room.on('incompatibility-change', current => {
+    const keyOf = ({ id, version }: Incompatibility) => `${version} ${id}`
+    for (const added of current) if (!logged.has(keyOf(added))) log({ event: 'incompatible', ...added })
+    logged = new Set(current.map(keyOf))
+  })
   let loggedStanding: Standing | null = null
   room.roster?.subscribe(() => {
     const { standing } = room.roster!

@@ -22,6 +22,7 @@ import { messageBudgetBytes, unsentBytesMax } from '../../../src/network/limits/
 import { TunnelPort } from '../../../src/network/message-ports/tunnel.ts'
 import { relayAdapter } from '../../../src/network/network-adapters/relay.ts'
 import { relayServerMessage } from '../../../src/network/network-adapters/relay-protocol.ts'
+import { framedGreeting } from '../../unit/network/framed-greeting.ts'
 
 async function connect({ isPortStalled = false } = {}) {
   const send = () => (isPortStalled ? new Promise<void>(() => {}) : undefined)
@@ -75,6 +76,7 @@ it('messages queued for a slow relay are compacted', async () => {
   const adapter = relayAdapter({ self, connect: async () => connection })
   const close = adapter.open({ receive() {}, peersChanged() {} })
   await nextTurn()
+  stream.onData(framedGreeting('here'))
   stream.onData(withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'members', peers: [eve] })))
   for (let count = 0; count < 4 * messagesPerCompaction + 10; count++) void adapter.send(eve, Uint8Array.of(1))
   await returnWindow(flowControlWindowBytes)

@@ -9,12 +9,14 @@ import { peerId } from '../../../src/engine/core/ids.ts'
 import { withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
 import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
 import { relayMessageBytesMax, relayProtocol } from '../../../src/network/network-adapters/relay-protocol.ts'
+import { greetingBytesMax, wireVersion } from '../../../src/network/versions/greeting.ts'
 import { ClientSession, queuedSendersMax } from '../../../src/server/client-session.ts'
 import { relayLimits } from '../../../src/server/limits.ts'
 import { Metrics } from '../../../src/server/metrics.ts'
 import { createRelayNode } from '../../../src/server/relay-node.ts'
 import { RoomRegistry } from '../../../src/server/room-registry.ts'
 import { eventually } from '../../unit/network/eventually.ts'
+import { framedGreeting } from '../../unit/network/framed-greeting.ts'
 import { dialRelay, joinRelay, roomUrl, startTestRelay } from '../../unit/server/relay-client.ts'
 
 const limits = { bufferedBytesMax: 150_000, memoryCheckIntervalMs: 50, slowReaderTimeoutMs: 1_000_000 }
@@ -67,8 +69,8 @@ it('stores nothing about a peer that opens a stream, and neither does that peer'
   expect(stored).not.toHaveBeenCalled()
 })
 
-function openSession(status: string) {
-  const stream = Object.assign(new EventTarget(), { status, writeStatus: 'writable' })
+function openSession(status: string, firstBytes: Uint8Array = framedGreeting('hello', 'eve')) {
+  const stream = Object.assign(new EventTarget(), { status, writeStatus: 'writable', send() {} })
   const abort = vi.fn(() => Object.assign(stream, { writeStatus: 'closed' }))
   const connection = {
     status: 'open',
@@ -78,9 +80,27 @@ function openSession(status: string) {
     addEventListener() {},
   }
   const rooms = new RoomRegistry(relayLimits)
-  const options = { stream, connection, rooms, limits: relayLimits, metrics: new Metrics() }
-  return { session: new ClientSession(options as never), rooms, abort }
+  const relay = { from: 'relay', version: wireVersion }
+  const options = { stream, connection, rooms, limits: relayLimits, metrics: new Metrics(), relay }
+  const session = new ClientSession(options as never)
+  onTestFinished(() => session.disconnect('the test has ended'))
+  stream.dispatchEvent(Object.assign(new Event('message'), { data: firstBytes }))
+  return { session, rooms, abort }
 }
+
+it('buffers no more than a greeting for a client that has not joined', () => {
+  const start = (length: number) => withLengthPrefix(new Uint8Array(relayMessageBytesMax)).subarray(0, 4 + length)
+  expect(openSession('open', start(greetingBytesMax)).abort).not.toHaveBeenCalled()
+  expect(openSession('open', start(greetingBytesMax + 1)).abort).toHaveBeenCalled()
+})
+
+it('disconnects a client that opens its stream and never greets', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const [silent, greeted] = [openSession('open', new Uint8Array(0)), openSession('open')]
+  vi.advanceTimersByTime(relayLimits.joinTimeoutMs)
+  expect([silent.abort.mock.calls.length, greeted.abort.mock.calls.length]).toEqual([1, 0])
+})
 
 it('keeps no member for a stream that closed before it was handed over', () => {
   expect(openSession('reset').rooms.members).toEqual([])

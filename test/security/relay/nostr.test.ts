@@ -38,7 +38,7 @@ async function joinOverRelay(clockOffsetMs: Promise<number> | number | null = -D
     send(text) {
       const [type, event] = JSON.parse(text as string)
       if (type !== 'EVENT') return
-      const envelope = codec.decode(event)!
+      const envelope = codec.decode(event) as Envelope
       published.push(envelope.type)
       if (envelope.type === 'messages') addressedPages.push(envelope.page)
       ownPage = event.pubkey

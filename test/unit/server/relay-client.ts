@@ -20,6 +20,7 @@ import {
   urlOfRoom,
 } from '../../../src/network/network-adapters/relay-protocol.ts'
 import { type Relay, type RelayOptions, startRelay } from '../../../src/server/server.ts'
+import { framedGreeting } from '../network/framed-greeting.ts'
 
 export async function startTestRelay(options: RelayOptions = {}): Promise<Relay> {
   const relay = await startRelay({ port: 0, host: '127.0.0.1', ...options })
@@ -51,10 +52,14 @@ export async function joinRelay(url: string, privateKey?: PrivateKey) {
   const stream = await connection.newStream(relayProtocol)
   const received: RelayServerMessage[] = []
   const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
+  let count = 0
   stream.addEventListener('message', ({ data }: StreamMessageEvent) => {
-    for (const bytes of decoder.push(data)) received.push(decodeOrNull(relayServerMessage, bytes, 'relay')!)
+    for (const bytes of decoder.push(data))
+      if (count++ > 0) received.push(decodeOrNull(relayServerMessage, bytes, 'relay')!) // The first is the greeting.
   })
-  if (stream.status === 'open') await Promise.race([once(stream, 'message'), once(stream, 'close')])
+  if (stream.status === 'open') stream.send(framedGreeting('hello', id))
+  while (stream.status === 'open' && received.length === 0)
+    await Promise.race([once(stream, 'message'), once(stream, 'close')])
   if (received[0]?.type !== 'members') throw new Error(`the relay refused the join: ${received[0]?.type ?? 'closed'}`)
   return {
     id,

@@ -2,6 +2,7 @@
 
 import type { Connection } from '@libp2p/interface'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { concatBytes } from '../../../../src/engine/core/bytes.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { handshakeBackoff } from '../../../../src/network/async/handshake-deadline.ts'
 import { relaySignaling } from '../../../../src/network/connections/relay-signaling.ts'
@@ -10,6 +11,7 @@ import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.
 import { urlFromMultiaddr } from '../../../../src/network/libp2p/web-socket-transport.ts'
 import { relayServerMessage } from '../../../../src/network/network-adapters/relay-protocol.ts'
 import { MemoryStream } from '../../../security/memory-stream.ts'
+import { framedGreeting } from '../framed-greeting.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -32,12 +34,12 @@ function openClient(query: string, relays: Record<string, RelayState>) {
     if (relays[pool] !== 'up') throw new Error('no relay there')
     client.joined.push(pool)
     const stream = Object.assign(new MemoryStream(), { remote: new MemoryStream() })
-    const data = withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'members', peers: [] }))
+    const members = withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'members', peers: [] }))
     const pong = withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'pong' }))
+    const answers = [concatBytes(framedGreeting('here'), members)]
     stream.remote.addEventListener('message', () =>
-      stream.dispatchEvent(Object.assign(new Event('message'), { data: pong })),
+      stream.dispatchEvent(Object.assign(new Event('message'), { data: answers.pop() ?? pong })),
     )
-    setTimeout(() => stream.dispatchEvent(Object.assign(new Event('message'), { data })), 1)
     return { remotePeer: 'the shared key', newStream: async () => stream, abort() {} } as unknown as Connection
   })
   for (const { adapter } of adapters) onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))

@@ -16,8 +16,10 @@ import type { Libp2pNode } from '../../../../src/network/libp2p/node.ts'
 import { noopLogger } from '../../../../src/network/libp2p/noop-logger.ts'
 import { timeSliceExtensionMsMax, timeSliceMs } from '../../../../src/network/limits/time-slice.ts'
 import { TunnelPort } from '../../../../src/network/message-ports/tunnel.ts'
+import { wireVersion } from '../../../../src/network/versions/greeting.ts'
 import { MemoryStream } from '../../../security/memory-stream.ts'
 import { frame } from '../../../security/muxer-frame.ts'
+import { framedGreeting } from '../framed-greeting.ts'
 
 const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, number) => number)
 
@@ -106,6 +108,7 @@ describe('the streams of a peer', () => {
     const connection = { remoteAddr: multiaddr('/webrtc'), newStream: async () => stream, abort() {}, async close() {} }
     const node = {
       self: peerId('a'),
+      wireVersion,
       dialer: { routesTo: () => ['direct'] },
       dialSemaphore: new Semaphore(1),
       transport: { dialRoute: async () => connection },
@@ -115,7 +118,7 @@ describe('the streams of a peer', () => {
     onTestFinished(() => connector.disconnect())
     void connector.connect()
     await runTasks(1)
-    stream.dispatchEvent(Object.assign(new Event('message'), { data: withLengthPrefix(utf8Encode('b')) }))
+    stream.dispatchEvent(Object.assign(new Event('message'), { data: framedGreeting('here', 'b') }))
     expect(connector.route).toBeNull()
     expect(listener.failed).toHaveBeenCalledOnce()
   })

@@ -12,6 +12,7 @@ import { broadcastChannelAdapter } from '../../../../src/network/network-adapter
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
 import { pairwiseChannelName } from '../../../../src/network/network-adapters/pairwise-channel-name.ts'
+import { encodeGreeting, wireVersion } from '../../../../src/network/versions/greeting.ts'
 import { eventually } from '../eventually.ts'
 import { InMemorySignaling } from '../in-memory-signaling.ts'
 import { type AdapterTestRoom, adapterAcceptance } from './network-adapter.acceptance.ts'
@@ -105,7 +106,8 @@ describe('the BroadcastChannel adapter', () => {
     for (const posted of ['text', null, { from: 'eve' }, new Uint8Array(0), Uint8Array.of(99), new Uint8Array(64)]) {
       intruder.postMessage(posted)
     }
-    for (const from of ['', 'x'.repeat(1000)]) intruder.postMessage({ type: 'here', from, to: 'ann' })
+    for (const from of ['', 'x'.repeat(200)] as PeerId[])
+      intruder.postMessage({ greeting: encodeGreeting({ type: 'here', version: wireVersion, from }), to: 'ann' })
     const bob = broadcastChannelAdapter({ channel, self: peerId('bob') })
     const closeBob = bob.open({
       receive: () => {},

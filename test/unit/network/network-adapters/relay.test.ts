@@ -20,9 +20,18 @@ import {
   relaySilenceMsMax,
 } from '../../../../src/network/network-adapters/relay-protocol.ts'
 import { MemoryStream } from '../../../security/memory-stream.ts'
+import { framedGreeting } from '../framed-greeting.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
+
+/** The relay at the other end answers the client's greeting, and nothing else. */
+function greetingStream(): MemoryStream {
+  const [stream, remote] = [new MemoryStream(), new MemoryStream()]
+  remote.addEventListener('message', () => remote.send(framedGreeting('here')), { once: true })
+  remote.remote = stream
+  return Object.assign(stream, { remote })
+}
 
 /** All URLs lead to the same relay. */
 function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
@@ -40,7 +49,7 @@ function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
       remotePeer: url.relayId,
       abort: (): void => void url.openConnections.delete(connection),
       async newStream() {
-        url.streams.push(Object.assign(new MemoryStream(), { remote: new MemoryStream() }))
+        url.streams.push(greetingStream())
         return url.streams.at(-1)
       },
     }
@@ -98,7 +107,10 @@ async function openSilent(dialMs: number, locks?: Map<string, Semaphore>) {
 it('reports a relay that does not answer pings, and gives up on it much later', async () => {
   const { streams, openConnections, onStatus } = await openSilent(never)
   await vi.advanceTimersByTimeAsync(relaySilenceMsMax - 3000)
-  expect([streams[0]!.remote.receivedBytes > 0, openConnections.size]).toEqual([true, 1])
+  expect([streams[0]!.remote.receivedBytes > framedGreeting('hello', 'ann').length, openConnections.size]).toEqual([
+    true,
+    1,
+  ])
   expect(onStatus.mock.calls).toEqual([['the relay does not answer']])
   await vi.advanceTimersByTimeAsync(2 * keepAliveIntervalMs)
   expect(openConnections.size).toBe(0)
@@ -153,7 +165,7 @@ it('reports a stream that is reset as it opens, instead of waiting forever', asy
 })
 
 it('reports that the room is full', async () => {
-  const stream = new MemoryStream()
+  const stream = greetingStream()
   stream.abort = () => void stream.dispatchEvent(new Event('close'))
   const connect = async () => ({ newStream: async () => stream, abort() {} }) as unknown as Connection
   const onStatus = vi.fn()

@@ -17,9 +17,10 @@ export async function leaveRooms(): Promise<void> {
 export function join(
   network: InMemoryNetwork,
   id: PeerId,
-  options: Partial<RoomOptions> & ServiceOptions = {},
+  { wireVersion, ...options }: Partial<RoomOptions> & ServiceOptions & { readonly wireVersion?: number } = {},
 ): RoomWithServices {
-  const room = withServices(new Room({ adapter: network.adapter(id), name: `${id}'s name`, ...options }), options)
+  const adapter = network.adapter(id, { wireVersion })
+  const room = withServices(new Room({ adapter, name: `${id}'s name`, ...options }), options)
   rooms.push(room)
   return room
 }
