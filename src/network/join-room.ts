@@ -337,7 +337,7 @@ function tabSignalingAdapters(
  */
 function leaveOnPageHide(room: Room, adapter: PeerSessionAdapter, identity: TabIdentity): void {
   const hide = ({ persisted }: PageTransitionEvent) => {
-    if (!persisted) void room.leave()
+    if (!persisted) void room.leaveAtOnce()
     adapter.suspend() // the page will not run long enough to wait for the others
     identity.release()
   }

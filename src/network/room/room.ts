@@ -104,6 +104,7 @@ export class Room<Presence = unknown> {
   readonly #recordStore: RecordStore
   readonly #replication: RecordReplication
   readonly #leaveHandlers = new CleanupStack()
+  readonly #lastTasks: (() => Promise<void> | null)[] = []
   readonly #left = new AbortController()
   /** Whether each relay that has reported is joined. Null if the room uses none. */
   readonly #relays: Map<string, boolean> | null
@@ -303,6 +304,14 @@ export class Room<Presence = unknown> {
     return this.#leaveHandlers.add(handler)
   }
 
+  /**
+   * Adds a task that `leave()` waits for while the other members are still connected. The task must limit its own duration,
+   * and returns null if it has nothing to do. @internal
+   */
+  beforeLeave(task: () => Promise<void> | null): void {
+    this.#lastTasks.push(task)
+  }
+
   /** Goes offline without leaving: all connections close, but documents, records and clusters keep their state. */
   disconnect(): void {
     if (this.#adapter.suspend === undefined) throw new TypeError("disconnect: this room's adapter cannot be suspended")
@@ -342,13 +351,27 @@ export class Room<Presence = unknown> {
     return this.#left.signal
   }
 
-  /** Leaves the room permanently. It first waits for pending messages to be delivered, as long as they make progress. */
+  /**
+   * Leaves the room permanently. It first hands over the values that this peer stores for `room.dht`, and waits for pending
+   * messages to be delivered, as long as they make progress.
+   */
   leave(): Promise<void> {
     this.#leaving ??= this.#leave()
     return this.#leaving
   }
 
+  /** For a page that is closing, which will not run long enough for the tasks of `beforeLeave`. @internal */
+  leaveAtOnce(): Promise<void> {
+    this.#lastTasks.length = 0
+    return this.leave()
+  }
+
   async #leave(): Promise<void> {
+    const tasks = this.#lastTasks.flatMap(task => task() ?? [])
+    if (tasks.length > 0) {
+      this.#left.abort()
+      await Promise.allSettled(tasks)
+    }
     const closed = this.#membership.close('this peer left the room', this.#replication.close())
     this.#left.abort()
     this.#changes.clear()

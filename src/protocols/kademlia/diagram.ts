@@ -79,7 +79,7 @@ export const diagram: ProtocolDiagram<Kademlia, KademliaNode, Search> = {
   observe(search, event) {
     if (event.type !== 'step') return
     const { node, input, effects, atMs } = event
-    if (input.type === 'request')
+    if (input.type === 'request' && input.request.type !== 'leave')
       Object.assign(search, {
         key: input.request.key,
         origin: node,

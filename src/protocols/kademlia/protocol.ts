@@ -2,11 +2,13 @@
 // Mazières, "Kademlia: A Peer-to-peer Information System Based on the XOR Metric", 2002.
 
 import {
+  type AnyProtocol,
   bool,
   type CallContext,
   defineProtocol,
   intBetween,
   type PeerId,
+  type Protocol,
   protocolOptions,
   type RecordOf,
   type RequestId,
@@ -15,6 +17,7 @@ import {
 import { idOf } from '../shared/distributed-hash-tables/hashed-id.ts'
 import { nextSequence } from '../shared/distributed-hash-tables/versioned-values.ts'
 import { type KademliaDecisions, kademliaDecisions } from './decision-functions.ts'
+import { emptyHandover, type Handover, handOver, leave, noteCopy, noteMembers, noteStoreReply } from './handover.ts'
 import {
   addCandidates,
   candidatesOn,
@@ -45,6 +48,10 @@ export interface KademliaNode extends RoutingTable {
   /** Lookups in progress, by ID. */
   readonly lookups: Map<number, Lookup>
   nextLookupId: number
+  /** Only with `knowsAllMembers`. */
+  readonly handover?: Handover
+  /** Only with `republishRate`: the time up to which republishing has used its allowance. */
+  allowanceUsedUntilMs?: number
 }
 
 /** The intervals are much shorter than the paper's, so that repairs are quick enough to watch. */
@@ -70,7 +77,19 @@ const options = protocolOptions({
 })
 export type KademliaOptions = typeof options.defaultOptions
 
+/** Options that the lab does not offer. A room's hash table sets them. */
+export interface KademliaInternalOptions {
+  /** The node is told who the members are. It fills its routing table from that list, and hands values over when it changes. */
+  readonly knowsAllMembers: boolean
+  readonly contactsPerBucket: number
+  /** Limits periodic republishing, in characters of values. Handover is not limited. */
+  readonly republishRate: { readonly perSecond: number; readonly burst: number } | null
+}
+
 export const valuesMax = 1_000
+
+/** Scaling the delay of a postponed republish by the number of stored values keeps retries below twenty per second. */
+const republishRetryMsPerValue = 50
 
 /** With only one bootstrap peer, nodes that join together could form a separate network. */
 const bootstrapPeerCount = 3
@@ -79,43 +98,58 @@ const bootstrapPeerCount = 3
 interface Operations {
   readonly findNode: number
   readonly findValue: number
-  readonly store: RequestId<'put'> | null
+  readonly store: RequestId<'put'> | 'handover' | null
 }
-type KademliaContext = CallContext<
+export type KademliaContext = CallContext<
   Kademlia,
-  KademliaOptions & { readonly knowsAllMembers: boolean; readonly contactsPerBucket: number },
+  KademliaOptions & KademliaInternalOptions,
   KademliaDecisions,
   Operations
 >
-type PublishedCopy = RecordOf<Kademlia['calls']['store']['request']>
+export type PublishedCopy = RecordOf<Kademlia['calls']['store']['request']>
 
 export const kademlia = defineProtocol({
   name: 'kademlia',
   schema,
   options,
   decisions: kademliaDecisions,
-  internalOptions: ({ bucketSize }) => ({ knowsAllMembers: false, contactsPerBucket: bucketSize }),
+  internalOptions: ({ bucketSize }): KademliaInternalOptions => ({
+    knowsAllMembers: false,
+    contactsPerBucket: bucketSize,
+    republishRate: null,
+  }),
   callTimeoutMs: options => options.timeoutMs,
 
   start(ctx: KademliaContext): KademliaNode {
     const node = { ownId: idOf(ctx.self), buckets: new Map(), values: new Map(), lookups: new Map(), nextLookupId: 0 }
     ctx.setTimer({ type: 'refresh' }, ctx.random.between(1, ctx.options.refreshMs))
+    if (ctx.options.knowsAllMembers) {
+      fillRoutingTable(node, ctx)
+      return { ...node, handover: emptyHandover() }
+    }
     findNeighbors(node, ctx)
     return node
   },
 
+  onPeers(node, _peers, ctx) {
+    fillRoutingTable(node, ctx)
+    noteMembers(node, ctx)
+  },
+
   onReachability(node, peer, isReachable, ctx) {
+    if (isReachable) node.handover?.silent.delete(peer)
     if (isReachable) return recordSeen(node, peer, ctx.options.contactsPerBucket, ctx.decisions)
     const failures = recordTimeout(node, peer, ctx.decisions)
     if (failures > 0 && failures < staleAfterFailures) ping(peer, ctx)
     if (failures !== staleAfterFailures) return
     ctx.emit({ type: 'lostContact', peer })
+    // If we know all members, a lookup would find nobody new, and its timeouts would trigger more lookups.
     if (!ctx.options.knowsAllMembers) refreshBucket(node, sharedPrefixLength(idOf(peer), node.ownId), ctx)
   },
 
   onCall: {
     ping: (_node, _request, caller, ctx) => ctx.reply(caller, undefined),
-    store: (node, copy, caller, ctx) => ctx.reply(caller, keepCopy(node, copy, ctx)),
+    store: (node, copy, caller, ctx) => ctx.reply(caller, keepCopy(node, copy, caller.peer, ctx)),
     findNode: (node, { target }, caller, ctx) => ctx.reply(caller, peersToName(node, target, caller.peer, ctx)),
 
     findValue(node, { key }, caller, ctx) {
@@ -126,7 +160,10 @@ export const kademlia = defineProtocol({
   },
 
   onReply: {
-    store: (_node, isStored, { operation }, ctx) => endPut(operation, isStored === true, ctx),
+    store(node, isStored, call, ctx) {
+      if (call.operation !== 'handover') endPut(call.operation, isStored === true, ctx)
+      noteStoreReply(node, isStored, call, ctx)
+    },
     findNode: (node, closestPeers, call, ctx) =>
       continueLookup(node, closestPeers && { copy: null, closestPeers }, call, ctx),
     findValue(node, response, call, ctx) {
@@ -148,24 +185,48 @@ export const kademlia = defineProtocol({
     },
 
     republish(node, { key }, ctx) {
+      if (!takeRepublishAllowance(node, key, ctx))
+        return ctx.setTimer({ type: 'republish', key }, republishRetryMsPerValue * node.values.size)
       planRepublish(key, ctx)
       lookUp(node, idOf(key), { type: 'republish', key }, ctx)
     },
 
     expire(node, { key }, ctx) {
       node.values.delete(key)
+      node.handover?.replicas.delete(key)
       ctx.cancelTimer({ type: 'republish', key })
       ctx.emit({ type: 'expired', key })
+    },
+
+    handOver(node, _timer, ctx) {
+      for (const peer of node.handover!.silent) ping(peer, ctx)
+      handOver(node, ctx)
     },
   },
 
   onRequest: {
     put: (node, { key, value }, requestId, ctx) => lookUp(node, idOf(key), { type: 'put', key, value, requestId }, ctx),
     get: (node, { key }, requestId, ctx) => lookUp(node, idOf(key), { type: 'get', key, requestId }, ctx),
+    leave: (node, _request, requestId, ctx) => leave(node, requestId, ctx),
   },
 
-  wrap: (protocol, { areIdsSigned }) => (areIdsSigned ? withSignedIds(protocol) : protocol),
+  wrap(protocol, { knowsAllMembers, areIdsSigned }) {
+    const configured = knowsAllMembers ? protocol : withoutMemberInputs(protocol)
+    return areIdsSigned ? withSignedIds(configured) : configured
+  },
 })
+
+/** In the paper, a node learns about others only from messages, so it has none of the inputs that handover uses. */
+function withoutMemberInputs({ onPeers: _, ...protocol }: Protocol<Kademlia, KademliaNode>): AnyProtocol {
+  const { handOver: _timer, ...timers } = protocol.schema.timers
+  const { leave: _request, ...requests } = protocol.schema.requests
+  return { ...protocol, schema: { ...protocol.schema, timers, requests } } as unknown as AnyProtocol
+}
+
+function fillRoutingTable(table: RoutingTable, ctx: KademliaContext): void {
+  table.buckets.clear()
+  for (const peer of ctx.peers) recordSeen(table, peer, ctx.options.contactsPerBucket, ctx.decisions)
+}
 
 const signatures = (ctx: KademliaContext) => (ctx.options.areValuesSigned ? signedValues : unsignedValues)
 
@@ -220,7 +281,10 @@ function continueLookup(
 ): void {
   const lookup = node.lookups.get(call.operation)
   if (lookup === undefined) return // The lookup has already finished.
-  recordResponse(lookup, call.peer, response, ctx.decisions)
+  // The lookup would wait for every named peer that is unreachable or never existed.
+  const isKnown = (peer: PeerId) => !ctx.options.knowsAllMembers || ctx.peers.includes(peer)
+  const believed = response && { ...response, closestPeers: response.closestPeers.filter(isKnown) }
+  recordResponse(lookup, call.peer, believed, ctx.decisions)
   askNext(node, lookup, ctx)
 }
 
@@ -290,7 +354,7 @@ function publish(node: KademliaNode, lookup: Lookup, copy: PublishedCopy, ctx: K
   if (confirming === undefined) endPut(requestId, false, ctx)
   for (const holder of holders) {
     const operation = holder === confirming ? requestId : null
-    if (holder.peer === ctx.self) endPut(operation, keepCopy(node, copy, ctx), ctx)
+    if (holder.peer === ctx.self) endPut(operation, keepCopy(node, copy, ctx.self, ctx), ctx)
     else ctx.call(holder.peer, { ...copy, type: 'store' }, operation)
   }
 }
@@ -306,15 +370,30 @@ function endPut(requestId: RequestId<'put'> | null, isStored: boolean, ctx: Kade
  * Returns whether we now hold this version or a newer one. Receiving the same version again does not extend its
  * lifetime.
  */
-function keepCopy(node: KademliaNode, copy: PublishedCopy, ctx: KademliaContext): boolean {
+function keepCopy(node: KademliaNode, copy: PublishedCopy, from: PeerId, ctx: KademliaContext): boolean {
   const { key, version, lifetimeMs } = copy
   const held = node.values.get(key)
   if (!signatures(ctx).isGenuine(key, version) || (held === undefined && node.values.size >= valuesMax)) return false
   planRepublish(key, ctx)
-  if (held !== undefined && !ctx.decisions.isNewer(version, held)) return true
-  node.values.set(key, { ...version, expiresAtMs: ctx.nowMs + lifetimeMs })
-  ctx.setTimer({ type: 'expire', key }, lifetimeMs)
+  const isNew = held === undefined || ctx.decisions.isNewer(version, held)
+  if (isNew) {
+    node.values.set(key, { ...version, expiresAtMs: ctx.nowMs + lifetimeMs })
+    ctx.setTimer({ type: 'expire', key }, lifetimeMs)
+  }
   if (held === undefined) ctx.emit({ type: 'stored', key })
+  noteCopy(node, copy, { from, isNew }, ctx)
+  return true
+}
+
+/** A token bucket, kept as a single time. Returns false, and takes nothing, if the value has to wait. */
+function takeRepublishAllowance(node: KademliaNode, key: string, ctx: KademliaContext): boolean {
+  const rate = ctx.options.republishRate
+  if (rate === null) return true
+  const durationMs = (characters: number) => Math.ceil((1_000 * characters) / rate.perSecond)
+  const fromMs = Math.max(node.allowanceUsedUntilMs ?? -Infinity, ctx.nowMs - durationMs(rate.burst))
+  const untilMs = fromMs + durationMs(node.values.get(key)!.value.length)
+  if (untilMs > ctx.nowMs) return false
+  node.allowanceUsedUntilMs = untilMs
   return true
 }
 

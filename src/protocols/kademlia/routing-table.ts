@@ -87,7 +87,7 @@ export function contactsOf({ buckets }: RoutingTable): readonly Contact[] {
 export const closestBucket = ({ buckets }: RoutingTable): number => Math.max(0, ...buckets.keys())
 
 export const closestPeers = (
-  contacts: readonly Contact[],
+  contacts: readonly Pick<Contact, 'peer' | 'id'>[],
   target: number,
   count: number,
   decisions: KademliaDecisions,

@@ -50,9 +50,15 @@ export const schema = {
     /** Stores a value on the nodes that are now closest to its key. */
     republish: { key },
     expire: { key },
+    /** Only with `knowsAllMembers`. */
+    handOver: {},
   },
-  /** `put` completes once another node has a replica. */
-  requests: keyValueRequests,
+  requests: {
+    /** `put` completes once another node has a replica. */
+    ...keyValueRequests,
+    /** Only with `knowsAllMembers`. Completes once the node has handed its values over. */
+    leave: { request: {}, response: empty },
+  },
   events: {
     /** The node has stored a new key. */
     stored: { key },

@@ -14,7 +14,7 @@ import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.t
 import { RoomGroup } from '../room-group.ts'
 import { dhtMessageBytesMax } from './distributed-hash-table.ts'
 import { RoomKademlia } from './kademlia.ts'
-import type { TableSettings } from './room-protocol.ts'
+import { roomTableOptions, type TableOptions } from './room-protocol.ts'
 import {
   callsMax,
   type DhtCall,
@@ -28,8 +28,9 @@ import {
 } from './status.ts'
 
 /** With two contacts per bucket, each of four peers would almost always know all the others, and no lookup would take a hop. */
-const settings: TableSettings = {
-  replicationFactor: replicaCount,
+export const widgetTableOptions: TableOptions = {
+  ...roomTableOptions,
+  bucketSize: replicaCount,
   contactsPerBucket: 1,
   parallelism: 1,
   republishMs: 30_000,
@@ -56,8 +57,8 @@ export class DhtSession {
     this.group = new RoomGroup(room, 'tabswarm dht', dhtStatus, { keys: [], operation: null })
     const channel = this.group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
     this.#table = new RoomKademlia(this.group, channel, {
-      settings,
-      stepped: (step, node) => this.#observe(step, node),
+      options: widgetTableOptions,
+      onStep: (step, node) => this.#observe(step, node),
     })
     channel.onMessage((from, bytes) => this.#table.receive(from, bytes))
   }
@@ -152,6 +153,8 @@ function recordCalls({ key, calls }: Trace, { input, effects, atMs }: StepTraceE
     if (effect.type !== 'send') continue
     const { to, message } = effect
     if ((message.type !== 'findValue' && message.type !== 'store') || message.key !== key) continue
+    if (message.type === 'store' && node.handover!.inFlight.some(store => store.peer === to && store.key === key))
+      continue
     const hop = lookup?.candidates.find(({ peer }) => peer === to)?.hops ?? 0
     const type = message.type === 'store' ? 'STORE' : 'FIND_VALUE'
     calls.set(message.callId, { sentAtMs: atMs, call: { type, to, hop, tookMs: null, hasValue: false, referrals: [] } })

@@ -5,9 +5,10 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf } from '../../engine/core/schema.ts'
 import { deadline, raceWithSignal } from '../../network/async/deadline.ts'
 import { loadOnce } from '../../network/async/load-once.ts'
+import { sleep } from '../../network/async/sleep.ts'
 import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
-import type { NodeMembership } from '../reachability.ts'
-import { slowestRoundTripMs } from '../reachability.ts'
+import type { Room } from '../../network/room/room.ts'
+import { type NodeMembership, reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import type { RoomKademlia } from './kademlia.ts'
 
 /** Enough for an encoded value and the IDs of closer peers. */
@@ -16,6 +17,9 @@ export const dhtMessageBytesMax = 65_536
 const dhtTimeoutMs = 10_000
 /** A put queries eight members, three at a time, and then stores the value. */
 const roundTripsPerOperation = 4
+/** How long it may take to find the other members, after joining the room or one of its relays. */
+const searchMs = 3000
+const searchPollMs = 20
 
 /** Thrown when a hash table operation is invalid, fails or times out. */
 export class DhtError extends Error {
@@ -28,7 +32,7 @@ export interface DhtOptions {
 }
 
 /** The part of a room that the distributed hash table needs. */
-export interface DhtRoom extends NodeMembership {
+export interface DhtRoom extends Omit<NodeMembership, 'on'>, Pick<Room, 'on' | 'discovery' | 'beforeLeave'> {
   channel(name: string, options: ChannelOptions<never, never, Uint8Array>): DhtChannel
 }
 
@@ -38,6 +42,7 @@ export type DhtChannel = Pick<Channel<Uint8Array, Uint8Array>, 'send' | 'onMessa
 export class DistributedHashTable {
   readonly #room: DhtRoom
   readonly #open: () => Promise<RoomKademlia>
+  #searchEndMs = performance.now() + searchMs
 
   constructor(room: DhtRoom) {
     this.#room = room
@@ -48,7 +53,12 @@ export class DistributedHashTable {
     })
     this.#open = loadOnce(async () => {
       const { RoomKademlia } = await import('./kademlia.ts')
-      return new RoomKademlia(room, channel)
+      const kademlia = new RoomKademlia(room, channel)
+      room.beforeLeave(() => kademlia.handOver())
+      return kademlia
+    })
+    room.on('relay-change', ({ isJoined }) => {
+      if (isJoined) this.#searchEndMs = performance.now() + searchMs
     })
     channel.onMessage((from, message) => {
       this.#open().then(
@@ -58,14 +68,35 @@ export class DistributedHashTable {
     })
   }
 
-  /** Stores a value of up to 32 KiB, replacing any earlier value for the key. Resolves with the other peers that stored it. */
+  /**
+   * Stores a value of up to 32 KiB, replacing any earlier value for the key. Resolves with the other peers that stored it.
+   * Right after joining, it first waits up to three seconds to find one. The list is empty only if this peer is alone.
+   */
   async put(key: string, bytes: Uint8Array, options?: DhtOptions): Promise<readonly PeerId[]> {
-    return await this.#runWithTimeout(options, kademlia => kademlia.put(key, bytes))
+    return await this.#runWithTimeout(options, async (kademlia, signal) => {
+      await this.#waitForMoreThan(0, signal)
+      const holders = await kademlia.put(key, bytes)
+      if (holders.length === 0) this.#assertNotCutOff(`${key}: no peer stored the value`)
+      return holders
+    })
   }
 
-  /** Resolves with the latest value for the key, or with null if the lookup finds none. */
+  /**
+   * Resolves with the latest value for the key, or with null if the lookup finds none. Right after joining, it keeps looking
+   * for up to three seconds while members are still being found.
+   */
   async get(key: string, options?: DhtOptions): Promise<Uint8Array | null> {
-    return await this.#runWithTimeout(options, kademlia => kademlia.get(key))
+    return await this.#runWithTimeout(options, async (kademlia, signal) => {
+      for (;;) {
+        const [isFinal, count] = [!this.#isSearching, reachablePeers(this.#room).length]
+        const value = await kademlia.get(key)
+        if (value !== null) return value
+        if (isFinal) break
+        await this.#waitForMoreThan(count, signal)
+      }
+      this.#assertNotCutOff(`${key}: this peer does not have the value`)
+      return null
+    })
   }
 
   /** Resolves with the other peers that are responsible for the key, closest first. */
@@ -73,16 +104,37 @@ export class DistributedHashTable {
     return await this.#runWithTimeout(options, kademlia => kademlia.closestPeers(key))
   }
 
+  get #isSearching(): boolean {
+    return this.#room.discovery === 'connecting' || performance.now() < this.#searchEndMs
+  }
+
+  /** Waits until more than `count` members are reachable, or the search for them is over. */
+  async #waitForMoreThan(count: number, signal: AbortSignal): Promise<void> {
+    while (this.#isSearching && reachablePeers(this.#room).length <= count) {
+      await sleep(searchPollMs, signal)
+      signal.throwIfAborted()
+    }
+  }
+
+  /** Unless this peer could have found the other members, an empty room proves nothing. */
+  #assertNotCutOff(problem: string): void {
+    if (this.#room.discovery !== 'online' && reachablePeers(this.#room).length === 0)
+      throw new Error(`${problem}, and no other member is reachable`)
+  }
+
   async #runWithTimeout<Response>(
     {
       timeoutMs = dhtTimeoutMs + roundTripsPerOperation * slowestRoundTripMs(this.#room),
       signal = new AbortController().signal,
     }: DhtOptions = {},
-    run: (kademlia: RoomKademlia) => Promise<Response>,
+    run: (kademlia: RoomKademlia, signal: AbortSignal) => Promise<Response>,
   ): Promise<Response> {
     const timeout = deadline(timeoutMs, signal)
     try {
-      return await raceWithSignal(timeout.signal, this.#open().then(run))
+      return await raceWithSignal(
+        timeout.signal,
+        this.#open().then(kademlia => run(kademlia, timeout.signal)),
+      )
     } catch (error) {
       throw new DhtError(`lookup: ${(error as Error).message}`, { cause: error })
     } finally {

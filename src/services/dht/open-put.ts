@@ -8,7 +8,7 @@ import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 export type StoreMessage = Extract<Message<Kademlia>, { type: 'store' }>
 
 export class OpenPut {
-  readonly holders: PeerId[] = []
+  readonly holders = new Set<PeerId>()
   readonly #copy: { readonly key: string; readonly value: string }
   readonly #openCalls = new Map<number, PeerId>()
   #allReplied = () => {}
@@ -24,7 +24,7 @@ export class OpenPut {
   handleReply(from: PeerId, { callId, response }: Extract<Message<Kademlia>, { type: 'storeReply' }>): void {
     if (this.#openCalls.get(callId) !== from) return
     this.#openCalls.delete(callId)
-    if (response) this.holders.push(from)
+    if (response) this.holders.add(from)
     if (this.#openCalls.size === 0) this.#allReplied()
   }
 

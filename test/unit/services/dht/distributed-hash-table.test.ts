@@ -20,10 +20,11 @@ import type { Kademlia } from '../../../../src/protocols/kademlia/schemas.ts'
 import { idOf } from '../../../../src/protocols/shared/distributed-hash-tables/hashed-id.ts'
 import { DistributedHashTable } from '../../../../src/services/dht/distributed-hash-table.ts'
 import { dhtKeyBytesMax, dhtValueBytesMax } from '../../../../src/services/dht/kademlia.ts'
-import { replicationFactor } from '../../../../src/services/dht/room-protocol.ts'
+import { roomTableOptions } from '../../../../src/services/dht/room-protocol.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../../network/eventually.ts'
 
+const replicationFactor = roomTableOptions.bucketSize
 const rooms: RoomWithServices[] = []
 afterEach(async () => void (await Promise.all(rooms.splice(0).map(room => room.leave()))))
 
@@ -144,7 +145,9 @@ class Table {
         return new Map([...everyone].filter(([id]) => id !== self))
       },
       on: () => () => {},
+      discovery: 'online',
       onLeave: () => {},
+      beforeLeave: () => {},
       channel: () => ({
         send: async (to, message) => queueMicrotask(() => this.#listeners.get(to)!(self, message)),
         onMessage: listener => {

@@ -1,4 +1,4 @@
-// Values are republished to the closest members, at a pace that leaves the page's uplink usable.
+// Periodic republishing runs at a pace that leaves the page's uplink usable, and handover is paced by its replies.
 
 // @module-tag full
 
@@ -7,33 +7,38 @@ import { decode, encode } from '../../../../src/engine/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { RoomKademlia } from '../../../../src/services/dht/kademlia.ts'
 import type { StoreMessage } from '../../../../src/services/dht/open-put.ts'
-import {
-  messageSchema,
-  replicationFactor,
-  republishRate,
-  valueLifetimeMs,
-} from '../../../../src/services/dht/room-protocol.ts'
+import { messageSchema, roomTableOptions } from '../../../../src/services/dht/room-protocol.ts'
 
+const { bucketSize: replicationFactor, republishRate, lifetimeMs: valueLifetimeMs } = roomTableOptions
 const large = 'A'.repeat(40_000)
 /** How many large values the rate allows in this time. */
 const allowedIn = (seconds: number) =>
-  Math.floor((republishRate.capacity + seconds * republishRate.perSecond) / large.length)
+  Math.floor((republishRate.burst + seconds * republishRate.perSecond) / large.length)
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-it('large values that belong elsewhere are handed over slowly, and a small one does not wait for them', async () => {
+it('handover keeps three large values in flight, and sends the next when one is confirmed', async () => {
   const page = await startPage()
-  const keys = await page.distantKeys(25)
-  for (const key of keys) page.store(key, key === keys.at(-1) ? 'AA' : large)
-  page.membersChanged()
-  await vi.advanceTimersByTimeAsync(1500)
-  expect(page.copiedKeys()).toEqual([...keys.slice(0, allowedIn(1.5)), keys.at(-1)])
-  await vi.advanceTimersByTimeAsync(60_000)
-  expect(new Set(page.copiedKeys())).toEqual(new Set(keys))
+  for (let key = 0; key < 100; key++) page.store(`${key}`, large)
+  page.leave(members[0]!)
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(page.copies).toHaveLength(3)
+  page.confirm(page.copies[0]!)
+  expect(page.copies).toHaveLength(4)
 })
 
-it('the rate limit also applies to republishing after five to ten minutes', async () => {
+it('a member that never answers does not hold up the copies for the others', async () => {
+  const page = await startPage(peer => peer !== members[1])
+  for (let key = 0; key < 100; key++) page.store(`${key}`, large)
+  for (const peer of [members[0]!, ...members.slice(3)]) page.leave(peer)
+  await vi.advanceTimersByTimeAsync(60_000)
+  const countFor = (peer: PeerId) => page.copies.filter(({ to }) => to === peer).length
+  expect(countFor(members[2]!)).toBe(100)
+  expect(countFor(members[1]!)).toBeLessThanOrEqual(3)
+})
+
+it('republishing after five to ten minutes stays within the rate limit', async () => {
   const page = await startPage()
   for (let key = 0; key < 300; key++) page.store(`${key}`, large, members[key % 3])
   await vi.advanceTimersByTimeAsync(7 * 60_000)
@@ -41,12 +46,11 @@ it('the rate limit also applies to republishing after five to ten minutes', asyn
   expect(page.copiedKeys().length).toBeLessThanOrEqual(allowedIn(120))
 })
 
-it('copies go to the closest members, even if those joined last', async () => {
-  const page = await startPage()
+it('republished copies go to the closest members, even if those joined last', async () => {
+  const page = await startPage(() => true)
   const keys = await page.distantKeys(20)
   for (const key of keys) page.store(key, 'AA')
-  page.membersChanged()
-  await vi.advanceTimersByTimeAsync(5000)
+  await vi.advanceTimersByTimeAsync(10 * 60_000)
   for (const key of keys) {
     const receivers = page.copies.filter(copy => copy.key === key).map(({ to }) => to)
     expect(new Set(receivers)).toEqual(new Set(await page.closestPeers(key)))
@@ -55,16 +59,19 @@ it('copies go to the closest members, even if those joined last', async () => {
 
 const members = memberIds(20)
 
-async function startPage() {
+async function startPage(confirmsAtOnce = (_: PeerId) => false) {
   const copies: (StoreMessage & { readonly to: PeerId })[] = []
   const send = (to: PeerId, bytes: Uint8Array) => {
     const message = decode(messageSchema, bytes, 'message')
     if (message.type === 'store') copies.push({ ...message, to })
+    if (message.type === 'store' && confirmsAtOnce(to)) setTimeout(() => confirm({ ...message, to }), 10)
     if (message.type !== 'findNode') return
     setTimeout(() => {
       node.receive(to, encode(messageSchema, { type: 'findNodeReply', callId: message.callId, response: [] }))
     }, 10)
   }
+  const confirm = ({ to, callId }: (typeof copies)[number]) =>
+    node.receive(to, encode(messageSchema, { type: 'storeReply', callId, response: true }))
   const on = vi.fn()
   const room = {
     self: peerId('ann'),
@@ -78,7 +85,11 @@ async function startPage() {
     copies,
     copiedKeys: () => [...new Set(copies.map(({ key }) => key))],
     closestPeers: (key: string) => node.closestPeers(key),
-    membersChanged: () => on.mock.lastCall![1]({ id: peerId('departed') }),
+    confirm,
+    leave(id: PeerId): void {
+      room.peers.delete(id)
+      on.mock.lastCall![1]({ id })
+    },
     store(key: string, value: string, from = members[0]!): void {
       const version = { value, sequence: Date.now(), signature: null }
       node.receive(from, encode(messageSchema, { type: 'store', callId: 1, key, lifetimeMs: valueLifetimeMs, version }))
