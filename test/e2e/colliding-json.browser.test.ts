@@ -1,7 +1,7 @@
 // Strings that collide in Chromium's string table must not stall the parser for untrusted JSON.
 
 import { expect, it } from 'vitest'
-import { parseUntrustedJson } from '../../src/network/encoding/untrusted-json.ts'
+import { distinctKeysMax, parseUntrustedJson } from '../../src/network/encoding/untrusted-json.ts'
 
 /** About a megabyte: `JSON.parse` takes several hundred times as long as for other strings. */
 const count = 60_000
@@ -30,23 +30,24 @@ const collidingStrings = {
   escapes: (index: number) => `\\u4b93\\u8bb8${index.toString(36).padEnd(4)}\\uacc9\\u962e`,
 }
 
-function parseKeys(keyOf: (index: number) => string): { keyCount: number | 'refused'; elapsedMs: number } {
-  const text = `{${Array.from({ length: count }, (_, index) => `"${keyOf(index)}":0`)}}`
+/** The most non-ASCII keys that a text may have. */
+const keysMax = distinctKeysMax / 8
+
+/** Returns the time to parse `count` keys, which are split into objects of `distinctCount`. */
+function millisecondsForKeys(keyOf: (index: number) => string, distinctCount: number): number {
+  const object = `{${Array.from({ length: distinctCount }, (_, index) => `"${keyOf(index)}":0`)}}`
+  const text = `[${Array(Math.ceil(count / distinctCount)).fill(object)}]`
   const startMs = performance.now()
-  try {
-    return { keyCount: Object.keys(parseUntrustedJson(text) as object).length, elapsedMs: performance.now() - startMs }
-  } catch (error) {
-    expect(error).toBeInstanceOf(RangeError)
-    return { keyCount: 'refused', elapsedMs: performance.now() - startMs }
-  }
+  if (distinctCount > keysMax) expect(() => parseUntrustedJson(text)).toThrow(RangeError)
+  else expect(Object.keys((parseUntrustedJson(text) as object[]).at(-1)!)).toHaveLength(distinctCount)
+  return performance.now() - startMs
 }
 
-// Whether they are refused is not asserted: in another version of Chromium they may not collide.
 it.each(Object.entries(collidingStrings))(
-  'colliding keys in %s take limited time, and others are accepted',
+  'colliding keys in %s take limited time, whether new or repeated',
   (_, keyOf) => {
-    const other = parseKeys(index => `año ${index}`)
-    expect(other.keyCount).toBe(count)
-    expect(parseKeys(keyOf).elapsedMs).toBeLessThan(5000 + 20 * other.elapsedMs)
+    const otherMs = millisecondsForKeys(index => `año ${index}`, keysMax)
+    expect(millisecondsForKeys(keyOf, count)).toBeLessThan(2000 + 20 * otherMs)
+    expect(millisecondsForKeys(keyOf, keysMax)).toBeLessThan(2000 + 20 * otherMs)
   },
 )

@@ -4,7 +4,7 @@ import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 import { failCheck } from '../../engine/core/failed-check.ts'
 import type { Schema } from '../../engine/core/schema.ts'
 import { multipartBytesMax } from '../messaging/multipart-payload.ts'
-import { parseUntrustedJson } from './untrusted-json.ts'
+import { assertKeysFit, parseUntrustedJson } from './untrusted-json.ts'
 
 /** Any number, including fractions, `NaN` and infinities. */
 export const float: Schema<number> = {
@@ -28,7 +28,10 @@ export const json: Schema<any> = {
     assertJson(value, path)
     return value
   },
-  write: (value, to) => to.bytes(encoder.encode(JSON.stringify(value))),
+  write(value, to) {
+    assertKeysFit(value)
+    to.bytes(encoder.encode(JSON.stringify(value)))
+  },
   read(from) {
     const bytes = from.view(multipartBytesMax)
     try {

@@ -1,12 +1,11 @@
 // Guarantee: one member's traffic is bounded. The budget cannot interrupt a single message, so JSON whose keys collide in
 // the browser's hash tables must not freeze the page. Which keys collide depends on the engine, so these tests check
-// that `JSON.parse` interns no strings and that slow keys are refused.
+// that `JSON.parse` interns no strings.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { decode, encode } from '../../../src/engine/core/codec.ts'
 import { textOf } from '../../../src/engine/core/schema.ts'
 import { wireValue } from '../../../src/engine/core/wire-value.ts'
-import { CollisionError, CollisionGuard } from '../../../src/network/encoding/collision-guard.ts'
 import { decodeOrNull } from '../../../src/network/encoding/schema-codec.ts'
 import { nativeStringsMax } from '../../../src/network/encoding/untrusted-json.ts'
 import { json } from '../../../src/network/encoding/value-schemas.ts'
@@ -47,22 +46,6 @@ it.each([
   await receive()
   const parsed = parse.mock.calls.map(([source]) => source).filter(source => source.includes('flood'))
   expect(parsed).toEqual([`"${' '.repeat(11)}flood"`])
-})
-
-it('presence with slow keys is dropped without a ban, as another member may have made them slow', async () => {
-  onTestFinished(() => void vi.useRealTimers())
-  const { member, post } = await attackStoredDocument()
-  const slowKeys = vi.spyOn(CollisionGuard.prototype, 'time').mockImplementation(() => {
-    throw new CollisionError()
-  })
-  onTestFinished(() => slowKeys.mockRestore())
-  await post({ type: 'awareness', bytes: bytesOf(1, 7, 1, text) })
-  await vi.advanceTimersByTimeAsync(1000)
-  expect(member.document.awareness.getStates().has(7)).toBe(false)
-  slowKeys.mockRestore()
-  await post({ type: 'awareness', bytes: bytesOf(1, 7, 2, text) })
-  await vi.advanceTimersByTimeAsync(1000)
-  expect(member.document.awareness.getStates().has(7)).toBe(true)
 })
 
 it('plain data cannot have non-ASCII field names in any message form', () => {

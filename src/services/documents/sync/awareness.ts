@@ -7,7 +7,6 @@ import { ByteReader } from '../../../engine/core/byte-reader-writer.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { callIsolated } from '../../../network/async/throw-later.ts'
 import { startInterval } from '../../../network/async/unthrottled-timers.ts'
-import { CollisionError } from '../../../network/encoding/collision-guard.ts'
 import { parseUntrustedJson } from '../../../network/encoding/untrusted-json.ts'
 import { Throttle } from '../../../network/limits/throttle.ts'
 import { nestingDepthMax } from '../limits.ts'
@@ -65,7 +64,6 @@ export class AwarenessSync {
     try {
       update = readAwarenessUpdate(bytes)
     } catch (error) {
-      if (error instanceof CollisionError) return
       return this.#options.onMisbehavingPeer(from, `awareness: ${(error as Error).message}`)
     }
     this.#changes.receive(from, update)

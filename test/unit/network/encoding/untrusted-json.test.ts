@@ -6,10 +6,15 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { nativeStringsMax, parseUntrustedJson } from '../../../../src/network/encoding/untrusted-json.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
+import {
+  distinctKeysMax,
+  nativeStringsMax,
+  parseUntrustedJson,
+} from '../../../../src/network/encoding/untrusted-json.ts'
+import { json } from '../../../../src/network/encoding/value-schemas.ts'
 import { retainedBytesOf } from '../../../support/collect-garbage.ts'
 import { repetitions } from '../../../support/tiers.ts'
-import { slowDownKeys } from './slow-keys.ts'
 
 /** Makes it a text that is parsed token by token. */
 const withManyStrings = (text: string) => `[${'"",'.repeat(nativeStringsMax + 1)}${text}]`
@@ -63,21 +68,26 @@ test('input with few strings reaches JSON.parse unchanged, and input with many h
   expect(isInterned).toEqual(Array(nativeStringsMax + 1).fill(false))
 })
 
-test.each([1, 30])('rejects many keys that each take %d ms, but tolerates a few long pauses', keyMs => {
-  const text = `{${Array.from({ length: 500 }, (_, index) => `"key ${index}":0`)}}`
+const objectWithKeys = (count: number, keyOf = (index: number) => `key ${index}`) =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [keyOf(index), 0]))
+
+test('accepts a valid text however often the page pauses while parsing it', () => {
+  const value = objectWithKeys(500)
   const now = vi.spyOn(performance, 'now')
   onTestFinished(() => now.mockRestore())
-  now.mockImplementation(() => 60_000 * Math.floor(now.mock.calls.length / 51))
-  expect(parseUntrustedJson(text)).toEqual(JSON.parse(text))
-  slowDownKeys(keyMs)
-  expect(() => parseUntrustedJson(text)).toThrow('keys collide')
+  now.mockImplementation(() => 10 * Math.floor((now.mock.calls.length - 1) / 2))
+  expect(parseUntrustedJson(JSON.stringify(value))).toEqual(value)
 })
 
-test('long keys are refused above 256 kB', () => {
-  const textOf = (length: number) =>
-    withManyStrings(`{${Array.from({ length }, (_, index) => `"${`${index}`.padStart(8192, 'a')}":0`)}}`)
-  expect(parseUntrustedJson(textOf(32))).toEqual(JSON.parse(textOf(32)))
-  expect(() => parseUntrustedJson(textOf(33))).toThrow('keys collide')
+test.each([
+  { kind: 'short', countMax: distinctKeysMax, keyOf: (index: number) => `${index}`.padStart(63, 'a') },
+  { kind: 'long', countMax: distinctKeysMax / 128, keyOf: (index: number) => `${index}`.padStart(8191, 'a') },
+  { kind: 'non-ASCII', countMax: distinctKeysMax / 8, keyOf: (index: number) => `año ${index}` },
+])('sender and receiver agree on a limit of $countMax $kind keys, however often they repeat', ({ countMax, keyOf }) => {
+  const listOf = (count: number) => Array(3).fill(objectWithKeys(count, keyOf))
+  expect(decodeOrNull(json, encodeWithSchema(json, listOf(countMax)), 'value')).toEqual(listOf(countMax))
+  expect(() => encodeWithSchema(json, listOf(countMax + 1))).toThrow('distinct keys')
+  expect(() => parseUntrustedJson(JSON.stringify(listOf(countMax + 1)))).toThrow('distinct keys')
 })
 
 test('an unterminated string with a megabyte of escaped quotes is scanned only once', () => {
