@@ -11,6 +11,7 @@ import { join } from 'node:path'
 import { build } from 'vite'
 import { bundleLibrary } from './bundle-library.ts'
 import { bundleTypes } from './bundle-types.ts'
+import { checkLibp2pInternals } from './check-libp2p-internals.ts'
 
 const root = join(import.meta.dirname, '../..')
 const distFolder = join(root, 'dist')
@@ -34,6 +35,7 @@ async function buildRelay(): Promise<void> {
   })
 }
 
+checkLibp2pInternals(join(root, 'node_modules'))
 rmSync(distFolder, { recursive: true, force: true })
 execFileSync('npx', ['tsc', '-p', 'src/tooling/build.tsconfig.json', ...compilerOptions], {
   cwd: root,

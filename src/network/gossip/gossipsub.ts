@@ -1,17 +1,10 @@
 // Gossipsub for large rooms: members forward each other's signed broadcasts. Its RPCs travel as room messages rather than
 // on libp2p streams, so they are encrypted and budgeted like any other message, and they survive a change of route.
 
-import {
-  type GossipSub,
-  type GossipSubComponents,
-  gossipsub,
-  type Message,
-  StrictSign,
-  TopicValidatorResult,
-} from '@chainsafe/libp2p-gossipsub'
+import { type Message, StrictSign, TopicValidatorResult } from '@chainsafe/libp2p-gossipsub'
 import { RPC } from '@chainsafe/libp2p-gossipsub/message'
-import type { PeerId as Libp2pPeerId, PrivateKey, Startable, Topology } from '@libp2p/interface'
-import { peerIdFromPrivateKey, peerIdFromString } from '@libp2p/peer-id'
+import type { PeerId as Libp2pPeerId, PrivateKey } from '@libp2p/interface'
+import { peerIdFromString } from '@libp2p/peer-id'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { assert } from '../../engine/core/assert.ts'
 import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
@@ -20,14 +13,13 @@ import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { record, text } from '../../engine/core/schema.ts'
 import { isSignedBy, peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { signedFormat } from '../identity/signed-format.ts'
-import { noopLogger } from '../libp2p/noop-logger.ts'
+import { DetachedGossipsub } from '../libp2p/internals/detached-gossipsub.ts'
 import { arrayOverheadBytes } from '../limits/array-overhead.ts'
 import { TimeSlice } from '../limits/time-slice.ts'
 import { type Announcement, announcement, gossipRpcBytesMax } from '../messaging/messages.ts'
 import { peerIdOfMultihash } from './author-id.ts'
 import { FailureDetector, type FailureDetectorOptions } from './failure-detector.ts'
 import { OutboundLink } from './outbound-link.ts'
-import { virtualConnection } from './virtual-connection.ts'
 
 export interface GossipBatch {
   /** Opens gossip on a connection, and asks the neighbor to repeat its subscription, which we may have missed while loading. */
@@ -93,21 +85,6 @@ const meshOfDegree = (D: number) => ({ D, Dlo: D, Dhi: 2 * D, Dscore: 0, Dout: 0
  */
 export const unverifiedBytesMax = 16_777_216
 
-/**
- * What we use beyond gossipsub's exported interface. All of it is public on its class, except `graftOnSubscribe`. Check
- * these when upgrading it.
- */
-type Gossipsub = GossipSub &
-  Startable & {
-    graftOnSubscribe(peer: PeerId, topic: string): boolean
-    getMeshPeers(topic: string): PeerId[]
-    /** Unlike an inbound stream, it tells us when an RPC has been verified, so we can bound and pace the backlog. */
-    handleReceivedRpc(from: Libp2pPeerId, rpc: RPC): Promise<void>
-    readonly score: {
-      readonly deliveryRecords: { ensureRecord(messageId: string): { readonly peers: ReadonlySet<PeerId> } }
-    }
-  }
-
 const encodeStatement = signedFormat('announcement', record({ topic: text, announcement }))
 
 export async function openGossipNetwork(options: GossipNetworkOptions): Promise<GossipNetwork> {
@@ -128,9 +105,8 @@ class GossipsubNetwork implements GossipNetwork {
     { readonly rpcs: FifoQueue<Uint8Array>; bytes: number; read?: Promise<void> }
   >()
   readonly #timeSlice = new TimeSlice()
-  readonly #gossipsub: Gossipsub
-  /** How gossipsub learns of connections. It registers this when it starts. */
-  #topology: Topology | undefined
+  readonly #detached: DetachedGossipsub
+  readonly #gossipsub: DetachedGossipsub['service']
   #isClosed = false
 
   constructor({ privateKey, topic, listener, meshDegree }: GossipNetworkOptions) {
@@ -139,9 +115,7 @@ class GossipsubNetwork implements GossipNetwork {
     // Every message repeats the topic. With a short one, the largest broadcast still fits into one room message.
     this.#topic = toHex(sha256(utf8Encode(topic)).subarray(0, 16))
     this.#listener = listener
-    const ignore = async () => {}
-    const register = async (_protocol: string, topology: Topology) => void (this.#topology = topology)
-    this.#gossipsub = gossipsub({
+    this.#detached = new DetachedGossipsub(privateKey, {
       globalSignaturePolicy: StrictSign,
       fallbackToFloodsub: false,
       allowPublishToZeroTopicPeers: true,
@@ -157,18 +131,11 @@ class GossipsubNetwork implements GossipNetwork {
         if (!listener.hasMet(peerIdOfMultihash(from))) throw new Error('unknown author') // Gossipsub drops the message.
         return [from, seqno, signature].map(toHex).join()
       },
-    })({
-      privateKey,
-      peerId: peerIdFromPrivateKey(privateKey),
-      logger: noopLogger,
-      // The room manages connections itself, so these are stubs.
-      registrar: { handle: ignore, unhandle: ignore, register, unregister: ignore },
-      connectionManager: { openConnection: () => Promise.reject(new Error('a room chooses its connections')) },
-      peerStore: { consumePeerRecord: async () => false },
-    } as unknown as GossipSubComponents) as Gossipsub
+    })
     // In a small room, everyone would graft the first subscribers and turn them into hubs. Heartbeats graft at random.
     // No option separates the two, because both fill the mesh when it is below `Dlo`.
-    if (meshDegree !== undefined) this.#gossipsub.graftOnSubscribe = () => false
+    if (meshDegree !== undefined) this.#detached.graftOnlyInHeartbeats()
+    this.#gossipsub = this.#detached.service
   }
 
   async start(): Promise<void> {
@@ -180,7 +147,7 @@ class GossipsubNetwork implements GossipNetwork {
     this.#gossipsub.addEventListener('gossipsub:message', ({ detail: { msg, msgId, propagationSource } }) =>
       this.#listener.received(authorOf(msg), msg.data, {
         firstFrom: peerId(propagationSource.toString()),
-        duplicatesFrom: this.#gossipsub.score.deliveryRecords.ensureRecord(msgId).peers,
+        duplicatesFrom: this.#detached.duplicatesOf(msgId),
       }),
     )
     this.#gossipsub.addEventListener('gossipsub:heartbeat', () => this.#listener.changed?.())
@@ -202,10 +169,7 @@ class GossipsubNetwork implements GossipNetwork {
     const id = peerIdFromString(peer)
     const link = new OutboundLink(rpcs => this.#listener.send(peer, { isFirst: false, rpcs }))
     this.#neighbors.set(peer, { id, link })
-    void this.#topology?.onConnect?.(
-      id,
-      virtualConnection(rpc => this.#sendRpc(peer, rpc)),
-    )
+    this.#detached.connect(id, rpc => this.#sendRpc(peer, rpc))
   }
 
   disconnected(peer: PeerId): void {
@@ -213,7 +177,7 @@ class GossipsubNetwork implements GossipNetwork {
     if (neighbor === undefined) return
     this.#neighbors.delete(peer)
     neighbor.link.close()
-    void this.#topology?.onDisconnect?.(neighbor.id)
+    this.#detached.disconnect(neighbor.id)
   }
 
   receive(from: PeerId, { isFirst, rpcs }: GossipBatch): void {
@@ -241,7 +205,7 @@ class GossipsubNetwork implements GossipNetwork {
   }
 
   meshNeighbors(): ReadonlySet<PeerId> {
-    return new Set(this.#gossipsub.getMeshPeers(this.#topic))
+    return new Set(this.#detached.meshOf(this.#topic))
   }
 
   subscribers(): ReadonlySet<PeerId> {
@@ -275,7 +239,7 @@ class GossipsubNetwork implements GossipNetwork {
     // Gossipsub would keep a neighbor that has left as a subscriber, and in its mesh.
     if (rpc.messages.length === 0 && !this.#neighbors.has(from)) return
     const messages = rpc.messages.map(withoutKey)
-    await this.#gossipsub.handleReceivedRpc(id, messages.length > 0 ? { subscriptions: [], messages } : rpc)
+    await this.#detached.receive(id, messages.length > 0 ? { subscriptions: [], messages } : rpc)
   }
 
   #sendSubscription(to: PeerId, isFirst: boolean): void {

@@ -6,7 +6,7 @@ import { AbstractStream, type SendResult } from '@libp2p/utils'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 import { utf8Encode } from '../../engine/core/bytes.ts'
-import { compactBuffer, messagesPerCompaction } from './buffer-compaction.ts'
+import { compactBuffer, messagesPerCompaction } from './internals/buffer-compaction.ts'
 import { frameBodyBytesMax, type MuxerFrame, type MuxerFrameKind } from './muxer-frames.ts'
 
 /** How many unacknowledged bytes a side may have in flight. */

@@ -22,8 +22,8 @@ import { directRoute, type PeerRoute, viaTabs } from '../network-adapters/networ
 import type { Dialer } from '../webrtc/dialer.ts'
 import { DataChannelMultiaddrConnection } from './data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer } from './data-channel-muxer.ts'
+import { upgradeWithTimeout } from './internals/upgrade-timeout.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
-import { upgradeWithTimeout } from './upgrade-timeout.ts'
 
 export interface DialerTransportComponents {
   readonly upgrader: Upgrader

@@ -1,17 +1,12 @@
 // Presents a pair of room streams to libp2p as a connection, multiplexed with yamux.
 
-import type {
-  PeerId,
-  Stream,
-  StreamMuxer,
-  StreamMuxerFactory,
-  UpgraderWithoutEncryptionOptions,
-} from '@libp2p/interface'
+import type { PeerId, StreamMuxer, StreamMuxerFactory, UpgraderWithoutEncryptionOptions } from '@libp2p/interface'
 import { AbstractMultiaddrConnection, type AbstractMultiaddrConnectionInit, type SendResult } from '@libp2p/utils'
 import { yamux } from '@libp2p/yamux'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
 import { streamCreditBytes } from '../messaging/byte-streams.ts'
+import { withFiniteIteration } from './internals/finite-iteration.ts'
 
 export interface MemberStreams {
   readonly reader: ReadableStreamDefaultReader<Uint8Array>
@@ -110,27 +105,4 @@ export class MemberConnection extends AbstractMultiaddrConnection {
     this.#muxer?.abort(error)
     this.abort(error)
   }
-}
-
-/**
- * Libp2p's `for await` never ends on a stream that the remote side closed before the loop began. That is common here,
- * because a short response arrives in the same chunk as the protocol negotiation.
- */
-function withFiniteIteration(muxer: StreamMuxer): StreamMuxer {
-  const patch = (stream: Stream): Stream => {
-    const iterate = stream[Symbol.asyncIterator].bind(stream)
-    stream[Symbol.asyncIterator] = async function* () {
-      const isComplete = stream.remoteWriteStatus === 'closed'
-      if (isComplete && stream.readBufferLength === 0) return
-      for await (const bytes of { [Symbol.asyncIterator]: iterate }) {
-        yield bytes
-        if (isComplete) return // The whole buffer is delivered as one message.
-      }
-    }
-    return stream
-  }
-  const createStream = muxer.createStream.bind(muxer)
-  muxer.createStream = async options => patch(await createStream(options))
-  muxer.addEventListener('stream', ({ detail }) => patch(detail))
-  return muxer
 }

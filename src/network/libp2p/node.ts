@@ -14,9 +14,9 @@ import { wireVersion } from '../versions/greeting.ts'
 import { Dialer, type SignalingAdapter } from '../webrtc/dialer.ts'
 import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
 import { DialerTransport, type DialerTransportComponents } from './dialer-transport.ts'
+import { createLibp2pWithoutPeerStore } from './internals/without-peer-store.ts'
 import { importNoiseAndYamux, lazyNoiseAndYamux } from './lazy-noise-and-yamux.ts'
 import { noopLogger } from './noop-logger.ts'
-import { createLibp2pWithoutPeerStore } from './without-peer-store.ts'
 
 export type DialRelay = (address: Multiaddr, signal: HandshakeSignal) => Promise<Connection>
 

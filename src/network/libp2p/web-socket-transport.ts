@@ -11,8 +11,8 @@ import {
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import type { HandshakeSignal } from '../async/handshake-deadline.ts'
 import { type WebSocketLike, WebSocketPort } from '../message-ports/web-socket.ts'
+import { upgradeWithTimeout } from './internals/upgrade-timeout.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
-import { upgradeWithTimeout } from './upgrade-timeout.ts'
 
 export type WebSocketFactory = (url: string) => WebSocketLike
 

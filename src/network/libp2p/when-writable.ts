@@ -1,7 +1,7 @@
 // Backpressure for libp2p streams.
 
 import type { Stream } from '@libp2p/interface'
-import { compactBuffer, messagesPerCompaction } from './buffer-compaction.ts'
+import { compactBuffer, messagesPerCompaction } from './internals/buffer-compaction.ts'
 import { withResolvers } from './promise-with-resolvers-polyfill.ts'
 
 /** Consecutive messages share one promise, up to this many bytes. */

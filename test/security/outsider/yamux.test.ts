@@ -7,10 +7,10 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it } from 'vitest'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { frameHeaderBytes, streamWindowBytes } from '../../../src/network/libp2p/internals/yamux-frame-limits.ts'
+import { yamuxMuxer } from '../../../src/network/libp2p/internals/yamux-muxer.ts'
 import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
 import { PortMultiaddrConnection } from '../../../src/network/libp2p/port-multiaddr-connection.ts'
-import { frameHeaderBytes, streamWindowBytes } from '../../../src/network/libp2p/yamux-frame-limits.ts'
-import { yamuxMuxer } from '../../../src/network/libp2p/yamux-muxer.ts'
 import { dataFrame, goAway, header, syn, windowUpdate } from '../../unit/network/libp2p/yamux-frames.ts'
 
 /** With one stream that the remote side has opened. */

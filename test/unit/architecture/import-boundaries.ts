@@ -82,6 +82,12 @@ const codeModules: readonly CodeModule[] = [
   { name: 'protocol template', path: 'src/cli/protocol-templates', isPure: true, mayImport: publicApi },
 
   { name: 'storage', path: 'src/storage', mayImport: ['core'], packages: ['platform'] },
+  // The only part of the network that the build needs.
+  {
+    name: 'libp2p build data',
+    path: /^src\/network\/libp2p\/internals\/(assumptions|trimmed-modules)\.ts$/,
+    mayImport: [],
+  },
   {
     name: 'network',
     path: 'src/network',
@@ -110,7 +116,7 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'tooling',
     path: 'src/tooling',
-    mayImport: ['lab', 'assignments', 'cli', 'server', 'locales'],
+    mayImport: ['lab', 'assignments', 'cli', 'server', 'locales', 'libp2p build data'],
     packages: ['platform'],
   },
   {

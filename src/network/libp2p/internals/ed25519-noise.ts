@@ -1,9 +1,11 @@
-// Noise that rejects identity keys other than Ed25519 before libp2p parses them. A crafted 25-byte RSA key makes its DER
-// parser use gigabytes of memory (test/security/outsider/relay-handshake.test.ts). Browser builds omit that parser.
+// The relay's Noise, which rejects identity keys other than Ed25519 before libp2p parses them. A crafted 25-byte
+// RSA key makes its DER parser use gigabytes of memory (test/security/outsider/relay-handshake.test.ts). Browser builds
+// omit that parser.
 
 import { noise } from '@libp2p/noise'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../engine/core/byte-reader-writer.ts'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { toHex } from '../../../engine/core/bytes.ts'
 
 /** A private interface of the library, which offers no hook between decrypting a handshake and parsing it. */
 interface NoiseCipher {
@@ -35,6 +37,6 @@ const payloadFormat = /^0a2408011220.{64}1240.{128}(?:22([0-7].)(.*))?$/
 
 /** Nothing may follow the extensions: a second key would replace the first. */
 export function isEd25519Payload(payload: Uint8Array): boolean {
-  const [match, length = '0', extensions = ''] = payloadFormat.exec(Buffer.from(payload).toString('hex')) ?? []
+  const [match, length = '0', extensions = ''] = payloadFormat.exec(toHex(payload)) ?? []
   return match !== undefined && extensions.length === 2 * Number.parseInt(length, 16)
 }

@@ -3,7 +3,7 @@
 
 import type { Peer, PeerId, PeerStore } from '@libp2p/interface'
 import { createLibp2p, type Libp2p, type Libp2pOptions } from 'libp2p'
-import { polyfillPromiseWithResolvers } from './promise-with-resolvers-polyfill.ts'
+import { polyfillPromiseWithResolvers } from '../promise-with-resolvers-polyfill.ts'
 
 export async function createLibp2pWithoutPeerStore(options: Libp2pOptions): Promise<Libp2p> {
   polyfillPromiseWithResolvers()
