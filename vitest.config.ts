@@ -12,7 +12,13 @@ import { currentTier, filesOutsideTier } from './test/support/tiers.ts'
 const chromium = findHeadlessShell() ?? findChromium()
 
 const browserTests = 'test/**/*.browser.test.ts'
-const networkTests = 'test/unit/{network,server,services}/**/*.test.ts'
+/** Tests of classes and live labs are left out where they can share a worker, because they spend their time in labs. */
+const networkTests = [
+  'test/unit/{network,server}/**/*.test.ts',
+  'test/unit/services/*.test.ts',
+  'test/unit/services/!(classroom|live-lab)/**/*.test.ts',
+  'test/unit/services/classroom/lecture-hall.test.ts',
+]
 const securityTests = 'test/security/**/*.test.ts'
 
 const inTier = {
@@ -58,13 +64,13 @@ export default defineConfig({
           ...inNode,
           name: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: [...inTier.exclude, browserTests, networkTests, securityTests],
+          exclude: [...inTier.exclude, browserTests, ...networkTests, securityTests],
           isolate: false, // Each worker loads and optimizes the labs only once.
           execArgv: [...inNode.execArgv, '--import', 'tsx'],
           server: { deps: { external: nativeModules } },
         },
       },
-      { test: { ...isolated, name: 'node-network', include: [networkTests] } },
+      { test: { ...isolated, name: 'node-network', include: networkTests } },
       { test: { ...isolated, name: 'security', include: [securityTests] } },
       {
         test: {

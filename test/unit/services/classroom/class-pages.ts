@@ -111,7 +111,7 @@ let errors: string[]
 /** The bytes sent over each link, in both directions together. */
 let traffic: Map<string, number>
 
-/** Gives each test fake timers, and fails it if a page reports an error. */
+/** Gives each test fake timers. Every test file must call this, because files share a worker and load this module once. */
 export function useClassPages(): void {
   beforeEach(() => {
     vi.useFakeTimers()
