@@ -35,14 +35,14 @@ export class DocumentKeeper {
   readonly #options: DocumentKeeperOptions
   readonly #open = new Map<string, KeptDocument>()
   /** Pairs of a member and a document. Asking each member separately keeps a silent one from blocking the document. */
-  readonly #identifying = new Set<string>()
+  readonly #identifying = new Map<string, Promise<void>>()
   readonly #stopSweeping = startInterval(idleDocumentTimeoutMs, () => this.#closeIdle())
   #isClosed = false
 
   constructor(room: Room, options: DocumentKeeperOptions) {
     this.#room = room
     this.#options = options
-    documentMuxOf(room).onUnknownDocument = (from, id) => void this.#identify(from, id)
+    documentMuxOf(room).onUnknownDocument = (from, id) => this.#identifyOnce(from, id)
   }
 
   /** Opens a document until `close` is called. */
@@ -62,14 +62,18 @@ export class DocumentKeeper {
     return documents.filter(({ status }) => status.storage !== 'saved').map(({ name }) => name)
   }
 
-  async #identify(from: PeerId, document: Uint8Array): Promise<void> {
+  #identifyOnce(from: PeerId, document: Uint8Array): Promise<void> {
     const key = `${from} ${toHex(document)}`
-    if (this.#identifying.has(key)) return
-    this.#identifying.add(key)
+    const identified =
+      this.#identifying.get(key) ?? this.#identify(from, document).finally(() => this.#identifying.delete(key))
+    this.#identifying.set(key, identified)
+    return identified
+  }
+
+  async #identify(from: PeerId, document: Uint8Array): Promise<void> {
     const response = await documentMuxOf(this.#room)
       .alwaysOn.request(from, { document, request: { type: 'identify' } }, { timeoutMs: identifyTimeoutMs })
       .catch(() => null)
-    this.#identifying.delete(key)
     if (response?.type !== 'identity' || this.#isClosed) return
     // The ID is derived from the answer, so a member cannot claim another owner's document as its own.
     const { name, owner } = response

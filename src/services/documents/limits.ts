@@ -38,5 +38,5 @@ export const missedHeartbeatsMax = 3
  * change within this time of each other, and switching would only discard what has arrived.
  */
 export const failoverDelayMs = 4000
-/** How long closing a document waits for peers to fetch a large edit. */
+/** How long closing a document waits for a peer to take its edits. The room adds the time spent uploading them, up to two minutes. */
 export const drainTimeoutMs = 10_000

@@ -211,7 +211,7 @@ class OpenDocument implements SharedDocument {
   async #close(): Promise<void> {
     globalThis.removeEventListener?.('pagehide', this.#flushOnPageHide)
     this.#awarenessSync.close()
-    const drained = this.#synchronizer.drain()
+    const drained = this.#synchronizer.deliverEdits()
     this.#synchronizer.close()
     const saved = this.#persistence.close()
     closingDatabases.set(this.#databaseName, saved)
@@ -248,7 +248,8 @@ class OpenDocument implements SharedDocument {
     const { name, owner } = this.#identity
     if (request.type === 'identify')
       return { type: 'identity', name, owner: owner === undefined ? null : fromHex(owner) }
-    if (!this.#isAlwaysOn || !(await this.#synchronizer.catchUpWith(from, request.stateDigest))) return null
+    if (!this.#synchronizer.isActive) await this.loaded
+    if (!(await this.#synchronizer.catchUpWith(from, request)) || !this.#isAlwaysOn) return null
     if (await this.flush()) return { type: 'save', result: 'saved' }
     return { type: 'save', result: this.#persistence.errorReason === 'full' ? 'full' : 'failed' }
   }
@@ -294,4 +295,5 @@ const offlineChannel: DocumentSender = {
   reply() {},
   request: async () => null,
   requestSave: async () => null,
+  requestLastSaves: async () => {},
 }

@@ -32,7 +32,10 @@ export interface SharedDocument {
   export(): Uint8Array
   /** Merges an exported document into `doc`. If the bytes are invalid or too large, it throws and leaves `doc` unchanged. */
   import(bytes: Uint8Array): void
-  /** Saves the document, sends its last edits, and disconnects it from peers. `doc` remains usable, but is no longer stored. */
+  /**
+   * Saves the document and disconnects it from peers. It waits until the connected peers have its edits and always-on peers have
+   * saved them, as long as that makes progress. `doc` remains usable, but is no longer stored.
+   */
   close(): Promise<void>
 }
 

@@ -8,7 +8,8 @@ import type { RequestOptions } from '../../../network/messaging/request-response
 import type { Channel } from '../../../network/messaging/typed-channel.ts'
 import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../../network/room/room.ts'
-import { canReach, watchReachability } from '../../reachability.ts'
+import { canReach, reachablePeers, watchReachability, whileReachable } from '../../reachability.ts'
+import { drainTimeoutMs } from '../limits.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import {
   type AlwaysOnRequest,
@@ -30,6 +31,7 @@ import {
   type MuxedRequest,
   muxedMessage,
   muxedRequest,
+  type SaveRequest,
   type SaveResult,
 } from './messages.ts'
 
@@ -51,7 +53,15 @@ export interface DocumentChannelListener {
 
 export type DocumentSender = Pick<
   DocumentChannel,
-  'isLinked' | 'isReachable' | 'isReliable' | 'multicast' | 'broadcast' | 'reply' | 'request' | 'requestSave'
+  | 'isLinked'
+  | 'isReachable'
+  | 'isReliable'
+  | 'multicast'
+  | 'broadcast'
+  | 'reply'
+  | 'request'
+  | 'requestSave'
+  | 'requestLastSaves'
 >
 
 /** A page can load this module twice, from two packages. Storing the mux on the room lets both copies share it. */
@@ -70,8 +80,8 @@ class DocumentMux {
   readonly alwaysOn: Channel<AlwaysOnRequest, AlwaysOnResponse, never>
   readonly tabs: BroadcastChannelTransport | null
   readonly documents = new Map<string, DocumentChannel>()
-  /** Called when a member announces a document that is not open here. */
-  onUnknownDocument: ((from: PeerId, id: Uint8Array) => void) | null = null
+  /** Called when a member announces a document that is not open here. Resolves once it has been opened, if it will be. */
+  onUnknownDocument: ((from: PeerId, id: Uint8Array) => Promise<void>) | null = null
   /**
    * If aliases started at zero, a peer that missed our reload could take an update for one of the previous page's documents.
    * It takes a lost heartbeat and a collision of 24 random bits instead.
@@ -89,10 +99,11 @@ class DocumentMux {
     this.updates = room.channel(compactUpdatesChannelName, { message: compactUpdate })
     this.alwaysOn = room.channel(alwaysOnChannelName, { request: alwaysOnRequest, response: alwaysOnResponse })
     const unsubscribes = [
-      this.alwaysOn.onRequest(
-        ({ document, request }, { from }) =>
-          this.documents.get(toHex(document))?.listener.onAlwaysOnRequest(from, request) ?? null,
-      ),
+      this.alwaysOn.onRequest(async ({ document, request }, { from }) => {
+        if (request.type === 'save' && !this.documents.has(toHex(document)))
+          await this.onUnknownDocument?.(from, document)
+        return (await this.documents.get(toHex(document))?.listener.onAlwaysOnRequest(from, request)) ?? null
+      }),
       this.messages.onMessage((from, muxed) => this.#receive(from, muxed)),
       this.messages.onRequest((muxed, { from }) => this.#respond(from, muxed)),
       this.updates.onMessage((from, { alias, bytes }) => {
@@ -146,7 +157,7 @@ class DocumentMux {
 
   #receive(from: PeerId, { document, alias, message }: MuxedMessage): void {
     const channel = this.documents.get(toHex(document))
-    if (channel === undefined && message.type === 'heartbeat') this.onUnknownDocument?.(from, document)
+    if (channel === undefined && message.type === 'heartbeat') void this.onUnknownDocument?.(from, document)
     channel?.peerAliases.set(from, alias)
     channel?.listener.onMessage(from, message)
   }
@@ -244,10 +255,19 @@ export class DocumentChannel {
   }
 
   /** Resolves to null if the request fails. */
-  async requestSave(to: PeerId, stateDigest: Uint8Array, options: RequestOptions): Promise<SaveResult | null> {
-    const muxed = { document: this.#address.document, request: { type: 'save', stateDigest } } as const
+  async requestSave(to: PeerId, request: SaveRequest, options: RequestOptions): Promise<SaveResult | null> {
+    const muxed = { document: this.#address.document, request }
     const response = await this.#mux.alwaysOn.request(to, muxed, options).catch(() => null)
     return response?.type === 'save' ? response.result : null
+  }
+
+  /** Asks these peers, and optionally every linked one. Resolves once each has answered, timed out or become unreachable. */
+  async requestLastSaves(peers: readonly PeerId[], includesLinked: boolean, request: SaveRequest): Promise<void> {
+    const { room } = this.#mux
+    const linked = includesLinked ? reachablePeers(room).filter(peer => this.isLinked(peer)) : []
+    const ask = (peer: PeerId) =>
+      whileReachable(room, peer, signal => this.requestSave(peer, request, { timeoutMs: drainTimeoutMs, signal }))
+    await Promise.all([...new Set([...peers, ...linked])].map(ask))
   }
 
   /** Keeps answering requests until `drained` resolves, unless the document is opened again first. */

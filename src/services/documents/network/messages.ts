@@ -85,16 +85,20 @@ export const alwaysOnRequest = record({
   request: variantOf({
     /** From an always-on peer, which needs the name and the owner behind a document's ID to verify its writers. */
     identify: {},
-    /** To an always-on peer. It responds once everything that the sender had at this point is on its disk. */
-    save: { stateDigest: bytesOf(stateDigestBytesMax) },
+    /**
+     * The receiver responds once it has everything that the sender had at this point, and an always-on peer once that is on its
+     * disk. A peer that closes a document sends this even before any heartbeat, so it carries the proof.
+     */
+    save: { stateDigest: bytesOf(stateDigestBytesMax), writerProof: nullable(writerProofSchema) },
   }),
 })
 export type AlwaysOnRequest = Infer<typeof alwaysOnRequest>
+export type SaveRequest = Extract<AlwaysOnRequest['request'], { type: 'save' }>
 
 const saveResult = enumOf('saved', 'full', 'failed')
 export type SaveResult = Infer<typeof saveResult>
 
-/** Null if the peer does not have the document open, or could not fetch the edits to save. */
+/** Null if the peer is not always on, does not have the document open, or could not fetch the edits to save. */
 export const alwaysOnResponse = nullable(
   variantOf({
     identity: { name: textOf(3 * documentNameLengthMax), owner: nullable(bytesOf(publicKeyBytes)) },

@@ -41,6 +41,14 @@ export class AlwaysOnSaves {
     return statesBestFirst.find(state => states.includes(state)) ?? 'absent'
   }
 
+  get hasEdits(): boolean {
+    return this.#editCount > 0
+  }
+
+  get unconfirmedPeers(): PeerId[] {
+    return [...this.#peers].filter(([, { savedCount }]) => savedCount < this.#editCount).map(([id]) => id)
+  }
+
   /** A reader's stored copy is not its to share, so there is nothing to save until it edits. */
   add(id: PeerId, canWrite: boolean): void {
     if (this.#peers.has(id)) return

@@ -21,6 +21,7 @@ import {
   type DocumentMessage,
   type DocumentRequest,
   type DocumentResponse,
+  type SaveRequest,
   type SaveResult,
   updateBytesMax,
   type WriterProof,
@@ -37,6 +38,8 @@ import type { DocumentUpdates } from './update-origins.ts'
 const fetchBackoff = { firstMs: 1000, maxMs: 30_000 } as const
 /** How long we expect a peer to take to fetch a large edit over a slow link. */
 const catchUpTimeoutMs = 60_000
+/** Per peer. The request that a peer sends when it closes the document can overlap with an earlier one. */
+const concurrentSavesMax = 2
 
 export interface DocumentSynchronizerOptions {
   readonly self: PeerId
@@ -75,8 +78,8 @@ class DocumentPeer {
   /** A fetch that is waiting for its turn. */
   queuedFetch: Promise<void> | null = null
   fetchCount = 0
-  /** Whether we are fetching its edits for a `save` request. */
-  isSaving = false
+  /** The number of `save` requests for which we are fetching its edits. */
+  saveCount = 0
 
   constructor(id: PeerId) {
     this.id = id
@@ -235,16 +238,18 @@ export class DocumentSynchronizer {
    * Resolves to true once we have everything that a writer had when it sent this digest. An ordinary fetch would not prove that,
    * because a late heartbeat can cancel it.
    */
-  async catchUpWith(id: PeerId, stateDigest: Uint8Array): Promise<boolean> {
+  async catchUpWith(id: PeerId, { stateDigest, writerProof }: SaveRequest): Promise<boolean> {
+    if (this.isActive && !this.peers.has(id))
+      this.#handleHeartbeat(id, { type: 'heartbeat', stateDigest, writerProof, expectsReply: false, isAlwaysOn: false })
     const peer = this.peers.get(id)
-    if (peer === undefined || !peer.isWriter || peer.isSaving) return false
+    if (peer === undefined || !peer.isWriter || peer.saveCount >= concurrentSavesMax) return false
     const isEqual = () => toHex(stateDigest) === this.#encoded.digest
     if (isEqual()) return true
-    peer.isSaving = true
+    peer.saveCount++
     this.#scheduleFailover()
     const fetched = this.#lastFetch.then(() => isEqual() || this.#download(peer))
     this.#lastFetch = fetched
-    return await fetched.finally(() => (peer.isSaving = false))
+    return await fetched.finally(() => peer.saveCount--)
   }
 
   #receiveUpdate(from: PeerId, update: Uint8Array): void {
@@ -268,6 +273,25 @@ export class DocumentSynchronizer {
     this.#finalState = state
     await waitAtMost(drainTimeoutMs, this.#askPeersToCatchUp())
     if (this.#finalState === state) this.#finalState = null
+  }
+
+  /**
+   * Call this right before `close`. Resolves once the connected peers have our edits, and always-on peers have saved them. It asks
+   * even the members that we have not heard from, because the document may have been opened only a moment ago.
+   */
+  async deliverEdits(): Promise<void> {
+    const { channel, canWrite } = this.#options
+    if (!canWrite()) return await this.drain()
+    this.#batcher.flush()
+    const { hasEdits, unconfirmedPeers } = this.#saves
+    if (!hasEdits && unconfirmedPeers.length === 0) return
+    try {
+      this.#finalState = this.#encoded.diffFor(encodeStateVector(new Map()))
+    } catch (error) {
+      return this.#reportDamage(error as Error)
+    }
+    await channel.requestLastSaves(unconfirmedPeers, hasEdits, this.#saveRequest())
+    this.#finalState = null
   }
 
   close(): void {
@@ -313,24 +337,30 @@ export class DocumentSynchronizer {
     if (!canWrite()) return 'failed'
     this.#batcher.flush() // If the edits arrive first, the digests match and the peer has nothing to fetch.
     const options = { timeoutMs: catchUpTimeoutMs, signal: this.#closed.signal }
-    return await channel.requestSave(peer, fromHex(this.#encoded.digest), options)
+    return await channel.requestSave(peer, this.#saveRequest(), options)
+  }
+
+  #saveRequest(): SaveRequest {
+    return { type: 'save', stateDigest: fromHex(this.#encoded.digest), writerProof: this.#options.writerProof() }
   }
 
   #encodeDiff(peer: PeerId, stateVector: Uint8Array): Uint8Array | undefined {
-    const { updates, canWrite, onMisbehavingPeer, onWarning } = this.#options
+    const { updates, canWrite, onMisbehavingPeer } = this.#options
     try {
       const known = knownPartOf(stateVector, updates.doc)
       if (this.isActive && canWrite()) return this.#encoded.diffFor(known)
       if (this.#finalState !== null) return diffUpdate(this.#finalState, known)
     } catch (error) {
-      const { message } = error as Error
-      if (error instanceof MalformedError) onMisbehavingPeer(peer, message)
-      else if (!this.#hasReportedDamage) {
-        this.#hasReportedDamage = true
-        onWarning({ is: 'storage', reason: 'damaged', message: `the document cannot be encoded: ${message}` })
-      }
+      if (error instanceof MalformedError) onMisbehavingPeer(peer, error.message)
+      else this.#reportDamage(error as Error)
     }
     return undefined
+  }
+
+  #reportDamage({ message }: Error): void {
+    if (this.#hasReportedDamage) return
+    this.#hasReportedDamage = true
+    this.#options.onWarning({ is: 'storage', reason: 'damaged', message: `the document cannot be encoded: ${message}` })
   }
 
   // Heartbeats
@@ -448,7 +478,7 @@ export class DocumentSynchronizer {
   #scheduleFailover(): void {
     const download = this.#currentDownload
     if (download === null) return
-    if (!download.source.isReachable && this.reachablePeers.some(peer => peer.fetchCount > 0 || peer.isSaving)) {
+    if (!download.source.isReachable && this.reachablePeers.some(peer => peer.fetchCount > 0 || peer.saveCount > 0)) {
       download.stopFailover ??= startTimeout(failoverDelayMs, () => download.canceled.abort())
     } else {
       download.stopFailover?.()

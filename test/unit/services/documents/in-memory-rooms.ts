@@ -17,7 +17,7 @@ export interface RoomDocument {
   readonly warnings: readonly DocumentWarning[]
 }
 
-/** Closed after each test: first the documents, then the rooms. */
+/** Closed after each test. The rooms leave first, or closing a document would wait for links that ran on fake timers. */
 export class InMemoryRooms {
   readonly hub = new InMemoryNetwork()
   readonly #wrap: (adapter: RoomNetworkAdapter) => RoomNetworkAdapter
@@ -58,8 +58,8 @@ export class InMemoryRooms {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#documents.map(document => document.close()))
     await Promise.all(this.#rooms.map(room => room.leave()))
+    await Promise.all(this.#documents.map(document => document.close()))
   }
 }
 

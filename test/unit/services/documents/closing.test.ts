@@ -1,0 +1,127 @@
+// Closing a document delivers its edits first. These rooms run real peer sessions on a virtual clock.
+
+import { expect, it, onTestFinished } from 'vitest'
+import { applyUpdate, Doc } from 'yjs'
+import { sleep } from '../../../../src/network/async/sleep.ts'
+import type { Room } from '../../../../src/network/room/room.ts'
+import { DocumentKeeper } from '../../../../src/services/documents/document-keeper.ts'
+import { drainTimeoutMs } from '../../../../src/services/documents/limits.ts'
+import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
+import { MemoryDatabase } from '../../../../src/services/documents/storage/in-memory-store.ts'
+import { newDocumentKeys, type WritePermit } from '../../../../src/services/documents/write-permission.ts'
+import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
+import { detectionMs, impairedRooms, wait } from '../impaired-rooms.ts'
+
+function open(room: Room, options: OpenDocumentOptions = {}) {
+  const document = openDocument(room, 'notes', { storage: 'memory', ...options })
+  onTestFinished(() => void document.close())
+  return { document, text: document.doc.getText('text') }
+}
+
+async function durationOf(work: Promise<unknown>): Promise<number> {
+  const startMs = performance.now()
+  await settled(work)
+  return performance.now() - startMs
+}
+
+/** An always-on peer whose disk takes a moment for everything. */
+function startKeeper(room: Room, permits: WritePermit[] = []) {
+  const database = new MemoryDatabase()
+  const disk = { writeMs: 200 }
+  const keeper = new DocumentKeeper(room, {
+    permits,
+    async openStore() {
+      await sleep(200)
+      const store = database.open()
+      return { ...store, append: update => sleep(disk.writeMs).then(() => store.append(update)) }
+    },
+    onOpened() {},
+    onError() {},
+  })
+  onTestFinished(() => void keeper.close())
+  async function storedText(): Promise<string> {
+    const doc = new Doc()
+    for (const update of await database.open().load()) applyUpdate(doc, update)
+    return doc.getText('text').toString()
+  }
+  return { disk, storedText }
+}
+
+it.each([
+  ['at once', 0],
+  ['during the handshake', 30],
+  ['while the always-on peer loads the document', 150],
+  ['long after the handshake', 5000],
+])('an edit is on the always-on peer’s disk when the document is closed %s', async (_, openMs) => {
+  const { rooms } = await impairedRooms(['ann', 'keeper'])
+  const { storedText } = startKeeper(rooms[1])
+  const { document, text } = open(rooms[0])
+  if (openMs > 0) await wait(openMs)
+  text.insert(0, 'milk')
+  expect(await settled(document.close().then(storedText))).toBe('milk')
+})
+
+it('closing waits for the last edit even while an earlier one is being saved', async () => {
+  const { rooms } = await impairedRooms(['ann', 'keeper'])
+  const { storedText } = startKeeper(rooms[1])
+  const { document, text } = open(rooms[0])
+  await wait(5000)
+  text.insert(0, 'milk')
+  await wait(350)
+  text.insert(4, ' and eggs')
+  expect(await settled(document.close().then(storedText))).toBe('milk and eggs')
+})
+
+it('a document with an owner is delivered before any handshake, without the edits made after closing', async () => {
+  const { rooms } = await impairedRooms(['ann', 'keeper'])
+  const { secretKey, publicKey: owner } = newDocumentKeys()
+  const { storedText } = startKeeper(rooms[1], [{ secretKey }])
+  const { document, text } = open(rooms[0], { owner, permit: { secretKey } })
+  text.insert(0, 'milk')
+  const closed = document.close()
+  text.insert(0, 'private ')
+  expect(await settled(closed.then(storedText))).toBe('milk')
+})
+
+it('an ordinary peer gets the edits of a document that was opened a moment ago', async () => {
+  const { rooms } = await impairedRooms(['ann', 'bob'])
+  const [ann, bob] = [open(rooms[0]), open(rooms[1])]
+  ann.text.insert(0, 'milk')
+  expect(await settled(ann.document.close().then(() => bob.text.toString()))).toBe('milk')
+  await wait(1000)
+  expect(bob.document.status.peerCount).toBe(0)
+})
+
+it('closing waits as long as a large upload to the always-on peer makes progress', async () => {
+  const { links, rooms } = await impairedRooms(['ann', 'keeper'])
+  const { storedText } = startKeeper(rooms[1])
+  links.bytesPerSecond = 32_000
+  const { document, text } = open(rooms[0])
+  text.insert(0, 'x'.repeat(1_000_000))
+  expect((await settled(document.close().then(storedText))).length).toBe(1_000_000)
+})
+
+it('closing gives up on an always-on peer whose disk hangs', async () => {
+  const { rooms } = await impairedRooms(['ann', 'keeper'])
+  startKeeper(rooms[1]).disk.writeMs = 3_600_000
+  const { document, text } = open(rooms[0])
+  text.insert(0, 'milk')
+  expect(await durationOf(document.close())).toBeLessThan(drainTimeoutMs + 1000)
+})
+
+it('closing gives up on an always-on peer as soon as it is unreachable', async () => {
+  const { links, rooms } = await impairedRooms(['ann', 'keeper'])
+  startKeeper(rooms[1])
+  const { document, text } = open(rooms[0])
+  await wait(5000)
+  links.silent.add(rooms[1].self)
+  text.insert(0, 'milk')
+  expect(await durationOf(document.close())).toBeLessThan(detectionMs)
+})
+
+it.each([[['ann']], [['ann', 'bob']]])('closing is quick if no other peer has the document: %j', async names => {
+  const { rooms } = await impairedRooms(names)
+  const { document, text } = open(rooms[0]!)
+  text.insert(0, 'milk')
+  expect(await durationOf(document.close())).toBeLessThan(100)
+})
