@@ -14,7 +14,6 @@ import {
   type NetworkAdapterListener,
   sessionAdapter,
 } from './network-adapter.ts'
-import { pairwiseChannelName } from './pairwise-channel-name.ts'
 
 /**
  * A hidden tab's timers can be delayed by a minute, but its messages are not, so any tab's request makes all respond.
@@ -227,3 +226,7 @@ function parseTabMessage(value: unknown): TabMessage | null {
   const isValid = type === 'message' && typeof from === 'string' && bytes instanceof Uint8Array
   return isValid && bytes.length <= adapterMessageBytesMax ? { type, from, bytes } : null
 }
+
+/** The name of the BroadcastChannel between two tabs. Both sides compute the same one. */
+export const pairwiseChannelName = (channel: string, one: PeerId, other: PeerId): string =>
+  `${channel} ${[one, other].sort().join(' ')}`

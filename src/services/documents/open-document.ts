@@ -42,8 +42,6 @@ export interface OpenDocumentOptions {
   readonly owner?: string
   /** Proves that this tab may edit a document that has an owner. */
   readonly permit?: WritePermit
-  /** Set to false to use the room's connections even for tabs of this browser, which normally sync over a BroadcastChannel. */
-  readonly tabShortcut?: boolean
 }
 
 /** Documents that are still saving their last edits, by database name. Reopening one has to wait for that. */
@@ -83,7 +81,7 @@ class OpenDocument implements SharedDocument {
   constructor(
     room: Room | null,
     name: string,
-    { owner, permit, storage = 'browser', tabShortcut = true }: OpenDocumentOptions,
+    { owner, permit, storage = 'browser' }: OpenDocumentOptions,
     isAlwaysOn: boolean,
   ) {
     if (name.length === 0 || name.length > documentNameLengthMax)
@@ -103,7 +101,7 @@ class OpenDocument implements SharedDocument {
       onWarning({ is: 'security', peer, message })
       room?.ban(peer, `document ${name}: ${message}`)
     }
-    this.#channel = room && documentMuxOf(room).open(documentId, this.#channelListener(), tabShortcut)
+    this.#channel = room && documentMuxOf(room).open(documentId, this.#channelListener())
     const channel = this.#channel ?? offlineChannel
     this.#awarenessSync = new AwarenessSync({
       doc,

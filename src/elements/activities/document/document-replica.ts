@@ -25,7 +25,7 @@ export class DocumentReplica {
   constructor(room: Room, storage: () => TabStorage = () => sessionStorage) {
     this.#storage = storage
     this.#key = `tabswarm replica ${room.id} ${room.self}`
-    this.document = openDocument(room, 'swarm-document', { storage: 'memory', tabShortcut: false })
+    this.document = openDocument(room, 'swarm-document', { storage: 'memory' })
     this.document.import(starterUpdate())
     this.#restore()
     this.document.doc.on('update', () => {

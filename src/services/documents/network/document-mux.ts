@@ -10,7 +10,6 @@ import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/network-ad
 import type { Room } from '../../../network/room/room.ts'
 import { canReach, reachablePeers, watchReachability, whileReachable } from '../../reachability.ts'
 import { drainTimeoutMs } from '../limits.ts'
-import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import {
   type AlwaysOnRequest,
   type AlwaysOnResponse,
@@ -38,10 +37,9 @@ import {
 export const openDocumentsPerPeerMax = 128
 /** Replies to peers that we have no link to are collected for this long, so that one broadcast answers them all. */
 const replyDelayMs = 100
-const tabResponseTimeoutMs = 10_000
 
 export interface DocumentChannelListener {
-  /** The peer joined the room, answers again or is reached by a new route, so it may not have our latest heartbeat. */
+  /** The peer joined the room or answers again, so it may not have our latest heartbeat. */
   onPeerReachable(peer: PeerId): void
   onPeerUnreachable(peer: PeerId): void
   onPeerLeft(peer: PeerId): void
@@ -78,7 +76,6 @@ class DocumentMux {
   readonly messages: Channel<MuxedRequest, DocumentResponse, MuxedMessage>
   readonly updates: Channel<never, never, CompactUpdate>
   readonly alwaysOn: Channel<AlwaysOnRequest, AlwaysOnResponse, never>
-  readonly tabs: BroadcastChannelTransport | null
   readonly documents = new Map<string, DocumentChannel>()
   /** Called when a member announces a document that is not open here. Resolves once it has been opened, if it will be. */
   onUnknownDocument: ((from: PeerId, id: Uint8Array) => Promise<void>) | null = null
@@ -105,14 +102,15 @@ class DocumentMux {
         return (await this.documents.get(toHex(document))?.listener.onAlwaysOnRequest(from, request)) ?? null
       }),
       this.messages.onMessage((from, muxed) => this.#receive(from, muxed)),
-      this.messages.onRequest((muxed, { from }) => this.#respond(from, muxed)),
+      this.messages.onRequest(
+        ({ document, request }, { from }) =>
+          this.documents.get(toHex(document))?.listener.onRequest(from, request) ?? null,
+      ),
       this.updates.onMessage((from, { alias, bytes }) => {
         const document = [...this.documents.values()].find(({ peerAliases }) => peerAliases.get(from) === alias)
         document?.listener.onMessage(from, { type: 'update', bytes })
       }),
-      room.on('peer-join', ({ id }) => this.tabs?.addPeer(id)),
       room.on('peer-leave', ({ id }) => {
-        this.tabs?.removePeer(id)
         for (const { peerAliases } of this.documents.values()) peerAliases.delete(id)
         this.#notify(listener => listener.onPeerLeft(id))
       }),
@@ -120,39 +118,22 @@ class DocumentMux {
         this.#notify(listener => (isReachable ? listener.onPeerReachable(id) : listener.onPeerUnreachable(id))),
       ),
     ]
-    this.tabs = this.#openTabTransport()
     room.onLeave(() => {
       for (const stop of unsubscribes) stop()
       this.#notify(listener => listener.onRoomLeft())
-      this.tabs?.close()
     })
   }
 
   /** Throws if the document is already open in this room, or if too many others are. */
-  open(id: Uint8Array, listener: DocumentChannelListener, tabShortcut: boolean): DocumentChannel {
+  open(id: Uint8Array, listener: DocumentChannelListener): DocumentChannel {
     const previous = this.documents.get(toHex(id))
     if (previous?.isClosing === false) throw new Error('document: it is already open in this room')
     previous?.closeNow()
     if (this.documents.size === openDocumentsPerPeerMax)
       throw new RangeError(`document: ${openDocumentsPerPeerMax} are open in this room already`)
-    const channel = new DocumentChannel(this, id, this.#nextAlias++ % 2 ** aliasBits, listener, tabShortcut)
+    const channel = new DocumentChannel(this, id, this.#nextAlias++ % 2 ** aliasBits, listener)
     this.documents.set(toHex(id), channel)
     return channel
-  }
-
-  /** Node has a BroadcastChannel too, but no tabs. */
-  #openTabTransport(): BroadcastChannelTransport | null {
-    if (typeof document === 'undefined' || typeof BroadcastChannel === 'undefined') return null
-    const { self, id, peers } = this.room
-    const transport = new BroadcastChannelTransport({
-      name: `tabswarm documents ${id}`,
-      self,
-      onTabFound: peer => this.#notify(listener => listener.onPeerReachable(peer)),
-      onMessage: (from, muxed) => this.#receive(from, muxed),
-      onRequest: (from, muxed) => this.#respond(from, muxed),
-    })
-    for (const peer of peers.keys()) transport.addPeer(peer)
-    return transport
   }
 
   #receive(from: PeerId, { document, alias, message }: MuxedMessage): void {
@@ -160,10 +141,6 @@ class DocumentMux {
     if (channel === undefined && message.type === 'heartbeat') void this.onUnknownDocument?.(from, document)
     channel?.peerAliases.set(from, alias)
     channel?.listener.onMessage(from, message)
-  }
-
-  #respond(from: PeerId, { document, request }: MuxedRequest): DocumentResponse | Promise<DocumentResponse> {
-    return this.documents.get(toHex(document))?.listener.onRequest(from, request) ?? null
   }
 
   #notify(notify: (listener: DocumentChannelListener) => void): void {
@@ -178,26 +155,18 @@ export class DocumentChannel {
   readonly peerAliases = new Map<PeerId, number>()
   isClosing = false
   readonly #mux: DocumentMux
-  readonly #tabs: BroadcastChannelTransport | null
   readonly #address: { readonly document: Uint8Array; readonly alias: number }
   readonly #delayedReplies = new Map<DocumentMessage['type'], DocumentMessage>()
 
-  constructor(
-    mux: DocumentMux,
-    document: Uint8Array,
-    alias: number,
-    listener: DocumentChannelListener,
-    tabShortcut: boolean,
-  ) {
+  constructor(mux: DocumentMux, document: Uint8Array, alias: number, listener: DocumentChannelListener) {
     this.#mux = mux
-    this.#tabs = tabShortcut ? mux.tabs : null
     this.#address = { document, alias }
     this.listener = listener
   }
 
   /** Whether sending to this peer needs no new connection. */
   isLinked(peer: PeerId, peers = this.#mux.room.peers): boolean {
-    return this.#tabs?.has(peer) || (peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
+    return (peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
   }
 
   isReachable(peer: PeerId): boolean {
@@ -212,19 +181,13 @@ export class DocumentChannel {
   /** Sends to these peers. If that takes a broadcast, everyone else receives the message too. */
   multicast(to: readonly PeerId[], message: DocumentMessage): void {
     const { room, messages, updates } = this.#mux
-    const tabs = this.#tabs
+    if (to.length === 0) return
     const muxed = { ...this.#address, message }
-    tabs?.send(
-      to.filter(peer => tabs.has(peer)),
-      muxed,
-    )
-    const remote = to.filter(peer => !tabs?.has(peer))
-    if (remote.length === 0) return
     const { peers } = room
     // Even if we have links to many peers, sending over all of them would keep them open in a large room.
-    if (remote.length > fullMeshNeighborsMax || !remote.every(peer => this.isLinked(peer, peers)))
+    if (to.length > fullMeshNeighborsMax || !to.every(peer => this.isLinked(peer, peers)))
       return void messages.broadcast(muxed)
-    for (const peer of remote) {
+    for (const peer of to) {
       if (message.type === 'update') void updates.send(peer, { alias: muxed.alias, bytes: message.bytes })
       else void messages.send(peer, muxed)
     }
@@ -250,7 +213,6 @@ export class DocumentChannel {
   /** Opens a connection if there is none. Resolves to null if the request fails. */
   async request(to: PeerId, request: DocumentRequest, options: RequestOptions): Promise<DocumentResponse> {
     const muxed = { document: this.#address.document, request }
-    if (this.#tabs?.has(to)) return await this.#tabs.request(to, muxed, options.timeoutMs ?? tabResponseTimeoutMs)
     return await this.#mux.messages.request(to, muxed, options).catch(() => null)
   }
 

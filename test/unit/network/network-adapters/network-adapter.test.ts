@@ -8,10 +8,12 @@ import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { type Invitations, invitationAdapter } from '../../../../src/network/invitations/network-adapter.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/libp2p/node.ts'
-import { broadcastChannelAdapter } from '../../../../src/network/network-adapters/broadcast-channel.ts'
+import {
+  broadcastChannelAdapter,
+  pairwiseChannelName,
+} from '../../../../src/network/network-adapters/broadcast-channel.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { pairwiseChannelName } from '../../../../src/network/network-adapters/pairwise-channel-name.ts'
 import { encodeGreeting, wireVersion } from '../../../../src/network/versions/greeting.ts'
 import { eventually } from '../eventually.ts'
 import { InMemorySignaling } from '../in-memory-signaling.ts'

@@ -1,11 +1,10 @@
 // Tests the replicas behind <swarm-document> over an in-memory network.
 
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 import { DocumentReplica, starterText } from '../../../../../src/elements/activities/document/document-replica.ts'
 import { yjsTextName } from '../../../../../src/elements/documents/plain-text.ts'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
-import { BroadcastChannelTransport } from '../../../../../src/services/documents/network/broadcast-channel-transport.ts'
 import type { DocumentEvents } from '../../../../../src/services/documents/public-types.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'
@@ -14,8 +13,6 @@ const opened: DocumentReplica[] = []
 afterEach(async () => {
   await Promise.all(opened.splice(0).map(({ document }) => document.close()))
   await leaveRooms()
-  vi.unstubAllGlobals()
-  vi.restoreAllMocks()
 })
 
 function open(network: InMemoryNetwork, name: string, items = new Map<string, string>()): DocumentReplica {
@@ -85,17 +82,4 @@ it('works when storage is blocked', () => {
   opened.push(replica)
   textOf(replica).insert(0, 'A')
   expect(replica.text).toBe(`A${starterText}`)
-})
-
-it('sends edits through the room even if the peer is a tab of the same browser', async () => {
-  vi.stubGlobal('document', {})
-  vi.spyOn(BroadcastChannelTransport.prototype, 'has').mockReturnValue(true)
-  const shortcuts = (['send', 'request'] as const).map(name => vi.spyOn(BroadcastChannelTransport.prototype, name))
-  const network = new InMemoryNetwork()
-  const ann = open(network, 'ann')
-  open(network, 'ben')
-  await expectPeerCounts([1, 1])
-  textOf(ann).insert(0, 'A')
-  await expectEverywhere(`A${starterText}`)
-  for (const shortcut of shortcuts) expect(shortcut).not.toHaveBeenCalled()
 })
