@@ -168,6 +168,7 @@ export default defineLab({
     unchoke: 'UNCHOKE',
     request: 'REQUEST',
     piece: 'PIECE',
+    reject: 'REJECT',
     pieces: 'pieces',
     root: 'Merkle root',
     number: 'piece number',

@@ -4,6 +4,7 @@
 import { type Context, defineProtocol, enumOf, intBetween, type PeerId, protocolOptions } from '../../protocol.ts'
 import { type FilesDecisions, filesDecisions } from './decision-functions.ts'
 import { fileOf } from './hash-tree.ts'
+import * as pipelining from './pipelining.ts'
 import { type Files, type Metainfo, type Piece, schema } from './schemas.ts'
 
 export interface FilesNode {
@@ -20,6 +21,8 @@ export interface FilesNode {
   readonly requested: Set<number>
   /** The peers that have sent us a forged piece. */
   readonly banned: Set<PeerId>
+  /** Only with pipelining, once its start delay has passed. */
+  windows?: pipelining.RequestWindows
 }
 
 const options = protocolOptions({
@@ -31,16 +34,23 @@ const options = protocolOptions({
 })
 export type FilesOptions = typeof options.defaultOptions
 
-type FilesContext = Context<Files, FilesOptions, FilesDecisions>
+/** Options for applications that share files. The lab does not offer them. */
+export interface FilesApplication {
+  /** Replaces choking. Null by default. */
+  readonly pipelining: pipelining.Pipelining | null
+}
+
+export type FilesContext = Context<Files, FilesOptions & FilesApplication, FilesDecisions>
 
 export const files = defineProtocol({
   name: 'files',
   schema,
   options,
   decisions: filesDecisions,
+  internalOptions: (): FilesApplication => ({ pipelining: null }),
 
   start(ctx, durable = null): FilesNode {
-    ctx.setTimer({ type: 'round' }, ctx.options.roundMs)
+    ctx.setTimer({ type: 'round' }, ctx.options.pipelining?.startDelayMs ?? ctx.options.roundMs)
     return {
       metainfo: durable?.metainfo ?? null,
       pieces: new Map(durable?.pieces),
@@ -52,9 +62,10 @@ export const files = defineProtocol({
     }
   },
 
-  onPeers(node, peers) {
-    for (const known of [node.peerPieces, node.givenBy, node.unchoked, node.banned])
-      for (const peer of known.keys()) if (!peers.includes(peer)) known.delete(peer)
+  onPeers(node, peers, ctx) {
+    for (const known of [node.peerPieces, node.givenBy, node.unchoked, node.banned, node.windows])
+      for (const peer of known?.keys() ?? []) if (!peers.includes(peer)) known!.delete(peer)
+    pipelining.fillWindows(node, ctx)
   },
 
   onMessage: {
@@ -63,6 +74,7 @@ export const files = defineProtocol({
       if (!ctx.decisions.isTrusted(node.banned, from)) return
       if (!node.peerPieces.has(from)) ctx.send(from, haveMessage(node, root)) // The sender may not know our pieces either.
       node.peerPieces.set(from, pieces)
+      pipelining.fillWindows(node, ctx)
     },
 
     unchoke(node, { root }, from, ctx) {
@@ -82,30 +94,31 @@ export const files = defineProtocol({
 
     request(node, { root, number }, from, ctx) {
       const piece = node.pieces.get(number)
-      if (node.metainfo?.root !== root || piece === undefined || !ctx.decisions.mayRequest(node.unchoked, from)) return
+      const isPipelining = ctx.options.pipelining !== null
+      if (node.metainfo?.root !== root || piece === undefined) {
+        if (isPipelining) ctx.send(from, { type: 'reject', root, number })
+        return
+      }
+      if (!isPipelining && !ctx.decisions.mayRequest(node.unchoked, from)) return
       node.unchoked.delete(from)
       ctx.send(from, { type: 'piece', root, number, ...piece })
     },
 
     piece(node, { root, number, content, proof }, from, ctx) {
-      if (node.metainfo?.root !== root || node.pieces.has(number) || !ctx.peers.includes(from)) return
-      const piece = { content, proof }
-      if (!ctx.decisions.isPieceOf(node.metainfo, number, piece)) {
-        node.banned.add(from)
-        node.peerPieces.delete(from)
-        return ctx.emit({ type: 'rejected', number, from })
-      }
-      node.pieces.set(number, piece)
-      node.givenBy.set(from, (node.givenBy.get(from) ?? 0) + 1)
-      ctx.emit({ type: 'received', number, from })
-      if (missingPieces(node).length === 0) ctx.emit({ type: 'completed' })
-      saveAndAnnounce(node, node.metainfo, ctx)
+      if (node.metainfo?.root !== root || !ctx.peers.includes(from)) return
+      if (!node.pieces.has(number)) receivePiece(node, node.metainfo, number, { content, proof }, from, ctx)
+      pipelining.onPiece(node, number, from, ctx)
+    },
+
+    reject(node, { root, number }, from, ctx) {
+      if (node.metainfo?.root === root) pipelining.onReject(node, number, from, ctx)
     },
   },
 
   onTimer: {
     round(node, _timer, ctx) {
       ctx.setTimer({ type: 'round' }, ctx.options.roundMs)
+      if (ctx.options.pipelining !== null) return startPipelinedRound(node, ctx)
       node.requested.clear() // Outstanding requests may have been lost.
       node.unchoked.clear()
       if (node.metainfo === null) return
@@ -122,6 +135,8 @@ export const files = defineProtocol({
         ctx.send(peer, { type: 'unchoke', root: node.metainfo.root })
       }
     },
+
+    requestTimeout: (node, { peer, number }, ctx) => pipelining.onRequestTimeout(node, number, peer, ctx),
   },
 
   onRequest: {
@@ -155,6 +170,35 @@ export const files = defineProtocol({
     },
   },
 })
+
+function receivePiece(
+  node: FilesNode,
+  metainfo: Metainfo,
+  number: number,
+  piece: Piece,
+  from: PeerId,
+  ctx: FilesContext,
+): void {
+  if (!ctx.decisions.isPieceOf(metainfo, number, piece)) {
+    node.banned.add(from)
+    node.peerPieces.delete(from)
+    return ctx.emit({ type: 'rejected', number, from })
+  }
+  node.pieces.set(number, piece)
+  node.givenBy.set(from, (node.givenBy.get(from) ?? 0) + 1)
+  ctx.emit({ type: 'received', number, from })
+  if (missingPieces(node).length === 0) ctx.emit({ type: 'completed' })
+  saveAndAnnounce(node, metainfo, ctx)
+}
+
+/** The first round starts the requests. Later ones only repeat announcements, which may have been lost. */
+function startPipelinedRound(node: FilesNode, ctx: FilesContext): void {
+  node.windows ??= new Map()
+  if (node.metainfo === null) return
+  const have = haveMessage(node, node.metainfo.root)
+  for (const peer of pipelining.leechersOf(node, ctx)) ctx.send(peer, have)
+  pipelining.fillWindows(node, ctx)
+}
 
 /** In ascending order. */
 export const missingPieces = ({ metainfo, pieces }: Pick<FilesNode, 'metainfo' | 'pieces'>): readonly number[] =>

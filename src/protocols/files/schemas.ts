@@ -40,10 +40,14 @@ export const schema = {
     unchoke: { root },
     request: { root, number },
     piece: { root, number, ...pieceFields },
+    /** With pipelining, the answer to a request that the sender cannot serve. */
+    reject: { root, number },
   },
   timers: {
     /** Chooses which peers to unchoke next. */
     round: {},
+    /** With pipelining, the peer has not sent a requested piece in time. */
+    requestTimeout: { peer, number },
   },
   requests: {
     share: { request: { contents: list(content, piecesMax) }, response: metainfo },

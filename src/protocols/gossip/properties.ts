@@ -106,8 +106,12 @@ export const properties = [
     title: 'Monotonic versions',
     description:
       'A node replaces a value only with a newer one, and a crash never undoes an update that the node has sent.',
-    memory: () => ({ known: new Map<PeerId, VersionsByKey>(), sent: new Map<PeerId, VersionsByKey>() }),
-    check({ known, sent }, event, cluster) {
+    memory: ({ keptKeysMax }) => ({
+      keptKeysMax,
+      known: new Map<PeerId, VersionsByKey>(),
+      sent: new Map<PeerId, VersionsByKey>(),
+    }),
+    check({ keptKeysMax, known, sent }, event, cluster) {
       if (event.type === 'fault' && event.fault.type === 'crash' && event.fault.disk === 'lost') {
         sent.delete(event.fault.node) // A node that has lost its disk cannot know what it sent.
       }
@@ -120,7 +124,8 @@ export const properties = [
       const { rumors } = cluster.node(peer)!
       for (const [key, version] of before) {
         const now = rumors.get(key)?.update.version
-        if (isNewer(version, now))
+        const isEvicted = rumors.size === keptKeysMax && [...rumors.keys()].every(kept => kept > key)
+        if (isNewer(version, now) && !isEvicted)
           return msg('{peer} lost version {version} of {key}, written by {author}', {
             peer,
             key,

@@ -31,19 +31,37 @@ const options = protocolOptions({
 })
 export type GossipOptions = typeof options.defaultOptions
 
-type GossipContext = Context<Gossip, GossipOptions & ReturnType<typeof parametersOf>, GossipDecisions>
+/** Options for applications that run gossip indefinitely. The lab does not offer them. */
+export interface GossipApplication {
+  /** Keeps only this many keys, those that sort last. With null, a full node refuses new keys instead. */
+  readonly keptKeysMax: number | null
+  /** A node that only pushes skips its cycles while it has no rumors to spread, or no peers. */
+  readonly sleepsWhenIdle: boolean
+  /** Runs anti-entropy this long after the node starts or its peers change. With null, it keeps its regular interval. */
+  readonly catchUpDelayMs: number | null
+}
+const application: GossipApplication = { keptKeysMax: null, sleepsWhenIdle: false, catchUpDelayMs: null }
+
+type GossipContext = Context<
+  Gossip,
+  GossipOptions & GossipApplication & ReturnType<typeof parametersOf>,
+  GossipDecisions
+>
 
 export const gossip = defineProtocol({
   name: 'gossip',
   schema,
   options,
   decisions: gossipDecisions,
-  internalOptions: ({ variant }) => parametersOf(variant),
+  internalOptions: ({ variant }) => ({ ...application, ...parametersOf(variant) }),
 
   start(ctx, saved = { updates: [] }): GossipNode {
     ctx.setTimer({ type: 'cycle' }, ctx.options.cycleMs)
     if (ctx.options.antiEntropyIntervalMs > 0)
-      ctx.setTimer({ type: 'antiEntropy' }, ctx.random.between(1, ctx.options.antiEntropyIntervalMs))
+      ctx.setTimer(
+        { type: 'antiEntropy' },
+        ctx.options.catchUpDelayMs ?? ctx.random.between(1, ctx.options.antiEntropyIntervalMs),
+      )
     // After a restart, our saved updates are cold. Anti-entropy will deliver them to any node that lacks them.
     return { rumors: new Map(saved.updates.map(update => [update.key, coldRumor(update)])), traffic: 0 }
   },
@@ -101,6 +119,7 @@ export const gossip = defineProtocol({
         const { key, version } = rumor.update
         ctx.emit({ type: 'lostInterest', key, version })
       }
+      if (canSleep(ctx) && (isIdle(node) || ctx.peers.length === 0)) ctx.cancelTimer({ type: 'cycle' })
       const updates = ctx.options.isPushing ? updatesToSpread(node, ctx) : []
       if (updates.length === 0 && !ctx.options.isPulling) return
       for (const peer of pickContacts(ctx)) {
@@ -119,7 +138,8 @@ export const gossip = defineProtocol({
 
   onRequest: {
     write(node, { key, value }, requestId, ctx) {
-      if (!hasRoomFor(node, key)) return ctx.refuse(requestId, `the node stores at most ${keysMax} keys`)
+      if (!hasRoomFor(node, key, ctx))
+        return ctx.refuse(requestId, `the node stores at most ${ctx.options.keptKeysMax ?? keysMax} keys`)
       const version = { count: (versionOf(node, key)?.count ?? 0) + 1, by: ctx.self }
       storeUpdate(node, { key, value, version }, ctx)
       ctx.save({ updates: updatesOf(node) })
@@ -128,12 +148,25 @@ export const gossip = defineProtocol({
 
     read: (node, { key }, requestId, ctx) => ctx.respond(requestId, node.rumors.get(key)?.update.value ?? null),
   },
+
+  // An `onPeers` handler costs a step on every node for each join, which a simulation of thousands cannot afford.
+  wrap(protocol, { sleepsWhenIdle, catchUpDelayMs }) {
+    if (!sleepsWhenIdle && catchUpDelayMs === null) return protocol
+    return { ...protocol, onPeers: (node, _peers, ctx) => handlePeersChange(node, ctx as GossipContext) }
+  },
 })
+
+function handlePeersChange(node: GossipNode, ctx: GossipContext): void {
+  const { catchUpDelayMs, cycleMs } = ctx.options
+  if (catchUpDelayMs !== null) ctx.setTimer({ type: 'antiEntropy' }, catchUpDelayMs)
+  if (canSleep(ctx) && !isIdle(node)) ctx.setTimer({ type: 'cycle' }, cycleMs)
+}
 
 function receiveUpdates(node: GossipNode, updates: readonly GossipUpdate[], ctx: GossipContext): void {
   let isChanged = false
   for (const update of updates) {
-    if (!ctx.decisions.replaces(update.version, versionOf(node, update.key)) || !hasRoomFor(node, update.key)) continue
+    if (!ctx.decisions.replaces(update.version, versionOf(node, update.key)) || !hasRoomFor(node, update.key, ctx))
+      continue
     storeUpdate(node, update, ctx)
     isChanged = true
   }
@@ -169,11 +202,22 @@ function pickContacts(ctx: GossipContext): Iterable<PeerId> {
 
 /** We spread a new update from the next cycle on, even if it arrived through anti-entropy (§1.5). */
 function storeUpdate(node: GossipNode, update: GossipUpdate, ctx: GossipContext): void {
+  if (canSleep(ctx) && isIdle(node)) ctx.setTimer({ type: 'cycle' }, ctx.options.cycleMs)
   node.rumors.set(update.key, freshRumor(update))
+  if (node.rumors.size > (ctx.options.keptKeysMax ?? keysMax)) node.rumors.delete(firstKeyOf(node))
   ctx.emit({ type: 'infected', key: update.key, version: update.version })
 }
 
-const hasRoomFor = (node: GossipNode, key: string): boolean => node.rumors.has(key) || node.rumors.size < keysMax
+function hasRoomFor(node: GossipNode, key: string, { options: { keptKeysMax } }: GossipContext): boolean {
+  if (node.rumors.has(key) || node.rumors.size < (keptKeysMax ?? keysMax)) return true
+  return keptKeysMax !== null && key > firstKeyOf(node)
+}
+
+const firstKeyOf = (node: GossipNode): string => [...node.rumors.keys()].sort()[0]!
+
+const canSleep = ({ options }: GossipContext): boolean => options.sleepsWhenIdle && !options.isPulling
+
+const isIdle = (node: GossipNode): boolean => [...node.rumors.values()].every(({ state }) => state.type === 'cold')
 
 const hasVersion = ({ update }: Rumor, version: UpdateVersion): boolean =>
   compareVersions(update.version, version) === 0

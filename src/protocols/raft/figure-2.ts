@@ -8,7 +8,7 @@
 //   swap in a buggy version of a rule, to show what goes wrong without it.
 
 import { type AcknowledgedBy, hasJointQuorum, jointQuorumValue } from '../../algorithms.ts'
-import type { Context, Durable, PeerId, RequestId, WireValue } from '../../protocol.ts'
+import type { Context, Durable, IntRange, PeerId, RequestId, WireValue } from '../../protocol.ts'
 import { commandError } from '../shared/replicated-logs/command-error.ts'
 import { applyToMachine, type CommandResult } from '../shared/replicated-logs/exactly-once.ts'
 import * as checkQuorum from './extensions/check-quorum.ts'
@@ -19,6 +19,7 @@ import * as preVote from './extensions/pre-vote.ts'
 import * as reads from './extensions/reads.ts'
 import * as sessions from './extensions/sessions.ts'
 import * as snapshots from './extensions/snapshots.ts'
+import * as timeouts from './extensions/timeouts.ts'
 import { appendToLog, conflictHint, entriesFrom, entryAt, lastIndex, lastTerm, termAt, truncateFrom } from './log.ts'
 import type { RaftApplication, RaftOptions } from './options.ts'
 import type { RaftDecisions } from './protocol.ts'
@@ -69,6 +70,8 @@ export interface RaftNode {
   /** The latest configuration in the log, committed or not, and its index (§6). */
   configuration: MembershipConfiguration
   configurationIndex: number
+  /** Overrides the option of the same name on this server. */
+  electionTimeoutMs?: IntRange
 }
 
 export interface Follower {
@@ -347,7 +350,7 @@ export function recognizeLeader(node: RaftNode, term: number, from: PeerId, ctx:
  * ends.
  */
 export function resetElectionTimer(node: RaftNode, ctx: RaftContext): void {
-  ctx.setTimer({ type: 'minElectionTimeout' }, ctx.options.electionTimeoutMs[0])
+  ctx.setTimer({ type: 'minElectionTimeout' }, timeouts.electionRangeMs(node, ctx)[0])
   if (node.isRandomTimeoutRunning) ctx.cancelTimer({ type: 'electionTimeout' })
   node.isRandomTimeoutRunning = false
 }
@@ -361,7 +364,7 @@ export function handleMinElectionTimeout(node: RaftNode, _timer: unknown, ctx: R
     reads.refuseFollowerReads(role, ctx)
   }
   if (!membership.canStartElection(node, ctx)) return
-  const [minMs, maxMs] = ctx.options.electionTimeoutMs
+  const [minMs, maxMs] = timeouts.electionRangeMs(node, ctx)
   node.isRandomTimeoutRunning = true
   ctx.setTimer({ type: 'electionTimeout' }, ctx.random.between(0, maxMs - minMs))
 }
@@ -452,7 +455,7 @@ function becomeLeader(node: RaftNode, ctx: RaftContext): void {
   ctx.cancelTimer({ type: 'minElectionTimeout' })
   ctx.cancelTimer({ type: 'electionTimeout' })
   ctx.setTimer({ type: 'heartbeat' }, ctx.options.heartbeatIntervalMs)
-  checkQuorum.start(ctx)
+  checkQuorum.start(node, ctx)
   ctx.emit({ type: 'becameLeader', term: node.term })
   appendEntry(node, role, { type: 'noOp' }, ctx)
 }

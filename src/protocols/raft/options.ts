@@ -58,7 +58,14 @@ export const options = protocolOptions({
 })
 export type RaftOptions = typeof options.defaultOptions
 
+/** Options for applications that run Raft. The lab does not offer them. */
 export interface RaftApplication {
   /** The state machine to replicate; a key-value store by default. */
   readonly machine: ReplicatedStateMachine
+  /** Tells followers about a commit at once, instead of with the next heartbeat. */
+  readonly announcesCommits: boolean
+  /** After a split vote, candidates retry in the order of their names. */
+  readonly staggersCandidates: boolean
+  /** A server that starts as the only voter does not wait for its election timeout. */
+  readonly electsOnlyVoterAtOnce: boolean
 }

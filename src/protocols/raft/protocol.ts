@@ -4,6 +4,7 @@
 import { compareMembers, keyValue } from '../../algorithms.ts'
 import { type Durable, defineProtocol } from '../../protocol.ts'
 import { checkQuorumDecisions, handleCheckQuorum } from './extensions/check-quorum.ts'
+import { acceptAndAnnounce, proposeAndAnnounce } from './extensions/commit-announcements.ts'
 import {
   handleTimeoutNow,
   handleTransferLeadership,
@@ -26,10 +27,10 @@ import {
 } from './extensions/reads.ts'
 import { sessionDecisions } from './extensions/sessions.ts'
 import { handleInstallSnapshot, handleInstallSnapshotReply, snapshotDecisions } from './extensions/snapshots.ts'
+import { handleSetElectionTimeout, onStart } from './extensions/timeouts.ts'
 import {
   figure2Decisions,
   handleAppendEntries,
-  handleAppendEntriesAccepted,
   handleAppendEntriesRejected,
   handleElectionTimeout,
   handleHeartbeat,
@@ -62,18 +63,25 @@ export const raft = defineProtocol({
   schema,
   options,
   decisions: raftDecisions,
-  internalOptions: (): RaftApplication => ({ machine: keyValue }),
+  internalOptions: (): RaftApplication => ({
+    machine: keyValue,
+    announcesCommits: false,
+    staggersCandidates: false,
+    electsOnlyVoterAtOnce: false,
+  }),
 
   start(ctx, saved): RaftNode {
     const durable = saved ?? presetState(ctx)
-    return startServer(durable ?? initialState(ctx), durable !== undefined, ctx)
+    const node = startServer(durable ?? initialState(ctx), durable !== undefined, ctx)
+    onStart(node, ctx)
+    return node
   },
 
   onMessage: {
     requestVote: handleRequestVote,
     vote: handleVote,
     appendEntries: handleAppendEntries,
-    appendEntriesAccepted: handleAppendEntriesAccepted,
+    appendEntriesAccepted: acceptAndAnnounce,
     appendEntriesRejected: handleAppendEntriesRejected,
     // Extensions.
     requestPreVote: handleRequestPreVote,
@@ -98,7 +106,12 @@ export const raft = defineProtocol({
 
   onRequest: {
     propose: (node, { session, sequenceNumber, lowestOutstanding, command }, requestId, ctx) =>
-      propose(node, { type: 'command', session, sequenceNumber, lowestOutstanding, command }, requestId, ctx),
+      proposeAndAnnounce(
+        node,
+        { type: 'command', session, sequenceNumber, lowestOutstanding, command },
+        requestId,
+        ctx,
+      ),
     getLeader: ({ role }, _request, requestId, ctx) =>
       ctx.respond(requestId, role.type === 'leader' ? ctx.self : role.type === 'follower' ? role.leader : null),
     // Extensions.
@@ -106,6 +119,7 @@ export const raft = defineProtocol({
     read: handleRead,
     reconfigure: handleReconfigure,
     transferLeadership: handleTransferLeadership,
+    setElectionTimeout: handleSetElectionTimeout,
   },
 })
 

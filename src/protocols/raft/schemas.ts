@@ -6,6 +6,7 @@ import {
   bytesOf,
   empty,
   type Infer,
+  intRangeBetween,
   list,
   type Message,
   nullable,
@@ -157,6 +158,8 @@ export const schema = {
     reconfigure: { request: { voters: members, learners: members }, response: empty },
     /** Answered once the transferee is a candidate. */
     transferLeadership: { request: { to: peer }, response: empty },
+    /** Changes this server's election timeout, for example to follow measured round trips. */
+    setElectionTimeout: { request: { electionTimeoutMs: intRangeBetween(1, 60_000) }, response: empty },
   },
   events: {
     becameLeader: { term: uint },
@@ -184,6 +187,7 @@ export const failureReasons = {
   tooManyReads: 'too many pending reads',
   readTimedOut: 'the leader did not confirm the read in time',
   tooLarge: 'the command is too large',
+  fixedTimeout: 'leases require a fixed election timeout',
   notQuery: 'not a query',
   unknownSession: 'unknown session',
   answerForgotten: 'the answer is no longer cached',

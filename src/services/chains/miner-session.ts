@@ -20,18 +20,10 @@ import type { ProofOfWork, StoredBlock } from '../../protocols/proof-of-work/sch
 import { wallet } from '../../protocols/proof-of-work/wallet.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
 import { runIdSchema } from '../cluster/manifest.ts'
+import { minerOptions } from '../node/configurations.ts'
 import { type BlockSummary, ChainSession, type ChainSessionOptions, openChainCluster } from './chain-session.ts'
 
-/** Nodes compare chains at this interval, so it decides how soon a healed partition is noticed. */
-const blockIntervalMs = 1000
-const protocol = proofOfWork({
-  hashesPerSecond: 0, // The session mines, not the node.
-  initialWork: 16 ** 3, // A valid hash starts with three zeros.
-  blockIntervalMs,
-  // Mining by hand is too irregular for retargeting, so the difficulty and the reward change as rarely as in Bitcoin.
-  adjustmentBlocks: 2016,
-  halvingBlocks: 210_000,
-})
+const protocol = proofOfWork(minerOptions)
 const { parameters } = protocol.options as ChainSetup
 
 /** The miners split a fixed hash rate, which finds a block this often on average. */
@@ -175,7 +167,7 @@ export class MinerSession extends ChainSession<ProofOfWork, ProofOfWorkNode> {
   #nextHeader(): BlockHeader | null {
     const { node, cluster } = this
     if (node === undefined) return null
-    const nowSeconds = secondsAt(cluster.nowMs, blockIntervalMs)
+    const nowSeconds = secondsAt(cluster.nowMs, minerOptions.blockIntervalMs)
     return nextBlock(node, { finder: cluster.ownNode!, nowSeconds }, parameters).header
   }
 

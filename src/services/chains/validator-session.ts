@@ -18,10 +18,10 @@ import { proofOfStake } from '../../protocols/proof-of-stake/protocol.ts'
 import type { ProofOfStake } from '../../protocols/proof-of-stake/schemas.ts'
 import { wallet } from '../../protocols/proof-of-stake/wallet.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
+import { validatorOptions } from '../node/configurations.ts'
 import { type BlockSummary, ChainSession, type ChainSessionOptions, openChainCluster } from './chain-session.ts'
 
-/** With one slot per epoch, every validator attests to every block, and a block is final two slots later. */
-const protocol = proofOfStake({ slotMs: 2000, slotsPerEpoch: 1, lockedEpochs: 15, leakAfterEpochs: 15 })
+const protocol = proofOfStake(validatorOptions)
 const { parameters } = protocol.options as { readonly parameters: ConsensusParameters }
 
 /** The block that an equivocating validator's second vote is for. It does not have to exist. */

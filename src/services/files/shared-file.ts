@@ -1,36 +1,23 @@
-// Transfers one file, using a node of the BitTorrent lab's protocol. Nobody is choked in a room, so there are no rounds:
-// a node may ask any member for pieces at any time, and the responses set the pace.
+// Transfers one file with a BitTorrent node, which decides what to request from which member. The node sees only digests:
+// this class keeps the bytes, and translates between the node's messages and the room's offers, requests and responses.
 
-import { MemberList } from '../../engine/core/cluster-members.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Effect, Input, Message } from '../../engine/core/protocol.ts'
-import { SeededRandom } from '../../engine/core/seeded-random.ts'
-import { StepContext, step } from '../../engine/core/step.ts'
-import { sleep } from '../../network/async/sleep.ts'
+import type { Message } from '../../engine/core/protocol.ts'
 import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
-import { randomElement, randomInteger } from '../../network/identity/random-id.ts'
+import { randomElement } from '../../network/identity/random-id.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
-import { filesDecisions } from '../../protocols/files/decision-functions.ts'
-import { type FilesNode, files, missingPieces } from '../../protocols/files/protocol.ts'
-import type { Files } from '../../protocols/files/schemas.ts'
+import { isPieceOf } from '../../protocols/files/hash-tree.ts'
+import { type FilesNode, files } from '../../protocols/files/protocol.ts'
+import type { Files, Piece } from '../../protocols/files/schemas.ts'
+import { fileSharingOptions } from '../node/configurations.ts'
+import { type RunningNode, runNode } from '../node/run-node.ts'
 import type { FileDescription, FileStore, StoredPiece } from './file-store.ts'
 import type { FileOffer, PieceResponse } from './messages.ts'
 import { digestOf, pieceBytesOf, pieceCountOf, pieceLengthOf } from './pieces.ts'
 
-/**
- * Bytes in flight from all members together: the bandwidth-delay product of 30 ms at 30 MB/s. A larger window builds queues
- * at slow uplinks, where pieces wait that other members could already supply.
- */
-const requestedBytesMax = 1_048_576
 /** Keeps each IndexedDB transaction short. */
 const savedPiecesMax = 32
 const announceDelayMs = 50
-/** Members that start together need this long to hear of each other. Until then they would all request the same pieces. */
-const startDelayMs = 80
-/** After this time, idle members are asked for the piece too. A slow uplink can take seconds. */
-const lateRequestMs = 5000
-/** The pause before asking a member again after a failed request. */
-const retryDelayMs = 500
 const stallTimeoutMs = 2000
 
 export interface SharedFileOptions {
@@ -57,29 +44,18 @@ export class SharedFile {
   /** A `File` becomes unreadable when it changes on disk. */
   onReadError = (): void => {}
   readonly #options: SharedFileOptions
-  readonly #protocol = files(
-    {},
-    {
-      ...filesDecisions,
-      mayRequest: () => true,
-      piecesToRequest: (offered, missing, requested) =>
-        filesDecisions
-          .piecesToRequest(offered, missing, requested)
-          .filter(number => !requested.has(number) || this.#latePieces.has(number)),
-      rarestOf: (numbers, peerPieces) => [this.#firstOfOwnPart(filesDecisions.rarestOf(numbers, peerPieces))],
-    },
-  )
-  readonly #context: StepContext<Files>
   readonly #bytes = new Map<number, Blob>()
-  readonly #requestCounts = new Map<PeerId, number>()
-  readonly #latePieces = new Set<number>()
+  /** The piece requests that the room has not settled yet, which can outlast the node's timeout. */
+  readonly #openRequests = new Set<string>()
   readonly #awaitingAnnouncement = new Set<PeerId>()
   readonly #closed = new AbortController()
   readonly #whenComplete: Promise<void>
   #complete!: () => void
   /** Null until this page wants the file. */
-  #node: FilesNode | null = null
-  #isRequesting = false
+  #node: RunningNode<Files, FilesNode> | null = null
+  #updateMembers = (): void => {}
+  /** Takes the node's answer to the request that it is handling. */
+  #grant = (_piece: Piece): void => {}
   readonly #unsaved = new Map<number, StoredPiece>()
   #saving: Promise<void> = Promise.resolve()
 
@@ -87,7 +63,6 @@ export class SharedFile {
     this.file = options.file
     this.members = options.members
     this.#options = options
-    this.#context = new StepContext(options.self, new MemberList([]))
     this.#whenComplete = new Promise((resolve, reject) => {
       this.#complete = resolve
       this.#closed.signal.addEventListener('abort', () => reject(this.#closed.signal.reason))
@@ -116,12 +91,24 @@ export class SharedFile {
   /** Starts seeding or downloading, with the pieces that this page already has. */
   start(pieces: ReadonlyMap<number, StoredPiece>): void {
     const { root, size } = this.file
+    const { self } = this.#options
     for (const [number, { bytes }] of pieces) this.#bytes.set(number, bytes)
-    const random = new SeededRandom(randomInteger(32)).state
-    const durable = { metainfo: { root, pieceCount: pieceCountOf(size) }, pieces }
-    this.#node = step(this.#protocol, undefined, { type: 'start', durable, random }, this.#context)
+    this.#node = runNode({
+      protocol: files(fileSharingOptions(pieceBytesOf(size))),
+      members: {
+        self,
+        all: () => [self, ...this.#sources],
+        watch: listener => {
+          this.#updateMembers = listener
+          return () => {}
+        },
+      },
+      send: (to, message) => this.#send(to, message),
+      // Pieces are saved with their bytes, in the background. Those that a crash loses are downloaded again.
+      storage: { durable: { metainfo: { root, pieceCount: pieceCountOf(size) }, pieces }, save: () => null },
+    })
     if (this.isComplete) this.#complete()
-    else this.#startDownload()
+    else this.#connectWhileStalled()
     this.#saveDescription()
   }
 
@@ -163,6 +150,7 @@ export class SharedFile {
 
   close(reason: Error): void {
     this.#closed.abort(reason)
+    this.#node?.close()
   }
 
   /** Records what a member currently offers of this file, if anything. */
@@ -176,23 +164,25 @@ export class SharedFile {
   updatePeers(changed: readonly PeerId[] = [...this.members.keys()]): void {
     if (this.#node === null) return
     const { root, size } = this.file
-    const peers = [...this.members.keys()].filter(this.#options.isConnected)
-    this.#step({ type: 'peers', peers })
-    for (const peer of changed.filter(peer => peers.includes(peer))) {
+    const sources = this.#sources
+    this.#updateMembers()
+    for (const peer of changed.filter(peer => sources.includes(peer))) {
       if (!this.members.get(peer)!.isComplete) this.#announceTo(peer)
-      // A seeder's offer already says that it has every piece.
-      else if (!this.isComplete) this.#receive(peer, { type: 'have', root, pieces: allPiecesOf(size) })
+      // A seeder's offer is its announcement, like Have All in BEP 6.
+      else if (!this.isComplete) this.#node.receive(peer, { type: 'have', root, pieces: allPiecesOf(size) })
     }
-    this.#requestPieces()
   }
 
   receiveAnnouncement(from: PeerId, pieces: ReadonlySet<number>): void {
-    this.#receive(from, { type: 'have', root: this.file.root, pieces })
-    this.#requestPieces()
+    this.#node?.receive(from, { type: 'have', root: this.file.root, pieces })
   }
 
   async respond(from: PeerId, number: number): Promise<PieceResponse> {
-    const response = sentIn(this.#receive(from, { type: 'request', root: this.file.root, number }), 'piece')
+    let response = undefined as Piece | undefined
+    this.#grant = piece => {
+      response = piece
+    }
+    this.#node?.receive(from, { type: 'request', root: this.file.root, number }) // The node answers synchronously.
     if (response === undefined) throw new RequestError('refused', 'this piece is not here')
     const piece = this.#bytes.get(number)!
     const buffer = await piece.arrayBuffer().catch(() => {
@@ -202,16 +192,15 @@ export class SharedFile {
     return { proof: response.proof, bytes: new Uint8Array(buffer) }
   }
 
-  #receive(from: PeerId, message: Message<Files>): readonly Effect<Files>[] {
-    return this.#node === null ? [] : this.#step({ type: 'message', from, message })
+  /** The node forgets its bans when a peer leaves, so forgers are no longer its peers. */
+  get #sources(): PeerId[] {
+    return [...this.members.keys()].filter(peer => this.#options.isConnected(peer) && !this.forgers.has(peer))
   }
 
-  #step(input: Input<Files>): readonly Effect<Files>[] {
-    step(this.#protocol, this.#node!, input, this.#context)
-    const { effects } = this.#context
-    for (const effect of effects)
-      if (effect.type === 'send' && effect.message.type === 'have') this.#announceTo(effect.to)
-    return effects
+  #send(to: PeerId, message: Message<Files>): void {
+    if (message.type === 'have') this.#announceTo(to)
+    else if (message.type === 'request') void this.#fetch(to, message.number)
+    else if (message.type === 'piece') this.#grant(message)
   }
 
   #announceTo(peer: PeerId): void {
@@ -227,14 +216,6 @@ export class SharedFile {
     this.#awaitingAnnouncement.clear()
   }
 
-  #startDownload(): void {
-    startTimeout(startDelayMs, () => {
-      this.#isRequesting = true
-      this.#requestPieces()
-    })
-    this.#connectWhileStalled()
-  }
-
   /** In a large room, no connected member may have the missing pieces. Any message to a seeder opens a connection. */
   #connectWhileStalled(): void {
     let { byteCount } = this
@@ -246,83 +227,39 @@ export class SharedFile {
     this.#whenComplete.then(stop, stop)
   }
 
-  /** Fills each member's request window, by telling the node that the member has unchoked it. */
-  #requestPieces(): void {
-    if (!this.#isRequesting) return
-    const { root, size } = this.file
-    for (const peer of this.#context.peers) {
-      if (this.forgers.has(peer)) continue // the node forgets its bans when a peer leaves
-      while (!this.#closed.signal.aborted && this.#requestCount(peer) < this.#requestsMax(size)) {
-        const request = sentIn(this.#receive(peer, { type: 'unchoke', root }), 'request')
-        if (request === undefined) break
-        void this.#fetch(peer, request.number)
-      }
-    }
-  }
-
-  /**
-   * Each downloader starts on its own share of the pieces, then helps with those the others would request last. The seeder
-   * therefore uploads nearly every piece only once.
-   */
-  #firstOfOwnPart(numbers: readonly number[]): number {
-    const receivers = [...this.members].flatMap(([peer, { isComplete }]) => (isComplete ? [] : [peer]))
-    const place = receivers.filter(peer => peer < this.#context.self).length
-    return numbers.find(number => number % (receivers.length + 1) === place) ?? numbers.at(-1)!
-  }
-
-  /** In the endgame, only idle members get duplicate requests. */
-  #requestsMax(size: number): number {
-    const isEndgame = missingPieces(this.#node!).every(number => this.#node!.requested.has(number))
-    return isEndgame ? 1 : Math.max(1, Math.floor(requestedBytesMax / this.#context.peers.length / pieceBytesOf(size)))
-  }
-
-  #requestCount(peer: PeerId): number {
-    return this.#requestCounts.get(peer) ?? 0
-  }
-
+  /** A request that fails for any reason counts as rejected. */
   async #fetch(from: PeerId, number: number): Promise<void> {
-    this.#requestCounts.set(from, this.#requestCount(from) + 1)
-    const stopWaiting = startTimeout(lateRequestMs, () => {
-      this.#latePieces.add(number)
-      this.#requestPieces()
-    })
+    const key = `${from} ${number}`
+    if (this.#openRequests.has(key)) return
+    this.#openRequests.add(key)
     const response = await this.#options.request(from, number, this.#closed.signal).catch(() => null)
-    if (response !== null) await this.#receivePiece(from, number, response)
-    stopWaiting()
-    this.#node!.requested.delete(number) // it has either arrived or must be requested again
-    this.#latePieces.add(number) // otherwise a member that keeps failing could be the only one asked for it
-    if (response === null) {
-      this.#requestPieces()
-      await sleep(retryDelayMs)
-    }
-    this.#requestCounts.set(from, this.#requestCount(from) - 1)
-    this.#requestPieces()
+    const piece = response && { content: await digestOf(response.bytes), proof: response.proof }
+    this.#openRequests.delete(key)
+    if (piece === null) this.#node!.receive(from, { type: 'reject', root: this.file.root, number })
+    else this.#receivePiece(from, number, piece, response!.bytes)
   }
 
-  async #receivePiece(from: PeerId, number: number, { proof, bytes }: PieceResponse): Promise<void> {
-    // The hash tree does not fix the length, because its author could have hashed anything.
-    if (bytes.length !== pieceLengthOf(this.file.size, number)) {
+  #receivePiece(from: PeerId, number: number, piece: Piece, bytes: Uint8Array): void {
+    const { state } = this.#node!
+    if (state === undefined) return
+    // The node ignores duplicates and pieces from members that have withdrawn their offer, but their senders must be named
+    // too. The hash tree does not fix the length, because its author could have hashed anything.
+    if (bytes.length !== pieceLengthOf(this.file.size, number) || !isPieceOf(state.metainfo!, number, piece)) {
       this.forgers.add(from)
+      this.#updateMembers()
       return this.#options.changed()
     }
-    const piece = { content: await digestOf(bytes), proof }
-    if (this.#closed.signal.aborted) return
-    const effects = this.#receive(from, { type: 'piece', root: this.file.root, number, ...piece })
-    const events = effects.flatMap(effect => (effect.type === 'emit' ? [effect.event.type] : []))
-    // The node ignores duplicates and pieces from members that have withdrawn their offer, so check those here.
-    const isGenuine = events.includes('received') || filesDecisions.isPieceOf(this.#node!.metainfo!, number, piece)
-    if (!isGenuine) this.forgers.add(from)
-    if (events.includes('received')) {
-      if (this.file.readers?.length === 0) {
-        // Only a member that has proved it has the private file may read it back.
-        this.file = { ...this.file, readers: [from] }
-        this.#saveDescription()
-      }
-      const blob = new Blob([bytes as Uint8Array<ArrayBuffer>])
-      this.#bytes.set(number, blob)
-      this.save(new Map([[number, { ...piece, bytes: blob }]]))
+    this.#node!.receive(from, { type: 'piece', root: this.file.root, number, ...piece })
+    if (this.#bytes.has(number) || !state.pieces.has(number)) return
+    if (this.file.readers?.length === 0) {
+      // Only a member that has proved it has the private file may read it back.
+      this.file = { ...this.file, readers: [from] }
+      this.#saveDescription()
     }
-    if (events.includes('completed')) {
+    const blob = new Blob([bytes as Uint8Array<ArrayBuffer>])
+    this.#bytes.set(number, blob)
+    this.save(new Map([[number, { ...piece, bytes: blob }]]))
+    if (this.isComplete) {
       this.#complete()
       this.#options.completed()
     }
@@ -340,13 +277,3 @@ export class SharedFile {
 
 const allPiecesOf = (size: number): ReadonlySet<number> =>
   new Set(Array.from({ length: pieceCountOf(size) }, (_, index) => index + 1))
-
-function sentIn<Type extends Message<Files>['type']>(
-  effects: readonly Effect<Files>[],
-  type: Type,
-): Extract<Message<Files>, { type: Type }> | undefined {
-  for (const effect of effects)
-    if (effect.type === 'send' && effect.message.type === type)
-      return effect.message as Extract<Message<Files>, { type: Type }>
-  return undefined
-}

@@ -1,20 +1,20 @@
 // One peer's part in `<swarm-gossip>`. It spreads text messages by rumor mongering or by gossipsub, and records every copy
 // that arrives.
 
-import { encode } from '../../engine/core/codec.ts'
+import { encode, schemasOf } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Message } from '../../engine/core/protocol.ts'
+import type { Durable, Message } from '../../engine/core/protocol.ts'
 import { record, textOf, uintMax } from '../../engine/core/schema.ts'
 import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import { truncateText } from '../../network/messaging/messages.ts'
 import type { Room } from '../../network/room/room.ts'
-import type { GossipNode } from '../../protocols/gossip/protocol.ts'
-import type { Gossip } from '../../protocols/gossip/schemas.ts'
+import { type GossipNode, gossip } from '../../protocols/gossip/protocol.ts'
+import { type Gossip, schema } from '../../protocols/gossip/schemas.ts'
+import { gossipOptions } from '../node/configurations.ts'
 import { type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
 import { RoomGroup } from '../room-group.ts'
 import { openGossipsubTopic } from './gossipsub-topic.ts'
-import { keptMessagesMax, messageSchema, roomProtocol } from './room-protocol.ts'
 import {
   copiesMax,
   type GossipCopy,
@@ -41,7 +41,9 @@ export class GossipSession {
   error: string | null = null
   sentCount = 0
   readonly #room: Room
-  readonly #node: RunningNode<Gossip, GossipNode>
+  readonly #channel
+  #node: RunningNode<Gossip, GossipNode>
+  #saved: Durable<Gossip> | undefined
   #messages: readonly GossipMessage[] = []
   #topic: ReturnType<typeof openGossipsubTopic> | null = null
   #closeTopic = new AbortController()
@@ -50,14 +52,10 @@ export class GossipSession {
     this.#room = room
     const settings = { version: 0, router: 'rumors', fanout: 2 } as const
     this.group = new RoomGroup(room, 'tabswarm gossip', gossipStatus, { settings, newest: null, mesh: [] })
-    const channel = this.group.channel('rumors', { message: messageSchema })
-    this.#node = runNode({
-      protocol: roomProtocol(() => this.settings.fanout),
-      members: reachableMembers(this.group),
-      send: (to, message) => void channel.send(to, message),
-    })
+    this.#channel = this.group.channel('rumors', { message: schemasOf(schema).message })
+    this.#node = this.#startNode(settings.fanout)
     this.group.onLeave(() => this.#node.close())
-    channel.onMessage((from, message) => this.#receive(from, message))
+    this.#channel.onMessage((from, message) => this.#receive(from, message))
     this.group.on('change', () => this.#adoptNewestSettings())
     this.group.onLeave(() => this.#closeTopic.abort())
     this.#adoptNewestSettings()
@@ -93,6 +91,22 @@ export class GossipSession {
     else await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
   }
 
+  /** The node saves only to memory, so that it keeps its messages when it restarts with another fanout. */
+  #startNode(fanout: number): RunningNode<Gossip, GossipNode> {
+    return runNode({
+      protocol: gossip({ ...gossipOptions, fanout }),
+      members: reachableMembers(this.group),
+      send: (to, message) => void this.#channel.send(to, message),
+      storage: {
+        durable: this.#saved,
+        save: durable => {
+          this.#saved = durable
+          return null
+        },
+      },
+    })
+  }
+
   #receive(from: PeerId, message: Message<Gossip>): void {
     if ('updates' in message)
       for (const { key, value } of message.updates)
@@ -106,7 +120,7 @@ export class GossipSession {
     const updated = { ...known, copies: [...known.copies, { from, via, atMs: Date.now() }] }
     this.#messages = [...this.#messages.filter(message => message !== known), updated]
       .sort((left, right) => (left.id < right.id ? -1 : 1))
-      .slice(-keptMessagesMax)
+      .slice(-gossipOptions.keptKeysMax)
     const newest = this.#messages.at(-1)!
     this.group.updateStatus({ newest: { id: newest.id, copies: newest.copies } })
   }
@@ -118,6 +132,10 @@ export class GossipSession {
 
   /** Every version of the settings gets a topic of its own, so that peers never mix old and new meshes. */
   #applySettings(settings: GossipSettings): void {
+    if (settings.fanout !== this.settings.fanout && this.#node.state !== undefined) {
+      this.#node.close()
+      this.#node = this.#startNode(settings.fanout)
+    }
     this.#closeTopic.abort()
     this.#closeTopic = new AbortController()
     this.#topic = null

@@ -82,6 +82,7 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
   readonly network: FaultyNetwork<V>
   readonly step = step
   readonly #options: NodeHostOptions<V, Node>
+  readonly #clockOriginMs = Date.now() - performance.now()
   readonly #faultInjector = new FaultInjector()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
   readonly #timeouts = new TimeoutGroup()
@@ -101,7 +102,7 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
   }
 
   get nowUs(): number {
-    return this.#options.nowUs?.() ?? Math.round((performance.timeOrigin + performance.now()) * 1000)
+    return this.#options.nowUs?.() ?? Math.round((this.#clockOriginMs + performance.now()) * 1000)
   }
 
   get latestLogIndex(): number {

@@ -2,7 +2,7 @@
 
 import { MemberList } from '../../engine/core/cluster-members.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Durable, Message, Protocol, ProtocolSchema, Request, Timer } from '../../engine/core/protocol.ts'
+import type { Durable, Message, Protocol, ProtocolSchema, Request } from '../../engine/core/protocol.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import type { StepTraceEvent } from '../../engine/trace/event.ts'
 import { type Membership, reachablePeers, slowestRoundTripMs, watchReachability } from '../reachability.ts'
@@ -55,8 +55,6 @@ export interface RunningNode<V extends ProtocolSchema, Node> {
   readonly state: Node | undefined
   receive(from: PeerId, message: Message<V>): void
   request(request: Request<V>): Promise<Outcome>
-  /** @deprecated The simulator cannot reproduce this. Give the protocol a request or an option instead. */
-  fireTimer(timer: Timer<V>): void
   close(): void
 }
 
@@ -64,7 +62,7 @@ export interface RunningNode<V extends ProtocolSchema, Node> {
 export function runNode<V extends ProtocolSchema, Node>(options: NodeOptions<V, Node>): RunningNode<V, Node> {
   const { protocol, members, storage, onStep, onDurableStep, onFailure = reportError } = options
   const { self } = members
-  let memberList = new MemberList([])
+  let memberList = new MemberList(members.all())
   const state = () => host.hosts.get(self)?.node
   const host: NodeHost<V, Node> = new NodeHost({
     protocol,
@@ -84,25 +82,18 @@ export function runNode<V extends ProtocolSchema, Node>(options: NodeOptions<V, 
       if (storage === undefined) queueMicrotask(() => host.hosts.has(self) && start())
     },
   })
-  function updateMembers(): void {
+  const start = () => host.startNode(self, storage?.durable, null)
+  start()
+  const stopWatching = members.watch?.(() => {
     memberList = new MemberList(members.all())
     host.sendPeersToNodes(null)
-  }
-  /** If the members can change, the node starts alone and then learns of them, so it skips any discovery of its own. */
-  function start(): void {
-    memberList = new MemberList(members.watch === undefined ? members.all() : [self])
-    host.startNode(self, storage?.durable, null)
-    if (members.watch !== undefined) updateMembers()
-  }
-  start()
-  const stopWatching = members.watch?.(updateMembers)
+  })
   return {
     get state() {
       return state()
     },
     receive: (from, message) => host.deliverMessage(from, self, message, 0),
     request: request => new Promise(resolve => host.request(self, request, resolve, null)),
-    fireTimer: timer => host.hosts.get(self)?.receive({ type: 'timer', timer }, null),
     close() {
       stopWatching?.()
       host.close()

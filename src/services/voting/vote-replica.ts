@@ -8,18 +8,11 @@ import { pbft } from '../../protocols/pbft/protocol.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
 import type { PbftNode } from '../../protocols/pbft/server/node-state.ts'
 import { createSigner } from '../../protocols/pbft/server/signatures.ts'
+import { voteOptions } from '../node/configurations.ts'
 import { fixedMembers, type RunningNode, runNode } from '../node/run-node.ts'
 import { BallotBox, type VoteCommand } from './ballot-box.ts'
 import type { SignedElection } from './election.ts'
 import { agreementSignatures, type CertifiedState } from './result-certificate.ts'
-
-/** Laptops in a classroom respond within 100 ms, or within a second when they are busy. */
-const timeouts = {
-  viewChangeTimeoutMs: 3_000,
-  viewChangeTimeoutMaxMs: 24_000,
-  retransmissionMs: 1_000,
-  statusIntervalMs: 700,
-}
 
 export interface VoteReplicaOptions {
   readonly signed: SignedElection
@@ -51,11 +44,10 @@ export class VoteReplica implements Replica {
     this.#options = options
     const machine = new BallotBox(signed)
     const protocol = pbft({
+      ...voteOptions,
       machine,
       signer: createSigner(agreementSignatures(signed.election, secretKey)),
       replicas: primaryOrderOf(machine.committee, signed.election.traitors),
-      checkpointInterval: 1, // so that a quorum signs each state
-      ...timeouts,
     })
     const voters = signed.election.voters.map(({ id }) => id)
     this.#node = runNode({

@@ -1,5 +1,6 @@
 // `npm run sweep -- [LAB] [SEEDS]`: thousands of seeds with random faults on all cores, then each mutant with
 // the property that detects it. `histories` instead of a lab compares the linearizability checker with brute force.
+// `shipped` sweeps every configuration that a service runs, and the name of one of them sweeps only that one.
 
 import { fork } from 'node:child_process'
 import { readdirSync } from 'node:fs'
@@ -8,34 +9,37 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Lab } from '../../../src/lab/define-lab.ts'
 import { killingSeedsMax } from '../../unit/protocols/mutant-seed-search.ts'
+import { shippedLabs } from './shipped-labs.ts'
 import { loadLab, type SweepTask, type SweepTaskResult } from './task.ts'
 
 const seedsPerTask = 10
 const { positionals } = parseArgs({ allowPositionals: true })
-const [name = 'raft', seedsWord = '2000'] = positionals
+const [name = 'raft', seedsWord = name === 'shipped' ? '200' : '2000'] = positionals
 const seeds = Number(seedsWord)
 const folder = join(import.meta.dirname, '../../../src/protocols')
 const names = readdirSync(folder, { withFileTypes: true }).flatMap(entry =>
   entry.isDirectory() && entry.name !== 'shared' ? [entry.name] : [],
 )
 
-if (!names.includes(name) && name !== 'histories')
-  fail(`lab: expected one of ${[...names, 'histories'].join(', ')}, got '${name}'`)
+const choices = [...names, ...Object.keys(shippedLabs), 'shipped', 'histories']
+
+if (!choices.includes(name)) fail(`lab: expected one of ${choices.join(', ')}, got '${name}'`)
 if (!Number.isSafeInteger(seeds) || seeds < 1) fail(`seeds: expected a whole number of at least 1, got '${seedsWord}'`)
 
 const started = performance.now()
 if (name === 'histories') await sweepHistories()
-else await sweepLab(await loadLab(name))
+else for (const lab of name === 'shipped' ? Object.keys(shippedLabs) : [name]) await sweepLab(lab)
 console.log(`\n${((performance.now() - started) / 1000).toFixed(0)} s on ${availableParallelism()} cores`)
 
-async function sweepLab(lab: Lab): Promise<void> {
+async function sweepLab(name: string): Promise<void> {
+  const lab = await loadLab(name)
   const results = await performAll([
     ...lab.mutants.map(({ name: mutant }): SweepTask => ({ type: 'hunt', lab: name, mutant })),
     ...ranges((from, to): SweepTask => ({ type: 'random-faults', lab: name, from, to })),
   ])
   const kills = results.flatMap(result => (result.type === 'hunt' ? [result] : []))
   tell(`${seeds} seeds of ${name} with random faults`, 'properties broke', results)
-  console.log(`\n${killTable(lab, kills)}`)
+  if (kills.length > 0) console.log(`\n${killTable(lab, kills)}`)
   if (kills.some(({ seed }) => seed === null)) process.exitCode = 1
 }
 

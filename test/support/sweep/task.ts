@@ -5,6 +5,7 @@ import { withFaultSchedule } from '../../../src/lab/find-counterexample.ts'
 import { findKillingSeed } from '../../unit/protocols/mutant-seed-search.ts'
 import { runAndCollectFailures } from '../../unit/protocols/run-many-seeds.ts'
 import { findCheckerDisagreements } from './differential-checking.ts'
+import { shippedLabs } from './shipped-labs.ts'
 
 export type SweepTask =
   | { readonly type: 'random-faults'; readonly lab: string; readonly from: number; readonly to: number }
@@ -17,7 +18,7 @@ export type SweepTaskResult =
   | { readonly type: 'histories'; readonly failures: readonly string[] }
 
 export async function loadLab(name: string): Promise<Lab> {
-  return (await import(`../../../src/protocols/${name}/lab.ts`)).default
+  return shippedLabs[name] ?? (await import(`../../../src/protocols/${name}/lab.ts`)).default
 }
 
 export async function runSweepTask(task: SweepTask): Promise<SweepTaskResult> {

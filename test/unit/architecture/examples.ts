@@ -12,6 +12,7 @@ import { importBoundaries } from './import-boundaries.ts'
 import { requiredProtocolFiles, uniformProtocolFolders } from './protocol-folders.ts'
 import { deterministicModules } from './purity.ts'
 import type { TidyRule } from './source-tree.ts'
+import { unpatchedProtocols } from './unpatched-protocols.ts'
 import { viewsOnly } from './views-only.ts'
 
 export interface TidyRuleExamples {
@@ -26,6 +27,22 @@ export interface TidyRuleExamples {
 const joined = (...pieces: readonly string[]): string => pieces.join('')
 
 export const tidyRuleExamples: readonly TidyRuleExamples[] = [
+  {
+    rule: unpatchedProtocols,
+    breaks: [
+      ['src/services/a.ts', 'const patched = { ...inner, onMessage: { vote } }', 'replacing or calling its handlers'],
+      ['src/services/a.ts', 'wrap(inner.onRequest)', 'replacing or calling its handlers'],
+      ['src/services/a.ts', 'inner.onTimer.cycle(node, timer, ctx)', 'replacing or calling its handlers'],
+      ['src/services/a.ts', 'run({ ...protocol, options })', 'copying it or its decisions'],
+      ['src/services/a.ts', 'files({}, { ...filesDecisions, mayRequest })', 'copying it or its decisions'],
+      ['src/services/a.ts', 'new StepContext(self, members)', 'only the node host'],
+    ],
+    keeps: [
+      ['src/services/a.ts', 'channel.onMessage(receive)'],
+      ['src/services/a.ts', 'raft({ ...replicatedStateOptions, machine })'],
+      ['src/protocols/raft/a.ts', 'defineProtocol({ onMessage: { vote } })'],
+    ],
+  },
   {
     rule: importBoundaries,
     breaks: [

@@ -100,10 +100,21 @@ const codeModules: readonly CodeModule[] = [
     path: /^src\/services\/(classroom|live-lab)\//,
     mayImport: ['core', 'faults', 'trace', 'network', 'services', 'lab'],
   },
+  { name: 'configurations', path: 'src/services/node/configurations.ts', isPure: true, mayImport: ['state machine'] },
   {
     name: 'services',
     path: 'src/services',
-    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', 'storage', 'network', 'state machine'],
+    mayImport: [
+      'core',
+      'algorithms',
+      'faults',
+      'trace',
+      'host',
+      'storage',
+      'network',
+      'state machine',
+      'configurations',
+    ],
     packages: ['platform', 'arithmetic'],
   },
   {

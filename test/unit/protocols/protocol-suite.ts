@@ -17,6 +17,7 @@ import { baseScenarioOf, type Lab, worstFaultScheduleOf } from '../../../src/lab
 import { type Experiment, prepareExperiment, runExperiment } from '../../../src/lab/experiment.ts'
 import { withFaultSchedule } from '../../../src/lab/find-counterexample.ts'
 import { english } from '../../../src/locales/translator.ts'
+import { shippedLabs } from '../../support/sweep/shipped-labs.ts'
 import { repetitions } from '../../support/tiers.ts'
 import { requiredProtocolFiles } from '../architecture/protocol-folders.ts'
 import { fuzzNodes, withFuzzingPeers } from './message-fuzzer.ts'
@@ -156,7 +157,11 @@ export function describeContract(folder: string): void {
     })
 
     test('[10] uses every declared message, timer, request and event', () => {
-      expect(schemaNamesOf(protocolSchema).filter(word => !sweep().words.has(word))).toEqual([])
+      const unused = schemaNamesOf(protocolSchema).filter(word => !sweep().words.has(word))
+      // Some exist only for options that a service sets.
+      const shipped = Object.values(shippedLabs).filter(({ name }) => unused.length > 0 && name === lab.name)
+      const shippedWords = shipped.flatMap(lab => [...sweepSeeds(lab).words])
+      expect(unused.filter(word => !shippedWords.includes(word))).toEqual([])
     })
 
     test('[11] has mutants, and a property for each', () => {

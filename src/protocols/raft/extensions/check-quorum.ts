@@ -3,6 +3,7 @@
 
 import { becomeFollower, type Leader, type RaftContext, type RaftNode } from '../figure-2.ts'
 import type { RaftMessage } from '../schemas.ts'
+import { electionRangeMs } from './timeouts.ts'
 
 export const checkQuorumDecisions = {
   /** A server that heard from a leader within the minimum election timeout sees no need for an election. */
@@ -21,8 +22,8 @@ export function isDisruptive(node: RaftNode, request: RaftMessage<'requestVote'>
   return request.term >= node.term && ctx.decisions.ignoresVoteRequests(node)
 }
 
-export function start(ctx: RaftContext): void {
-  if (ctx.options.checkQuorum) ctx.setTimer({ type: 'checkQuorum' }, ctx.options.electionTimeoutMs[1])
+export function start(node: RaftNode, ctx: RaftContext): void {
+  if (ctx.options.checkQuorum) ctx.setTimer({ type: 'checkQuorum' }, electionRangeMs(node, ctx)[1])
 }
 
 export function stop(ctx: RaftContext): void {
@@ -35,5 +36,5 @@ export function handleCheckQuorum(node: RaftNode, _timer: unknown, ctx: RaftCont
   if (role.type !== 'leader') return
   if (!ctx.decisions.isQuorumActive(role)) return becomeFollower(node, node.term, null, ctx)
   role.checkedRound = role.confirmedRound
-  ctx.setTimer({ type: 'checkQuorum' }, ctx.options.electionTimeoutMs[1])
+  ctx.setTimer({ type: 'checkQuorum' }, electionRangeMs(node, ctx)[1])
 }

@@ -4,9 +4,9 @@
 import type { Context, PeerId, RequestId } from '../../../protocol.ts'
 import { type Leader, type RaftContext, type RaftNode, recognizeLeader, startElection } from '../figure-2.ts'
 import { lastIndex } from '../log.ts'
-import type { RaftOptions } from '../options.ts'
 import { failureReasons, type Raft, type RaftLog, type RaftMessage } from '../schemas.ts'
 import { canStartElection, isVoter } from './membership.ts'
+import { electionRangeMs } from './timeouts.ts'
 
 export interface Transfer {
   readonly requestId: RequestId<'transferLeadership'>
@@ -19,8 +19,8 @@ export const transferDecisions = {
   isReadyForTransfer: (matchIndex: number, log: RaftLog): boolean => matchIndex >= lastIndex(log),
 
   /** A transfer blocks all commands, so the leader aborts it after one election timeout. */
-  startTransferTimer: (ctx: Context<Raft, RaftOptions>): void =>
-    ctx.setTimer({ type: 'transferTimeout' }, ctx.options.electionTimeoutMs[1]),
+  startTransferTimer: (ctx: Context<Raft>, timeoutMs: number): void =>
+    ctx.setTimer({ type: 'transferTimeout' }, timeoutMs),
 }
 
 export function handleTransferLeadership(
@@ -37,7 +37,7 @@ export function handleTransferLeadership(
   // The change might remove the transferee, and a change that is not in the log yet would be lost.
   if (ctx.decisions.isMembershipChanging(node, role)) return ctx.refuse(requestId, failureReasons.changeUnderWay)
   role.leadershipTransfer = { requestId, transferee, isTimeoutNowSent: false }
-  ctx.decisions.startTransferTimer(ctx)
+  ctx.decisions.startTransferTimer(ctx, electionRangeMs(node, ctx)[1])
   sendTimeoutNowIfReady(node, role, ctx)
 }
 

@@ -23,6 +23,7 @@ import {
   type RaftLog,
   type RaftSnapshot,
 } from '../schemas.ts'
+import { electionRangeMs } from './timeouts.ts'
 
 export interface Change {
   readonly requestId: RequestId<'reconfigure'>
@@ -199,7 +200,7 @@ function startCatchUp(
     role.followers.set(peer, progress)
     sendMissingEntries(node, role, progress, ctx)
   }
-  ctx.setTimer({ type: 'catchUpTimeout' }, ctx.options.electionTimeoutMs[0])
+  ctx.setTimer({ type: 'catchUpTimeout' }, electionRangeMs(node, ctx)[0])
 }
 
 /**
@@ -219,7 +220,7 @@ export function advanceCatchUp(node: RaftNode, role: Leader, ctx: RaftContext): 
   if (++catchUp.lateRounds >= ctx.options.catchUpRoundsMax) return abortCatchUp(node, role, change, ctx)
   catchUp.isRoundLate = false
   catchUp.roundEndIndex = lastIndex(node.log)
-  ctx.setTimer({ type: 'catchUpTimeout' }, ctx.options.electionTimeoutMs[0])
+  ctx.setTimer({ type: 'catchUpTimeout' }, electionRangeMs(node, ctx)[0])
 }
 
 /** The round is late. We keep trying as long as the new servers respond. */
@@ -232,7 +233,7 @@ export function handleCatchUpTimeout(node: RaftNode, _timer: unknown, ctx: RaftC
   catchUp.silentTimeouts = answeredRound > catchUp.answeredHeartbeatRound ? 0 : catchUp.silentTimeouts + 1
   catchUp.answeredHeartbeatRound = answeredRound
   if (catchUp.silentTimeouts >= ctx.options.catchUpRoundsMax) abortCatchUp(node, role, role.membershipChange, ctx)
-  else ctx.setTimer({ type: 'catchUpTimeout' }, ctx.options.electionTimeoutMs[0])
+  else ctx.setTimer({ type: 'catchUpTimeout' }, electionRangeMs(node, ctx)[0])
 }
 
 /** Nothing is in the log yet, so the request has definitely failed. */

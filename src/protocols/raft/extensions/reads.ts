@@ -16,6 +16,7 @@ import {
 } from '../figure-2.ts'
 import type { RaftOptions } from '../options.ts'
 import { failureReasons, type RaftMessage } from '../schemas.ts'
+import { electionRangeMs } from './timeouts.ts'
 
 export interface LeaderState {
   readonly pendingReads: LeaderRead[]
@@ -95,7 +96,7 @@ export function handleRead(
     else queueLeaderRead(node, role, { type: 'client', requestId, query }, ctx)
   } else if (role.type === 'follower' && role.leader !== null) {
     if (role.pendingReads.length >= pendingReadsMax) ctx.refuse(requestId, failureReasons.tooManyReads)
-    else requestReadIndex(role, role.leader, query, requestId, ctx)
+    else requestReadIndex(node, role, role.leader, query, requestId, ctx)
   } else {
     ctx.refuse(requestId, failureReasons.notLeader)
   }
@@ -183,6 +184,7 @@ export function confirmRounds(node: RaftNode, role: Leader, ctx: RaftContext): v
 
 /** A follower asks the leader for a read index and answers from its own state once it has applied the log that far. */
 function requestReadIndex(
+  node: RaftNode,
   role: Follower,
   leader: PeerId,
   query: WireValue,
@@ -190,7 +192,7 @@ function requestReadIndex(
   ctx: RaftContext,
 ): void {
   role.pendingReads.push({ requestId, query, readIndex: null })
-  ctx.setTimer({ type: 'readTimeout', requestId }, ctx.options.electionTimeoutMs[1])
+  ctx.setTimer({ type: 'readTimeout', requestId }, electionRangeMs(node, ctx)[1])
   ctx.send(leader, { type: 'requestReadIndex', requestId })
 }
 

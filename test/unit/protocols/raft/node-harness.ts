@@ -20,7 +20,7 @@ import { strictStep } from '../../../../src/engine/core/strict-step.ts'
 import { simpleConfiguration } from '../../../../src/protocols/raft/extensions/membership.ts'
 import type { Leader, RaftNode } from '../../../../src/protocols/raft/figure-2.ts'
 import { createLog, entriesFrom, lastIndex } from '../../../../src/protocols/raft/log.ts'
-import type { RaftOptions } from '../../../../src/protocols/raft/options.ts'
+import type { RaftApplication, RaftOptions } from '../../../../src/protocols/raft/options.ts'
 import { raft } from '../../../../src/protocols/raft/protocol.ts'
 import type {
   EntryContent,
@@ -99,7 +99,7 @@ export class RaftServerHarness {
   node: RaftNode
 
   /** Starts a server, or restarts it with durable state, after its minimum election timeout. */
-  constructor(self: PeerId, remembered: DurableFields | null, options: Partial<RaftOptions> = {}) {
+  constructor(self: PeerId, remembered: DurableFields | null, options: Partial<RaftOptions & RaftApplication> = {}) {
     const voters = remembered?.voters ?? [n1, n2, n3]
     this.#protocol = raft({ machine: sumMachine, initialVoters: voters, ...options })
     this.#context = new StepContext<Raft>(self, new MemberList(voters))

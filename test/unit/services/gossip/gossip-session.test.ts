@@ -9,9 +9,11 @@ import { openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { GossipSession } from '../../../../src/services/gossip/gossip-session.ts'
-import { antiEntropyIntervalMs, keptMessagesMax } from '../../../../src/services/gossip/room-protocol.ts'
+import { gossipOptions } from '../../../../src/services/node/configurations.ts'
 import { eventually } from '../../network/eventually.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
+
+const { antiEntropyIntervalMs, keptKeysMax } = gossipOptions
 
 let network: InMemoryNetwork
 beforeEach(() => void (network = new InMemoryNetwork()))
@@ -82,6 +84,15 @@ describe('rumor mongering', () => {
     expect(textsOf(first)).toEqual(['before', 'after'])
   })
 
+  it('a latecomer gets the messages from before a change of fanout', async () => {
+    const [first] = await open(1)
+    await send(first, 'before')
+    first.configure({ fanout: 4 })
+    const latecomer = new GossipSession(join(network, peerId('bob')))
+    await vi.advanceTimersByTimeAsync(1000)
+    expect(textsOf(latecomer)).toEqual(['before'])
+  })
+
   it('never picks a member that has no session or has closed it', async () => {
     const [first, second, third] = await open(3)
     join(network, peerId('bystander'))
@@ -96,7 +107,7 @@ describe('rumor mongering', () => {
     const [first, second] = await open(2)
     const texts = Array.from({ length: 70 }, (_, index) => `${index}`)
     for (const text of texts) await send(first, text, 50)
-    expect(textsOf(second!)).toEqual(texts.slice(-keptMessagesMax))
+    expect(textsOf(second!)).toEqual(texts.slice(-keptKeysMax))
   })
 
   it('wakes up only a few times a second when idle', async () => {

@@ -1,0 +1,84 @@
+// The options with which services run their protocols. A service passes one of these to its protocol unchanged, and
+// `npm run sweep shipped` runs the same values in the simulator. This file imports only types, so that loading one
+// service does not load the others' protocols.
+
+import type { files } from '../../protocols/files/protocol.ts'
+import type { gossip } from '../../protocols/gossip/protocol.ts'
+import type { pbft } from '../../protocols/pbft/protocol.ts'
+import type { proofOfStake } from '../../protocols/proof-of-stake/protocol.ts'
+import type { proofOfWork } from '../../protocols/proof-of-work/protocol.ts'
+import type { raft } from '../../protocols/raft/protocol.ts'
+
+type OptionsOf<Factory extends (options: any) => unknown> = NonNullable<Parameters<Factory>[0]>
+
+/** The service adds the app's state machine. */
+export const replicatedStateOptions = {
+  /** Slower than the paper's, because these servers are browser tabs on the internet. Each adapts it to its links. */
+  electionTimeoutMs: [500, 1000],
+  /** Heartbeats do not wait for replies, so their interval need not grow with the round trip. */
+  heartbeatIntervalMs: 150,
+  announcesCommits: true,
+  staggersCandidates: true,
+  electsOnlyVoterAtOnce: true,
+} as const satisfies OptionsOf<typeof raft>
+
+/** A chat-like stream of messages. The user chooses the fanout. */
+export const gossipOptions = {
+  /** Blind, with a counter of one: a node pushes each message once (Demers et al. 1987, §1.4). */
+  variant: 'push-blind-counter',
+  k: 1,
+  cycleMs: 10,
+  antiEntropyIntervalMs: 2000,
+  keptKeysMax: 16,
+  sleepsWhenIdle: true,
+  /** Gives a returning peer time to reconnect to several others before it picks one to compare with. */
+  catchUpDelayMs: 300,
+} as const satisfies OptionsOf<typeof gossip>
+
+/**
+ * Bytes in flight from all members together: the bandwidth-delay product of 30 ms at 30 MB/s. A larger window builds queues
+ * at slow uplinks, where pieces wait that other members could already supply.
+ */
+const requestedBytesMax = 1_048_576
+
+export const fileSharingOptions = (pieceBytes: number) =>
+  ({
+    /** Rounds only repeat announcements that were lost. */
+    roundMs: 30_000,
+    pipelining: {
+      requestsMax: requestedBytesMax / pieceBytes,
+      startDelayMs: 80,
+      lateAfterMs: 5000, // A slow uplink can take seconds.
+      lostAfterMs: 30_000,
+      retryDelayMs: 500,
+    },
+  }) as const satisfies OptionsOf<typeof files>
+
+/** The service adds the ballot box, the voter's key and the committee. */
+export const voteOptions = {
+  /** A quorum signs each state. */
+  checkpointInterval: 1,
+  // Laptops in a classroom respond within 100 ms, or within a second when they are busy.
+  viewChangeTimeoutMs: 3_000,
+  viewChangeTimeoutMaxMs: 24_000,
+  retransmissionMs: 1_000,
+  statusIntervalMs: 700,
+} as const satisfies OptionsOf<typeof pbft>
+
+export const minerOptions = {
+  hashesPerSecond: 0, // The session mines, not the node.
+  initialWork: 16 ** 3, // A valid hash starts with three zeros.
+  /** Nodes compare chains at this interval, so it decides how soon a healed partition is noticed. */
+  blockIntervalMs: 1000,
+  // Mining by hand is too irregular for retargeting, so the difficulty and the reward change as rarely as in Bitcoin.
+  adjustmentBlocks: 2016,
+  halvingBlocks: 210_000,
+} as const satisfies OptionsOf<typeof proofOfWork>
+
+/** With one slot per epoch, every validator attests to every block, and a block is final two slots later. */
+export const validatorOptions = {
+  slotMs: 2000,
+  slotsPerEpoch: 1,
+  lockedEpochs: 15,
+  leakAfterEpochs: 15,
+} as const satisfies OptionsOf<typeof proofOfStake>

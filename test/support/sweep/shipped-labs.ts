@@ -1,0 +1,163 @@
+// The configurations that services run on real peers, each as a lab with one scenario, so that the simulator can check
+// the protocol's properties under random faults. To add one, export its options from src/services/node/configurations.ts
+// and list it here.
+
+import { memberIds, type PeerId } from '../../../src/engine/core/ids.ts'
+import type { FaultSchedule } from '../../../src/engine/faults/fault-schedule.ts'
+import type { ScriptLine } from '../../../src/engine/trace/script-line.ts'
+import type { Workload } from '../../../src/engine/trace/workload.ts'
+import { baseScenarioOf, type Lab, worstFaultScheduleOf } from '../../../src/lab/define-lab.ts'
+import type { Scenario } from '../../../src/lab/scenario.ts'
+import files from '../../../src/protocols/files/lab.ts'
+import gossip from '../../../src/protocols/gossip/lab.ts'
+import type { Gossip } from '../../../src/protocols/gossip/schemas.ts'
+import pbft from '../../../src/protocols/pbft/lab.ts'
+import proofOfStake from '../../../src/protocols/proof-of-stake/lab.ts'
+import proofOfWork from '../../../src/protocols/proof-of-work/lab.ts'
+import raft from '../../../src/protocols/raft/lab.ts'
+import type { Raft } from '../../../src/protocols/raft/schemas.ts'
+import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
+import { pieceBytesMax, pieceBytesOf } from '../../../src/services/files/pieces.ts'
+import { fanoutMax } from '../../../src/services/gossip/status.ts'
+import {
+  fileSharingOptions,
+  gossipOptions,
+  minerOptions,
+  replicatedStateOptions,
+  validatorOptions,
+  voteOptions,
+} from '../../../src/services/node/configurations.ts'
+
+interface Shipped extends Pick<Lab, 'variedOptions' | 'variedNodeCounts'> {
+  /** Exactly what the service passes to the protocol. They replace the options of the lab's base scenario. */
+  readonly options: object
+  /** Real timeouts are longer than a lab's, so the lab's faults are stretched by this factor. */
+  readonly slowdown: number
+  /** The time from the last fault to the check of the liveness properties. */
+  readonly recoveryMs: number
+  /** Changes to the lab's base scenario, which loses its script. */
+  readonly scenario?: Partial<Scenario>
+  readonly properties?: Lab['properties']
+}
+
+function shipped(lab: Lab, { options, slowdown, recoveryMs, scenario, ...changes }: Shipped): Lab {
+  const worst = worstFaultScheduleOf(lab)
+  const faultSchedule: FaultSchedule = {
+    ...worst,
+    everyMs: [slowdown * worst.everyMs[0], slowdown * worst.everyMs[1]],
+    untilMs: slowdown * worst.untilMs,
+  }
+  const { variedOptions, variedNodeCounts, variedScenarios, ...fixed } = lab
+  const durationMs = faultSchedule.untilMs + recoveryMs
+  const scenarios = [{ ...baseScenarioOf(lab), script: [], ...scenario, options, durationMs }]
+  return { ...fixed, ...changes, scenarios, faultSchedule, mutants: [] }
+}
+
+/** The base scenario's clients, with longer pauses so that a long run stays cheap. */
+function slowClients(lab: Lab, factor: number): Workload {
+  const workload = baseScenarioOf(lab).workload!
+  const [low, high] = workload.thinkTimeMs
+  return {
+    ...workload,
+    thinkTimeMs: [factor * low, factor * high],
+    attemptTimeoutMs: factor * workload.attemptTimeoutMs,
+  }
+}
+
+const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
+const servers = memberIds(5)
+const [n1] = servers as [PeerId]
+const slowestTimeoutMs = 800
+
+/** A group starts with one voter, gains learners and then voters. Each server keeps changing its election timeout. */
+const replicatedStateScript: readonly ScriptLine<Raft>[] = [
+  { atMs: 100, node: n1, request: { type: 'reconfigure', voters: [n1], learners: servers.slice(1) } },
+  { atMs: 3000, node: n1, request: { type: 'reconfigure', voters: servers, learners: [] } },
+  ...range(100).map((turn): ScriptLine<Raft> => {
+    const timeoutMs = [500, 650, slowestTimeoutMs][turn % 3]!
+    const electionTimeoutMs = [timeoutMs, 2 * timeoutMs] as const
+    return { atMs: 400 * turn, node: servers[turn % 5]!, request: { type: 'setElectionTimeout', electionTimeoutMs } }
+  }),
+]
+
+/** More messages than a node keeps, with keys that sort from oldest to newest. */
+const chat: Workload<Gossip, { readonly name: string }> = {
+  clientCount: 3,
+  thinkTimeMs: [100, 1500],
+  attemptTimeoutMs: 500,
+  initialMemory: name => ({ name }),
+  nextOperation: ({ name }, _random, { nowMs }) =>
+    nowMs > 16_000 ? null : { f: 'write', key: `${String(Math.floor(nowMs)).padStart(6, '0')} ${name}`, value: name },
+  requestFor: (_memory, { key, value }) => ({ type: 'write', key: key!, value: value as string }),
+}
+
+/** Downloads start only while faults occur, because a lost announcement is repeated only in the next round. */
+function fileClients(): Workload {
+  const workload = slowClients(files, 5)
+  return {
+    ...workload,
+    thinkTimeMs: [50, 2000],
+    nextOperation: (memory, random, run) => (run.nowMs > 24_000 ? null : workload.nextOperation(memory, random, run)),
+  }
+}
+
+export const shippedLabs: { readonly [name: string]: Lab } = {
+  'replicated-state': shipped(raft, {
+    options: replicatedStateOptions,
+    variedOptions: { initialVoters: [[n1], null] },
+    slowdown: 3,
+    recoveryMs: 25 * slowestTimeoutMs + 1000,
+    scenario: {
+      script: replicatedStateScript,
+      workload: { ...keyValueWorkload(5, { isChangingCluster: true }), thinkTimeMs: [50, 400], attemptTimeoutMs: 1500 },
+    },
+    // The time limits follow from the slowest timeout that the script sets.
+    properties: raft.properties.map(property => ({
+      ...property,
+      memory: options => property.memory({ ...options, electionTimeoutMs: [slowestTimeoutMs, 2 * slowestTimeoutMs] }),
+    })),
+  }),
+
+  'room-gossip': shipped(gossip, {
+    options: gossipOptions,
+    variedOptions: { fanout: range(fanoutMax).map(index => index + 1) },
+    slowdown: 2,
+    recoveryMs: 15 * gossipOptions.antiEntropyIntervalMs,
+    scenario: { workload: chat },
+  }),
+
+  'file-sharing': shipped(files, {
+    options: fileSharingOptions(pieceBytesOf(0)),
+    variedOptions: { pipelining: [pieceBytesOf(0), pieceBytesMax].map(bytes => fileSharingOptions(bytes).pipelining) },
+    slowdown: 3,
+    recoveryMs: 120_000,
+    scenario: { workload: fileClients() },
+    // These are about choking, which pipelining replaces.
+    properties: files.properties.filter(({ id }) => !['upload-slots', 'tit-for-tat', 'endgame-mode'].includes(id)),
+  }),
+
+  votes: shipped(pbft, {
+    options: voteOptions,
+    variedNodeCounts: [4, 5, 7],
+    slowdown: 4,
+    recoveryMs: 3 * voteOptions.viewChangeTimeoutMaxMs,
+    scenario: { workload: slowClients(pbft, 30) },
+  }),
+
+  miners: shipped(proofOfWork, {
+    options: minerOptions,
+    slowdown: 3,
+    recoveryMs: 20_000,
+    scenario: {
+      workload: slowClients(proofOfWork, 3),
+      script: range(20).map(turn => ({ atMs: 500 + 1300 * turn, node: servers[turn % 5]!, request: { type: 'mine' } })),
+    },
+  }),
+
+  validators: shipped(proofOfStake, {
+    options: validatorOptions,
+    slowdown: 5,
+    recoveryMs: 40_000,
+    scenario: { workload: slowClients(proofOfStake, 5) },
+  }),
+}
