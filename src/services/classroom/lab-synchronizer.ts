@@ -33,7 +33,7 @@ const retryMs = 5_000
 /** Error text can come from other members, so it is truncated. */
 const errorLengthMax = 300
 
-export type RunError = 'runNotFound' | 'runNotOpened' | 'onlyInstructor' | 'runProblem'
+type RunError = 'runNotFound' | 'runNotOpened' | 'onlyInstructor' | 'runProblem'
 
 export interface LabSynchronizerOptions extends Pick<OpenRunsOptions, 'room' | 'loadLab' | 'words'> {
   readonly session: ClassSession
