@@ -26,6 +26,7 @@ export {
 } from './engine/core/schema.ts'
 export type { Cluster } from './engine/trace/cluster-interface.ts'
 export type { TraceEvent } from './engine/trace/event.ts'
+export type { ServerOptions } from './network/connections/room-servers.ts'
 export { float, json } from './network/encoding/value-schemas.ts'
 export { TabIdentityError } from './network/identity/tab-identity.ts'
 export { InvitationError } from './network/invitations/invitation-error.ts'
@@ -35,7 +36,14 @@ export { type JsonRpcEndpoint, type JsonRpcMethods, openJsonRpc } from './networ
 export { RequestError, type RequestOptions } from './network/messaging/request-response.ts'
 export type { Channel, ChannelOptions } from './network/messaging/typed-channel.ts'
 export type { Records } from './network/records/records.ts'
-export { parseRoomLink, type RoomAddress, RoomLinkError, type RoomLinkOptions, roomLink } from './network/room/link.ts'
+export {
+  linkFields,
+  parseRoomLink,
+  type RoomAddress,
+  RoomLinkError,
+  type RoomLinkOptions,
+  roomLink,
+} from './network/room/link.ts'
 export type { RoomEvents, RoomPeer } from './network/room/room.ts'
 export { type OwnerKey, ownerKey } from './network/roster/owner-key.ts'
 export { NotOwnerError, type OwnerRecord } from './network/roster/owner-record.ts'

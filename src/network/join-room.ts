@@ -8,7 +8,7 @@ import { openStorage, type StorageOption } from '../storage/open-storage.ts'
 import type { KeyValueStorage } from '../storage/storage.ts'
 import { listenForPageClose } from './async/page-close.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
-import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
+import { RoomServers, relayUrlsOf, type ServerOptions } from './connections/room-servers.ts'
 import { isSignedBy, peerIdOfKey } from './identity/ed25519-key-pair.ts'
 import {
   browserSeedStore,
@@ -22,7 +22,6 @@ import { createLibp2pNode } from './libp2p/node.ts'
 import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
 import { broadcastChannelAdapter } from './network-adapters/broadcast-channel.ts'
 import { viaTabs } from './network-adapters/network-adapter.ts'
-import type { MeetAnywhereOptions, MeetingAnywhere } from './nostr/meet-anywhere.ts'
 import { type SignalingProtection, signalingProtection } from './password/signaling-protection.ts'
 import { RecordStore } from './records/store.ts'
 import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
@@ -30,7 +29,7 @@ import type { RoomLimits } from './room/limits.ts'
 import type { RoomAddress } from './room/link.ts'
 import { Room } from './room/room.ts'
 import type { Libp2pSetup, RoomLibp2p } from './room/room-libp2p.ts'
-import { baseUrlOfPage, relayMetaName, siteOfPage } from './room/site.ts'
+import { siteOfPage } from './room/site.ts'
 import type { OwnerKey } from './roster/owner-key.ts'
 import type { Ownership, RosterStorage } from './roster/ownership.ts'
 import { type PeerSessionAdapter, peerSessions } from './sessions/peer-sessions.ts'
@@ -49,6 +48,8 @@ const publicStunServers: readonly RTCIceServer[] = [
   { urls: ['stun:stun.l.google.com:19302', 'stun:stun.cloudflare.com:3478'] },
 ]
 
+const noIceServers: readonly RTCIceServer[] = []
+
 /** Options for `joinRoom`. Identify the room with one of `room`, `link` or `invitation`. */
 export type JoinOptions<Presence = unknown, Libp2p = unknown> = CommonJoinOptions<Presence, Libp2p> &
   (RoomByName | RoomByLink | RoomByInvitation)
@@ -60,8 +61,8 @@ interface RoomByName {
 
 interface RoomByLink {
   /**
-   * A link from `roomLink(room)`. It supplies the room's name, `site` and `owner`, and perhaps its `password`; options that you
-   * pass take precedence. Node also uses its `relays`, whereas a page only ever uses its own.
+   * A link from an element or from `roomLink(room)`. It supplies the room's name, `site` and `owner`, and perhaps its `password`;
+   * options that you pass take precedence. Node also uses its `relays`, whereas a page only ever uses its own.
    */
   readonly link: string
 }
@@ -71,7 +72,7 @@ interface RoomByInvitation {
   readonly invitation: string
 }
 
-export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> {
+export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> extends ServerOptions {
   /** The display name that other members see. */
   readonly name?: string
   /** The schema for presence values. Values that do not match arrive as null. By default, any JSON is accepted. */
@@ -85,13 +86,6 @@ export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> {
   readonly owner?: OwnerKey | string
   /** A namespace that separates your rooms from other apps' rooms. Defaults to the page's origin and folder. */
   readonly site?: string
-  /** Relay addresses, such as `wss://school.example/relay`. Defaults to the relay that serves this page, if any. */
-  readonly relays?: readonly string[]
-  /**
-   * Set to `anywhere` to find peers on other networks through public Nostr relays and STUN servers. Those third parties
-   * can see the user's IP address. By default, none of them is contacted.
-   */
-  readonly meet?: 'anywhere'
   /** Nostr relays to use for `meet` instead of the default public ones. */
   readonly nostrRelays?: readonly string[]
   /**
@@ -130,22 +124,18 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
   if ('link' in options) {
     const { joinOptionsOfLink } = await import('./room/link.ts')
     const { link: _, ...own } = options
-    return await joinRoom({ ...joinOptionsOfLink(options, relaysInPageHead()), ...own })
+    return await joinRoom({ ...joinOptionsOfLink(options), ...own })
   }
   const { password, site = siteOfPage(), storage = 'browser' } = options
   const room = await roomNameIn(options)
   if (options.libp2p !== undefined && typeof options.libp2p.start !== 'function')
     throw new TypeError("libp2p: expected the result of libp2pNode(options), which 'tabswarm/libp2p' exports")
-  const relays = (options.relays ?? relaysInPageHead()).map(absoluteUrl)
-  if (relays.length > 0 && options.openWebSocket === undefined && typeof WebSocket === 'undefined')
-    throw new TypeError(
-      "joinRoom: this runtime has no WebSocket. Import it from the 'ws' package and pass openWebSocket: url => new WebSocket(url)",
-    )
+  const relays = relayUrlsOf(options, options.openWebSocket)
   const opening = openStorage(storage)
   opening.catch(() => {}) // It is awaited below.
   const seeds = options.seeds ?? (storage === 'browser' ? browserSeedStore() : 'memory') // opens in parallel with the steps below
-  const { iceServers = options.meet === 'anywhere' ? publicStunServers : [], iceTransportPolicy = 'all' } = options
-  const ice: IceOptions = { iceServers, iceTransportPolicy }
+  let joined: Room<Presence> | undefined
+  const ice = iceOptionsOf(options, () => (joined?.address ?? options).meet === 'anywhere')
   const preparedConnection = preparePeerConnection(ice)
   let identity: TabIdentity | undefined
   let libp2p: RoomLibp2p<unknown> | undefined
@@ -165,7 +155,7 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     }
     // It starts before the room opens, so that the caller can register protocols before any member dials.
     if (options.libp2p !== undefined) libp2p = await options.libp2p.start(identity.privateKey)
-    return await openRoom({
+    joined = await openRoom({
       options,
       storage: await opening,
       ice,
@@ -176,6 +166,7 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
       libp2p,
       preparedConnection,
     })
+    return joined
   } catch (error) {
     void libp2p?.stop()
     identity?.release()
@@ -183,6 +174,17 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     throw error
   }
 }
+
+/** Public servers include STUN servers, so the default follows the servers that the room uses at the moment. */
+const iceOptionsOf = (
+  { iceServers, iceTransportPolicy = 'all' }: Pick<CommonJoinOptions, keyof IceOptions>,
+  usesPublicServers: () => boolean,
+): IceOptions => ({
+  get iceServers() {
+    return iceServers ?? (usesPublicServers() ? publicStunServers : noIceServers)
+  },
+  iceTransportPolicy,
+})
 
 const identityScope = ({ roomId }: RoomKeys, { identity }: Pick<CommonJoinOptions, 'identity'>): string =>
   identity === undefined ? roomId : `${roomId} ${identity}`
@@ -229,32 +231,41 @@ async function openRoom<Presence>({
   const versions = new VersionTracker(options.wireVersion)
   const invitations = invitationAdapter({ self, privateKey, room: roomName, ice })
   let room: Room | undefined
-  const usesRelays = relays.length > 0 || meet === 'anywhere'
-  const protection = await signalingProtection({
-    privateKey,
-    passwordKey,
-    hasServers: usesRelays,
-    onWrongPassword: peer => room?.reportConnectionProblem(peer, 'it uses another password', 'otherPassword'),
-    onDelay: peer => room?.reportConnectionProblem(peer, 'too many unproven passwords', 'guessLimit'),
-  })
-  const { local, throughServer } = protection
-  const onStatus = (url: string, error: string | null) => room?.relayChanged(url, error)
-  const common = { self, rendezvousId, versions, openWebSocket, onStatus }
-  const meeting =
-    meet === 'anywhere' ? await openMeeting({ ...common, privateKey, relays: nostrRelays, protection }) : null
-  const relaySignaling = relays.length > 0 ? await loadRelaySignaling({ ...common, relays, throughServer }) : null
+  const protect = (hasServers: boolean) =>
+    signalingProtection({
+      privateKey,
+      passwordKey,
+      hasServers,
+      onWrongPassword: peer => room?.reportConnectionProblem(peer, 'it uses another password', 'otherPassword'),
+      onDelay: peer => room?.reportConnectionProblem(peer, 'too many unproven passwords', 'guessLimit'),
+    })
+  const protection = await protect(false)
+  const { local } = protection
   const node = await createLibp2pNode({
     privateKey,
     preparedConnection,
     ice,
     wireVersion: versions.own,
-    relayTransport: relaySignaling?.transport,
-    signalingAdapters: dialRelay => [
+    signalingAdapters: () => [
       ...tabSignalingAdapters(rendezvousId, self, versions, local),
       { name: 'invitation', adapter: local(invitations) },
-      ...(relaySignaling?.adapters(dialRelay) ?? []),
-      ...(meeting?.signalingAdapters ?? []),
     ],
+  })
+  const servers = new RoomServers({
+    self,
+    privateKey,
+    rendezvousId,
+    versions,
+    node,
+    nostrRelays,
+    openWebSocket,
+    // A password protects all signaling alike, and its limit on guesses must count them together.
+    loadProtection: async () => (passwordKey === null ? await protect(true) : protection),
+    onStatus: (url, error) => room?.relayChanged(url, error),
+  })
+  await servers.add({ relays, ...(meet && { meet }) }).catch(async error => {
+    await node.stop()
+    throw error
   })
   const links = libp2pNetworkAdapter({
     node,
@@ -269,12 +280,13 @@ async function openRoom<Presence>({
     }),
     id: roomId,
     address,
+    tabIndex: identity.slot,
     storage,
     presence: options.presence,
     ice,
     invitations,
     libp2p,
-    usesRelays,
+    servers,
     versions,
     openGossip: async (listener, topic) => {
       const { openGossipNetwork } = await import('./gossip/gossipsub.ts')
@@ -285,7 +297,7 @@ async function openRoom<Presence>({
     ...(limits && { limits }),
   })
   room = opened
-  meeting?.start(opened)
+  servers.start(opened)
   leaveOnPageHide(opened, adapter, identity)
   reconnectWhenOnline(opened, links)
   opened.signal.addEventListener('abort', () => closingRooms.set(identityScope(keys, options), adapter.closed))
@@ -305,18 +317,6 @@ async function loadOwnership(
 ): Promise<Ownership> {
   const { browserRosterStorage, parseOwner } = await import('./roster/ownership.ts')
   return parseOwner(owner, storage === 'browser' ? browserRosterStorage : rosterStorage)
-}
-
-/** Loaded only by rooms that have relays. */
-async function loadRelaySignaling(options: RelaySignalingOptions): Promise<RelaySignaling> {
-  const { relaySignaling } = await import('./connections/relay-signaling.ts')
-  return relaySignaling(options)
-}
-
-/** Loaded only by rooms that use it. */
-async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywhere> {
-  const { meetAnywhere } = await import('./nostr/meet-anywhere.ts')
-  return meetAnywhere(options)
 }
 
 /** Signaling between the tabs of this browser, where BroadcastChannel exists. */
@@ -368,12 +368,3 @@ function listenWhileJoined<Type extends 'pagehide' | 'pageshow' | 'online' | 'of
   globalThis.addEventListener?.(type, listener)
   room.onLeave(() => globalThis.removeEventListener?.(type, listener))
 }
-
-function relaysInPageHead(): string[] {
-  if (typeof document === 'undefined') return []
-  return [...document.querySelectorAll(`meta[name="${relayMetaName}"]`)].map(meta => meta.getAttribute('content') ?? '')
-}
-
-/** Relay addresses may be relative to the page. */
-const absoluteUrl = (relay: string): string =>
-  typeof document === 'undefined' ? new URL(relay).href : new URL(relay, baseUrlOfPage()).href

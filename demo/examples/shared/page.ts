@@ -5,7 +5,7 @@ import { renderSVG } from 'uqr'
 import { copyableText, element, showDialog } from './dialogs.ts'
 import { language, languageNames } from './language.ts'
 import { text } from './messages.ts'
-import { hasRelay, invitationLink, mayUsePublicServers, rename, setLinkField, usesPublicServers } from './room.ts'
+import { hasRelay, invitationLink, mayUsePublicServers, rename, setLinkField } from './room.ts'
 
 export function startExample(main: () => Promise<void>): void {
   showFooter()
@@ -40,19 +40,14 @@ export function showToolbar(room: Room, { asksForName = true } = {}): void {
       element('label', { hidden: !asksForName }, text.yourName, name),
       count,
     )
-  if (history.state === 'invite') {
-    history.replaceState(null, '')
-    void invite(room)
-  }
 }
 
 async function invite(room: Room): Promise<void> {
-  // On a static host, other devices can only find us through public servers. That takes joining the room again.
-  if (!hasRelay(room) && !usesPublicServers()) {
+  // On a static host, other devices can only find us through public servers.
+  if (!hasRelay(room) && room.address?.meet === undefined) {
     if (!(await mayUsePublicServers())) return
     setLinkField('meet', 'anywhere')
-    history.replaceState('invite', '')
-    return location.reload()
+    await room.addServers({ meet: 'anywhere' })
   }
   const { href, hostname } = invitationLink(room)
   const isLocal = /^(localhost$|127\.|\[::1\])/.test(hostname)

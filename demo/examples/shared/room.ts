@@ -1,7 +1,7 @@
 // Joins the room in the page's link, or creates one. The link holds everything, so it serves as an invitation and
 // survives a reload.
 
-import { type CommonJoinOptions, joinRoom, type Room, roomLink } from 'tabswarm'
+import { type CommonJoinOptions, joinRoom, linkFields, type Room, roomLink } from 'tabswarm'
 import { ask } from './dialogs.ts'
 import { text } from './messages.ts'
 
@@ -32,10 +32,10 @@ export function rename(room: Room, name: string): void {
   sessionStorage.setItem('example name', name)
 }
 
-export const linkField = (name: string) => new URLSearchParams(location.hash.slice(1)).get(name)
+export const linkField = (name: string) => linkFields(location.href).get(name)
 
 export function setLinkField(name: string, value: string): void {
-  const fields = new URLSearchParams(location.hash.slice(1))
+  const fields = linkFields(location.href)
   fields.set(name, value)
   history.replaceState(null, '', `#${fields}`)
 }
@@ -47,7 +47,6 @@ export const invitationLink = (room: Room): URL =>
 export const hasRelay = (room: Room) => Boolean(room.address?.relays.length)
 
 const consentKey = () => `example public servers ${linkField('room')}`
-export const usesPublicServers = () => linkField('meet') === 'anywhere' && localStorage.getItem(consentKey()) !== null
 
 /** Public servers belong to third parties, so a link alone must not make the page contact them. */
 export async function mayUsePublicServers(): Promise<boolean> {

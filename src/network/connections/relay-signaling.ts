@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Semaphore } from '../async/semaphore.ts'
-import type { DialRelay, Libp2pNodeOptions } from '../libp2p/node.ts'
+import type { DialRelay, RelayTransport } from '../libp2p/node.ts'
 import { multiaddrFromUrl, type WebSocketFactory, webSocketTransport } from '../libp2p/web-socket-transport.ts'
 import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
 import { type RelayAdapterOptions, relayAdapter } from '../network-adapters/relay.ts'
@@ -10,19 +10,21 @@ import { backupUrlOf, roomFullError, urlOfRoom } from '../network-adapters/relay
 import { VersionTracker } from '../versions/version-tracker.ts'
 import type { SignalingAdapter } from '../webrtc/dialer.ts'
 
-export interface RelaySignalingOptions {
+interface RelaySignalingOptions {
   readonly self: PeerId
   readonly rendezvousId: string
   readonly versions?: VersionTracker
   readonly relays: readonly string[]
-  readonly openWebSocket: WebSocketFactory | undefined
+  /** How many relays the room uses already. Each relay's route needs its own name. */
+  readonly firstIndex?: number
+  readonly openWebSocket?: WebSocketFactory | undefined
   /** See password/signaling-protection.ts. */
   readonly throughServer: (adapter: NetworkAdapter) => NetworkAdapter
   readonly onStatus: (url: string, error: string | null) => void
 }
 
-export interface RelaySignaling {
-  readonly transport: Libp2pNodeOptions['relayTransport']
+interface RelaySignaling {
+  readonly transport: RelayTransport
   adapters(dialRelay: DialRelay): SignalingAdapter[]
 }
 
@@ -39,7 +41,8 @@ export function relaySignaling(options: RelaySignalingOptions): RelaySignaling {
         const primary = { self, versions, url, connect: dialerOf(url), relayLocks, onStatus }
         const backupUrl = backupUrlOf(url)
         const adapters = backupUrl === null ? [relayAdapter(primary)] : withBackup(primary, dialerOf(backupUrl))
-        const name = index === 0 ? 'relay' : `relay${index + 1}`
+        const number = (options.firstIndex ?? 0) + index + 1
+        const name = number === 1 ? 'relay' : `relay${number}`
         return adapters.map((adapter, rank) => ({
           name: rank === 0 ? name : `${name}-backup`,
           adapter: throughServer(adapter),

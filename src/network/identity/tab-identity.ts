@@ -27,6 +27,8 @@ export interface TabIdentityOptions {
 
 export interface TabIdentity {
   readonly privateKey: PrivateKey
+  /** 0 for the browser's first tab in the scope. */
+  readonly slot: number
   release(): void
   /** Claims the same identity again after its release. False when another tab uses it now. */
   reclaim(): Promise<boolean>
@@ -55,6 +57,7 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
     })
     return {
       privateKey: await keyPairFromSeed(seed),
+      slot,
       release: () => release?.(),
       async reclaim() {
         release = await lock(reloadTimeoutMs)
@@ -68,6 +71,7 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
 /** Identity that is not stored and ends with the page. */
 export const temporaryIdentity = async (): Promise<TabIdentity> => ({
   privateKey: await generateKeyPair(),
+  slot: 0,
   release: () => {},
   reclaim: async () => true,
 })

@@ -20,16 +20,16 @@ import { noopLogger } from './noop-logger.ts'
 
 export type DialRelay = (address: Multiaddr, signal: HandshakeSignal) => Promise<Connection>
 
+export type RelayTransport = (components: { readonly logger: ComponentLogger }) => Transport
+
 export interface Libp2pNodeOptions {
   readonly privateKey: PrivateKey
   /** The adapters through which peers are discovered and dialed, best first. */
-  readonly signalingAdapters: (dialRelay: DialRelay) => readonly SignalingAdapter[]
+  readonly signalingAdapters: () => readonly SignalingAdapter[]
   readonly ice?: IceOptions
   readonly wireVersion?: number
   /** Used for the first direct connection. */
   readonly preparedConnection?: PreparedPeerConnection | null
-  /** Only pages that use relays load this. */
-  readonly relayTransport?: ((components: { readonly logger: ComponentLogger }) => Transport) | undefined
 }
 
 export interface Libp2pNode {
@@ -42,6 +42,8 @@ export interface Libp2pNode {
   readonly dialSemaphore: Semaphore
   /** Limits concurrent dials of tunnels that do not wait for a direct dial. */
   readonly tunnelSemaphore: Semaphore
+  /** The caller supplies the transport, because only pages that use relays load it. */
+  relayDialer(transport: RelayTransport): DialRelay
   /** Closes all connections once their data has been sent. */
   closeConnections(): Promise<void>
   /** Closes all connections, and stops the node. */
@@ -56,26 +58,16 @@ export const largeRoomConcurrentDialsMax = 2
 const concurrentTunnelDialsMax = 16
 
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
-  const { privateKey, ice = { iceServers: [] }, preparedConnection = null, relayTransport } = options
+  const { privateKey, ice = { iceServers: [] }, preparedConnection = null } = options
   const self = peerIdOfKey(privateKey)
   const sign = (bytes: Uint8Array) => privateKey.sign(bytes)
-  let dialRelay: DialRelay | undefined
-  const signalingAdapters = options.signalingAdapters((address, signal) => dialRelay!(address, signal))
-  const dialer = new Dialer({ self, signalingAdapters, ice, preparedConnection, sign })
-  const createRelayTransport = (components: DialerTransportComponents) => {
-    const created = relayTransport!(components)
-    // Libp2p's dial queue would add a fixed timeout, and return the very connection that a dial is meant to replace.
-    dialRelay = (address, signal) => created.dial(address, { signal, upgrader: components.upgrader })
-    return created
-  }
+  const dialer = new Dialer({ self, signalingAdapters: options.signalingAdapters(), ice, preparedConnection, sign })
+  let components: DialerTransportComponents
   let transport: DialerTransport | undefined
   const libp2p: Libp2p = await createLibp2pWithoutPeerStore({
     privateKey,
     logger: noopLogger, // Libp2p's own logger adds 8 ms to a page load.
-    transports: [
-      components => (transport = new DialerTransport(dialer, components)),
-      ...(relayTransport ? [createRelayTransport] : []),
-    ],
+    transports: [given => (transport = new DialerTransport(dialer, (components = given)))],
     ...lazyNoiseAndYamux(),
     connectionGater: { denyDialMultiaddr: () => false },
     connectionManager: {
@@ -97,6 +89,11 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     transport,
     dialSemaphore: new Semaphore(concurrentDialsMax),
     tunnelSemaphore: new Semaphore(concurrentTunnelDialsMax),
+    relayDialer(createTransport) {
+      const created = createTransport(components)
+      // Libp2p's dial queue would add a fixed timeout, and return the very connection that a dial is meant to replace.
+      return (address, signal) => created.dial(address, { signal, upgrader: components.upgrader })
+    },
     closeConnections: () => closeConnections(libp2p),
     async stop() {
       cancelPrefetch()

@@ -65,11 +65,13 @@ export function meetAnywhere({
       stayConnectedWithHosts(room, introductions.peers)
       // A peer that has lost its connections needs the relays to get them back.
       let members = ''
-      room.subscribe(() => {
+      const updateMembers = () => {
         const reachable = [...room.peers.values()].filter(({ isReachable }) => isReachable).map(({ id }) => id)
         if (`${reachable}` !== members) nostr.setMembers(reachable)
         members = `${reachable}`
-      })
+      }
+      room.subscribe(updateMembers)
+      updateMembers()
       room.on('network-change', ({ isOnline }) => isOnline && nostr.retryNow())
     },
   }

@@ -78,6 +78,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
         for (const [id, link] of links) if (!before.has(id)) forwarder?.addNeighbor(id, link)
       }
       for (const event of ['peer-join', 'peer-change', 'peer-leave'] as const) room.on(event, update)
+      update()
     },
   }
 }

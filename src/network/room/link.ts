@@ -1,7 +1,10 @@
 // Room links: the URL of a page, with everything that another peer needs to join the room in its fragment. Browsers never
-// send a fragment to a server.
+// send a fragment to a server. The fields follow the page's own anchor or route, if it has one:
+//
+//   https://school.example/slides.html#/3?room=team&site=school&relay=%2Frelay
 
 import { sharedPageUrl } from './shared-page-url.ts'
+import { relaysOfPage, siteOfPage } from './site.ts'
 
 const relaysMax = 8
 const linkLengthMax = 8192
@@ -12,6 +15,8 @@ export interface RoomAddress {
   readonly site: string
   /** Absolute URLs. */
   readonly relays: readonly string[]
+  /** `anywhere` if the room uses public servers. A link says `tabs` to keep the page that opens it away from all servers. */
+  readonly meet?: 'anywhere' | 'tabs'
   /** The ID of the owner's key, if the room has an owner. */
   readonly owner?: string
   /** A link contains the password only on request. */
@@ -22,6 +27,8 @@ export interface RoomAddress {
 export interface RoomLinkOptions {
   /** Lets anyone who has the link into a room with a password. Default: false. */
   readonly includePassword?: boolean
+  /** Your app's own fields, which `linkFields` reads. */
+  readonly fields?: Readonly<Record<string, string>>
 }
 
 export class RoomLinkError extends Error {
@@ -38,27 +45,49 @@ export class RoomLinkError extends Error {
   }
 }
 
-/** Returns a link to this page for `joinRoom({ link })` and `tabswarm peer`. It never contains the owner's recovery code. */
-export function roomLink(
-  { address }: { readonly address: RoomAddress | null },
-  { includePassword = false }: RoomLinkOptions = {},
-): string {
-  if (address === null) throw new TypeError('roomLink: expected a room that joinRoom returned')
-  const { room, site, relays, owner, password } = address
-  const url = pageOfLink(relays)
-  const fields = new URLSearchParams({ room, site })
-  for (const relay of relays) fields.append('relay', relativeToPage(new URL(relay)))
-  if (owner !== undefined) fields.set('owner', owner)
-  if (password !== undefined && includePassword) fields.set('password', password)
-  else if (address.hasPassword) fields.set('protected', '1')
-  url.username = url.password = ''
-  url.hash = `${fields}`
-  return url.href
+/** Splits a fragment into the page's own anchor or route, which contains no `=`, and the fields after it. */
+export function splitFragment(url: string | URL): { readonly route: string; readonly fields: URLSearchParams } {
+  const [, route = '', fields] = /^#?(?:([^?=]*)(?:\?|$))?(.*)$/s.exec(new URL(url).hash)!
+  return { route, fields: new URLSearchParams(fields) }
 }
 
-/** Node has no page, so its links point at the relay. */
-function pageOfLink([relay]: readonly string[]): URL {
-  if (typeof document !== 'undefined') return Object.assign(sharedPageUrl(), { search: location.search })
+/** Returns all the fields in a link's fragment, including your app's own. */
+export const linkFields = (link: string): URLSearchParams => splitFragment(link).fields
+
+/** Replaces the fields in a URL's fragment, and keeps its anchor or route. */
+export function withLinkFields(url: string | URL, fields: URLSearchParams): URL {
+  const hash = [splitFragment(url).route, `${fields}`].filter(Boolean).join('?')
+  return Object.assign(new URL(url), { hash })
+}
+
+/**
+ * Returns a link to this page for the elements, `joinRoom({ link })` and `tabswarm peer`. It never contains the owner's
+ * recovery code.
+ */
+export function roomLink({ address }: { readonly address: RoomAddress | null }, options: RoomLinkOptions = {}): string {
+  if (address === null) throw new TypeError('roomLink: expected a room that joinRoom returned')
+  return linkToPage(pageOfLink(address.relays), address, options)
+}
+
+/** Like `roomLink`, for a page URL that the caller chooses. */
+export function linkToPage(page: URL, address: RoomAddress, options: RoomLinkOptions = {}): string {
+  const { room, site, relays, meet, owner, password } = address
+  const fields = new URLSearchParams({ room })
+  // Node can only use a link that has a relay, and has no page to take the site from.
+  if (relays.length > 0 || site !== siteImpliedBy(page.href)) fields.set('site', site)
+  for (const relay of relays) fields.append('relay', relativeToPage(new URL(relay)))
+  if (meet !== undefined) fields.set('meet', meet)
+  if (owner !== undefined) fields.set('owner', owner)
+  if (password !== undefined && options.includePassword) fields.set('password', password)
+  else if (address.hasPassword) fields.set('protected', '1')
+  for (const [name, value] of Object.entries(options.fields ?? {})) fields.append(name, value)
+  return Object.assign(withLinkFields(page, fields), { username: '', password: '' }).href
+}
+
+/** This page, at the address that other devices can open. Node has no page, so its links point at the relay. */
+export function pageOfLink([relay]: readonly string[] = []): URL {
+  if (typeof document !== 'undefined')
+    return Object.assign(sharedPageUrl(), { search: location.search, hash: location.hash })
   if (relay === undefined) throw new RoomLinkError('noRelay', 'Outside of a browser, a link needs a room with a relay.')
   return new URL(relay.replace(/^ws/, 'http'))
 }
@@ -67,22 +96,30 @@ function pageOfLink([relay]: readonly string[]): URL {
 const relativeToPage = ({ origin, pathname, search, href }: URL): string =>
   typeof document !== 'undefined' && origin === location.origin ? pathname + search : href
 
-/** Returns null unless the text is a URL whose fragment names a room and a site. Throws `RoomLinkError` if it is damaged. */
+/** A page knows its own site. For any other page, we can only assume the default, which is the page's folder. */
+function siteImpliedBy(link: string): string {
+  const folderOf = (url: string) => (URL.canParse('.', url) ? new URL('.', url).href : '')
+  return typeof document !== 'undefined' && folderOf(link) === folderOf(location.href) ? siteOfPage() : folderOf(link)
+}
+
+/** Returns null unless the text is a URL whose fragment names a room. Throws `RoomLinkError` if it is damaged. */
 export function parseRoomLink(link: string): RoomAddress | null {
   if (link.length > linkLengthMax || !URL.canParse(link)) return null
-  const fields = new URLSearchParams(new URL(link).hash.slice(1))
-  const [room, site, owner, password] = ['room', 'site', 'owner', 'password'].map(name => fields.get(name) ?? undefined)
-  if (!room || site === undefined) return null
+  const fields = linkFields(link)
+  const field = (name: string) => fields.get(name) ?? undefined
+  const [room, site, meet, owner, password] = ['room', 'site', 'meet', 'owner', 'password'].map(field)
+  if (!room) return null
   const relays = fields.getAll('relay').map(relay => (URL.canParse(relay, link) ? new URL(relay, link).href : ''))
+  const invalid = (expected: string) => new RoomLinkError('invalid', `Expected ${expected} in the link.`)
   if (relays.length > relaysMax || !relays.every(relay => /^(ws|http)s?:/.test(relay)))
-    throw new RoomLinkError(
-      'invalid',
-      `Expected up to ${relaysMax} relays such as wss://example.org/relay in the link.`,
-    )
+    throw invalid(`up to ${relaysMax} relays such as wss://example.org/relay`)
+  if (relays.length > 0 && site === undefined) throw invalid('a site along with the relay')
+  if (meet !== undefined && meet !== 'anywhere' && meet !== 'tabs') throw invalid('meet=anywhere or meet=tabs')
   return {
     room,
-    site,
+    site: site ?? siteImpliedBy(link),
     relays,
+    ...(meet !== undefined && { meet }),
     ...(owner !== undefined && { owner }),
     ...(password !== undefined && { password }),
     hasPassword: password !== undefined || fields.has('protected'),
@@ -97,13 +134,17 @@ interface LinkOverrides {
 }
 
 /**
- * The options that a link supplies to `joinRoom`. In a browser they exclude its relays, or any link could make the page contact
- * a stranger's server. The page that created the link normally has the same relays anyway.
+ * The options that a link supplies to `joinRoom`. They never include public servers, and in a browser they exclude its relays,
+ * or any link could make the page contact a stranger's server. The page that created the link normally has the same relays anyway.
  */
-export function joinOptionsOfLink(options: LinkOverrides, relaysOfPage: readonly string[]) {
+export function joinOptionsOfLink(options: LinkOverrides) {
   const address = parseRoomLink(options.link)
-  if (address === null) throw new RoomLinkError('invalid', 'This is not a room link. Create one with roomLink(room).')
-  const { relays, hasPassword, ...named } = address
+  if (address === null)
+    throw new RoomLinkError(
+      'invalid',
+      'This is not a room link. Copy the whole link from a page’s invitation or from roomLink(room), and put it in quotes.',
+    )
+  const { relays, meet, hasPassword, ...named } = address
   if (hasPassword && (options.password ?? address.password) === undefined)
     throw new RoomLinkError('needsPassword', 'The room has a password, which the link does not contain.')
   if (options.relays !== undefined || options.meet !== undefined) return named
@@ -114,6 +155,7 @@ export function joinOptionsOfLink(options: LinkOverrides, relaysOfPage: readonly
       'The link names no relay, and Node can only reach browsers through one. Serve the page with `tabswarm relay`, or pass `relays` to joinRoom, and create a new link.',
     )
   }
-  if (relays.length === 0 || relaysOfPage.length > 0) return named
+  if (meet === 'tabs') return { ...named, relays: [] }
+  if (relays.length === 0 || relaysOfPage().length > 0) return named
   throw new RoomLinkError('noRelay', 'The room uses a relay, but this page has none. Pass `relays` to joinRoom.')
 }

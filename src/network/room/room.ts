@@ -8,6 +8,7 @@ import { memoryStorage } from '../../storage/memory.ts'
 import type { KeyValueStorage } from '../../storage/storage.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
+import type { RoomServers, ServerOptions } from '../connections/room-servers.ts'
 import { decodeIfValid, decodeOrNull } from '../encoding/schema-codec.ts'
 import { json } from '../encoding/value-schemas.ts'
 import type { OpenGossipNetwork } from '../gossip/broadcast.ts'
@@ -53,6 +54,8 @@ export interface RoomOptions<Presence = unknown> {
   /** Unique per room. Persistent data of the room is stored under it. */
   readonly id?: string
   readonly address?: RoomAddress
+  /** @internal */
+  readonly tabIndex?: number
   /** Defaults to memory. */
   readonly storage?: KeyValueStorage
   readonly limits?: Partial<RoomLimits>
@@ -66,6 +69,8 @@ export interface RoomOptions<Presence = unknown> {
   readonly recordStore?: RecordStore
   readonly roster?: Roster
   readonly libp2p?: RoomLibp2p<unknown> | undefined
+  /** @internal */
+  readonly servers?: RoomServers
   /** Whether the room finds other devices through relays, which report to `relayChanged`. @internal */
   readonly usesRelays?: boolean
   /** Where the room's adapters report other versions. Defaults to the adapter's own tracker. @internal */
@@ -79,8 +84,8 @@ export class Room<Presence = unknown> {
   readonly self: PeerId
   /** The room's ID, which is derived from its name, site, password and owner. */
   readonly id: string
-  /** How this peer found the room, including the password. `roomLink` turns it into a link. */
-  readonly address: RoomAddress | null
+  /** Tells a browser's tabs in this room apart, and survives a reload. The first tab has 0. @internal */
+  readonly tabIndex: number
   /** Where this peer saves its data, as chosen by the `storage` option. The room's services use it by default. */
   readonly storage: KeyValueStorage
   /** The room's STUN and TURN settings, for opening further WebRTC connections to its members. */
@@ -107,7 +112,9 @@ export class Room<Presence = unknown> {
   readonly #lastTasks: (() => Promise<void> | null)[] = []
   readonly #left = new AbortController()
   /** Whether each relay that has reported is joined. Null if the room uses none. */
-  readonly #relays: Map<string, boolean> | null
+  #relays: Map<string, boolean> | null
+  readonly #address: RoomAddress | null
+  readonly #servers: RoomServers | undefined
   readonly #versions: VersionTracker
   #incompatibilities: readonly Incompatibility[] = []
   #leaving: Promise<void> | null = null
@@ -118,6 +125,7 @@ export class Room<Presence = unknown> {
     name = '',
     id = '',
     address,
+    tabIndex = 0,
     storage = memoryStorage(),
     limits = {},
     ice = { iceServers: [] },
@@ -127,14 +135,17 @@ export class Room<Presence = unknown> {
     roster,
     libp2p,
     presence,
-    usesRelays = false,
+    servers,
+    usesRelays = servers?.isAnyInUse ?? false,
     versions = adapter.versions ?? new VersionTracker(),
     now = () => performance.now(),
   }: RoomOptions<Presence>) {
     this.self = adapter.self
     this.#adapter = adapter
     this.id = id
-    this.address = address ?? null
+    this.#address = address ?? null
+    this.#servers = servers
+    this.tabIndex = tabIndex
     this.storage = storage
     this.ice = ice
     this.#relays = usesRelays ? new Map() : null
@@ -196,6 +207,11 @@ export class Room<Presence = unknown> {
     })
     versions.onChange = () => this.#updateIncompatibilities()
     libp2p?.attach(this)
+  }
+
+  /** How other peers can find the room, including the password. `roomLink` turns it into a link. */
+  get address(): RoomAddress | null {
+    return this.#address && { ...this.#address, ...this.#servers?.inUse }
   }
 
   /** The other members, by ID. This is an immutable snapshot, and it stays the same object until a member changes. */
@@ -310,6 +326,25 @@ export class Room<Presence = unknown> {
    */
   beforeLeave(task: () => Promise<void> | null): void {
     this.#lastTasks.push(task)
+  }
+
+  /**
+   * Adds ways to meet other devices while the room keeps running. By default, it adds the relay that serves this page. The
+   * promise resolves without waiting for a server to answer.
+   */
+  async addServers(servers: ServerOptions = {}): Promise<void> {
+    if (this.#servers === undefined) throw new TypeError('addServers: expected a room that joinRoom returned')
+    await this.#servers.add(servers)
+    if (this.#servers.isAnyInUse) this.#relays ??= new Map()
+  }
+
+  /** Stops using relays and public servers, and closes all connections. Only the peers in this browser connect again. */
+  removeServers(): void {
+    const mustReconnect = this.#isConnected && this.#servers?.isAnyInUse && !this.signal.aborted
+    if (mustReconnect) this.disconnect()
+    this.#servers?.removeAll()
+    this.#relays = null
+    if (mustReconnect) this.reconnect()
   }
 
   /** Goes offline without leaving: all connections close, but documents, records and clusters keep their state. */

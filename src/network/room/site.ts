@@ -12,5 +12,11 @@ export function siteOfPage(): string {
   return named || (URL.canParse('.', baseUrlOfPage()) ? new URL('.', baseUrlOfPage()).href : '')
 }
 
+/** The relays that the page names, as it wrote them. A static host has none. */
+export function relaysOfPage(): string[] {
+  if (typeof document === 'undefined') return []
+  return [...document.querySelectorAll(`meta[name="${relayMetaName}"]`)].map(meta => meta.getAttribute('content') ?? '')
+}
+
 /** Without the user name that a link can have: Chromium keeps it, and `fetch` refuses it. */
 export const baseUrlOfPage = (): string => document.baseURI.replace(/^(https?:\/\/)[^/]*@/, '$1')

@@ -76,38 +76,55 @@ export class Dialer {
   readonly #sessionRate = new RateLimiter<string>(sessionRate)
   readonly #turn = new TurnDetector(() => this.#listener?.peersChanged(this.peers()))
   #listener: DialerListener | null = null
-  #closeAdapters: (() => void)[] = []
+  /** In order of preference. An adapter that is open has the function that closes it. */
+  readonly #signaling = new Map<SignalingAdapter, (() => void) | null>()
   #preparedConnection: PreparedPeerConnection | null
 
   constructor(options: DialerOptions) {
     this.#options = options
     this.#preparedConnection = options.preparedConnection ?? null
+    for (const signaling of options.signalingAdapters) this.addSignaling(signaling)
   }
 
   open(listener: DialerListener): () => void {
     assert(this.#listener === null, 'a dialer can only be open once')
     this.#listener = listener
-    this.#closeAdapters = this.#options.signalingAdapters.map(signaling =>
-      signaling.adapter.open({
-        receive: (from, bytes) => this.#receive(signaling, from, bytes),
-        peersChanged: peers => this.#peersChanged(signaling, peers),
-        departed: peer => this.#listener?.departed?.(peer),
-      }),
-    )
+    for (const signaling of this.#signaling.keys()) this.#openAdapter(signaling)
     return () => {
       if (this.#listener === listener) this.#close()
     }
   }
 
+  /** Adds the least preferred adapter so far. Returns a function that removes it. */
+  addSignaling(signaling: SignalingAdapter): () => void {
+    this.#signaling.set(signaling, null)
+    if (this.#listener !== null) this.#openAdapter(signaling)
+    return () => {
+      const close = this.#signaling.get(signaling)
+      this.#signaling.delete(signaling)
+      this.#peersChanged(signaling, [])
+      close?.()
+    }
+  }
+
+  #openAdapter(signaling: SignalingAdapter): void {
+    const close = signaling.adapter.open({
+      receive: (from, bytes) => this.#receive(signaling, from, bytes),
+      peersChanged: peers => this.#peersChanged(signaling, peers),
+      departed: peer => this.#listener?.departed?.(peer),
+    })
+    this.#signaling.set(signaling, close)
+  }
+
   peers(): PeerId[] {
     const peers = new Set<PeerId>()
-    for (const { adapter } of this.#options.signalingAdapters) for (const peer of adapter.peers()) peers.add(peer)
+    for (const { adapter } of this.#signaling.keys()) for (const peer of adapter.peers()) peers.add(peer)
     return [...peers]
   }
 
   /** See `NetworkAdapter.probe`. */
   probe(): void {
-    for (const { adapter } of this.#options.signalingAdapters) adapter.probe?.()
+    for (const { adapter } of this.#signaling.keys()) adapter.probe?.()
   }
 
   /** The available routes to a peer, best first. */
@@ -159,7 +176,7 @@ export class Dialer {
   }
 
   #adaptersReaching(peer: PeerId): SignalingAdapter[] {
-    return this.#options.signalingAdapters.filter(({ adapter }) => adapter.peers().includes(peer))
+    return [...this.#signaling.keys()].filter(({ adapter }) => adapter.peers().includes(peer))
   }
 
   #receive(signaling: SignalingAdapter, from: PeerId, bytes: Uint8Array): void {
@@ -268,7 +285,10 @@ export class Dialer {
     this.#listener = null
     this.#preparedConnection?.connection.close()
     this.#preparedConnection = null
-    for (const close of this.#closeAdapters.splice(0)) close()
+    for (const [signaling, close] of this.#signaling) {
+      this.#signaling.set(signaling, null)
+      close?.()
+    }
   }
 }
 

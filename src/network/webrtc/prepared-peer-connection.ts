@@ -15,10 +15,13 @@ export class PreparedPeerConnection {
   /** Negotiated out of band with a fixed id, so that neither side has to announce it. */
   readonly channel: RTCDataChannel
   readonly #ice: IceOptions
+  /** A room may add or remove its public servers before this connection is used. */
+  readonly #initialServers: IceOptions['iceServers']
   #offer: Promise<RTCSessionDescriptionInit> | null = null
 
   constructor(ice: IceOptions) {
     this.#ice = ice
+    this.#initialServers = ice.iceServers
     if (++createdCount % connectionsPerCollection === 0) requestGarbageCollection()
     this.connection = new RTCPeerConnection(
       configurationOf(ice, typeof ice.iceServers === 'function' ? [] : ice.iceServers),
@@ -37,6 +40,8 @@ export class PreparedPeerConnection {
     const { iceServers } = this.#ice
     if (typeof iceServers === 'function')
       this.connection.setConfiguration(configurationOf(this.#ice, await iceServers()))
+    else if (iceServers !== this.#initialServers)
+      this.connection.setConfiguration(configurationOf(this.#ice, iceServers))
     await this.connection.setLocalDescription(own)
   }
 

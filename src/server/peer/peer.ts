@@ -2,7 +2,7 @@
 
 import WebSocket from 'ws'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { joinOptionsOfLink } from '../../network/room/link.ts'
+import { joinOptionsOfLink, linkFields } from '../../network/room/link.ts'
 import type { Standing } from '../../network/roster/roster-state.ts'
 import type { Incompatibility } from '../../network/versions/version-tracker.ts'
 import { DocumentKeeper } from '../../services/documents/document-keeper.ts'
@@ -12,12 +12,11 @@ import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { joinRoom, type RoomWithServices } from '../../services/join-room.ts'
 import type { ReplicaStorage } from '../../services/replicated-state/public-types.ts'
 import { DataDirectory } from './data-directory.ts'
-import { completeLink } from './page-link.ts'
 
 export { DataDirectoryError } from './data-directory.ts'
 
 export interface PeerOptions {
-  /** From `roomLink(room)`, or an invitation link of a page that `tabswarm relay` serves. */
+  /** An element's invitation link, or one from `roomLink(room)`. */
   readonly link: string
   /** Created if it does not exist. */
   readonly dataDirectory: string
@@ -66,7 +65,7 @@ export interface AlwaysOnPeer {
 export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
   const { dataDirectory, password, permits = [], name = 'Always-on peer', log = () => {} } = options
   const access = password === undefined ? {} : { password }
-  const address = joinOptionsOfLink({ link: await completeLink(options.link), ...access }, [])
+  const address = joinOptionsOfLink({ link: options.link, ...access })
   const directory = await DataDirectory.open(dataDirectory)
   const logError = (subject: string, { message }: Error) => log({ event: 'error', message: `${subject}: ${message}` })
   const room = await joinRoom({
@@ -108,7 +107,7 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
 
 /** The Documents page puts a writer's permit in the fragment of its link. */
 function permitsInLink(link: string): WritePermit[] {
-  const fields = new URLSearchParams(new URL(link).hash.slice(1))
+  const fields = linkFields(link)
   const [secretKey, grant] = [fields.get('secret'), fields.get('grant')]
   return secretKey === null ? [] : [{ secretKey, ...(grant !== null && { grant }) }]
 }

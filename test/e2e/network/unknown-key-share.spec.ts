@@ -75,8 +75,8 @@ async function passOnSignaling(
   })
   const openWebSocket = (url: string) => new WebSocket(url) as never
   const signaling = relaySignaling({ self, rendezvousId, relays: [url], openWebSocket, throughServer, onStatus() {} })
-  const node = await createLibp2pNode({ privateKey, relayTransport: signaling.transport, signalingAdapters: () => [] })
-  const { adapter } = signaling.adapters((address, signal) => node.libp2p.dial(address, { signal }))[0]!
+  const node = await createLibp2pNode({ privateKey, signalingAdapters: () => [] })
+  const { adapter } = signaling.adapters(node.relayDialer(signaling.transport))[0]!
   const passOn = async (to: PeerId, message: SignalingMessage) => {
     const send = (sent: SignalingMessage) => adapter.send(to, encodeWithSchema(signalingMessage, sent))
     await expect.poll(() => adapter.peers()).toContain(to) // `join` does not wait for the relay, and this is sent only once

@@ -39,10 +39,14 @@ export async function dialRelay(
   const node = await createLibp2pNode({
     privateKey: privateKey ?? (await generateKeyPair()),
     signalingAdapters: () => [],
-    relayTransport: webSocketTransport(url => openSocket(url) as unknown as WebSocketLike),
   })
   onTestFinished(() => node.stop())
-  return { id: node.self, libp2p: node.libp2p, connection: await node.libp2p.dial(multiaddrFromUrl(url)) }
+  const dial = node.relayDialer(webSocketTransport(url => openSocket(url) as unknown as WebSocketLike))
+  return {
+    id: node.self,
+    libp2p: node.libp2p,
+    connection: await dial(multiaddrFromUrl(url), AbortSignal.timeout(30_000)),
+  }
 }
 
 /** Resolves once the relay has confirmed the join, and rejects if it refuses. */

@@ -47,18 +47,13 @@ async function guestOf(port: number, roomId: string): Promise<Guest> {
   const privateKey = await generateKeyPair()
   const self = peerIdOfKey(privateKey)
   const statuses: (string | null)[] = []
-  let relay: NetworkAdapter | undefined
-  const node = await createLibp2pNode({
-    privateKey,
-    relayTransport: webSocketTransport(url => new WebSocket(url) as unknown as WebSocketLike),
-    signalingAdapters(dialRelay) {
-      const connect = (signal: AbortSignal) => dialRelay(multiaddrFromUrl(roomUrl({ port }, roomId)), signal)
-      relay = relayAdapter({ self, connect, onStatus: status => statuses.push(status) })
-      return [{ name: 'relay', adapter: relay }]
-    },
-  })
+  const node = await createLibp2pNode({ privateKey, signalingAdapters: () => [] })
+  const dialRelay = node.relayDialer(webSocketTransport(url => new WebSocket(url) as unknown as WebSocketLike))
+  const connect = (signal: AbortSignal) => dialRelay(multiaddrFromUrl(roomUrl({ port }, roomId)), signal)
+  const relay = relayAdapter({ self, connect, onStatus: status => statuses.push(status) })
+  node.dialer.addSignaling({ name: 'relay', adapter: relay })
   undo.push(async () => node.stop())
-  return { node, relay: relay!, statuses }
+  return { node, relay, statuses }
 }
 
 const newRoomId = (): string => toHex(crypto.getRandomValues(new Uint8Array(32)))

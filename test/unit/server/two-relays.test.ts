@@ -4,6 +4,7 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
+import { text } from '../../../src/engine/core/schema.ts'
 import { joinRoom } from '../../../src/network/join-room.ts'
 import type { WebSocketLike } from '../../../src/network/message-ports/web-socket.ts'
 import { deriveRoomKeys } from '../../../src/network/room/keys.ts'
@@ -116,4 +117,28 @@ it('a page puts the rendezvous ID in the URL, which is the same whatever the pas
   const { rendezvousId } = await deriveRoomKeys({ room: 'cs101', site: 'school', password: 'a third one' })
   for (const password of ['correct horse', 'battery staple'])
     expect(await urlWith(password)).toBe(`${urlOf(relay)}?tenant=a&room=${rendezvousId}`)
+})
+
+it('a running room adds a relay without losing its records, and stops using it again', async () => {
+  const relay = await start()
+  const [host, guest] = [await join('later', []), await join('later', [relay])]
+  host.room.records('note', text).publish('written in private')
+  expect(host.room.address?.relays).toEqual([])
+
+  for (const _ of ['first', 'again']) {
+    await host.room.addServers({ relays: [urlOf(relay)] })
+    await eventually(() => guest.room.records('note', text).get(host.room.self)).toBe('written in private')
+    await eventually(() => waysOf(host)).toEqual(['relay'])
+    expect(host.room.address?.relays).toEqual([urlOf(relay)])
+    host.room.removeServers()
+    await eventually(() => [waysOf(host), waysOf(guest)]).toEqual([[], []])
+  }
+}, 60_000)
+
+it('removing the servers cancels an addition that is still loading', async () => {
+  const { room } = await join('canceled', [])
+  const adding = room.addServers({ relays: ['ws://127.0.0.1:1/relay'] })
+  room.removeServers()
+  await adding
+  expect([room.address?.relays, room.discovery]).toEqual([[], 'online'])
 })

@@ -1,10 +1,7 @@
 // The `tabswarm peer` command refuses a link or an option that cannot work, before it touches the data directory.
 
-import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runCommand, temporaryFolder } from '../run-command.ts'
 
 const files = temporaryFolder()
@@ -20,16 +17,4 @@ test.each([
 ])('refuses %s', async (_, args, message) => {
   expect(await runCommand('peer', ...args)).toEqual({ code: 2, out: '', err: expect.stringMatching(message) })
   expect(existsSync(files.path('peer'))).toBe(false)
-})
-
-test('explains why a short link to a static host or to a missing page cannot work', async () => {
-  const server = createServer(({ url }, response) =>
-    response.writeHead(url!.includes('gone') ? 404 : 200).end('<head>'),
-  )
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close())
-  const run = (page: string) =>
-    runCommand('peer', `http://127.0.0.1:${(server.address() as AddressInfo).port}/${page}?room=team`, ...data)
-  expect(await run('notes')).toMatchObject({ code: 2, err: expect.stringContaining('names no relay') })
-  expect(await run('gone')).toMatchObject({ code: 1, err: expect.stringMatching(/^Cannot download .* 404/) })
 })

@@ -4,7 +4,7 @@
 
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { joinRoom } from '../../../../src/network/join-room.ts'
-import { joinOptionsOfLink, parseRoomLink, roomLink } from '../../../../src/network/room/link.ts'
+import { joinOptionsOfLink, linkFields, parseRoomLink, roomLink } from '../../../../src/network/room/link.ts'
 import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
 
 afterEach(() => void vi.unstubAllGlobals())
@@ -12,9 +12,14 @@ afterEach(() => void vi.unstubAllGlobals())
 const address = { room: 'team & co #1', site: '', relays: ['wss://relay.example/relay'], hasPassword: false }
 const reasonOf = (reason: string) => expect.objectContaining({ name: 'RoomLinkError', reason })
 
-function stubPage(url: string, sharedAddress?: string): void {
+function stubPage(url: string, { sharedAddress = '', relays = [] as string[] } = {}): void {
+  const meta = (content: string) => ({ getAttribute: () => content })
   vi.stubGlobal('location', new URL(url))
-  vi.stubGlobal('document', { querySelector: () => ({ getAttribute: () => sharedAddress }) })
+  vi.stubGlobal('document', {
+    baseURI: url,
+    querySelector: (selector: string) => (selector.includes('shared-address') ? meta(sharedAddress) : null),
+    querySelectorAll: () => relays.map(meta),
+  })
 }
 
 it("a link leads to the same room, and never contains the owner's secret", async () => {
@@ -32,28 +37,57 @@ it('leaves out the password by default, and then joining asks for it', () => {
   const link = roomLink({ address: { ...address, password: 'secret', hasPassword: true } })
   expect(link).not.toContain('secret')
   expect(parseRoomLink(link)).toEqual({ ...address, hasPassword: true })
-  expect(() => joinOptionsOfLink({ link }, [])).toThrow(reasonOf('needsPassword'))
-  expect(joinOptionsOfLink({ link, password: 'secret' }, [])).toMatchObject({ relays: address.relays })
+  expect(() => joinOptionsOfLink({ link })).toThrow(reasonOf('needsPassword'))
+  expect(joinOptionsOfLink({ link, password: 'secret' })).toMatchObject({ relays: address.relays })
 })
 
 it("a page on localhost links to its shared address, and drops its own fragment's secrets", () => {
-  stubPage('http://localhost:4040/notes.html?lang=es#secret=abc', 'http://192.0.2.1:4040/notes.html')
+  stubPage('http://localhost:4040/notes.html?lang=es#secret=abc', { sharedAddress: 'http://192.0.2.1:4040/notes.html' })
   const link = roomLink({ address: { ...address, relays: ['http://localhost:4040/relay', ...address.relays] } })
   expect(link).toMatch(/^http:\/\/192\.0\.2\.1:4040\/notes\.html\?lang=es#room=/)
   expect(link).not.toContain('abc')
   expect(parseRoomLink(link)?.relays).toEqual(['http://192.0.2.1:4040/relay', ...address.relays])
 })
 
-it('a link cannot make a page contact another relay', () => {
-  const link = roomLink({ address })
+it('a link cannot make a page contact another relay, or public servers', () => {
+  const link = roomLink({ address: { ...address, meet: 'anywhere' } })
+  expect(parseRoomLink(link)?.meet).toBe('anywhere')
+  stubPage('https://app.example/', { relays: ['./relay'] })
+  expect(joinOptionsOfLink({ link })).toEqual({ room: address.room, site: '' })
   stubPage('https://app.example/')
-  expect(joinOptionsOfLink({ link }, ['./relay'])).toEqual({ room: address.room, site: '' })
-  expect(() => joinOptionsOfLink({ link }, [])).toThrow(reasonOf('noRelay'))
+  expect(() => joinOptionsOfLink({ link })).toThrow(reasonOf('noRelay'))
+})
+
+it('a link between tabs keeps a page away from its own relay', () => {
+  stubPage('https://app.example/', { relays: ['./relay'] })
+  expect(joinOptionsOfLink({ link: 'https://app.example/#room=team&meet=tabs' })).toMatchObject({ relays: [] })
+})
+
+it.each([
+  ['', '#room=team'],
+  ['#section-2', '#section-2?room=team'],
+  ['#/3/1', '#/3/1?room=team'],
+  ['#/guide?token=abc', '#/guide?room=team'],
+  ['#swarm-lab=1&v=1', '#room=team'],
+])('a link from a page at "%s" keeps only its anchor or route, and omits the implied site', (before, after) => {
+  stubPage(`https://school.example/course/slides.html${before}`)
+  const named = { room: 'team', site: 'https://school.example/course/', relays: [], hasPassword: false }
+  const link = roomLink({ address: named })
+  expect(link).toBe(`https://school.example/course/slides.html${after}`)
+  vi.unstubAllGlobals()
+  expect(parseRoomLink(link)).toEqual(named)
+})
+
+it("carries an app's own fields, which cannot replace the room's", () => {
+  const link = roomLink({ address }, { fields: { board: 'a&b', room: 'other' } })
+  expect([linkFields(link).get('board'), parseRoomLink(link)?.room]).toEqual(['a&b', address.room])
 })
 
 it.each([
   ['team', 'invalid'],
-  ['https://app.example/#room=team', 'invalid'],
+  ['https://app.example/?room=team', 'invalid'],
+  ['https://app.example/#room=team&relay=/relay', 'invalid'],
+  ['https://app.example/#room=team&meet=evil.example', 'invalid'],
   ['https://app.example/#room=team&site=s&relay=javascript:1', 'invalid'],
   [`https://app.example/#room=team&site=s${'&relay=/relay'.repeat(9)}`, 'invalid'],
   ['https://app.example/#room=team&site=s', 'noRelay'],

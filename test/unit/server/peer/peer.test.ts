@@ -3,7 +3,7 @@
 // @module-tag ci
 
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import WebSocket from 'ws'
 import { type JoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
@@ -118,13 +118,11 @@ it.runIf(process.platform === 'linux')(
   },
 )
 
-it("joins from a swarm widget's short link, and reconnects after the relay restarts", async () => {
-  mkdirSync(files.path('site/demo'), { recursive: true })
-  files.write('site/demo/index.html', '<!doctype html><html><head></head></html>')
-  const options = { pagesFolder: files.path('site'), identityFile: files.path('relay.key') }
+it('reconnects after the relay restarts', async () => {
+  const options = { identityFile: files.path('relay.key') }
   const relay = await relayOn(options)
-  const peer = startCommand(`http://127.0.0.1:${relay.port}/demo/?swarm=abc`, 'reconnecting')
   const ann = await join({ room: 'abc', site: relay.id, relays: relay.relays })
+  const peer = startCommand(roomLink(ann.room), 'reconnecting')
   await eventually(ann.alwaysOn).toBe('saved')
   await relay.stop()
   await peer.waitFor(/Cannot reach the relay/)
