@@ -5,7 +5,6 @@ import { Doc, encodeStateAsUpdate, Map as SharedMap, Text } from 'yjs'
 import { sha256 } from '../../src/algorithms/crypto/hash.ts'
 import { cardsMapName, columnsMapName, readBoard } from '../../src/elements/documents/board/document-reader.ts'
 import { acquireDocument } from '../../src/elements/documents/reference-counted-documents.ts'
-import { savedDisplayName } from '../../src/elements/documents/saved-display-name.ts'
 import { utf8Encode } from '../../src/engine/core/bytes.ts'
 import { openDocument } from '../../src/services/documents/open-document.ts'
 import { isUntouchedSample } from './sample-content.ts'
@@ -18,8 +17,7 @@ export async function copyPrivateDocument(name: string, room: string): Promise<v
   await source.loaded
   await source.close()
   // An element opens its document only when it scrolls into view. We open it now, and keep it open so that the copy syncs.
-  const defaults = { password: '', relays: null, meet: '', owner: '', permit: null }
-  const { opened } = await acquireDocument({ ...defaults, room, document: name, name: savedDisplayName() })
+  const { opened } = await acquireDocument({ room, document: name, owner: '', permit: null })
   const target = opened.document
   await target.loaded
   if (isUntouchedSample(source.doc)) {

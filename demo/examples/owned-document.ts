@@ -1,14 +1,15 @@
-// Document with an owner: separate links for the owner, for writers and for readers. Secret keys are in the URL hash, which
-// is never sent to a server.
+// Document with an owner: separate links for the owner, for writers and for readers. Secret keys are fields of the room
+// link, so they are never sent to a server.
 
 import type { SwarmEditor } from '../../src/elements/documents/editor/swarm-editor.ts'
+import { randomId } from '../../src/network/identity/random-id.ts'
+import { linkFields, withLinkFields } from '../../src/network/room/link.ts'
 
 const documentName = 'notice'
 
 export function showOwnedDocument(section: HTMLElement): void {
-  const { searchParams, hash } = new URL(location.href)
-  const owner = searchParams.get('owner')
-  const shown = new URLSearchParams(hash.slice(1))
+  const owner = new URL(location.href).searchParams.get('owner')
+  const shown = linkFields(location.href)
   const [secret, grant] = [shown.get('secret'), shown.get('grant')]
   section.querySelector('button')!.onclick = () => void createOwnedDocument()
   if (owner === null) return
@@ -20,32 +21,34 @@ export function showOwnedDocument(section: HTMLElement): void {
   document.querySelector('form.room')!.after(section) // the URL asks for this document
   section.scrollIntoView()
   if (secret !== null && grant === null) void showAccessLinks(section, secret)
-  addEventListener('hashchange', () => location.reload()) // another link has other permissions
 }
 
 /** Creates a text that the user owns, in the room of this page or in a new one. */
 async function createOwnedDocument(): Promise<void> {
   const { newDocumentKeys } = await import('../../src/services/documents/write-permission.ts')
   const { secretKey, publicKey } = newDocumentKeys()
-  const address = new URL(location.href)
-  if (!address.searchParams.has('room')) address.searchParams.set('room', `notice ${publicKey.slice(0, 8)}`)
+  const room = linkFields(location.href).get('room') ?? randomId() + randomId()
+  const address = linkWith({ room, secret: secretKey })
   address.searchParams.set('owner', publicKey)
-  address.hash = `${new URLSearchParams({ secret: secretKey })}`
   location.assign(address)
+}
+
+/** This page's link, with another write permit or none. */
+function linkWith(changes: { readonly room?: string; readonly secret?: string; readonly grant?: string }): URL {
+  const fields = linkFields(location.href)
+  for (const name of ['secret', 'grant']) fields.delete(name)
+  for (const [name, value] of Object.entries(changes)) fields.set(name, value)
+  return withLinkFields(location.href, fields)
 }
 
 async function showAccessLinks(section: HTMLElement, secret: string): Promise<void> {
   const { grantWriting, newDocumentKeys } = await import('../../src/services/documents/write-permission.ts')
   const writer = newDocumentKeys()
-  const link = (kind: string, hash: string) => {
-    const address = new URL(location.href)
-    address.hash = hash
-    section.querySelector<HTMLAnchorElement>(`a.${kind}`)!.href = address.href
-  }
-  link('reader', '')
+  const linkOf = (kind: string) => section.querySelector<HTMLAnchorElement>(`a.${kind}`)!
+  linkOf('reader').href = linkWith({}).href
   try {
     const grant = grantWriting({ name: documentName, secretKey: secret, writerKey: writer.publicKey })
-    link('writer', `${new URLSearchParams({ secret: writer.secretKey, grant })}`)
+    linkOf('writer').href = linkWith({ secret: writer.secretKey, grant }).href
   } catch {
     return // invalid secret: the editor shows the error
   }

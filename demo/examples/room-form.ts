@@ -30,7 +30,8 @@ export function setUpRoomForm(form: HTMLFormElement, currentRoom: string): void 
     tabStorage()?.setItem(copyRequestKey, isPrivate && copyBox.checked ? room : '')
     await Promise.all([...openDocuments.values()].map(opened => opened.flush()))
     const lang = new URL(location.href).searchParams.get('lang')
-    location.assign(`?${new URLSearchParams({ room, ...(lang !== null && { lang }) })}`)
+    const search = `${new URLSearchParams(lang === null ? {} : { lang })}`
+    location.assign(Object.assign(new URL(location.href), { search, hash: `${new URLSearchParams({ room })}` }))
   })
 
   // The Back button must not carry the choice over to another room. Without the back-forward cache, the box's

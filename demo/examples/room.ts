@@ -1,10 +1,12 @@
 // This is the script of the Rooms page.
 
 import '../../src/elements/autoloader.ts'
-import { memberRecord } from '../../src/elements/activities/swarm/members.ts'
 import type { RoomWithServices } from '../../src/services/join-room.ts'
+import { memberRecord } from '../../src/services/page/swarm-members.ts'
 import { applyPageLanguage } from '../shared/page-language.ts'
+import { upgradePageUrl } from '../shared/page-url.ts'
 
+upgradePageUrl()
 applyPageLanguage()
 
 const gossip = document.querySelector<HTMLDetailsElement>('#gossip')!

@@ -2,12 +2,12 @@
 // have content that has not arrived yet.
 
 import type { Doc } from 'yjs'
-import { savedDisplayName } from '../../src/elements/documents/saved-display-name.ts'
+import { chosenName } from '../../src/services/page/person.ts'
 import { loadPageTranslator } from '../shared/page-language.ts'
 
 export function showSampleDocuments(): void {
   document.body.addEventListener('swarm-document-opened', ({ target, detail }) => {
-    if (detail.room === null && savedDisplayName() === '') void showSample(target as HTMLElement, detail.document.doc)
+    if (detail.room === null && chosenName() === '') void showSample(target as HTMLElement, detail.document.doc)
   })
 }
 

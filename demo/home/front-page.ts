@@ -4,11 +4,13 @@ import '../../src/elements/autoloader.ts'
 import { labTopics } from '../../src/lab/catalog.ts'
 import { loadTranslator } from '../../src/locales/load-translator.ts'
 import { applyPageLanguage, language, loadPageTranslator } from '../shared/page-language.ts'
+import { upgradePageUrl } from '../shared/page-url.ts'
 import { showWidgetTabs } from './widget-tabs.ts'
 
-// Invitation links name a room and belong to the rooms page.
+// The rooms page used to be here, so old invitations that name a room belong to it.
 const { searchParams } = new URL(location.href)
 if (searchParams.has('room') && !searchParams.has('run-on')) location.replace(`./demo/room.html${location.search}`)
+else upgradePageUrl()
 
 applyPageLanguage()
 const t = await loadPageTranslator()

@@ -2,8 +2,11 @@
 // of the swarm, and keeps running afterward, because the other members depend on this page's peers.
 
 import { html, render } from 'lit'
+import { acquireSwarm } from '../../src/elements/activities/swarm/page-swarm-controller.ts'
 import { msg } from '../../src/engine/core/text.ts'
 import type { Translator } from '../../src/locales/translator.ts'
+import { splitFragment, withLinkFields } from '../../src/network/room/link.ts'
+import { onPageLinkChange } from '../../src/services/page/page-link.ts'
 import { language } from '../shared/page-language.ts'
 
 interface Widget {
@@ -31,11 +34,14 @@ export async function showWidgetTabs(container: HTMLElement, t: Translator): Pro
   let title = ''
 
   const select = (kind: string) => {
-    history.replaceState(history.state, '', `#${kind}`) // "Open another tab" and invitations show the same widget.
+    // "Open another tab" and invitations show the same widget.
+    const url = withLinkFields(new URL(`#${kind}`, location.href), splitFragment(location.href).fields)
+    history.replaceState(history.state, '', url)
     followHash()
   }
   const followHash = () => {
-    if (kinds.includes(location.hash.slice(1))) selected = location.hash.slice(1)
+    const { route } = splitFragment(location.href)
+    if (kinds.includes(route)) selected = route
     start(selected)
     render(kinds.map(renderTab), tabList)
     for (const panel of container.querySelectorAll<HTMLElement>('[role="tabpanel"]'))
@@ -69,12 +75,21 @@ export async function showWidgetTabs(container: HTMLElement, t: Translator): Pro
   addEventListener('hashchange', followHash)
   followHash()
 
-  const { acquirePageSwarm } = await import('../../src/elements/activities/swarm/page-swarm.ts')
   const { loadTranslator } = await import('../../src/locales/load-translator.ts')
-  const { value: swarm } = await acquirePageSwarm('', await loadTranslator(language, 'ui'))
-  swarm.subscribe(() => {
-    for (const member of swarm.view.members) member.widgets.forEach(start)
+  const uiTranslator = await loadTranslator(language, 'ui')
+  const followSwarm = async () => {
+    const { value: swarm, release } = await acquireSwarm('', uiTranslator)
+    swarm.subscribe(() => {
+      for (const member of swarm.view.members) member.widgets.forEach(start)
+    })
+    return release
+  }
+  let following = followSwarm()
+  onPageLinkChange(() => {
+    following.then(release => release(), console.error)
+    following = followSwarm()
   })
+  await following
 }
 
 function createPanel(kind: string, t: Translator): HTMLElement {

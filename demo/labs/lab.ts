@@ -7,8 +7,6 @@ import { runAttributes, setLabFromUrl } from './lab-url-parameters.ts'
 applyPageLanguage()
 const lab = document.querySelector<HTMLElement>('swarm-lab')!
 setLabFromUrl(lab)
-// A link that only names a room joins it, unless it also shares a simulated run.
-if (lab.getAttribute('room') && location.hash === '') lab.setAttribute('run-on', 'devices')
 
 // The link to the classes starts one with the run that the lab shows.
 const classLink = document.querySelector<HTMLAnchorElement>('.site [data-page="classroom"]')!

@@ -7,7 +7,7 @@ import type { Translator } from '../../locales/translator.ts'
 import type { Admission } from '../../network/roster/roster-state.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { studentNameOf } from '../../services/classroom/student-names.ts'
-import { animalsIn } from '../activities/swarm/peer-names.ts'
+import { animalsIn } from '../shared/animal-names.ts'
 
 const admissionMessages: Record<Admission, ReturnType<typeof msg>> = {
   open: msg('Admit automatically'),

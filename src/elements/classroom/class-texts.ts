@@ -9,10 +9,10 @@ import { english, type Translator } from '../../locales/translator.ts'
 import { diagramBytesMax } from '../../services/classroom/run-summary.ts'
 import type { ClassWords } from '../../services/classroom/student-names.ts'
 import type { DrawSummary } from '../../services/classroom/summarize-run.ts'
-import { animalsIn } from '../activities/swarm/peer-names.ts'
 import { clusterMomentOf } from '../lab/diagram/cluster-moment.ts'
 import { drawLiveMoment, genericDiagram } from '../lab/diagram/draw-moment.ts'
 import { MessageArrivalTimes } from '../lab/network/state/message-arrival-times.ts'
+import { animalsIn } from '../shared/animal-names.ts'
 
 export const classWordsIn = (t: Translator): ClassWords => ({
   removedStudent: t('Removed student'),

@@ -12,6 +12,7 @@ import { isSplit } from '../../services/classroom/groups.ts'
 import type { LabSynchronizer } from '../../services/classroom/lab-synchronizer.ts'
 import { currentQuestionOf, isRecordingPaused } from '../../services/classroom/lesson.ts'
 import { automaticNodesMax } from '../../services/live-lab/cluster-config.ts'
+import type { PageRoom } from '../../services/page/page-room.ts'
 import { lostQuorumText } from '../lab/live-cluster/node-labels.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { renderAdmission } from './admission-view.ts'
@@ -34,6 +35,7 @@ import { renderRunWallet } from './wallet-view.ts'
 export interface InstructorViewOptions extends GroupCommandOptions {
   readonly classCode: string
   readonly keyHash: string
+  readonly pageRoom: PageRoom
   readonly recoveryCode: string
   readonly connections: ClassConnections
   readonly session: ClassSession
@@ -81,7 +83,7 @@ export function renderInstructorView(options: InstructorViewOptions): TemplateRe
     </header>
     ${session.isLeading || isProjecting ? nothing : renderTakeOver(options)}
     ${options.isAwaitingRun ? html`<p class="news" role="status">${t('The live run will resume when its students reconnect. Choosing a lab ends it.')}</p>` : nothing}
-    ${isLobbyOpen || hasOnlyLobby ? renderLobby(options.keyHash, t) : nothing}
+    ${isLobbyOpen || hasOnlyLobby ? renderLobby(options.keyHash, options.pageRoom, t) : nothing}
     <div class=${isProjecting ? 'followed projected' : 'lesson'}>
       ${isProjecting ? renderProjectedQuestion(session, students, t) : html`<div class="controls">${renderControls(options)}</div>`}
       <div class="shown">${isProjecting ? nothing : renderGroups(options)} ${renderGroupName(options)}

@@ -2,28 +2,18 @@
 
 import { matchLanguage } from '../../locales/languages.ts'
 import { sharedPageUrl } from '../../network/room/shared-page-url.ts'
+import type { PageRoom } from '../../services/page/page-room.ts'
 
-const classParameter = 'class'
-
-export const classCodeInUrl = (): string => parameterInUrl(classParameter) ?? ''
-
-export function classLink(keyHash: string): string {
+export function classLink(pageRoom: PageRoom): string {
   const url = entranceUrl()
-  const language = parameterInUrl('lang')
+  const language = new URL(location.href).searchParams.get('lang')
   if (language !== null) url.searchParams.set('lang', matchLanguage(language))
-  url.searchParams.set(classParameter, keyHash)
-  return url.href
+  return pageRoom.linkTo(url)
 }
 
 /** The address at which students enter the class code. They have to type it, so it is as short as possible. */
-export const typedAddress = (): string => entranceUrl().href.replace(/^https?:\/\//, '')
+export const typedAddress = ({ servers }: PageRoom): string =>
+  `${entranceUrl().href.replace(/^https?:\/\//, '')}${servers === 'public' ? '#meet=anywhere' : ''}`
 
-/** Copies no text from the query string, because anyone could have written the link that the instructor opened. */
-function entranceUrl(): URL {
-  const url = sharedPageUrl()
-  url.search = parameterInUrl('meet') === 'anywhere' ? 'meet=anywhere' : ''
-  url.hash = ''
-  return url
-}
-
-const parameterInUrl = (name: string): string | null => new URL(location.href).searchParams.get(name)
+/** Copies no text from the query or the fragment, because anyone could have written the link that the instructor opened. */
+const entranceUrl = (): URL => Object.assign(sharedPageUrl(), { search: '', hash: '' })

@@ -11,7 +11,11 @@ const linkStart = `${shareLinkPrefix}1&`
 
 export class LinkedRun implements ReactiveController {
   readonly #host: LitElement
-  readonly #onHashChange = () => this.#host.requestUpdate()
+  #openedLink = ''
+  readonly #onHashChange = () => {
+    this.#openedLink = ''
+    this.#host.requestUpdate()
+  }
 
   constructor(host: LitElement) {
     this.#host = host
@@ -26,15 +30,15 @@ export class LinkedRun implements ReactiveController {
     removeEventListener('hashchange', this.#onHashChange)
   }
 
-  /** Null if the URL has no share link. */
+  /** Null if the URL has no share link, or if its run has been opened. */
   get protocol(): string | null {
-    return new URLSearchParams(linkInUrl()).get('protocol')
+    return linkInUrl() === this.#openedLink ? null : new URLSearchParams(linkInUrl()).get('protocol')
   }
 
-  /** Opens the run in the host's lab, and removes the link from the URL so that it is no longer offered. */
+  /** Opens the run in the host's lab. */
   async open(): Promise<void> {
     const link = linkInUrl()
-    history.replaceState(history.state, '', location.href.replace(/#.*$/s, ''))
+    this.#openedLink = link
     this.#host.requestUpdate()
     await this.#host.updateComplete
     await this.#host.renderRoot.querySelector<SwarmLab>('swarm-lab')?.openSession(openFromShareLink(link))

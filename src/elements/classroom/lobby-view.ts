@@ -4,22 +4,25 @@ import { html, nothing, render, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import { formatCode, shortIdOf } from '../../network/roster/owner-key.ts'
+import type { PageRoom } from '../../services/page/page-room.ts'
+import { renderPublicServerConsent } from '../room/invitation-view.ts'
 import { qrCode } from '../shared/qr-code.ts'
 import { classLink, typedAddress } from './join-link.ts'
 
-export function renderLobby(keyHash: string, t: Translator): TemplateResult {
-  const link = classLink(keyHash)
+export function renderLobby(keyHash: string, pageRoom: PageRoom, t: Translator): TemplateResult {
+  const link = classLink(pageRoom)
   return html`<section class="lobby" part="lobby" aria-label=${t('Class code')}>
     <a href=${link} target="_blank" rel="noopener">${qrCode(link, t('QR code for joining this class'))}</a>
     <div>
       <p class="lead">${t('Scan this code to join.')}</p>
       <p class="lead">${t('Or open this address')}</p>
-      <p class="address">${typedAddress()
-        .split(/(?=[/?])/)
+      <p class="address">${typedAddress(pageRoom)
+        .split(/(?=[/#])/)
         .map(part => html`<wbr />${part}`)}</p>
       <p class="lead">${t('and type the class code:')}</p>
       <p class="class-code">${formatCode(shortIdOf(keyHash))}</p>
       ${isLocalUrl(link) ? html`<p class="error">${t('This link works only on this computer. To let students join, open this page at the network address that the relay printed.')}</p>` : nothing}
+      ${pageRoom.servers === 'none' ? html`<p>${t('This site has no relay, so only tabs of this browser can join for now.')}</p>${renderPublicServerConsent(pageRoom, t)}` : nothing}
     </div>
   </section>`
 }

@@ -2,28 +2,28 @@
 
 import { html, LitElement, nothing, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
-import type { Translator } from '../../locales/translator.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
-import { ownerKey, shortIdOf } from '../../network/roster/owner-key.ts'
+import { ownerKey, parseOwnerId, shortIdOf } from '../../network/roster/owner-key.ts'
 import { classRoomName } from '../../services/classroom/class-session.ts'
 import type { SkippedGroups } from '../../services/classroom/group-faults.ts'
 import { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { mayUseLab } from '../../services/classroom/lesson.ts'
 import { protocolOf } from '../../services/classroom/shown-run.ts'
 import { generatedNameOf } from '../../services/classroom/student-names.ts'
-import { animalsIn, randomPeerName } from '../activities/swarm/peer-names.ts'
-import { saveDisplayName, savedDisplayName, setClientAlias } from '../documents/saved-display-name.ts'
+import { connectionStatusOf } from '../../services/page/connection-status.ts'
+import { onPageLinkChange, pageLinkFields } from '../../services/page/page-link.ts'
+import { pageRoomOf } from '../../services/page/page-room.ts'
+import { rename, setClientAlias } from '../../services/page/person.ts'
 import { loadElement } from '../element-loaders.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
 import { requireLab } from '../lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { LabTextsController } from '../lab/view/texts-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
-import { connectionStatusOf } from '../room/connection-status.ts'
 import { joinErrorText } from '../room/join-error.ts'
-import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
-import { joinRoomOfElement, usesServers } from '../room/room-from-attributes.ts'
+import { joinRoomOfElement, showUserIn } from '../room/room-from-attributes.ts'
+import { animalsIn } from '../shared/animal-names.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
@@ -92,7 +92,7 @@ export class SwarmClassroom extends LitElement {
     errorText: { state: true },
   }
 
-  /** The code of the class to join. Defaults to `?class=` in the URL. */
+  /** The code of the class to join. Defaults to the class in the page's link. */
   declare code: string
   /** The name of the lab that a new class starts with. */
   declare protocol: string
@@ -108,7 +108,7 @@ export class SwarmClassroom extends LitElement {
   declare options: string
   /** Other runs to show alongside the initial lab, as for `<swarm-lab>`. */
   declare beside: string
-  /** The user's display name. */
+  /** A student's display name. Defaults to their saved name, or a generated one. */
   declare name: string
   /** Space-separated relay addresses. Defaults to the relay that serves the page. */
   declare relays: string
@@ -137,7 +137,7 @@ export class SwarmClassroom extends LitElement {
    */
   #isNamedLabOffered = true
   #joinCount = 0
-  #usesServers = false
+  #connection = new AbortController()
   #hasClassEnded = false
 
   constructor() {
@@ -151,13 +151,39 @@ export class SwarmClassroom extends LitElement {
   override connectedCallback(): void {
     super.connectedCallback()
     addEventListener('pagehide', this.#storeRecords)
-    const initial = initialClass(this.code)
-    if (initial !== null) void this.#join(initial.keyHash, initial.recoveryCode)
-    else if (hasSavedClass()) void this.#resume()
+    this.#connection = new AbortController()
+    onPageLinkChange(() => void this.#followLink(), this.#connection.signal)
+    this.#enter()
+  }
+
+  /** Does what loading the page with the new link would do. */
+  async #followLink(): Promise<void> {
+    const linked = parseOwnerId(pageLinkFields().get('owner') ?? '')
+    if (this.code !== '' || linked === null || shortIdOf(linked) === this.joined?.classCode) return
+    this.#storeRecords()
+    await this.#leave()
+    this.#enter()
+  }
+
+  #enter(): void {
+    try {
+      const initial = initialClass(this.code)
+      if (initial !== null) void this.#join(initial.keyHash, initial.recoveryCode)
+      else if (hasSavedClass()) void this.#resume()
+    } catch (error) {
+      this.#showJoinError(error)
+    }
+  }
+
+  #showJoinError(error: unknown): void {
+    console.warn(error)
+    this.errorText = () =>
+      this.#language.t('Could not join: {reason}', { reason: joinErrorText(error, this.#language.t) })
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
+    this.#connection.abort()
     removeEventListener('pagehide', this.#storeRecords)
     this.#storeRecords()
     void this.#leave()
@@ -187,21 +213,25 @@ export class SwarmClassroom extends LitElement {
     remember('class code', keyHash)
     try {
       await this.#language.loaded
-      const name = recoveryCode === null ? this.name || savedDisplayName() || generatedName(this.#language.t) : ''
-      const relays = parseRelaysAttribute(this.relays)
-      const roomOwner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
-      const attributes = { room: classRoomName, roomOwner, name, password: '', relays, meet: this.meet }
-      const [room] = await Promise.all([joinRoomOfElement(attributes), loadElement('swarm-lab')])
-      this.#usesServers = await usesServers(attributes)
+      const { relays, meet } = this
+      const owner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
+      // A link decides nothing about the instructor's room, nor about a class other than its own.
+      const ignoresLink = recoveryCode !== null || parseOwnerId(pageLinkFields().get('owner') ?? keyHash) !== keyHash
+      const joining = joinRoomOfElement({ purpose: 'class', room: classRoomName, owner, relays, meet, ignoresLink })
+      // The name is set at once, before the instructor's page connects.
+      if (recoveryCode === null)
+        joining.then(
+          room => showUserIn(room, this, this.#language.t),
+          () => {},
+        )
+      const [room] = await Promise.all([joining, loadElement('swarm-lab')])
       const release = recoveryCode === null ? null : await claimClass(recoveryCode)
       if (release !== null) room.onLeave(release)
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode)
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {
-      console.warn(error)
-      this.errorText = () =>
-        this.#language.t('Could not join: {reason}', { reason: joinErrorText(error, this.#language.t) })
+      this.#showJoinError(error)
     }
     this.joining = null
   }
@@ -358,8 +388,8 @@ export class SwarmClassroom extends LitElement {
       lab: this.#renderLab(mayUseLab(session.lesson, room.self)),
       summary: lab.showsSummary ? this.#renderSummary(joined) : nothing,
       setName: name => {
-        saveDisplayName(name)
-        room.setName(name)
+        this.name = ''
+        rename(room, name)
       },
       leave: () => this.#leaveAndForget(),
     })
@@ -376,6 +406,7 @@ export class SwarmClassroom extends LitElement {
     return renderInstructorView({
       classCode,
       keyHash,
+      pageRoom: pageRoomOf(joined.room),
       recoveryCode,
       connections: this.#connectionsOf(joined),
       session,
@@ -406,11 +437,11 @@ export class SwarmClassroom extends LitElement {
     })
   }
 
-  #connectionsOf({ keyHash, room, otherDevices }: JoinedClass): ClassConnections {
+  #connectionsOf({ room, otherDevices }: JoinedClass): ClassConnections {
     const { servers, isRoomFull, failures } = connectionStatusOf(room)
     return {
-      servers: !this.#usesServers ? 'none' : isRoomFull ? 'full' : servers,
-      isLinkLocal: isLocalUrl(classLink(keyHash)),
+      servers: pageRoomOf(room).servers === 'none' ? 'none' : isRoomFull ? 'full' : servers,
+      isLinkLocal: isLocalUrl(classLink(pageRoomOf(room))),
       routes: otherDevices.map(({ route }) => route),
       unreachedCount: failures.unreachedCount,
     }
@@ -428,11 +459,4 @@ export class SwarmClassroom extends LitElement {
       changed: () => this.requestUpdate(),
     })
   }
-}
-
-/** Names a student who has not chosen a name. A reload keeps it. */
-function generatedName(t: Translator): string {
-  const name = remembered('generated name') ?? randomPeerName(t)
-  remember('generated name', name)
-  return name
 }

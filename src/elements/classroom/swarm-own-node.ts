@@ -21,7 +21,7 @@ import {
   recentMessagesOf,
 } from '../../services/classroom/own-node-activity.ts'
 import type { RunSummary } from '../../services/classroom/run-summary.ts'
-import { clientName } from '../documents/saved-display-name.ts'
+import { clientName } from '../../services/page/person.ts'
 import { describeOutcome } from '../lab/faults/request-outcomes.ts'
 import { nodeNamesOf } from '../lab/node-owners.ts'
 import { ProtocolNodeView, type ShownNode } from '../lab/node-state/protocol-node-view.ts'

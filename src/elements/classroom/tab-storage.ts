@@ -1,15 +1,7 @@
 // Stores per-tab state, so that a tab rejoins the same class after a reload. Only the saved class is shared by all
 // tabs and outlives them.
 
-type Key =
-  | 'recovery code'
-  | 'class code'
-  | 'admitted class'
-  | 'generated name'
-  | 'prediction'
-  | 'records'
-  | 'public servers'
-  | 'saved class'
+type Key = 'recovery code' | 'class code' | 'admitted class' | 'prediction' | 'records' | 'saved class'
 
 const storageOf = (key: Key): Storage => (key === 'saved class' ? localStorage : sessionStorage)
 

@@ -3,6 +3,7 @@
 import { html, LitElement, nothing, type PropertyDeclarations, type TemplateResult } from 'lit'
 import type { Doc, UndoManager } from 'yjs'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
+import { rename } from '../../services/page/person.ts'
 import type { LocalizeController } from '../shared/localize-controller.ts'
 import { type Tool, Toolbar, toolIcons } from '../shared/roving-tabindex-toolbar.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
@@ -14,7 +15,6 @@ import {
   type DocumentHandle,
 } from './connection-controller.ts'
 import { InvitationPanel } from './invitation-panel.ts'
-import { saveDisplayName } from './saved-display-name.ts'
 import { renderSyncStatusBadge } from './sync-status-badge.ts'
 import { VersionHistoryPanel } from './version-history-panel.ts'
 
@@ -56,7 +56,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
 
   /** The room in which to share the document. Without a room, it is shared only among this browser's tabs. */
   declare room: string
-  /** The name that other collaborators see. */
+  /** The name that other collaborators see. Defaults to the user's saved name, or a generated one. */
   declare name: string
   /** The room's password, which is needed to join it and to decrypt its messages. */
   declare password: string
@@ -169,7 +169,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
           t,
           isNameFormOpen: this.isNameFormOpen,
           toggleNameForm: () => void (this.isNameFormOpen = !this.isNameFormOpen),
-          rename: name => this.#rename(name),
+          rename: name => this.#rename(handle, name),
         })}</div>
       </header>
       ${this.connection.notice.render()}
@@ -182,7 +182,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
       ${this.panel === 'versions' ? this.#versionHistoryPanel.render(this.isReadOnly) : nothing}
       ${
         this.panel === 'invite' && handle.room !== null
-          ? this.#invitationPanel.render({ roomName: this.room, room: handle.room, t: this.language.t })
+          ? this.#invitationPanel.render(handle.room, this.language.t)
           : nothing
       }
       ${this.renderDocument(handle)}
@@ -238,8 +238,9 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     this.panel = this.panel === panel ? 'none' : panel
   }
 
-  #rename(typed: string): void {
-    saveDisplayName(sanitizeDisplayName(typed))
+  #rename(handle: DocumentHandle, typed: string): void {
+    this.name = ''
+    rename(handle, sanitizeDisplayName(typed))
     this.isNameFormOpen = false
     this.renderRoot.querySelector<HTMLElement>('button.person')?.focus()
   }

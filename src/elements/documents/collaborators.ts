@@ -3,7 +3,8 @@
 import type { Awareness } from 'y-protocols/awareness'
 import { controlCharacters } from '../../network/encoding/control-characters.ts'
 import type { SharedDocument } from '../../services/documents/public-types.ts'
-import { collaboratorColours, colourIndexFor } from './collaborator-colours.ts'
+import type { Profile } from '../../services/page/person.ts'
+import { personColors } from '../shared/person-colors.ts'
 
 export const displayNameLengthMax = 40
 /** Further collaborators are ignored. */
@@ -25,7 +26,6 @@ export class Collaborators {
   readonly #mayWrite: (client: number) => boolean
   readonly #isReachable: (client: number) => boolean
   readonly #changed: () => void
-  readonly #colourIndices = new Map<number, number>()
 
   constructor(document: Pick<SharedDocument, 'awareness' | 'mayWrite' | 'isReachable'>, changed: () => void) {
     this.#awareness = document.awareness
@@ -44,14 +44,15 @@ export class Collaborators {
     const states = this.#awareness.getStates()
     const present = [...states.keys()].sort((one, other) => one - other)
     const shown = [...new Set([self, ...present.filter(this.#mayWrite), ...present])].slice(0, collaboratorsMax)
-    for (const client of this.#colourIndices.keys()) if (!shown.includes(client)) this.#colourIndices.delete(client)
-    for (const client of shown) this.#assignColour(client)
+    const taken = new Set<number>()
     return shown.map(clientId => {
       const awarenessState = states.get(clientId) ?? {}
+      const colourIndex = freeColorFrom(colorInAwareness(awarenessState) ?? clientId, taken)
+      taken.add(colourIndex)
       return {
         clientId,
         name: nameInAwareness(awarenessState),
-        colourIndex: this.#colourIndices.get(clientId)!,
+        colourIndex,
         isSelf: clientId === self,
         isReachable: this.#isReachable(clientId),
         awarenessState,
@@ -64,8 +65,8 @@ export class Collaborators {
   }
 
   /** The `user` field is the convention of yjs bindings. */
-  publishDisplayName(name: string): void {
-    const colour = collaboratorColours[colourIndexFor(this.#awareness.clientID, new Set())]!
+  publishProfile({ name, color }: Profile): void {
+    const colour = personColors[color]!
     this.#awareness.setLocalStateField('user', {
       name: sanitizeDisplayName(name),
       color: colour.light,
@@ -77,12 +78,18 @@ export class Collaborators {
   publishField(field: string, value: unknown): void {
     if (this.#awareness.getLocalState() !== null) this.#awareness.setLocalStateField(field, value)
   }
+}
 
-  /** A collaborator keeps the same color while connected. */
-  #assignColour(client: number): void {
-    if (!this.#colourIndices.has(client))
-      this.#colourIndices.set(client, colourIndexFor(client, new Set(this.#colourIndices.values())))
-  }
+/** Only a color from our palette counts. */
+function colorInAwareness({ user }: Readonly<Record<string, unknown>>): number | null {
+  const index = personColors.findIndex(({ light }) => light === (user as { color?: unknown } | null | undefined)?.color)
+  return index < 0 ? null : index
+}
+
+/** Cursors are told apart by color, so if two people have the same one, the later in the list gets the next free one. */
+function freeColorFrom(preferred: number, taken: ReadonlySet<number>): number {
+  const candidates = personColors.map((_, step) => (preferred + step) % personColors.length)
+  return candidates.find(index => !taken.has(index)) ?? candidates[0]!
 }
 
 function nameInAwareness(awarenessState: Readonly<Record<string, unknown>>): string {

@@ -7,18 +7,18 @@ import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { DocumentStatus, DocumentWarning } from '../../services/documents/public-types.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
+import { onProfileChange, profileIn } from '../../services/page/person.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
+import { takeInvitationFromLink } from '../room/invitation-controller.ts'
 import { joinErrorText, RoomSettingError } from '../room/join-error.ts'
 import { reachabilityAnnouncement } from '../room/reachability-announcement.ts'
-import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
+import { animalsIn } from '../shared/animal-names.ts'
 import { IntersectionController } from '../shared/intersection-controller.ts'
 import type { LocalizeController } from '../shared/localize-controller.ts'
 import { type Collaborator, Collaborators, displayNameOf } from './collaborators.ts'
 import { dispatchDocumentEvent } from './events.ts'
-import { takeInvitationFromUrl } from './invitation-panel.ts'
 import type { DocumentReference, OpenedDocument } from './reference-counted-documents.ts'
-import { onDisplayNameChange, savedDisplayName } from './saved-display-name.ts'
 
 const roomAttributeLengthMax = 64
 const documentAttributeLengthMax = 256
@@ -105,8 +105,7 @@ export class DocumentConnectionController implements ReactiveController {
     const addressKey = JSON.stringify([room, password, relays, meet, document, owner])
     if (addressKey !== this.#addressKey && this.#state.type !== 'waiting') this.#disconnect()
     this.#addressKey = addressKey
-    if (this.#host.name !== this.#publishedName)
-      this.handle?.collaborators.publishDisplayName(this.#host.name || savedDisplayName())
+    if (this.#host.name !== this.#publishedName && this.handle !== null) this.#publishProfile(this.handle)
     this.#publishedName = this.#host.name
   }
 
@@ -163,18 +162,23 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   async #acquireReference(): Promise<DocumentReference> {
-    const { room, password, meet, document, owner, permit = null, language } = this.#host
-    await language.loaded
+    const { room, password, relays, meet, document, owner, permit = null, language } = this.#host
+    await Promise.all([language.loaded, this.notice.language.loaded])
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
     this.#checkLength('password', password, 0, passwordAttributeLengthMax)
-    const relays = parseRelaysAttribute(this.#host.relays)
     const [{ acquireDocument }] = await Promise.all([
       import('./reference-counted-documents.ts'),
       this.#host.loadModules(),
     ])
-    const name = this.#host.name || savedDisplayName()
-    return acquireDocument({ room, password, relays, meet, document, owner, permit, name })
+    return acquireDocument({ room, password, relays, meet, document, owner, permit })
+  }
+
+  #publishProfile(handle: DocumentHandle): void {
+    const profile = profileIn(handle, animalsIn(this.notice.language.t))
+    const name = this.#host.name || profile.name
+    handle.collaborators.publishProfile({ ...profile, name })
+    if (handle.room !== null && handle.room.name !== name) handle.room.setName(name)
   }
 
   #checkLength(field: string, text: string, least: number, most: number): void {
@@ -202,17 +206,17 @@ export class DocumentConnectionController implements ReactiveController {
         this.#updateThrottled()
         dispatchDocumentEvent(this.#host, 'swarm-document-warning', warning)
       }),
-      onDisplayNameChange(() => collaborators.publishDisplayName(savedDisplayName())),
+      onProfileChange(() => this.#publishProfile(handle)),
       () => removeEventListener('online', network),
       () => removeEventListener('offline', network),
     ]
-    collaborators.publishDisplayName(this.#host.name || savedDisplayName())
+    this.#publishProfile(handle)
     this.#collaboratorsById = byClientId(collaborators)
     this.#setState({ type: 'open', handle })
     this.#host.bindDocument(handle)
     dispatchDocumentEvent(this.#host, 'swarm-document-opened', { document, room })
     this.#statusChanged(document.status)
-    const handed = room && takeInvitationFromUrl()
+    const handed = room && takeInvitationFromLink()
     if (handed !== null) this.#host.offerInvitation(handed)
   }
 

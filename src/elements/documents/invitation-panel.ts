@@ -6,12 +6,6 @@ import { roomLink } from '../../network/room/link.ts'
 import type { Room } from '../../network/room/room.ts'
 import { InvitationController } from '../room/invitation-controller.ts'
 
-interface InvitationPanelOptions {
-  readonly roomName: string
-  readonly room: Room
-  readonly t: Translator
-}
-
 export class InvitationPanel {
   readonly #host: LitElement
   readonly #invitation: InvitationController
@@ -21,10 +15,9 @@ export class InvitationPanel {
     this.#invitation = new InvitationController(host)
   }
 
-  render({ roomName, room, t }: InvitationPanelOptions): TemplateResult {
-    const linked = { name: roomName, hasPassword: false } // the page supplies any password
+  render(room: Room, t: Translator): TemplateResult {
     return html`<section class="panel invite" part="invite" aria-label=${t('Invite')}>
-      ${this.#invitation.render(linked, room, t)}
+      ${this.#invitation.render(room, t('Anyone with the link can open all the documents in this room, and edit those that have no owner.'), t)}
       ${renderPeerCommand(room, t)}
     </section>`
   }
@@ -54,13 +47,4 @@ function renderPeerCommand(room: Room, t: Translator): TemplateResult {
         @focus=${({ target }: Event) => (target as HTMLTextAreaElement).select()}></textarea>
     </label>
     ${room.address.hasPassword ? html`<p class="quiet-text">${t('Set the environment variable TABSWARM_PASSWORD to the room’s password first.')}</p>` : nothing}`
-}
-
-let isTaken = false
-
-/** The invitation in the URL. Returned only once, because several elements on a page can share a room. */
-export function takeInvitationFromUrl(): string | null {
-  const handed = isTaken ? null : new URLSearchParams(location.hash.slice(1)).get('invitation')
-  if (handed !== null) isTaken = true
-  return handed
 }

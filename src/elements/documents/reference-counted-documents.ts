@@ -6,13 +6,13 @@ import type { Room } from '../../network/room/room.ts'
 import { openDocument } from '../../services/documents/open-document.ts'
 import type { DocumentWarning, SharedDocument } from '../../services/documents/public-types.ts'
 import { createWriterProof, type WritePermit } from '../../services/documents/write-permission.ts'
-import { acquireRoom, type CountedReference, ReferenceCountedMap, roomKeyOf } from '../room/reference-counted-rooms.ts'
-import type { RoomAttributes } from '../room/room-from-attributes.ts'
-import { joinSameBrowserRoom } from './same-browser-room.ts'
+import { joinBrowserRoom } from '../../services/page/browser-room.ts'
+import { type CountedReference, ReferenceCountedMap } from '../../services/page/reference-counted.ts'
+import { joinRoomOfElement, type RoomAttributes } from '../room/room-from-attributes.ts'
 import { trackShownWarning } from './shown-warning.ts'
 
 /** Without a room, the document syncs only between the tabs of this browser. */
-export interface DocumentAddress extends RoomAttributes {
+export interface DocumentAddress extends Pick<RoomAttributes, 'room' | 'password' | 'relays' | 'meet'> {
   readonly document: string
   /** Empty if everyone in the room may write. */
   readonly owner: string
@@ -23,6 +23,8 @@ export interface OpenedDocument {
   readonly document: SharedDocument
   /** Null if the document is private to this browser. */
   readonly room: Room | null
+  /** The room's, or else this tab's among those that have private documents open. */
+  readonly tabIndex: number
   /** Includes warnings raised before this element subscribed. */
   shownWarning(): DocumentWarning | null
 }
@@ -48,11 +50,17 @@ const documentsOfThisPage = new ReferenceCountedMap<OpenDocumentEntry>(
   ({ opened, room }) => void opened.document.close().finally(() => room.release()),
 )
 
-const sameBrowserRoom = new ReferenceCountedMap<Room>(room => void room.leave())
+const roomsOfThisPage = new ReferenceCountedMap<Room>(room => void room.leave())
+
+const roomKeyOf = ({ room, password = '', relays = '', meet = '' }: DocumentAddress): string =>
+  room === '' ? '' : JSON.stringify([room, password, relays, meet])
+
+const joinRoomOf = ({ room, password = '', relays = '', meet = '' }: DocumentAddress): Promise<Room> =>
+  room === '' ? joinBrowserRoom() : joinRoomOfElement({ purpose: 'documents', room, password, relays, meet })
 
 export async function acquireDocument(address: DocumentAddress): Promise<DocumentReference> {
   checkPermit(address)
-  const key = JSON.stringify([address.room === '' ? null : roomKeyOf(address), address.document, address.owner])
+  const key = JSON.stringify([roomKeyOf(address), address.document, address.owner])
   const { value: entry, release } = await documentsOfThisPage.acquire(key, () => openEntry(address))
   const holder = { permit: address.permit }
   entry.holders.add(holder)
@@ -78,10 +86,7 @@ function checkPermit({ document: name, owner, permit }: DocumentAddress): void {
 }
 
 async function openEntry(address: DocumentAddress): Promise<OpenDocumentEntry> {
-  const room =
-    address.room === ''
-      ? await sameBrowserRoom.acquire('', async () => joinSameBrowserRoom())
-      : await acquireRoom(address)
+  const room = await roomsOfThisPage.acquire(roomKeyOf(address), () => joinRoomOf(address))
   try {
     return { opened: open(room.value, address), room, holders: new Set() }
   } catch (error) {
@@ -96,5 +101,10 @@ function applyPermits({ opened, holders }: OpenDocumentEntry): void {
 
 function open(room: Room, { room: roomName, document: name, owner, permit }: DocumentAddress): OpenedDocument {
   const document = openDocument(room, name, { ...(owner !== '' && { owner }), ...(permit !== null && { permit }) })
-  return { document, room: roomName === '' ? null : room, shownWarning: trackShownWarning(document) }
+  return {
+    document,
+    room: roomName === '' ? null : room,
+    tabIndex: room.tabIndex,
+    shownWarning: trackShownWarning(document),
+  }
 }

@@ -110,9 +110,8 @@ export const documentStyles = css`
   .panel { display: grid; gap: var(--space-3); padding: var(--space-3); border-block-end: 1px solid var(--line); }
   .invite { justify-items: start; }
   .invite h3, dialog h3 { font-size: var(--text); }
-  .invite > svg { inline-size: min(9rem, 100%); }
+  .invite .invitation svg { inline-size: min(11rem, 100%); justify-self: start; }
   .invite svg { display: block; border: 1px solid var(--line); border-radius: var(--radius-cell); }
-  .invite a { overflow-wrap: anywhere; color: var(--accent); }
   .command { display: grid; gap: var(--space-1); inline-size: 100%; }
   .command textarea { field-sizing: content; resize: vertical; word-break: break-all; font: var(--small) / 1.4 var(--mono); }
   .slider { display: grid; gap: var(--space-1); font-size: var(--small); }

@@ -43,12 +43,20 @@ export class LiveSessionOpenedEvent extends CustomEvent<OpenedSession> {
   }
 }
 
+/** Fired when the link to the lab's live run changes. `link` is null once the lab has left the run. */
+export class LiveLinkEvent extends CustomEvent<{ readonly link: string | null }> {
+  constructor(link: string | null) {
+    super('swarm-link', { detail: { link }, ...bubblingAndComposed })
+  }
+}
+
 /** @public The generated types of `tabswarm/elements` import this. */
 export interface LabEventMap {
   'swarm-run': RunChangedEvent
   readonly 'swarm-error': CustomEvent<{ readonly message: string }>
   'swarm-property': PropertyViolatedEvent
   'swarm-live': LiveSessionOpenedEvent
+  'swarm-link': LiveLinkEvent
 }
 
 declare global {

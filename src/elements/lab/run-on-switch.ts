@@ -3,7 +3,12 @@
 import { html, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { LivePlace } from './live-link.ts'
+
+/** A run on `tabs` contacts no server, so it is private to this browser. */
+export type LivePlace = 'tabs' | 'devices'
+
+export const livePlaceOf = (text: string | null): LivePlace | null =>
+  text === 'tabs' || text === 'devices' ? text : null
 
 const choices = [
   [null, msg('Simulator')],

@@ -17,6 +17,8 @@ import { SimulatedRun } from '../../lab/simulated-run.ts'
 import { englishLabTexts } from '../../lab/texts.ts'
 import { isPresented, walkthroughOf } from '../../lab/walkthrough.ts'
 import type { Translator } from '../../locales/translator.ts'
+import { onPageLinkChange, pageLinkFields } from '../../services/page/page-link.ts'
+import { loadText, saveText } from '../../services/page/web-storage.ts'
 import { loadElement } from '../element-loaders.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { IntersectionController } from '../shared/intersection-controller.ts'
@@ -24,10 +26,9 @@ import { Lazy, nextPaint } from '../shared/lazy-loading.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import type { MutantRequestEvent } from './code/events.ts'
 import { LabOverview } from './diagram-and-player.ts'
-import { LabErrorEvent, RunChangedEvent } from './events.ts'
-import { type LivePlace, liveLinkInUrl, livePlaceOf } from './live-link.ts'
+import { LabErrorEvent, LiveLinkEvent, RunChangedEvent } from './events.ts'
 import { PlaybackController } from './playback/controller.ts'
-import { renderRunOnSwitch } from './run-on-switch.ts'
+import { type LivePlace, livePlaceOf, renderRunOnSwitch } from './run-on-switch.ts'
 import { renderBackendBadge, renderScenarioChoice } from './scenario-choice.ts'
 import { openFromAttributes } from './session/open-from-attributes.ts'
 import type { Opening } from './session/opening-position.ts'
@@ -46,6 +47,7 @@ import { LabTextsController } from './view/texts-controller.ts'
  * @fires {CustomEvent} swarm-error - An attribute, link or trace file is invalid. `detail.message` explains the problem.
  * @fires {CustomEvent} swarm-property - A property became violated at the current position. `detail` has its `id` and the `evidence`.
  * @fires {CustomEvent} swarm-live - The lab joined a run on real peers. `detail.session` holds that run.
+ * @fires {CustomEvent} swarm-link - The link to the live run changed. `detail.link` holds it, or null after leaving the run.
  * @slot - Additional content, such as views of the run.
  * @csspart action
  * @csspart backend
@@ -113,7 +115,7 @@ export class SwarmLab extends LitElement {
   declare state: string | null
   /** Set to `tabs` or `devices` to start on real peers, or to `off` to hide the "Run on" switch. Defaults to the simulator. */
   declare runOn: string | null
-  /** The room to use for a run on other devices. By default, the lab creates one. */
+  /** The room to use for a live run. By default, the lab creates one. */
   declare room: string | null
   /** The room's password, if it has one. */
   declare password: string | null
@@ -125,7 +127,7 @@ export class SwarmLab extends LitElement {
   declare heading: string | null
   /** Set to `off` to disable the keyboard shortcuts. */
   declare keys: string | null
-  /** Set to `off` to stop the lab from reading and changing the page's URL. */
+  /** Set to `off` to stop the lab from following links in the page's URL. */
   declare links: string | null
   /** Shows only the diagram, caption and player. The lab opens at the scenario's most important moment. */
   declare compact: boolean
@@ -170,6 +172,7 @@ export class SwarmLab extends LitElement {
   /** Hides the simulation until the live run appears, or the reader would mistake it for their cluster. */
   #isAwaitingLiveRun = false
   #unsubscribe: () => void = () => {}
+  #connection = new AbortController()
 
   constructor() {
     super()
@@ -185,8 +188,15 @@ export class SwarmLab extends LitElement {
     })
   }
 
+  override connectedCallback(): void {
+    super.connectedCallback()
+    this.#connection = new AbortController()
+    onPageLinkChange(() => this.#followLiveLink(), this.#connection.signal)
+  }
+
   override disconnectedCallback(): void {
     super.disconnectedCallback()
+    this.#connection.abort()
     this.#unsubscribe()
   }
 
@@ -196,10 +206,15 @@ export class SwarmLab extends LitElement {
       this.protocol = this.lab.name
       this.#shownKey = '' // the name may now refer to a different lab
     }
-    if (changed.has('protocol')) this.#followLiveLink()
-    if (changed.has('runOn')) {
-      this.#isAwaitingLiveRun = livePlaceOf(this.runOn) !== null
+    if (changed.has('protocol') && this.runOn === null) this.#rejoinOrFollowLink()
+    if (changed.has('runOn') && this.hasUpdated)
+      saveText('sessionStorage', this.#placeKey, livePlaceOf(this.runOn) ?? '')
+    const [isLive, wasLive] = [this.runOn, changed.get('runOn') ?? null].map(place => livePlaceOf(place) !== null)
+    // The run continues when it moves between tabs and devices.
+    if (changed.has('runOn') && !(isLive && wasLive)) {
+      this.#isAwaitingLiveRun = isLive!
       this.#returnToSimulation()
+      if (wasLive) this.dispatchEvent(new LiveLinkEvent(null))
     }
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
     if (!this.#intersection.isVisible && this.getAttribute('loading') !== 'eager') return
@@ -230,10 +245,23 @@ export class SwarmLab extends LitElement {
     return this.runOn !== 'off' && !this.compact
   }
 
+  get #placeKey(): string {
+    return `tabswarm run on ${location.pathname} ${this.id} ${this.protocol}`
+  }
+
+  /** A reload restarts this tab's node, even on a page that does not keep the run's link in its URL. */
+  #rejoinOrFollowLink(): void {
+    const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+    if (navigation?.type !== 'reload') saveText('sessionStorage', this.#placeKey, '')
+    else if (this.#hasSwitch) this.runOn = livePlaceOf(loadText('sessionStorage', this.#placeKey))
+    if (this.runOn === null) this.#followLiveLink()
+  }
+
   #followLiveLink(): void {
-    const link = this.#hasSwitch && this.getAttribute('links') !== 'off' ? liveLinkInUrl(this.protocol) : null
-    if (link === null || this.runOn !== null) return
-    this.runOn = link.place
+    const fields = pageLinkFields()
+    const isLinked = fields.has('room') && fields.get('lab') === this.protocol
+    if (!isLinked || !this.#hasSwitch || this.getAttribute('links') === 'off') return
+    this.runOn = fields.get('meet') === 'tabs' ? 'tabs' : 'devices'
     this.scrollIntoView({ block: 'nearest' }) // A lab loads only once it is in view.
   }
 

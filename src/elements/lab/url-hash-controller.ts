@@ -2,7 +2,7 @@
 // hash names the lab, so that several labs on a page have separate links. A lab with `links="off"` ignores them.
 
 import type { LitElement, ReactiveController } from 'lit'
-import { withLiveLink } from './live-link.ts'
+import { linkFields } from '../../network/room/link.ts'
 
 export const shareLinkPrefix = '#swarm-lab='
 
@@ -50,11 +50,11 @@ export class UrlHashController implements ReactiveController {
   }
 
   urlWithShareLink(link: string): string {
-    return `${withLiveLink(location.href, null).href.replace(/#.*$/s, '')}${shareLinkPrefix}${this.#labKey}&${link}`
+    return `${location.href.replace(/#.*$/s, '')}${shareLinkPrefix}${this.#labKey}&${link}`
   }
 
   get #link(): LabLink | null {
-    if (this.#host.getAttribute('links') === 'off') return null
+    if (this.#host.getAttribute('links') === 'off' || linkFields(location.href).has('room')) return null
     const { hash } = location
     const [shareStart, textStart] = [`${shareLinkPrefix}${this.#labKey}&`, `#${encodeURIComponent(this.#host.id)}?`]
     if (hash.startsWith(shareStart)) return { type: 'share', fields: hash.slice(shareStart.length) }

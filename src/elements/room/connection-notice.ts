@@ -1,13 +1,16 @@
 // This controller tells the user when an element's room contacts third-party servers, and why other devices cannot be
-// reached.
+// reached. It also asks for consent if the page's link wants those servers.
 
 import { css, html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
 import type { Room } from '../../network/room/room.ts'
+import { type ConnectionStatus, connectionStatusOf } from '../../services/page/connection-status.ts'
+import { pageRoomOf } from '../../services/page/page-room.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
-import { type ConnectionStatus, connectionStatusOf } from './connection-status.ts'
 import { publicServersText, unreachedDevicesText } from './connectivity-steps.ts'
+import { invitationStyles, renderPublicServerConsent } from './invitation-view.ts'
 
 export const connectionNoticeStyles = css`
+  ${invitationStyles}
   .connection-notice { display: grid; gap: var(--space-2); font-size: var(--small); }
   .connection-notice [role='alert'] { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
 `
@@ -36,6 +39,8 @@ export class ConnectionNotice implements ReactiveController {
   }
 
   render(): TemplateResult | typeof nothing {
+    const room = this.#room()
+    if (room && pageRoomOf(room).needsConsent) return renderPublicServerConsent(pageRoomOf(room), this.language.t)
     const [servers, unreached] = this.#sentences
     if (servers === '' && unreached === '') return nothing
     return html`<div class="connection-notice">

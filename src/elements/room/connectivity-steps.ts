@@ -2,7 +2,7 @@
 
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { ConnectionFailureSummary } from './connection-failures.ts'
+import type { ConnectionFailureSummary } from '../../services/page/connection-failures.ts'
 
 type ConnectionMethod = 'tabs' | 'relay' | 'invitation' | 'direct'
 

@@ -4,10 +4,13 @@ import { html, type LitElement, nothing, type ReactiveController, type TemplateR
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { InvitationError, type InvitationErrorCode } from '../../network/invitations/invitation-error.ts'
+import { linkFields, withLinkFields } from '../../network/room/link.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
+import { pageLinkFields } from '../../services/page/page-link.ts'
+import { pageRoomOf } from '../../services/page/page-room.ts'
 import { qrCode } from '../shared/qr-code.ts'
-import { invitationLink, type LinkedRoom } from './room-link.ts'
+import { renderInvitation } from './invitation-view.ts'
 
 /** Why an invitation or its answer was not accepted. */
 type InvitationErrorKey = InvitationErrorCode | 'other'
@@ -40,11 +43,24 @@ const signalingMessages = {
   answer: msg('Answer'),
 }
 
+function linkWithInvitation(link: string, text: string): string {
+  const fields = linkFields(link)
+  fields.set('invitation', text)
+  return withLinkFields(link, fields).href
+}
+
+let takenInvitation: string | null = null
+
+/** The invitation in the page's link. Each is returned only once, because several elements on a page can share a room. */
+export function takeInvitationFromLink(): string | null {
+  const handed = pageLinkFields().get('invitation')
+  return handed === takenInvitation ? null : (takenInvitation = handed)
+}
+
 export class InvitationController implements ReactiveController {
   readonly #host: LitElement
   #signaling: ManualSignalingState = { type: 'idle' }
   hasAcceptedInvitation = false
-  #isLinkCopied = false
 
   constructor(host: LitElement) {
     this.#host = host
@@ -86,19 +102,11 @@ export class InvitationController implements ReactiveController {
     })
   }
 
-  render(linked: LinkedRoom, room: Room, t: Translator): TemplateResult {
-    const link = invitationLink(linked)
+  /** `access` says what the link shares. */
+  render(room: Room, access: string, t: Translator): TemplateResult {
+    const link = pageRoomOf(room).linkTo()
     return html`<h3>${t('Invite')}</h3>
-      ${qrCode(link, t('QR code of the invitation'))}
-      <a href=${link} target="_blank" rel="noopener">${link}</a>
-      ${
-        navigator.clipboard // only available in secure contexts
-          ? html`<button class="quiet" part="button" @click=${() => void this.#copyLink(link)}>
-            ${this.#isLinkCopied ? t('Copied') : t('Copy link')}</button>`
-          : nothing
-      }
-      ${linked.hasPassword ? html`<p class="quiet-text">${t('The link does not contain the password. Share it separately.')}</p>` : nothing}
-      ${isLocalUrl(link) ? html`<p class="quiet-text">${t('This link works on this computer only.')}</p>` : nothing}
+      ${renderInvitation(link, access, t)}
       <button class="quiet" part="button" @click=${() => this.open()}>${t('Invite without a server')}…</button>
       ${this.#renderDialog(link, room, t)}`
   }
@@ -130,7 +138,7 @@ export class InvitationController implements ReactiveController {
     const { text, isCopied } = signaling
     // A camera app can open a link directly. A localhost link is useless on another device, so in that case the code
     // holds only the text.
-    const code = signaling.type === 'invitation' && !isLocalUrl(link) ? `${link}#invitation=${text}` : text
+    const code = signaling.type === 'invitation' && !isLocalUrl(link) ? linkWithInvitation(link, text) : text
     return html`<p>${signaling.type === 'invitation' ? t('Send this invitation to one other device. It is valid for ten minutes. Then paste the answer below.') : t('Send this answer to the person who invited you.')}</p>
       ${qrCode(code, t('QR code of the invitation'))}
       <label>${t(signalingMessages[signaling.type])}<textarea readonly rows="3" .value=${text}></textarea></label>
@@ -160,12 +168,6 @@ export class InvitationController implements ReactiveController {
 
   async #createInvitation(room: Room): Promise<void> {
     await this.#attempt(async () => ({ type: 'invitation', text: await room.invite(), isCopied: false }))
-  }
-
-  async #copyLink(link: string): Promise<void> {
-    await navigator.clipboard.writeText(link)
-    this.#isLinkCopied = true
-    this.#host.requestUpdate()
   }
 
   async #copySignalingText(type: 'invitation' | 'answer', text: string): Promise<void> {

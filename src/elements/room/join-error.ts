@@ -2,6 +2,7 @@
 
 import type { Translator } from '../../locales/translator.ts'
 import { english } from '../../locales/translator.ts'
+import { RoomLinkError } from '../../network/room/link.ts'
 
 /** An invalid attribute or option. Elements in different languages can share a room, so each translates the error itself. */
 export class RoomSettingError extends Error {
@@ -15,7 +16,11 @@ export class RoomSettingError extends Error {
 }
 
 /** The reason to show the user. Elements log the technical details to the console. */
-export const joinErrorText = (error: unknown, t: Translator): string =>
-  error instanceof RoomSettingError
-    ? error.translate(t)
-    : t('check your connection and reload the page. If it keeps failing, try another browser.')
+export function joinErrorText(error: unknown, t: Translator): string {
+  if (error instanceof RoomSettingError) return error.translate(t)
+  if (error instanceof RoomLinkError)
+    return error.reason === 'needsPassword'
+      ? t('this link is for a room with a password, which this page cannot ask for.')
+      : t('this invitation link is damaged. Ask for a new one.')
+  return t('check your connection and reload the page. If it keeps failing, try another browser.')
+}

@@ -1,35 +1,33 @@
-// Joins the room that the attributes of an element describe. Loads the network code.
+// Turns the attributes of an element into a room of the page service. Loads the network code.
 
-import type { CommonJoinOptions } from '../../network/join-room.ts'
-import type { OwnerKey } from '../../network/roster/owner-key.ts'
+import type { Translator } from '../../locales/translator.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
-import { trackConnectionStatus } from './connection-status.ts'
+import { PageRoom, type PageRoomSettings } from '../../services/page/page-room.ts'
+import { profileIn, showNameIn } from '../../services/page/person.ts'
+import { animalsIn } from '../shared/animal-names.ts'
 import { RoomSettingError } from './join-error.ts'
 import { usePageRoomOptions } from './page-room-options.ts'
 import { parsePageRoomOptions } from './page-room-options-parser.ts'
+import { parseRelaysAttribute } from './relay-attribute-parser.ts'
 
-export interface RoomAttributes {
-  readonly room: string
-  readonly name: string
-  /** Empty for a room without one. */
-  readonly password: string
-  /** Null for the relay that serves the page. */
-  readonly relays: readonly string[] | null
+export interface RoomAttributes
+  extends Pick<PageRoomSettings, 'purpose' | 'room' | 'owner' | 'ignoresLink' | 'startsPrivate'> {
+  readonly password?: string
+  readonly relays?: string
   /** `anywhere`, or empty. */
-  readonly meet: string
-  /** No attribute sets it. The `owner` attribute of a document is unrelated. */
-  readonly roomOwner?: OwnerKey | string
+  readonly meet?: string
+  /** With `meet`, the user is asked before the page contacts public servers. */
+  readonly asksForConsent?: boolean
 }
 
-export async function joinRoomOfElement(
-  { room, name, password, relays, meet, roomOwner }: RoomAttributes,
-  options: Pick<CommonJoinOptions, 'identity' | 'storage'> = {},
-): Promise<RoomWithServices> {
-  const [{ joinRoom }, { roomNameLengthMax }] = await Promise.all([
-    import('../../services/join-room.ts'),
+export async function openPageRoom(attributes: RoomAttributes): Promise<PageRoom> {
+  const { password = '', relays = '', meet = '', asksForConsent, ...named } = attributes
+  const [{ roomNameLengthMax }] = await Promise.all([
     import('../../network/join-room.ts'),
+    import('../../services/join-room.ts'), // The room needs it next.
   ])
-  if (room === '' || room.length > roomNameLengthMax)
+  // Only the activities and the labs have a room of their own to fall back on.
+  if ((named.room === '' && named.purpose === 'room') || named.room.length > roomNameLengthMax)
     throw new RoomSettingError(t =>
       t('the name of the room must have 1 to {lengthMax} characters.', { lengthMax: roomNameLengthMax }),
     )
@@ -37,22 +35,28 @@ export async function joinRoomOfElement(
     throw new RoomSettingError(t =>
       t('the setting “{option}” of this page is invalid. Tell its author.', { option: 'meet' }),
     )
-  const joined = await joinRoom({
-    ...parsePageRoomOptions(usePageRoomOptions()),
-    ...options,
-    room,
-    name,
-    ...(roomOwner !== undefined && { owner: roomOwner }),
-    ...(password !== '' && { password }),
-    ...(relays !== null && { relays }),
-    ...(meet === 'anywhere' && { meet }),
+  return await PageRoom.open({
+    ...named,
+    password,
+    relays: parseRelaysAttribute(relays),
+    publicServers: meet === '' ? null : asksForConsent ? 'ask' : 'use',
+    joinOptions: parsePageRoomOptions(usePageRoomOptions()),
   })
-  trackConnectionStatus(joined, { meetsAnywhere: meet === 'anywhere' })
-  return joined
 }
 
-/** Whether the room looks for peers outside of this browser. */
-export async function usesServers({ relays, meet }: Pick<RoomAttributes, 'relays' | 'meet'>): Promise<boolean> {
-  const { relayMetaName } = await import('../../network/room/site.ts')
-  return meet === 'anywhere' || relays !== null || document.querySelector(`meta[name="${relayMetaName}"]`) !== null
+/** For an element that is the room's only member on this page. Leaving the room closes everything. */
+export async function joinRoomOfElement(attributes: RoomAttributes): Promise<RoomWithServices> {
+  const pageRoom = await openPageRoom(attributes)
+  try {
+    const room = await pageRoom.join()
+    room.signal.addEventListener('abort', () => pageRoom.close())
+    return room
+  } catch (error) {
+    pageRoom.close()
+    throw error
+  }
 }
+
+/** An element's `name` attribute takes precedence over the user's own name. */
+export const showUserIn = (room: RoomWithServices, element: { readonly name: string }, t: Translator): void =>
+  showNameIn(room, () => element.name || profileIn(room, animalsIn(t)).name)

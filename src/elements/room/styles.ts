@@ -1,6 +1,7 @@
 // Styles of <swarm-room>, with large controls for phones.
 
 import { css } from 'lit'
+import { invitationStyles } from './invitation-view.ts'
 
 /** For all elements that show invitations. */
 export const inviteStyles = css`
@@ -102,9 +103,9 @@ export const roomStyles = css`
   .talk ol { max-height: 12rem; overflow-y: auto; overflow-wrap: anywhere; }
   .talk .own { border-left: 4px solid var(--accent); padding-left: var(--space-2); background: var(--raised); }
   .invite { display: grid; gap: var(--space-3); justify-items: start; }
-  .invite a { color: var(--accent); overflow-wrap: anywhere; }
   svg { display: block; width: min(11rem, 100%); border-radius: var(--radius-cell); border: 1px solid var(--line); }
   .unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
+  ${invitationStyles}
   ${inviteStyles}
   @container (min-width: 34rem) {
     .fields { display: grid; grid-template-columns: repeat(3, 1fr); gap: var(--space-3); }

@@ -3,22 +3,26 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { RoomAddress } from '../../network/room/link.ts'
 import type { RoomPeer } from '../../network/room/room.ts'
 import { Chat, type ChatMessage } from '../../services/chat.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
+import { connectionStatusOf } from '../../services/page/connection-status.ts'
+import { onPageLinkChange, pageLinkFor } from '../../services/page/page-link.ts'
+import { pageRoomOf } from '../../services/page/page-room.ts'
+import { profileIn, rename } from '../../services/page/person.ts'
+import { animalsIn } from '../shared/animal-names.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
 import { renderChat } from './chat-view.ts'
-import { connectionStatusOf } from './connection-status.ts'
 import { connectivitySteps, type RelayState, routeMessages, stepOfPeerConnection } from './connectivity-steps.ts'
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
-import { InvitationController } from './invitation-controller.ts'
+import { InvitationController, takeInvitationFromLink } from './invitation-controller.ts'
+import { renderPublicServerConsent } from './invitation-view.ts'
 import { joinErrorText } from './join-error.ts'
 import { reachabilityAnnouncement } from './reachability-announcement.ts'
-import { parseRelaysAttribute } from './relay-attribute-parser.ts'
-import { joinRoomOfElement, usesServers } from './room-from-attributes.ts'
-import { parseInvitationLink } from './room-link.ts'
+import { joinRoomOfElement, showUserIn } from './room-from-attributes.ts'
 import { roomStyles } from './styles.ts'
 
 type JoinState =
@@ -65,9 +69,9 @@ export class SwarmRoom extends LitElement {
     announcement: { state: true },
   }
 
-  /** The room's name. Defaults to `?room=` in the URL. */
+  /** The room's name. Defaults to the room in the page's link. */
   declare room: string
-  /** The name that other peers see. */
+  /** The name that other peers see. Defaults to the user's saved name, or a generated one. */
   declare name: string
   /** The room's password, which is needed to join it and to decrypt its messages. */
   declare password: string
@@ -83,8 +87,8 @@ export class SwarmRoom extends LitElement {
   readonly #language = new LocalizeController(this)
   readonly #invitation = new InvitationController(this)
   #chat: Chat | null = null
-  /** Invitation from the URL, until the room is joined. */
-  #invitationFromUrl = ''
+  #link: RoomAddress | null = null
+  #connection = new AbortController()
 
   constructor() {
     super()
@@ -98,12 +102,26 @@ export class SwarmRoom extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback()
-    this.room ||= parseInvitationLink(location.href).name
-    this.#invitationFromUrl = new URLSearchParams(location.hash.slice(1)).get('invitation') ?? ''
+    this.#connection = new AbortController()
+    onPageLinkChange(() => this.#readLink(!this.hasAttribute('room')), this.#connection.signal)
+    this.#readLink(this.room === '')
+  }
+
+  /** A link only fills in the form. The user decides whether to join. */
+  #readLink(mayChooseRoom: boolean): void {
+    try {
+      this.#link = pageLinkFor('room')
+      if (mayChooseRoom && this.#link !== null) this.room = this.#link.room
+      this.requestUpdate()
+    } catch (error) {
+      if (mayChooseRoom && this.joinState.type === 'outside')
+        this.joinState = { type: 'outside', error: error as Error }
+    }
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
+    this.#connection.abort()
     this.#leave()
   }
 
@@ -116,15 +134,21 @@ export class SwarmRoom extends LitElement {
     const typed = new FormData(event.target as HTMLFormElement)
     const field = (name: string) => String(typed.get(name) ?? '').trim()
     const [room, name, password] = [field('room'), field('name'), field('password')]
+    const isRenamed = name !== this.#suggestedName
+    const ignoresLink = room !== this.#link?.room
     this.room = room
-    this.name = name
     this.password = password
     this.joinState = { type: 'joining' }
     try {
-      const attributes = { room, name, password, relays: parseRelaysAttribute(this.relays), meet: this.meet }
-      this.relayState = (await usesServers(attributes)) ? 'sought' : 'none'
-      const joined = await joinRoomOfElement(attributes)
+      const { relays, meet } = this
+      const joined = await joinRoomOfElement({ purpose: 'room', room, password, relays, meet, ignoresLink })
       if (!this.isConnected) return void joined.leave() // removed from the page while joining
+      if (isRenamed) {
+        this.name = ''
+        rename(joined, name)
+      }
+      showUserIn(joined, this, this.t)
+      this.relayState = pageRoomOf(joined).servers === 'none' ? 'none' : 'sought'
       this.#subscribe(joined)
       this.joinState = { type: 'inside', room: joined, roomName: room, password }
       dispatchRoomEvent(this, 'swarm-joined', { room: joined })
@@ -136,10 +160,13 @@ export class SwarmRoom extends LitElement {
     }
   }
 
+  get #suggestedName(): string {
+    return this.name || profileIn({ tabIndex: 0 }, animalsIn(this.t)).name
+  }
+
   async #offerInvitationFromUrl(): Promise<void> {
-    if (this.#invitationFromUrl === '') return
-    const handed = this.#invitationFromUrl
-    this.#invitationFromUrl = ''
+    const handed = takeInvitationFromLink()
+    if (handed === null) return
     await this.updateComplete
     this.#invitation.offer(handed)
   }
@@ -224,13 +251,13 @@ export class SwarmRoom extends LitElement {
   #renderJoinForm(state: Exclude<JoinState, { type: 'inside' }>): TemplateResult {
     const { t } = this
     const isJoining = state.type === 'joining'
-    const linked = parseInvitationLink(location.href)
-    const needsPassword = linked.hasPassword && linked.name === this.room.trim()
+    const link = this.#link
+    const needsPassword = link?.room === this.room.trim() && link.hasPassword && link.password === undefined
     return html`<form @submit=${(event: SubmitEvent) => void this.#join(event)}>
       <div class="fields">
         <label>${t('Room')}<input name="room" required maxlength="64" autocomplete="off" .value=${this.room} ?readonly=${isJoining}
           @input=${(event: InputEvent) => void ((this.room = (event.target as HTMLInputElement).value))} /></label>
-        <label>${t('Your name')}<input name="name" maxlength="40" autocomplete="nickname" .value=${this.name} /></label>
+        <label>${t('Your name')}<input name="name" maxlength="40" autocomplete="nickname" .value=${this.#suggestedName} /></label>
         <label><span>${t('Password')} <small>${needsPassword ? t('required') : t('optional')}</small></span>
           <input name="password" type="password" autocomplete="off" .value=${this.password}
             ?required=${needsPassword} pattern=${needsPassword ? '.*\\S.*' : nothing} /></label>
@@ -244,13 +271,17 @@ export class SwarmRoom extends LitElement {
     </form>`
   }
 
-  #renderRoom({ room, password }: Extract<JoinState, { type: 'inside' }>): TemplateResult {
-    const [{ t }, hasPassword] = [this, password !== '']
+  #renderRoom({ room }: Extract<JoinState, { type: 'inside' }>): TemplateResult {
+    const [{ t }, { hasPassword }, pageRoom] = [this, room.address!, pageRoomOf(room)]
+    const access = hasPassword
+      ? t('The link does not contain the password. Share it separately.')
+      : t('Anyone with the link can join this room and see what its members share.')
     return html`<header>
         <div><h2>${this.room}</h2>
           <p class="quiet-text">${hasPassword ? t('Protected by a password') : t('Open room, no password')}<br />${t('{others, plural, =0 {No one else is here} one {1 other is here} other {{others} others are here}}', { others: this.peers.length })}</p></div>
         <button class="quiet" part="button" @click=${() => void announceLeaving(this).then(() => this.#leave())}>${t('Leave')}</button>
       </header>
+      ${pageRoom.needsConsent ? renderPublicServerConsent(pageRoom, t) : nothing}
       <div class="columns">
         <div class="column">
           <div>${this.#renderPeers(room)}</div>
@@ -258,7 +289,7 @@ export class SwarmRoom extends LitElement {
         </div>
         <div class="column">
           <div>${this.#renderConnectivity(room)}</div>
-          <div class="invite">${this.#invitation.render({ name: this.room, hasPassword }, room, t)}</div>
+          <div class="invite">${this.#invitation.render(room, access, t)}</div>
         </div>
       </div>`
   }

@@ -1,6 +1,7 @@
 // The lesson that the benchmark teaches, and what it measures along the way.
 
 import { setTimeout as delay } from 'node:timers/promises'
+import { parseRoomLink } from '../../../src/network/room/link.ts'
 import { siteMetaName } from '../../../src/network/room/site.ts'
 import { shortIdOf } from '../../../src/network/roster/owner-key.ts'
 import { progress } from '../progress.ts'
@@ -96,7 +97,11 @@ class Lesson {
     const { instructor, tabs, awake, sleepers } = this.#hall
     const link = new URL((await instructor.locator('a[href*="class="]').first().getAttribute('href'))!)
     const site = (await instructor.locator(`meta[name="${siteMetaName}"]`).getAttribute('content'))!
-    const address = { site, relayUrl: `ws://${link.host}/relay`, classCode: shortIdOf(link.searchParams.get('class')!) }
+    const address = {
+      site,
+      relayUrl: `ws://${link.host}/relay`,
+      classCode: shortIdOf(parseRoomLink(link.href)!.owner!),
+    }
     const startMs = performance.now()
     this.students = await Promise.all(
       Array.from({ length: this.#size }, (_, number) =>

@@ -17,7 +17,7 @@ const columnIn = (page: Page, id: string) => boardIn(page).locator(`[data-column
 const cardIn = (page: Page, words: string) => boardIn(page).getByRole('button', { name: words, exact: true })
 const newsIn = (page: Page) => boardIn(page).locator('.unseen[aria-live]')
 
-async function openAs(context: BrowserContext, name: string, query = '?room=cs101'): Promise<Page> {
+async function openAs(context: BrowserContext, name: string, query = '#room=cs101'): Promise<Page> {
   const page = await documents.open(context, name, query)
   await scrollToBoard(page)
   return page

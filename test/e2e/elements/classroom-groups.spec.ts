@@ -23,10 +23,10 @@ test('the instructor splits the class, crashes a node in every group, projects o
   const press = (name: string) => instructor.getByRole('button', { name, exact: true }).first().press('Enter')
   await instructor.goto(`${site.origin}demo/classroom.html?protocol=raft`)
   await press('Start a class')
-  const { search } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
   const join = async (name: string): Promise<Page> => {
     const page = await openWindow(context)
-    await page.goto(`${site.origin}demo/classroom.html${search}`)
+    await page.goto(`${site.origin}demo/classroom.html${hash}`)
     await page.getByLabel('Your name').fill(name)
     await page.getByLabel('Your name').press('Enter')
     await expect(instructor.locator('.seat', { hasText: name })).toBeVisible()

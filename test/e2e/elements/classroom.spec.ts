@@ -30,8 +30,8 @@ async function open(context: BrowserContext, query = ''): Promise<Page> {
 async function startClass(context: BrowserContext, query = ''): Promise<{ instructor: Page; student: Page }> {
   const instructor = await open(context, query)
   await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const { search } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
-  return { instructor, student: await open(context, search) }
+  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  return { instructor, student: await open(context, hash) }
 }
 
 const shownBy = (page: Page) =>
@@ -55,9 +55,9 @@ test("students follow the instructor, make predictions and host a run that outli
   const code = (await instructor.locator('.class-code').textContent())!
   await instructor.getByText('Recovery code', { exact: true }).click()
   const recoveryCode = (await instructor.locator('.recovery code').textContent())!
-  const { search } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
-  expect(search).toMatch(new RegExp(`^\\?class=${code.replace('-', '')}\\w{24}$`))
-  const [ann, ben] = [await open(context, search), await open(context)]
+  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  expect(hash).toMatch(new RegExp(`^#room=class&owner=${code.replace('-', '')}\\w{24}$`))
+  const [ann, ben] = [await open(context, hash), await open(context)]
   await ben.getByLabel('Class code').fill('AAAA-AAAA')
   await ben.getByRole('button', { name: 'Join a class' }).press('Enter')
   await expect(ben.getByRole('status').first()).toContainText('Looking for the class AAAA-AAAA')
@@ -151,7 +151,7 @@ test("students follow the instructor, make predictions and host a run that outli
 
 test('a removed student stays out, and the instructor decides about newcomers', async ({ context }) => {
   const { instructor, student: eve } = await startClass(context)
-  const { search } = new URL(eve.url())
+  const { hash } = new URL(eve.url())
   const rename = async (page: Page, name: string) => {
     await page.getByLabel('Your name').fill(name)
     await page.getByLabel('Your name').press('Enter')
@@ -164,7 +164,7 @@ test('a removed student stays out, and the instructor decides about newcomers', 
   await Promise.all([eve.reload(), instructor.reload()])
   await expect(eve.getByRole('alert')).toHaveText('The instructor has removed you from this class.')
 
-  const ann = await open(context, search)
+  const ann = await open(context, hash)
   await expect(ann.getByRole('alert')).toContainText('Waiting for the instructor to admit you.')
   await rename(ann, 'Ann')
   const admit = instructor.getByRole('group', { name: 'Ann' }).getByRole('button', { name: 'Admit' })
@@ -172,7 +172,7 @@ test('a removed student stays out, and the instructor decides about newcomers', 
   await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
 
   await instructor.getByLabel('New students').selectOption('Lock the class')
-  await expect((await open(context, search)).getByRole('alert')).toContainText('This class is locked.')
+  await expect((await open(context, hash)).getByRole('alert')).toContainText('This class is locked.')
   await ann.reload()
   await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
 
@@ -233,14 +233,14 @@ test("an instructor's tab keeps its class and records after visiting another cla
   await student.close() // or it could repeat its prediction
 
   for (const other of ['AAAAAAAA', 'B'.repeat(32)]) {
-    await instructor.goto(`${url}?class=${other}`)
+    await instructor.goto(`${url}#room=class&owner=${other}`)
     await expect(instructor.getByRole('status').first()).toContainText('Looking for the class')
     expect(await stored()).toContain('"option":1')
     if (other !== 'AAAAAAAA') await instructor.getByRole('button', { name: 'Leave' }).press('Enter')
     await instructor.goto(url)
     await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
   }
-  await instructor.goto(`${url}?class=${code}${'A'.repeat(24)}`) // The same class code, with a different key.
+  await instructor.goto(`${url}#room=class&owner=${code}${'A'.repeat(24)}`) // The same class code, with a different key.
   await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
   expect(await stored()).toContain('"option":1')
 
@@ -287,7 +287,7 @@ test('a latecomer gets a node in the next run, and a run without a quorum offers
   await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
   await expect(nodesOf(student)).toContainText('n1, n2 (bot), n3 (bot)')
 
-  const latecomer = await open(context, new URL(student.url()).search)
+  const latecomer = await open(context, new URL(student.url()).hash)
   await expect(nodesOf(latecomer)).toHaveText('This device has no node in the current run.')
   await expect(latecomer.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
   await expect(latecomer.locator('swarm-diagram .node').first()).toBeVisible()

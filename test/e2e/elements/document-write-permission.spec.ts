@@ -27,7 +27,7 @@ interface Watched extends HTMLElement {
 }
 
 async function openAs(context: BrowserContext, name: string, permit: WritePermit | null): Promise<Page> {
-  const page = await documents.open(context, name, '?room=cs101')
+  const page = await documents.open(context, name, '#room=cs101')
   await editorIn(page).evaluate(
     (element, [name, key, permit]) => {
       const editor = element as Watched
@@ -183,7 +183,7 @@ test('the Documents page creates an owned document, with separate links for read
   await expect(notice(ann).locator('.cm-content')).toContainText('No class on Monday')
   await expect(notice(eve).locator('.cm-content')).toContainText('No class on Monday')
   await expect(notice(eve).locator('.badge')).toContainText('Read only')
-  expect(new URL(eve.url()).hash).toBe('')
+  expect(new URL(eve.url()).hash).toMatch(/^#room=\w{32}$/)
   await ann.reload()
   await expect(notice(ann).locator('.cm-content')).toContainText('No class on Monday')
 })

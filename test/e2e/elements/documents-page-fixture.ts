@@ -23,7 +23,7 @@ export class DocumentsPageFixture {
     this.#origin = origin
   }
 
-  /** `address` is a URL, or a query string for the documents page. */
+  /** `address` is a URL, or a fragment for the documents page. */
   async open(context: BrowserContext, name: string, address: string): Promise<Page> {
     const page = await openWindow(context)
     page.on('pageerror', ({ message }) => this.errors.push(message))
@@ -31,7 +31,7 @@ export class DocumentsPageFixture {
       if (message.type() === 'error' && !message.text().startsWith(inlineStyleError)) this.errors.push(message.text())
     })
     await page.addInitScript(displayName => {
-      localStorage.setItem('tabswarm name', displayName)
+      sessionStorage.setItem('tabswarm tab name', displayName)
       window.openedDocuments = new WeakMap()
       document.addEventListener('swarm-document-opened', event => {
         window.openedDocuments.set(event.target!, (event as CustomEvent).detail.document)

@@ -33,7 +33,8 @@ async function addCard(page: Page, text: string): Promise<void> {
 async function enterRoom(page: Page, room: string): Promise<void> {
   await page.getByLabel('Room', { exact: true }).fill(room)
   await page.getByRole('button', { name: 'Open', exact: true }).click()
-  await page.waitForURL(`**/documents.html?room=${room}`)
+  await expect(page.getByRole('link', { name: 'Back to my private documents' })).toBeVisible()
+  await expect(page).toHaveURL(new RegExp(`documents.html#room=${room}$`))
 }
 
 for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a relay': serveWithRelay }))
@@ -72,7 +73,7 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
       const cards = await page.locator('swarm-board .words').allTextContents()
 
       const member = await openWindow(host === 'a relay' ? await browser.newContext() : context)
-      await member.goto(`${page.url()}?room=cs101`)
+      await member.goto(`${page.url()}#room=cs101`)
       await type(member, 'their work')
       await page.goto(member.url())
       await expect(textIn(page)).toHaveText('their work')

@@ -16,7 +16,7 @@ const editorIn = (page: Page) => page.locator('swarm-editor')
 const textIn = (page: Page) => editorIn(page).getByRole('textbox', { name: 'Text', exact: true })
 const tool = (page: Page, name: string) => editorIn(page).getByRole('button', { name, exact: true })
 
-async function openAs(context: BrowserContext, name: string, query = '?room=cs101'): Promise<Page> {
+async function openAs(context: BrowserContext, name: string, query = '#room=cs101'): Promise<Page> {
   const page = await documents.open(context, name, query)
   await expect(textIn(page)).toBeVisible()
   return page
@@ -85,7 +85,7 @@ test("a user's name applies to every document on the page, and reaches other pee
   const [ann, bob] = [await openAs(context, ''), await openAs(context, 'Bob')]
   await scrollToBoard(ann, '.badge')
   await editorIn(ann)
-    .getByRole('button', { name: /^Guest \d+ \(you\)$/ })
+    .getByRole('button', { name: /^\w+ \d+ \(you\)$/ })
     .click()
   await ann.getByLabel('Your name').fill('Ann')
   await ann.keyboard.press('Enter')
@@ -118,7 +118,7 @@ test('syncs offline edits through a relay', async ({ browser, pages }) => {
   const atRelay = new DocumentsPageFixture(`http://127.0.0.1:${relay.port}/`)
   const [ann, bob] = await Promise.all(
     contexts.map(async (context, index) => {
-      const page = await atRelay.open(context, ['Ann', 'Bob'][index]!, index === 0 ? '?room=cs101' : '')
+      const page = await atRelay.open(context, ['Ann', 'Bob'][index]!, index === 0 ? '#room=cs101' : '')
       await expect(textIn(page)).toBeVisible()
       return page
     }),
@@ -144,7 +144,7 @@ test('two browsers share a document by invitation, without a server @full', asyn
   await ann.getByRole('button', { name: 'Invite without a server' }).click()
   await ann.getByRole('button', { name: 'Create an invitation' }).click()
   const invitation = await ann.getByLabel('Invitation', { exact: true }).inputValue()
-  const bob = await openAs(elsewhere, 'Bob', `?room=cs101#invitation=${invitation}`)
+  const bob = await openAs(elsewhere, 'Bob', `#room=cs101&invitation=${invitation}`)
   const answer = bob.getByLabel('Answer', { exact: true })
   await expect(bob.getByRole('dialog')).toContainText('Accept it only if you trust its sender')
   await expect(answer).toHaveCount(0)

@@ -8,7 +8,7 @@ export async function joinRoomsPage(
   { origin, room, name }: { readonly origin: string; readonly room: string; readonly name: string },
 ): Promise<Page> {
   const page = await openWindow(context)
-  await page.goto(`${origin}demo/room.html?room=${room}`)
+  await page.goto(`${origin}demo/room.html#room=${room}`)
   await page.getByLabel('Your name').fill(name)
   await page.getByRole('button', { name: 'Join' }).click()
   return page

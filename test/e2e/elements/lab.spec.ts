@@ -502,7 +502,11 @@ test.describe('accessibility', () => {
 })
 
 test('a link chooses the room of a lab, but not its relays', async ({ page }) => {
-  await openLab(page, 'protocol=ping&room=cs101&relays=wss://eve.example')
-  await expect(page.locator('swarm-lab')).toHaveAttribute('room', 'cs101')
+  const sockets: string[] = []
+  page.on('websocket', socket => sockets.push(socket.url()))
+  await openLab(page, 'protocol=ping&relays=wss://eve.example#room=cs101&site=s&relay=wss://eve.example')
+  await expect(page.locator('swarm-live-cluster .hosts')).toBeVisible()
+  await expect(page).toHaveURL(/#room=cs101&site=s&lab=ping$/)
+  expect(sockets).toEqual([])
   await expect(page.locator('swarm-lab')).not.toHaveAttribute('relays')
 })

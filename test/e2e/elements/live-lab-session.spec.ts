@@ -24,7 +24,7 @@ async function openLab(context: BrowserContext, query: string, origin = pages.or
 
 /** Follows a link to a Raft run in this browser's tabs. */
 async function joinAs(name: string, context: BrowserContext, more = ''): Promise<Page> {
-  const page = await openLab(context, `protocol=raft&run-on=tabs&room=test${more}`)
+  const page = await openLab(context, `protocol=raft${more}#room=test&meet=tabs`)
   await enterName(page, name)
   return page
 }
@@ -85,7 +85,7 @@ test('tabs become nodes, share injected faults, and continue their recording in 
   await ann.locator('swarm-live-cluster button', { hasText: 'Show the live run' }).click()
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
 
-  await expect(ann).toHaveURL(/run-on=tabs&room=\w+/)
+  await expect(ann).toHaveURL(/#room=test&meet=tabs&lab=raft$/)
   await runOn(ann, 'Simulator')
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
   await expect(ann).not.toHaveURL(/room=/)

@@ -17,8 +17,8 @@ async function write(page: Page, markdown: string): Promise<void> {
 const emphasis = (depth: number) => `${'*'.repeat(2 * depth)}deep${'*'.repeat(2 * depth)}\n\n`
 
 test('deeply nested emphasis and a one-megabyte paragraph leave the page usable', async ({ context, documents }) => {
-  const ann = await documents.open(context, 'Ann', '?room=cs101')
-  const eve = await documents.open(context, 'Eve', '?room=cs101')
+  const ann = await documents.open(context, 'Ann', '#room=cs101')
+  const eve = await documents.open(context, 'Eve', '#room=cs101')
   await write(eve, `${emphasis(1200)}${emphasis(20_000)}# Title\n\n${'a* '.repeat(330_000)}`)
   const preview = ann.getByRole('region', { name: 'Preview' })
   await expect(preview.locator('h2')).toHaveText('Title')

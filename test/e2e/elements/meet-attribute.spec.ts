@@ -105,7 +105,7 @@ test('a lab contacts public servers only after each device has agreed', async ({
   expect([...socketHosts]).toEqual([])
   for (const page of [ann, bob]) await page.getByRole('button', { name: 'Use public servers' }).click()
   await expect(ann.locator('.hosts li')).toHaveCount(2)
-  await expect(ann.getByLabel('Invitation link')).toHaveValue(/run-on=anywhere&room=cs101/)
+  await expect(ann.getByLabel('Invitation link')).toHaveValue(/#room=cs101&meet=anywhere&lab=ping$/)
   expect([...socketHosts]).toEqual([new URL(relay.url).host])
 })
 
@@ -165,36 +165,38 @@ test('the test browser resolves no other hostnames, even those that need no DNS'
 })
 
 test.describe('the Classroom page', () => {
-  const classLink = 'demo/classroom.html?class=ABCDEFGH&meet=anywhere'
   test.beforeEach(({ page }) => page.routeWebSocket(/^wss:/, socket => void socketHosts.add(socket.url())))
 
-  test("contacts a link's public servers only with consent, which it requests once per tab", async ({ page }) => {
-    await page.goto(`${site.origin}/${classLink}&lang=es`)
-    await expect(shown(page, 'servidores públicos de terceros')).toHaveCount(1)
-    await page.getByRole('link', { name: 'Continuar sin ellos' }).click()
-    await expect(page.getByRole('button', { name: 'Salir' })).toBeVisible()
-    expect([...socketHosts]).toEqual([])
+  for (const link of ['#room=class&meet=anywhere&owner=ABCDEFGH', '?class=ABCDEFGH&meet=anywhere'])
+    test(`contacts the public servers of ${link} only with consent, which it requests once per tab`, async ({
+      page,
+    }) => {
+      await page.goto(`${site.origin}/demo/classroom.html${link}`)
+      await expect(page.getByRole('button', { name: 'Leave' })).toBeVisible()
+      expect([...socketHosts]).toEqual([])
+      await page.getByRole('button', { name: 'Use public servers' }).click()
+      await expect.poll(() => socketHosts.size).toBeGreaterThan(0)
+      await page.reload()
+      await expect(shown(page, 'They see your IP address, but not what you send.')).toHaveCount(1)
+      await expect(page.getByRole('button', { name: 'Use public servers' })).toHaveCount(0)
+    })
 
-    await page.goBack()
-    await page.getByRole('button', { name: 'Usar servidores públicos' }).click()
-    await expect.poll(() => socketHosts.size).toBeGreaterThan(0)
-    await expect(page.locator('#preparation')).toContainText('docentes')
-    await page.reload()
-    await expect(page.locator('swarm-classroom')).toHaveAttribute('meet', 'anywhere')
-  })
-
-  test('does not ask an instructor who has just chosen public servers', async ({ page }) => {
+  test('offers public servers to the instructor, and adds them to the running class', async ({ page }) => {
     await page.goto(`${site.origin}/demo/classroom.html`)
-    await page.getByRole('link', { name: 'Use public servers' }).click()
-    await expect(page.locator('swarm-classroom')).toHaveAttribute('meet', 'anywhere')
-    await expect(page.getByRole('alert')).toHaveCount(0)
+    await page.getByRole('button', { name: 'Start a class' }).click()
+    const code = await page.locator('.class-code').innerText()
+    expect([...socketHosts]).toEqual([])
+    await page.getByRole('button', { name: 'Use public servers' }).click()
+    await expect.poll(() => socketHosts.size).toBeGreaterThan(0)
+    await expect(page.locator('.lobby .address')).toContainText('classroom.html#meet=anywhere')
+    await expect(page.locator('.lobby a')).toHaveAttribute('href', /#room=class&meet=anywhere&owner=\w{32}$/)
+    await expect(page.locator('.class-code')).toHaveText(code)
   })
 
-  test('names an invalid parameter of a link without quoting it, and contacts no server', async ({ page }) => {
-    await page.goto(`${site.origin}/demo/classroom.html?class=ABCDEFGH&meet=evil.example&lang=es`)
-    await expect(page.getByRole('alert')).toContainText('«meet» solo puede ser «anywhere»')
+  test('reports a damaged link without quoting it, and contacts no server', async ({ page }) => {
+    await page.goto(`${site.origin}/demo/classroom.html#room=class&owner=ABCDEFGH&meet=evil.example`)
+    await expect(page.getByRole('alert')).toContainText('this invitation link is damaged')
     await expect(page.getByRole('alert')).not.toContainText('evil')
-    await expect(page.getByRole('button', { name: 'Salir' })).toBeVisible()
     expect([...socketHosts]).toEqual([])
   })
 })

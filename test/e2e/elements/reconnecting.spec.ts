@@ -40,7 +40,7 @@ test('a room marks and announces a silent member', async ({ context, pages: { or
 })
 
 test('an editor marks a silent collaborator, who gets the edits afterward @full', async ({ context, documents }) => {
-  const ann = (await documents.open(context, 'Ann', '?room=stall')).locator('swarm-editor')
+  const ann = (await documents.open(context, 'Ann', '#room=stall')).locator('swarm-editor')
   const bob = (await documents.open(context, 'Bob', ann.page().url())).locator('swarm-editor')
   const person = ann.locator('li.person')
   await expect(person).toBeVisible()
@@ -56,8 +56,8 @@ test('an editor marks a silent collaborator, who gets the edits afterward @full'
 test('a class shows a silent student and a silent instructor @full', async ({ context, pages: { origin } }) => {
   const instructor = await open(context, `${origin}demo/classroom.html`)
   await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const { search } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
-  const student = await open(context, `${origin}demo/classroom.html${search}`)
+  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  const student = await open(context, `${origin}demo/classroom.html${hash}`)
   const [seat, connection] = [instructor.locator('.seat'), student.getByRole('status').first()]
   await expect(seat).toContainText(' ms')
   await whileSilent(student, () => expect(seat).toContainText('Reconnecting'))

@@ -17,9 +17,9 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-async function joinAs(context: BrowserContext, url: string, name: string, hash = ''): Promise<Page> {
+async function joinAs(context: BrowserContext, url: string, name: string, fields = ''): Promise<Page> {
   const page = await openWindow(context)
-  await page.goto(`${url}?room=cs101${hash}`)
+  await page.goto(`${url}#room=cs101${fields}`)
   await page.getByLabel('Your name').fill(name)
   await page.getByRole('button', { name: 'Join' }).click()
   await expect(page.getByRole('heading', { name: 'cs101' })).toBeVisible()
@@ -78,7 +78,7 @@ test('a new message in a full chat evicts the oldest and leaves the rest untouch
 test('two tabs with different passwords are told why they cannot connect, and what to do', async ({ context }) => {
   const tabs = [await openWindow(context), await openWindow(context)]
   for (const [index, page] of tabs.entries()) {
-    await page.goto(`${origin}?room=passwords`)
+    await page.goto(`${origin}#room=passwords`)
     await page.getByLabel('Password').fill(`password ${index}`)
     await page.getByRole('button', { name: 'Join' }).click()
   }
@@ -90,16 +90,18 @@ test('two tabs with different passwords are told why they cannot connect, and wh
 
 test('neither rejoining nor an invitation link downgrades a protected room to an open one', async ({ page }) => {
   const [password, join] = [page.getByLabel('Password'), page.getByRole('button', { name: 'Join' })]
-  const [header, link] = [page.locator('swarm-room .card > header'), page.locator('.invite a')]
-  await page.goto(`${origin}?room=cs`)
+  const [header, link] = [page.locator('swarm-room .card > header'), page.getByLabel('Invitation link')]
+  await page.goto(`${origin}#room=cs`)
   await password.fill('long secret words')
   await join.click()
   await page.getByRole('button', { name: 'Leave' }).click()
   await expect(password).toHaveValue('long secret words')
   await join.click()
   await expect(header).toContainText('Protected by a password')
-  await expect(link).toHaveText(`${origin}?room=cs&protected=1`)
-  await page.goto(await link.innerText())
+  await expect(link).toHaveValue(`${origin}#room=cs&protected=1`)
+  const address = await link.inputValue()
+  await page.goto('about:blank')
+  await page.goto(address)
   for (const blank of ['', ' ']) {
     await password.fill(blank)
     await join.click()
@@ -108,7 +110,7 @@ test('neither rejoining nor an invitation link downgrades a protected room to an
   await page.getByLabel('Room').fill('other')
   await join.click()
   await expect(header).toContainText('Open room, no password')
-  await expect(link).toHaveText(`${origin}?room=other`)
+  await expect(link).toHaveValue(`${origin}#room=other`)
 })
 
 test('no network code loads before the user joins', async ({ page }) => {
@@ -132,7 +134,7 @@ test('peers and links cannot inject markup through names, messages or room names
   await eve.getByRole('button', { name: 'Send' }).click()
   await expect(ann.locator('.talk li')).toContainText(markup)
   const linked = await openWindow(context)
-  await linked.goto(`${origin}?room=${encodeURIComponent(markup)}`)
+  await linked.goto(`${origin}#room=${encodeURIComponent(markup)}`)
   await linked.getByRole('button', { name: 'Join' }).click()
   await expect(linked.getByRole('heading', { name: markup })).toHaveText(markup)
   for (const page of [ann, eve, linked]) {
@@ -201,14 +203,14 @@ test('two browsers connect without a server through the invitation dialog, which
 test('an invitation link fills in the room, and produces an answer once accepted', async ({ context }) => {
   const ann = await joinAs(context, origin, 'Ann')
   const invitation = await invitationOf(ann)
-  const bob = await joinAs(context, origin, 'Bob', `#invitation=${invitation}`)
+  const bob = await joinAs(context, origin, 'Bob', `&invitation=${invitation}`)
   await expect(bob.getByLabel('Received invitation or answer')).toHaveValue(invitation)
   await bob.getByRole('button', { name: 'Accept' }).click()
   await expect(bob.getByLabel('Answer', { exact: true })).toHaveValue(/^swarm1\./)
 })
 
 test('a user who dismisses an invitation link can create their own invitation', async ({ context }) => {
-  const page = await joinAs(context, origin, 'Bob', '#invitation=swarm1.unwanted')
+  const page = await joinAs(context, origin, 'Bob', '&invitation=swarm1.unwanted')
   await expect(page.getByLabel('Received invitation or answer')).toHaveValue('swarm1.unwanted')
   await page.keyboard.press('Escape')
   expect(await invitationOf(page)).toMatch(/^swarm1\./)

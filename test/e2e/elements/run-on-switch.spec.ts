@@ -19,7 +19,7 @@ const ownersOn = (page: Page) => page.locator('swarm-diagram .owner')
 
 test('the simulation is hidden until the tab has joined the live run', async ({ page }) => {
   // This link holds the page just before it joins, at the password prompt.
-  await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=held&protected=1`)
+  await page.goto(`${site.origin}demo/lab.html?protocol=ping#room=held&protected=1`)
   await page.getByLabel('Password').fill('secret')
   await expect(page.locator('swarm-diagram')).toBeAttached()
   await expect(page.locator('swarm-diagram')).toBeHidden()
@@ -42,7 +42,7 @@ test('a restart is announced above the diagram, and all tabs follow a switch to 
 
   await runOn(ann, 'Other devices')
   await expect(switchOn(bob).getByRole('button', { pressed: true })).toHaveText('Other devices')
-  await expect(ann).toHaveURL(/run-on=devices/)
+  await expect(ann).toHaveURL(/#room=\w{32}&lab=gossip$/)
   await expect(bob).toHaveURL(ann.url())
   await expect(ann.getByText('Invite a device')).toBeVisible()
   await expect(ownersOn(ann).filter({ hasText: 'Bob' })).toBeVisible()
@@ -59,7 +59,7 @@ test('the embedding page takes run-on from its URL', async ({ page }) => {
   await expect(ownersOn(page).filter({ hasText: 'You' })).toBeVisible()
   await page.goto(`${site.origin}demo/embed.html?lab=gossip&run-on=devices&room=cs101`)
   await expect(ownersOn(page).filter({ hasText: 'You' })).toBeVisible()
-  await expect(page).toHaveURL(/run-on=devices&room=cs101/)
+  await expect(page).toHaveURL(/embed.html\?lab=gossip#room=cs101&lab=gossip$/)
   await page.goto(`${site.origin}demo/embed.html?lab=gossip&run-on=off`)
   await expect(page.locator('swarm-diagram')).toBeVisible()
   await expect(switchOn(page)).toHaveCount(0)

@@ -5,8 +5,10 @@ import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { builtSiteFolder } from '../build-pages.ts'
 import { expectFullMesh, widgetOn } from '../journeys/swarm.ts'
+import { fixGeneratedName } from '../journeys/visitor.ts'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
+import { runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 const tags = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'].map(kind => `swarm-${kind}`)
@@ -17,6 +19,9 @@ test.beforeAll(async () => {
     `<!doctype html><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>${body}`
   await writeFile(join(builtSiteFolder(), 'widgets.html'), pageWith(tags.map(tag => `<${tag}></${tag}>`).join('')))
   await writeFile(join(builtSiteFolder(), 'widget-room.html'), pageWith('<swarm-gossip room="cs101"></swarm-gossip>'))
+  await writeFile(join(builtSiteFolder(), 'router.js'), `history.replaceState(null, '', '#/1')`)
+  const deck = '<script src="./router.js"></script><swarm-lab protocol="ping"></swarm-lab>'
+  await writeFile(join(builtSiteFolder(), 'deck.html'), pageWith(deck))
   site = await serveSite()
 })
 test.afterAll(() => site.close())
@@ -36,6 +41,7 @@ const recordSockets = (page: Page) =>
 
 test('all six widgets work without attributes, and share one swarm', async ({ page }) => {
   const errors = collectErrors(page)
+  await fixGeneratedName(page.context())
   await page.goto(`${site.origin}widgets.html`)
   for (const tag of tags) await expect(page.locator(`${tag} .graph .link`)).toHaveCount(6)
   await expect(page.getByText('Starting…', { exact: true })).toHaveCount(0)
@@ -57,7 +63,7 @@ test('without WebRTC, the peers use a BroadcastChannel and say so', async ({ pag
   await expect(page.getByText('use a BroadcastChannel instead')).toBeVisible()
 })
 
-test('without storage, tabs still meet and every widget starts', async ({ context }) => {
+test('without storage, every widget starts and another tab can join', async ({ context }) => {
   await context.addInitScript(`
     const deny = () => { throw new DOMException('denied', 'SecurityError') }
     for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: deny })
@@ -69,9 +75,11 @@ test('without storage, tabs still meet and every widget starts', async ({ contex
   await expect(first.locator('swarm-gossip .graph .link')).toHaveCount(6)
   await expect(first.getByText('Starting…', { exact: true })).toHaveCount(0)
   await expect(first.getByText('Could not start')).toHaveCount(0)
-  const second = await openWindow(context)
-  await second.goto(site.origin)
-  await expect(widgetOn(second).locator('.graph [data-place="device"], .graph [data-place="tab"]')).toHaveCount(4)
+  const opening = context.waitForEvent('page')
+  await first.getByRole('button', { name: 'Open another tab' }).first().click()
+  const second = await opening
+  await expect(second).toHaveURL(/#room=\w{32}&meet=tabs$/)
+  await expect(second.locator('swarm-gossip .graph .member')).toHaveCount(5)
 })
 
 test('both host and guest are asked before their page contacts public servers', async ({ page, browser }) => {
@@ -92,8 +100,33 @@ test('both host and guest are asked before their page contacts public servers', 
   await guest.close()
 })
 
+test('an element follows a link after the page’s router has rewritten it, and never changes the URL', async ({
+  context,
+}) => {
+  const deck = `${site.origin}deck.html`
+  const [host, guest] = [await openWindow(context), await openWindow(context)]
+  await host.goto(`${deck}#/3?room=team&lab=ping`)
+  await guest.goto(`${deck}?protocol=ping&run-on=devices&room=team`) // an old link
+  for (const tab of [host, guest]) await expect(tab.locator('.hosts li')).toHaveCount(2)
+  await runOn(host, 'Simulator')
+  await expect(host.locator('[part=backend]')).toHaveText('Simulation')
+  expect([host.url(), guest.url()]).toEqual([`${deck}#/1`, `${deck}?protocol=ping&run-on=devices&room=team#/1`])
+})
+
+test('a live lab on someone else’s page rejoins its run after a reload', async ({ context }) => {
+  const [ann, bob] = [await openWindow(context), await openWindow(context)]
+  for (const tab of [ann, bob]) {
+    await tab.goto(`${site.origin}deck.html`)
+    await runOn(tab, 'Browser tabs')
+    await expect(tab.locator('.hosts')).toBeVisible()
+  }
+  await expect(ann.locator('.hosts li')).toHaveCount(2)
+  await ann.reload()
+  await expect(ann.locator('.hosts li:not(.absent)')).toHaveCount(2)
+})
+
 test('a damaged invitation link gets a clear error', async ({ page }) => {
-  await page.goto(`${site.origin}?swarm=<b>oops`)
+  await page.goto(`${site.origin}#room=cut-short&relay=`)
   await expect(widgetOn(page).getByRole('alert')).toContainText('this invitation link is damaged')
 })
 

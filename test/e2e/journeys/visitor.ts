@@ -18,10 +18,20 @@ export const test = base.extend<{ newTab: Visit; newDevice: Visit }, { homeUrl: 
     },
     { scope: 'worker' },
   ],
-  newTab: ({ context, homeUrl }, use) => provideVisit(homeUrl, async () => context, use),
+  async newTab({ context, homeUrl }, use) {
+    await fixGeneratedName(context)
+    await provideVisit(homeUrl, async () => context, use)
+  },
   /** A device shares no storage with any other page, so it can only find them through the relay. */
   newDevice: ({ browser, homeUrl }, use) => provideVisit(homeUrl, () => browser.newContext(), use),
 })
+
+/** A visitor's generated name is random, and the names of their other peers depend on it. This one is Elk. */
+export const fixGeneratedName = (context: BrowserContext) =>
+  context.addInitScript(() => {
+    if (location.protocol.startsWith('http') && window === top)
+      localStorage.setItem('tabswarm person', JSON.stringify({ name: 'Elk', number: 16 }))
+  })
 
 async function provideVisit(
   homeUrl: string,

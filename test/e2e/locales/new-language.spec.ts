@@ -25,7 +25,8 @@ test.afterAll(async () => {
 })
 
 /** The people and seats in scenarios, peers that were named before the language changed, and random class codes. */
-const data = /\b(Ana|Ben|Cleo|Dan|Emil|Finn|Otto|Elk|Fox|Owl|Yak|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
+const data =
+  /\b(Ana|Ben|Cleo|Dan|Emil|Finn|Otto|Elk|Fox|Owl|Yak|Bee|Lynx|Wolf|Seal|Wren|Frog|Ibis|Mole|Bear|Hare|Swan|Puma|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
 /** Proper names and unit symbols, which are the same in every language. */
 const untranslatable = new Set([
   'Tabswarm',

@@ -1,34 +1,47 @@
 // Guarantee: a link is only data. A crafted class link puts no text on the projector, does not demote the instructor to
 // a student, and does not start an unbounded simulation.
 
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { initialClass } from '../../../src/elements/classroom/initial-class.ts'
 import { classLink, typedAddress } from '../../../src/elements/classroom/join-link.ts'
-import { joinRoomOfElement } from '../../../src/elements/room/room-from-attributes.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { serializeShareLink, shareLinkPositionMax } from '../../../src/lab/interactive/share-link.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
 import { ownerKey, shortIdOf } from '../../../src/network/roster/owner-key.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
 import { type ClassLab, followSimulatedRun } from '../../../src/services/classroom/shown-run.ts'
+import { forgetPageLink, pageLinkFor } from '../../../src/services/page/page-link.ts'
+import { PageRoom } from '../../../src/services/page/page-room.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
-function visit(query: string): void {
-  vi.stubGlobal('document', { querySelector: () => null })
-  vi.stubGlobal('location', { href: `https://school.example/?${query}` })
+function visit(rest: string): void {
+  const href = `https://school.example/${rest}`
+  vi.stubGlobal('document', { baseURI: href, querySelector: () => null, querySelectorAll: () => [] })
+  vi.stubGlobal('location', new URL(href))
+  forgetPageLink()
 }
 
-it.each(['meet=or-open-evil.example', 'meet=no&meet=anywhere'])('%s is not passed on to the class', query => {
-  visit(query)
-  expect(typedAddress()).toBe('school.example/')
-  expect(classLink('CODE')).toBe('https://school.example/?class=CODE')
-})
+async function openClass(): Promise<PageRoom> {
+  const settings = { room: 'class', owner: 'CODE', password: '', relays: null, publicServers: null, joinOptions: {} }
+  const opened = await PageRoom.open({ ...settings, purpose: 'class', ignoresLink: true })
+  onTestFinished(() => opened.close())
+  return opened
+}
 
-it('a link carries only a supported language code, so it fits in a QR code', () => {
-  visit(`lang=es-${'x'.repeat(5000)}&meet=anywhere`)
-  expect(typedAddress()).toBe('school.example/?meet=anywhere')
-  expect(classLink('CODE')).toBe('https://school.example/?meet=anywhere&lang=es&class=CODE')
+it.each(['?meet=or-open-evil.example', '?meet=anywhere', '#open-evil.example', '#room=class&owner=CODE&site=evil'])(
+  '%s is not passed on to the class',
+  async rest => {
+    visit(rest)
+    const pageRoom = await openClass()
+    expect(typedAddress(pageRoom)).toBe('school.example/')
+    expect(classLink(pageRoom)).toBe('https://school.example/#room=class&owner=CODE')
+  },
+)
+
+it('a link carries only a supported language code, so it fits in a QR code', async () => {
+  visit(`?lang=es-${'x'.repeat(5000)}`)
+  expect(classLink(await openClass())).toBe('https://school.example/?lang=es#room=class&owner=CODE')
 })
 
 it("a link with the instructor's own class code but another key leaves the instructor in charge", () => {
@@ -36,17 +49,17 @@ it("a link with the instructor's own class code but another key leaves the instr
   vi.stubGlobal('sessionStorage', {
     getItem: (key: string) => (key === 'tabswarm recovery code' ? recoveryCode : null),
   })
-  visit(`class=${shortIdOf(keyHash).padEnd(keyHash.length, '0')}`)
+  visit(`#room=class&owner=${shortIdOf(keyHash).padEnd(keyHash.length, '0')}`)
   expect(initialClass('')).toEqual({ keyHash, recoveryCode })
 })
 
-it('a link to another page cannot name the room of a class', async () => {
-  const attributes = { room: 'class', roomOwner: 'ABCDEFGH', name: '', password: '', relays: null, meet: '' }
-  const { roomOwner: _, ...linked } = attributes
-  const [ofClass, ofLink] = [await joinRoomOfElement(attributes), await joinRoomOfElement(linked)]
-  await Promise.all([ofClass.leave(), ofLink.leave()])
-  expect(ofLink.id).not.toBe(ofClass.id)
-})
+it.each(['room', 'documents', 'swarm', 'lab raft'] as const)(
+  'a link cannot lead a %s into the room of a class',
+  purpose => {
+    visit('#room=class&owner=ABCDEFGH&lab=raft')
+    expect(pageLinkFor(purpose)).toBeNull()
+  },
+)
 
 it("a lesson's link cannot advance an open run beyond the step limit", async () => {
   const run = new SimulatedRun({ lab: ping, seed: 1 })

@@ -12,13 +12,9 @@ const forbiddenPatterns = [
   },
 ]
 
-/** The swarm's member record has not moved to a service yet. */
-const exception = 'src/elements/activities/swarm/page-swarm.ts'
-
 export const viewsOnly: TidyRule = {
   sentence: 'elements define no channels or records, and open no clusters',
   violations: files => files.filter(isElement).flatMap(file => forbiddenCodeIn(file, forbiddenPatterns)),
 }
 
-const isElement = (file: SourceFile): boolean =>
-  isTypeScript(file) && file.path.startsWith('src/elements/') && file.path !== exception
+const isElement = (file: SourceFile): boolean => isTypeScript(file) && file.path.startsWith('src/elements/')

@@ -9,8 +9,8 @@ import type {
   ValidatorSession,
   ValidatorSummary,
 } from '../../../services/chains/validator-session.ts'
+import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
 import type { Annotation } from '../swarm/graph.ts'
-import type { LocalPeer, SwarmMember } from '../swarm/members.ts'
 import { type DrawnBlock, renderChain } from './chain-picture.ts'
 import { ChainWidget } from './chain-widget.ts'
 import { stakeCaption, stakeText } from './stake-captions.ts'

@@ -1,11 +1,11 @@
 // The <swarm-document> widget shows one editor per local peer, all on the same shared text.
 
 import { css, html, type PropertyValues, type TemplateResult } from 'lit'
+import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
 import { Collaborators } from '../../documents/collaborators.ts'
 import type { CodeMirrorEditor } from '../../documents/editor/codemirror-editor.ts'
 import { codeMirrorStyles } from '../../documents/editor/codemirror-styles.ts'
 import type { Annotation } from '../swarm/graph.ts'
-import type { LocalPeer, SwarmMember } from '../swarm/members.ts'
 import { SwarmWidget } from '../swarm/swarm-widget.ts'
 import type { DocumentReplica } from './document-replica.ts'
 import { type RecordedTransfer, TransferRecorder } from './transfer-recorder.ts'
@@ -50,7 +50,7 @@ export class SwarmDocument extends SwarmWidget<DocumentSession> {
   )
   #latestTransfer: RecordedTransfer['kind'] | null = null
 
-  protected async openSession({ room, id, name }: LocalPeer, signal: AbortSignal): Promise<DocumentSession> {
+  protected async openSession({ room, id, name, color }: LocalPeer, signal: AbortSignal): Promise<DocumentSession> {
     const [{ DocumentReplica }, { CodeMirrorEditor }] = await Promise.all([
       import('./document-replica.ts'),
       import('../../documents/editor/codemirror-editor.ts'),
@@ -60,7 +60,7 @@ export class SwarmDocument extends SwarmWidget<DocumentSession> {
     const { document } = replica
     const changed = () => this.requestUpdate()
     const collaborators = new Collaborators(document, () => {})
-    collaborators.publishDisplayName(name)
+    collaborators.publishProfile({ name, color })
     const colorOf = (name: string) => this.members.find(member => member.name === name)?.color
     const inMemberColors = {
       get list() {

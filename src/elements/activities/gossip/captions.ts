@@ -3,7 +3,7 @@
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { GossipSettings } from '../../../services/gossip/status.ts'
-import type { SwarmMember } from '../swarm/members.ts'
+import type { SwarmMember } from '../../../services/page/swarm-members.ts'
 import type { Arrival, Spread } from './spread.ts'
 
 export interface CaptionContext {

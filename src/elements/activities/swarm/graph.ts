@@ -5,7 +5,7 @@ import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import type { SwarmLink, SwarmMember, SwarmView } from './members.ts'
+import type { SwarmLink, SwarmMember, SwarmView } from '../../../services/page/swarm-members.ts'
 import type { MessageReplay, SwarmMessage } from './message-replay.ts'
 
 export interface Annotation {

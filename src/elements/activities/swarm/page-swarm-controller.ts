@@ -1,11 +1,27 @@
 // Gives an element the swarm that its `room` attribute names, and updates the element when that swarm changes.
 
 import type { LitElement, ReactiveController } from 'lit'
+import type { Translator } from '../../../locales/translator.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
+import { onPageLinkChange, pageLinkFor } from '../../../services/page/page-link.ts'
+import type { CountedReference } from '../../../services/page/reference-counted.ts'
+import type { PageSwarm } from '../../../services/page/swarm.ts'
+import { openPageRoom } from '../../room/room-from-attributes.ts'
+import { animalsIn } from '../../shared/animal-names.ts'
 import type { LocalizeController } from '../../shared/localize-controller.ts'
-import type { PageSwarm } from './page-swarm.ts'
 
 type Host = LitElement & { readonly room: string; readonly joinedRoom?: RoomWithServices | null }
+
+/** An empty `room` selects the swarm in the page's link, or else the visitor's own. */
+export async function acquireSwarm(
+  room: RoomWithServices | string,
+  t: Translator,
+): Promise<CountedReference<PageSwarm>> {
+  const { acquirePageSwarm, acquireSwarmOfRoom } = await import('../../../services/page/swarm.ts')
+  if (typeof room !== 'string') return await acquireSwarmOfRoom(room, animalsIn(t))
+  const key = room || (pageLinkFor('swarm')?.room ?? '')
+  return await acquirePageSwarm(key, () => openPageRoom({ purpose: 'swarm', room }), animalsIn(t))
+}
 
 export class PageSwarmController implements ReactiveController {
   swarm: PageSwarm | null = null
@@ -41,7 +57,13 @@ export class PageSwarmController implements ReactiveController {
     this.hostDisconnected()
     this.#room = room
     this.#connection = new AbortController()
+    if (room === '') onPageLinkChange(() => this.#reconnect(), this.#connection.signal)
     void this.#acquire(this.#room, this.#connection.signal)
+  }
+
+  #reconnect(): void {
+    this.#room = null
+    this.#host.requestUpdate()
   }
 
   hostDisconnected(): void {
@@ -52,14 +74,9 @@ export class PageSwarmController implements ReactiveController {
 
   async #acquire(room: RoomWithServices | string, signal: AbortSignal): Promise<void> {
     try {
-      const [{ acquirePageSwarm, acquireSwarmOfRoom }] = await Promise.all([
-        import('./page-swarm.ts'),
-        this.#language.loaded,
-      ])
-      const { t } = this.#language
-      const { value: swarm, release } = await (typeof room === 'string'
-        ? acquirePageSwarm(room, t)
-        : acquireSwarmOfRoom(room, t))
+      void import('../../../services/join-room.ts').catch(() => {}) // This only starts the download. Joining reports errors.
+      await this.#language.loaded
+      const { value: swarm, release } = await acquireSwarm(room, this.#language.t)
       if (signal.aborted) return release()
       signal.addEventListener('abort', swarm.subscribe(this.#changed))
       signal.addEventListener('abort', release)

@@ -1,11 +1,11 @@
 // Styles of the frame that all swarm widgets share, and of the form controls inside it.
 
 import { css } from 'lit'
-import { collaboratorColourStyles } from '../../documents/collaborator-colours.ts'
+import { personColorStyles } from '../../shared/person-colors.ts'
 import { stepDurationMs } from './message-replay.ts'
 
 export const widgetStyles = css`
-  ${collaboratorColourStyles}
+  ${personColorStyles}
   .widget {
     display: grid;
     grid-template-columns: minmax(0, 1fr);

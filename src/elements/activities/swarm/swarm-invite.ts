@@ -1,12 +1,13 @@
 // The <swarm-invite> element.
 
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
+import type { PageRoom } from '../../../services/page/page-room.ts'
+import type { SwarmView } from '../../../services/page/swarm-members.ts'
 import { ConnectionNotice, connectionNoticeStyles } from '../../room/connection-notice.ts'
+import { renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
-import { invitePanelStyles, pageHasRelay, renderInvitation, renderPublicServerConsent } from './invite-panel.ts'
-import type { PageSwarm } from './page-swarm.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
 
 const styles = css`
@@ -28,7 +29,7 @@ const styles = css`
  * @csspart qr
  */
 export class SwarmInvite extends LitElement {
-  static override readonly styles = [baseStyles, invitePanelStyles, connectionNoticeStyles, styles]
+  static override readonly styles = [baseStyles, connectionNoticeStyles, styles]
   static override readonly properties = { room: textAttribute, isOpen: { state: true } }
 
   /** The `room` of the widgets that these buttons belong to. */
@@ -47,39 +48,44 @@ export class SwarmInvite extends LitElement {
   protected override render(): TemplateResult {
     const { t } = this.#language
     const { swarm } = this.#connection
-    const usePublicServers = () => swarm?.setReach('public')
-    if (swarm?.address.needsConsent) return renderPublicServerConsent(usePublicServers, t)
+    const pageRoom = swarm?.pageRoom
+    if (pageRoom?.needsConsent) return renderPublicServerConsent(pageRoom, t)
     return html`<div class="buttons">
         <button type="button" class="primary" part="button" @click=${this.#openTab}>${t('Open another tab')}</button>
         <button type="button" part="button" ?disabled=${swarm === null} @click=${this.#invite}>${t('Invite a device')}</button>
       </div>
       <dialog aria-labelledby="title" @close=${() => (this.isOpen = false)}>
         <h2 id="title">${t('Invite a device')}</h2>
-        ${swarm === null || !this.isOpen ? nothing : swarm.address.reach === 'browser' ? renderPublicServerConsent(usePublicServers, t) : this.#renderInvitation(swarm)}
+        ${pageRoom && this.isOpen ? this.#renderInvitation(pageRoom, swarm!.view) : nothing}
         <form method="dialog" class="buttons">
           <button part="button" autofocus>${t('Close')}</button>
-          ${swarm?.address.source === 'own' && swarm.address.reach !== 'browser' ? html`<button part="button" @click=${() => swarm.setReach('browser')}>${t('Make the swarm private')}</button>` : nothing}
+          ${pageRoom?.isOwn && pageRoom.servers !== 'none' ? html`<button part="button" @click=${() => pageRoom.makePrivate()}>${t('Make the swarm private')}</button>` : nothing}
         </form>
       </dialog>`
   }
 
-  #renderInvitation({ address, view }: PageSwarm): TemplateResult {
+  #renderInvitation(pageRoom: PageRoom, view: SwarmView): TemplateResult {
     const { t } = this.#language
+    // Another tab may have made the swarm private while this dialog is open.
+    if (!pageRoom.isShared) return html`<p>${t('The swarm is private to this browser.')}</p>`
+    if (pageRoom.servers === 'none') return renderPublicServerConsent(pageRoom, t)
+    const access = t(
+      'Anyone with the link can join this swarm, and can read and change its messages, stored values, document, chains and votes.',
+    )
     const count = view.members.filter(({ place }) => place === 'device').length
-    return html`${renderInvitation(address.link, t)}${this.#notice.render()}
+    return html`${renderInvitation(pageRoom.linkTo(), access, t)}${this.#notice.render()}
       <p role="status">${t('{count, plural, =0 {No other device has joined yet.} one {# peer has joined from another device.} other {# peers have joined from other devices.}}', { count })}</p>`
   }
 
   /** Without `noopener`, the new tab would inherit this tab's session storage, and with it the names of its peers. */
   readonly #openTab = (): void => {
-    const address = this.#connection.swarm?.address
-    const needsLink = address !== undefined && !address.hasStorage && address.reach !== 'browser'
-    open(needsLink ? address.link : location.href, '_blank', 'noopener')
+    const pageRoom = this.#connection.swarm?.pageRoom
+    // The new tab finds the visitor's own swarm in storage, which keeps its secret out of the address bar.
+    open(!pageRoom || (pageRoom.isOwn && pageRoom.hasStorage) ? location.href : pageRoom.tabLink, '_blank', 'noopener')
   }
 
   readonly #invite = (): void => {
-    const swarm = this.#connection.swarm!
-    if (swarm.address.reach === 'browser' && pageHasRelay()) swarm.setReach('relay')
+    this.#connection.swarm!.pageRoom!.share()
     this.isOpen = true
     this.renderRoot.querySelector('dialog')!.showModal()
   }

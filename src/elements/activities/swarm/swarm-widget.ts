@@ -6,15 +6,15 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
+import type { PageSwarm } from '../../../services/page/swarm.ts'
+import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { joinErrorText } from '../../room/join-error.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { type Annotation, type LinkStyle, renderGraph } from './graph.ts'
-import type { LocalPeer, SwarmMember } from './members.ts'
 import { MessageReplay, type MessageStep } from './message-replay.ts'
-import type { PageSwarm } from './page-swarm.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
 import { widgetStyles } from './styles.ts'
 
@@ -199,7 +199,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
             peer => peer,
             peer => this.#renderCard(peer),
           )}
-          <button type="button" class="add" ?hidden=${swarm?.isBorrowed} ?disabled=${!swarm?.canAddPeer} @click=${() => swarm?.addPeer()}>${t('Add a peer')}</button>
+          <button type="button" class="add" ?hidden=${swarm?.pageRoom === null} ?disabled=${!swarm?.canAddPeer} @click=${() => swarm?.addPeer()}>${t('Add a peer')}</button>
         </div>
         <div class="below">${hasSessions ? this.renderDetails() : nothing}<slot></slot></div>
       </div>
@@ -211,7 +211,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
     const count = this.members.filter(({ isOnline }) => isOnline).length
     const isLive = swarm !== null && swarm.peers.length > 0
     const texts = {
-      browser: t('{count, plural, one {Live: # peer} other {Live: # peers}}, no server', { count }),
+      none: t('{count, plural, one {Live: # peer} other {Live: # peers}}, no server', { count }),
       relay: t('{count, plural, one {Live: # peer} other {Live: # peers}}, discovery through the relay', { count }),
       public: t('{count, plural, one {Live: # peer} other {Live: # peers}}, discovery through public servers', {
         count,
@@ -219,7 +219,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
     }
     const borrowed = t('{count, plural, one {Live: # peer} other {Live: # peers}}', { count })
     const waiting = this.#connection.error === null ? t('Starting peers…') : t('Not connected')
-    return html`<p class="status ${isLive ? 'live' : ''}" part="status"><i class="dot"></i>${!isLive ? waiting : swarm.isBorrowed ? borrowed : texts[swarm.address.reach]}</p>`
+    return html`<p class="status ${isLive ? 'live' : ''}" part="status"><i class="dot"></i>${!isLive ? waiting : swarm.pageRoom === null ? borrowed : texts[swarm.pageRoom.servers]}</p>`
   }
 
   #renderNotices(): Content {
@@ -231,7 +231,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
       links.length > 0 && links.every(({ route }) => route === 'tabs')
         ? t('WebRTC is not connecting, so the peers in this browser use a BroadcastChannel instead.')
         : '',
-      swarm?.address.hasStorage === false
+      swarm?.pageRoom?.hasStorage === false
         ? t('Storage is blocked, so the peers keep everything in memory until you reload.')
         : '',
     ]
@@ -267,11 +267,10 @@ export abstract class SwarmWidget<Session> extends LitElement {
 
   #renderCard(peer: LocalPeer): TemplateResult {
     const { swarm, t } = this
-    const { isVisitor, isOnline } = peer
+    const { isVisitor, isOnline, color } = peer
     const name = peer.name || t('Guest')
     const title = isVisitor ? t('{name} (you)', { name }) : name
     const { session, error } = this.#slots.get(peer) ?? {}
-    const color = this.members.find(({ id }) => id === peer.id)?.color
     const waiting = error === undefined ? html`<p class="quiet">${t('Starting…')}</p>` : this.#renderError(error)
     const close = () => {
       swarm!.closePeer(peer)

@@ -6,9 +6,9 @@ import type { Translator } from '../../../locales/translator.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { Lazy } from '../../shared/lazy-loading.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
+import { personColorStyles } from '../../shared/person-colors.ts'
 import type { Tool } from '../../shared/roving-tabindex-toolbar.ts'
 import { DocumentElement } from '../base-element.ts'
-import { collaboratorColourStyles } from '../collaborator-colours.ts'
 import type { DocumentHandle } from '../connection-controller.ts'
 import { documentStyles } from '../styles.ts'
 import type { BoardEdits, CardPosition } from './card-and-column-edits.ts'
@@ -34,7 +34,7 @@ const noInlineEdit: InlineEdit = { type: 'nothing' }
  * @csspart columns
  */
 export class SwarmBoard extends DocumentElement {
-  static override readonly styles = [baseStyles, documentStyles, collaboratorColourStyles, boardStyles]
+  static override readonly styles = [baseStyles, documentStyles, personColorStyles, boardStyles]
   static override readonly properties: PropertyDeclarations = {
     inlineEdit: { state: true },
     openMenuCard: { state: true },

@@ -7,9 +7,9 @@ import { msg } from '../../../engine/core/text.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { Lazy } from '../../shared/lazy-loading.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
+import { personColorStyles } from '../../shared/person-colors.ts'
 import type { Tool } from '../../shared/roving-tabindex-toolbar.ts'
 import { DocumentElement } from '../base-element.ts'
-import { collaboratorColourStyles } from '../collaborator-colours.ts'
 import type { DocumentHandle } from '../connection-controller.ts'
 import { documentStyles } from '../styles.ts'
 import type { CodeMirrorEditor } from './codemirror-editor.ts'
@@ -39,7 +39,7 @@ const formatLabels = {
  * @csspart text
  */
 export class SwarmEditor extends DocumentElement {
-  static override readonly styles = [baseStyles, documentStyles, collaboratorColourStyles, editorStyles]
+  static override readonly styles = [baseStyles, documentStyles, personColorStyles, editorStyles]
   static override readonly properties: PropertyDeclarations = { preview: { type: Boolean, reflect: true } }
 
   /** Shows the rendered Markdown beside the text. */

@@ -8,7 +8,7 @@ import { nodeToAsk, requestFormsOf, type SentRequest, sendRequest } from '../../
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
 import type { RequestForm } from '../../../lab/request-forms.ts'
-import { clientName, onDisplayNameChange } from '../../documents/saved-display-name.ts'
+import { clientName, onProfileChange } from '../../../services/page/person.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import {
@@ -68,7 +68,7 @@ export class SwarmFaults extends LabViewElement {
 
   override connectedCallback(): void {
     super.connectedCallback()
-    this.#stopWatchingName = onDisplayNameChange(() => this.requestUpdate())
+    this.#stopWatchingName = onProfileChange(() => this.requestUpdate())
   }
 
   override disconnectedCallback(): void {

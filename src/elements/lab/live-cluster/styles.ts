@@ -1,12 +1,10 @@
 // These are the styles of <swarm-live-cluster>.
 
 import { css } from 'lit'
-import { invitePanelStyles } from '../../activities/swarm/invite-panel.ts'
 import { connectionNoticeStyles } from '../../room/connection-notice.ts'
 
 export const liveClusterStyles = css`
   ${connectionNoticeStyles}
-  ${invitePanelStyles}
   .live-cluster { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); padding: var(--space-3); border: 1px solid var(--line); border-radius: var(--radius-surface); font-size: calc(0.875 * var(--text)); }
   h3 { font-size: var(--text); }
   .hosts { display: grid; gap: var(--space-1); }
@@ -25,7 +23,6 @@ export const liveClusterStyles = css`
   .error { padding-inline-start: var(--space-2); border-inline-start: 4px solid var(--vermillion); overflow-wrap: anywhere; }
   .invitation { gap: var(--space-2); }
   .invitation svg { inline-size: min(10rem, 100%); }
-  .invitation input { min-inline-size: 0; }
   summary { min-block-size: 24px; cursor: pointer; font-weight: 600; }
   @media (pointer: coarse) {
     summary { min-block-size: 44px; align-content: center; }

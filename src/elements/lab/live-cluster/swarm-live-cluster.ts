@@ -2,36 +2,31 @@
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { bool } from '../../../engine/core/schema.ts'
 import { msg } from '../../../engine/core/text.ts'
 import type { LabAttributes, OpenedSession } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { MainAction } from '../../../lab/main-action.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { randomId } from '../../../network/identity/random-id.ts'
-import { sharedPageUrl } from '../../../network/room/shared-page-url.ts'
+import { RoomLinkError } from '../../../network/room/link.ts'
 import type { ActionReport } from '../../../services/live-lab/action-feed.ts'
 import { type LiveActionOptions, performLiveAction } from '../../../services/live-lab/live-action.ts'
 import type { LiveLabSession } from '../../../services/live-lab/live-lab-session.ts'
-import { type Destination, RoomMoves } from '../../../services/live-lab/room-moves.ts'
-import { announceTabsRoom, findTabsRoom } from '../../../services/live-lab/tabs-room.ts'
 import { liveNodesMax, TooManyNodesError } from '../../../services/live-lab/too-many-nodes-error.ts'
-import { pageHasRelay, renderInvitation, renderPublicServerConsent } from '../../activities/swarm/invite-panel.ts'
-import { load, save } from '../../activities/swarm/web-storage.ts'
+import { KnownNames, nameLengthMax } from '../../../services/page/known-names.ts'
+import { onPageLinkChange, pageLinkFields } from '../../../services/page/page-link.ts'
+import type { PageRoom } from '../../../services/page/page-room.ts'
+import { onProfileChange, rename } from '../../../services/page/person.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { ConnectionNotice } from '../../room/connection-notice.ts'
+import { renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
 import { joinErrorText, RoomSettingError } from '../../room/join-error.ts'
-import { parseRelaysAttribute } from '../../room/relay-attribute-parser.ts'
-import { joinRoomOfElement } from '../../room/room-from-attributes.ts'
-import { parseInvitationLink } from '../../room/room-link.ts'
+import { openPageRoom, showUserIn } from '../../room/room-from-attributes.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
-import { LiveSessionOpenedEvent } from '../events.ts'
-import { type LiveLink, liveLinkInUrl, withLiveLink } from '../live-link.ts'
+import { LiveLinkEvent, LiveSessionOpenedEvent } from '../events.ts'
 import { absenceText } from '../node-owners.ts'
 import { requireLab } from '../session/open-from-attributes.ts'
 import { hostedNodesText, lostQuorumText, nodeLabel, restartText } from './node-labels.ts'
-import { nameLengthMax, ParticipantNames } from './participant-names.ts'
 import { liveClusterStyles } from './styles.ts'
 
 type ClusterOperation = 'join' | 'restart'
@@ -41,8 +36,8 @@ type JoinState = 'password' | 'consent' | 'joining' | 'joined' | 'failed'
 
 interface Joined {
   readonly live: LiveLabSession
-  readonly names: ParticipantNames
-  readonly link: LiveLink
+  readonly names: { nameOf(peer: PeerId): string }
+  readonly pageRoom: PageRoom
 }
 
 const tooManyNodeMessages = {
@@ -66,7 +61,8 @@ const runFailedMessage = msg(
  *
  * @tag swarm-live-cluster
  * @fires {CustomEvent} swarm-live - The lab joined a live run.
- * @fires {Event} change - `runOn` changed, because another tab of this browser moved the run.
+ * @fires {Event} change - `runOn` changed, because another tab of this browser did so.
+ * @fires {CustomEvent} swarm-link - The link to the live run changed.
  * @csspart live-cluster
  * @csspart qr
  */
@@ -92,9 +88,9 @@ export class SwarmLiveCluster extends LitElement {
   declare protocol: string
   /** `tabs` stays inside this browser, and `devices` also uses the relays. */
   declare runOn: 'tabs' | 'devices'
-  /** The room in which devices meet. Defaults to the one in the page's URL, or a new one. */
+  /** The room in which the peers meet. Defaults to the one in the page's link, or a new one. */
   declare room: string
-  /** The user's display name. Defaults to a generated one. */
+  /** The user's display name. Defaults to their saved name, or a generated one. */
   declare name: string
   /** The room's password, if it has one. */
   declare password: string
@@ -102,7 +98,7 @@ export class SwarmLiveCluster extends LitElement {
   declare relays: string
   /** Set to `anywhere` to find devices through public third-party servers, once the user agrees. */
   declare meet: string
-  /** Set to `off` to keep the room out of the page's URL. */
+  /** Set to `off` to ignore the page's link. */
   declare links: string
   /** The setup of the runs that this page starts. */
   declare labAttributes: LabAttributes
@@ -114,14 +110,8 @@ export class SwarmLiveCluster extends LitElement {
   readonly #language = new LocalizeController(this)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.#joined?.live.room)
   #joined: Joined | null = null
-  #roomName: string | null = null
-  #hasConsent = false
   /** Stays open while this page is in its room or waiting to enter it. */
-  #moves: RoomMoves | null = null
-  /** The room to which another tab has just moved. */
-  #destination: Destination | null = null
-  /** Each room has its own identities, so the name is carried over by hand. */
-  #nameInLastRoom = ''
+  #pageRoom: PageRoom | null = null
   /** Joining again waits for this, in order to get the same identity. */
   #leaving: Promise<unknown> = Promise.resolve()
   /** Aborting it leaves the room, or cancels joining it. */
@@ -147,25 +137,26 @@ export class SwarmLiveCluster extends LitElement {
   override disconnectedCallback(): void {
     super.disconnectedCallback()
     this.#leave()
-    this.#moves?.close()
-    this.#moves = null
-    // The element that replaces this one may have written its own link already.
-    if (liveLinkInUrl(this.protocol)?.room === this.#roomName) this.#writeUrl(null)
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (!changed.has('runOn') || !this.hasUpdated || !this.isConnected) return
-    this.#nameInLastRoom = this.userName || this.#nameInLastRoom
-    this.#roomName = null
-    this.#hasConsent = false
-    this.joinState = 'joining'
-    void this.#join()
+    if (changed.has('runOn')) this.#applyRunOn()
   }
 
-  #follow(destination: Destination): void {
-    this.#destination = destination
-    this.runOn = destination.place
-    this.dispatchEvent(new Event('change'))
+  #applyRunOn(): void {
+    if (this.runOn === 'devices') this.#pageRoom?.share()
+    else this.#pageRoom?.makePrivate()
+  }
+
+  /** The room's reach can also be changed by another tab of this browser. */
+  #reachChanged(pageRoom: PageRoom): void {
+    const runOn = pageRoom.isShared ? 'devices' : 'tabs'
+    if (runOn !== this.runOn) {
+      this.runOn = runOn
+      this.dispatchEvent(new Event('change'))
+    }
+    this.dispatchEvent(new LiveLinkEvent(pageRoom.tabLink))
+    this.requestUpdate()
   }
 
   /** Why the live run was replaced, for the lab to show above its diagram. @internal */
@@ -247,62 +238,71 @@ export class SwarmLiveCluster extends LitElement {
   async #join(): Promise<void> {
     this.#leave()
     const { signal } = this.#membership
-    const { protocol, runOn: place } = this
-    const inUrl = liveLinkInUrl(protocol)
-    const linked = inUrl?.place === place ? inUrl : null
-    const followed = this.#destination?.place === place ? this.#destination.room : null
-    const room =
-      this.#roomName ??
-      followed ??
-      (place === 'tabs' ? (linked?.room ?? (await findTabsRoom(protocol))) : this.room || (linked?.room ?? randomId()))
-    if (signal.aborted) return
-    if (this.#roomName === null && followed === null) this.#moves?.announce({ place, room })
-    this.#moves?.close()
-    this.#moves = new RoomMoves({ protocol, place, room }, destination => this.#follow(destination))
-    this.#destination = null
-    this.#roomName = room
-    const hasConsent = load('sessionStorage', this.#consentKey, bool) === true || this.#hasConsent
-    const meetsAnywhere = place === 'devices' && (hasConsent || this.meet === 'anywhere' || !!linked?.meetsAnywhere)
-    const link = { protocol, place, room, meetsAnywhere }
-    this.#writeUrl(link)
-    const invitation = parseInvitationLink(location.href)
-    if (place === 'devices' && invitation.hasPassword && invitation.name === room && this.password === '')
-      return void (this.joinState = 'password')
-    if (meetsAnywhere && !hasConsent) return void (this.joinState = 'consent')
-    if (place === 'tabs') announceTabsRoom(protocol, room, signal)
     this.joinState = 'joining'
-    const hasJoined = await this.#attempt('join', () => this.#open(link, signal))
+    const hasJoined = await this.#attempt('join', async () => await this.#open(await this.#openRoom(signal), signal))
     if (signal.aborted) return
     if (!hasJoined) this.#leave()
     this.joinState = hasJoined ? 'joined' : 'failed'
   }
 
-  async #open(link: LiveLink, signal: AbortSignal): Promise<void> {
+  /** Resolves once the room may be joined. Entering a password starts over instead. */
+  async #openRoom(signal: AbortSignal): Promise<PageRoom> {
+    const { protocol, room, password, relays, meet, runOn } = this
+    const ignoresLink = this.links === 'off'
+    const settings = {
+      room,
+      password,
+      relays,
+      meet,
+      ignoresLink,
+      asksForConsent: true,
+      startsPrivate: runOn === 'tabs',
+    }
+    const pageRoom = await openPageRoom({ purpose: `lab ${protocol}`, ...settings })
+    if (signal.aborted) pageRoom.close()
+    signal.throwIfAborted()
+    signal.addEventListener('abort', () => pageRoom.close())
+    this.#pageRoom = pageRoom
+    // A tab that asks for "Browser tabs" joins the other tabs' run as it is, without disconnecting their guests.
+    if (this.runOn === 'devices' || this.runOn !== runOn) this.#applyRunOn()
+    pageRoom.subscribe(() => this.#reachChanged(pageRoom))
+    this.#reachChanged(pageRoom)
+    const isForOtherRoom = (link: URLSearchParams) => link.get('lab') === protocol && link.get('room') !== pageRoom.name
+    if (!ignoresLink && room === '')
+      onPageLinkChange(() => isForOtherRoom(pageLinkFields()) && void this.#join(), signal)
+    while (pageRoom.needsPassword || pageRoom.needsConsent) {
+      this.joinState = pageRoom.needsPassword ? 'password' : 'consent'
+      await new Promise<void>(resolve => pageRoom.subscribe(resolve))
+    }
+    this.joinState = 'joining'
+    return pageRoom
+  }
+
+  async #open(pageRoom: PageRoom, signal: AbortSignal): Promise<void> {
     const [lab, { LiveLabSession }] = await Promise.all([
-      requireLab(link.protocol),
+      requireLab(this.protocol),
       import('../../../services/live-lab/live-lab-session.ts'),
     ])
     await this.#leaving
     signal.throwIfAborted()
-    const room = await joinRoomOfElement({
-      room: link.room,
-      name: '',
-      password: this.password,
-      relays: link.place === 'tabs' ? [] : parseRelaysAttribute(this.relays),
-      meet: link.meetsAnywhere ? 'anywhere' : '',
-    })
+    await this.#language.loaded
+    const room = await pageRoom.join()
     if (signal.aborted) return await room.leave()
     let live: LiveLabSession | undefined
     // The cluster closes first, so that the others see a crash rather than silence.
     signal.addEventListener('abort', () => {
       this.#leaving = Promise.allSettled([live?.close()]).then(() => room.leave())
     })
-    const names = new ParticipantNames(room, this.#language, this.#nameInLastRoom || this.name)
+    showUserIn(room, this, this.#language.t)
+    const known = new KnownNames(room)
+    const names = { nameOf: (peer: PeerId) => known.nameOf(peer) ?? `${this.#language.t('Guest')} ${peer.slice(-4)}` }
     live = await LiveLabSession.open({
       lab,
       room,
       attributes: this.labAttributes,
-      isPrivate: link.place === 'tabs',
+      get isPrivate() {
+        return !pageRoom.isShared
+      },
       nameOf: peer => names.nameOf(peer),
       onRun: opened => {
         this.error = null
@@ -313,7 +313,11 @@ export class SwarmLiveCluster extends LitElement {
     })
     if (signal.aborted) return await live.close()
     room.on('peer-change', () => this.#redraw())
-    this.#joined = { live, names, link }
+    signal.addEventListener(
+      'abort',
+      onProfileChange(() => this.#redraw()),
+    )
+    this.#joined = { live, names, pageRoom }
     this.#show(live.current)
   }
 
@@ -325,27 +329,8 @@ export class SwarmLiveCluster extends LitElement {
   #leave(): void {
     this.#membership.abort()
     this.#membership = new AbortController()
-    this.#joined = null
+    this.#joined = this.#pageRoom = null
     this.#cancelRestart()
-  }
-
-  #writeUrl(link: LiveLink | null): void {
-    if (this.links !== 'off' && location.protocol.startsWith('http'))
-      history.replaceState(history.state, '', withLiveLink(location.href, link))
-  }
-
-  /** The answer is kept for this tab and this room, so that a reload does not ask again. */
-  get #consentKey(): string {
-    return `tabswarm public servers for ${this.#roomName}`
-  }
-
-  readonly #usePublicServers = async (): Promise<void> => {
-    const wasAlone = this.#joined?.live.cluster.otherParticipants.length === 0
-    this.#hasConsent = true
-    save('sessionStorage', this.#consentKey, true)
-    await this.#join()
-    // Rejoining leaves a gap in the recording, which a new run avoids.
-    if (wasAlone && this.#joined?.live.cluster.otherParticipants.length === 0) await this.#restartCluster()
   }
 
   async #attempt(operation: ClusterOperation, run: () => Promise<void>): Promise<boolean> {
@@ -357,7 +342,8 @@ export class SwarmLiveCluster extends LitElement {
     } catch (error) {
       if (signal.aborted) return false
       const sentence = (t: Translator) => {
-        if (error instanceof RoomSettingError) return `${t('Could not join')}: ${joinErrorText(error, t)}`
+        if (error instanceof RoomSettingError || error instanceof RoomLinkError)
+          return `${t('Could not join')}: ${joinErrorText(error, t)}`
         return error instanceof TooManyNodesError
           ? t(tooManyNodeMessages[operation], { nodesMax: liveNodesMax })
           : t(failedMessages[operation])
@@ -385,7 +371,7 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   #renderJoining(t: Translator): TemplateResult {
-    if (this.joinState === 'consent') return renderPublicServerConsent(this.#usePublicServers, t)
+    if (this.joinState === 'consent' && this.#pageRoom !== null) return renderPublicServerConsent(this.#pageRoom, t)
     if (this.joinState === 'failed')
       return html`<p><button type="button" @click=${() => void this.#join()}>${t('Try again')}</button></p>`
     if (this.joinState !== 'password') return html`<p role="status">${t('Joining the cluster…')}</p>`
@@ -400,37 +386,31 @@ export class SwarmLiveCluster extends LitElement {
     </form>`
   }
 
-  #renderInvitation({ live, link }: Joined, t: Translator): TemplateResult {
-    if (link.place === 'tabs')
+  #renderInvitation({ live, pageRoom }: Joined, t: Translator): TemplateResult | typeof nothing {
+    if (!pageRoom.isShared)
       return html`<p class="quiet">${t('This run is private to this browser.')} ${hostedNodesText(live.cluster, t)}</p>`
-    const isReachable = link.meetsAnywhere || this.relays !== '' || pageHasRelay()
-    return html`<details ?open=${live.cluster.otherParticipants.length === 0}>
+    if (pageRoom.needsConsent) return nothing // The connection notice asks for it.
+    const access = t('Anyone with the link can join this run, see its messages and restart it.')
+    return html`<details ?open=${live.backend === 'tabs'}>
       <summary>${t('Invite a device')}</summary>
-      ${isReachable ? renderInvitation(withLiveLink(this.#pageUrlForDevices(), link).href, t) : renderPublicServerConsent(this.#usePublicServers, t)}
-      <p class="quiet">${t('Participants can see each other’s IP addresses.')}</p>
+      ${pageRoom.servers === 'none' ? renderPublicServerConsent(pageRoom, t) : renderInvitation(pageRoom.linkTo(), access, t)}
     </details>`
   }
 
-  #pageUrlForDevices(): URL {
-    const url = sharedPageUrl()
-    url.search = location.search
-    return url
-  }
-
   #renderLive(joined: Joined, t: Translator): TemplateResult {
-    const { live, names, link } = joined
+    const { live, pageRoom } = joined
     const { cluster, current, previous } = live
     const everyone = [cluster.self, ...cluster.otherParticipants]
-    const rename = ({ target }: Event) => {
-      names.rename((target as HTMLInputElement).value)
-      this.#redraw()
+    const onRename = ({ target }: Event) => {
+      this.name = ''
+      rename(live.room, (target as HTMLInputElement).value.trim().slice(0, nameLengthMax))
     }
     return html`<p class="unseen" role="status">${t('{participants, plural, one {You are the only participant} other {{participants} participants}}', { participants: everyone.length })}</p>
       ${this.#renderWallet(joined, t) ?? this.#renderHosts(joined, t)}
       <div role="status">${this.#renderNotice(joined, t)}</div>
       ${this.#renderWorkloadSwitch(live, t)} ${this.#renderInvitation(joined, t)}
       <p class="row">
-        <button type="button" class="primary" @click=${() => void open(withLiveLink(location.href, link), '_blank', 'noopener')}>${t('Open another tab')}</button>
+        <button type="button" class="primary" @click=${() => void open(pageRoom.tabLink, '_blank', 'noopener')}>${t('Open another tab')}</button>
         <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
           @click=${() => this.#toggleConfirmation()}>${t('Restart for everyone…')}</button></p>
       ${
@@ -441,7 +421,7 @@ export class SwarmLiveCluster extends LitElement {
           : nothing
       }
       <div class="row">
-        <label class="row">${t('Your name')}<input name="name" maxlength=${nameLengthMax} autocomplete="nickname" .value=${live.room.name} @change=${rename}></label>
+        <label class="row">${t('Your name')}<input name="name" maxlength=${nameLengthMax} autocomplete="nickname" .value=${live.room.name} @change=${onRename}></label>
         ${this.shownSession !== current.session ? this.#renderShow(current, t('Show the live run')) : previous && this.#renderShow(previous, t('Show the previous run'))}
       </div>`
   }

@@ -6,7 +6,7 @@ import type { OpenedSession } from '../../../lab/experiment-from-attributes.ts'
 import { serializeShareLink } from '../../../lab/interactive/share-link.ts'
 import type { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { isEmptyWalkthrough, setWalkthrough, type Walkthrough, walkthroughOf } from '../../../lab/walkthrough.ts'
-import { load, save } from '../../activities/swarm/web-storage.ts'
+import { load, save } from '../../../services/page/web-storage.ts'
 import { openFromShareLink } from '../session/open-from-share-link-or-trace.ts'
 
 export interface Draft {

@@ -1,6 +1,6 @@
 // Collaborators from awareness states: whatever a peer sends, it yields a short name and a colour from our list.
 
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { Awareness } from 'y-protocols/awareness'
 import { Doc } from 'yjs'
 import {
@@ -11,12 +11,13 @@ import {
   initialsOf,
   sanitizeDisplayName,
 } from '../../../../src/elements/documents/collaborators.ts'
+import { personColors } from '../../../../src/elements/shared/person-colors.ts'
 
 function present(states: Readonly<Record<number, object>>, mayWrite = (_client: number) => true): Collaborators {
   const awareness = new Awareness(new Doc())
   for (const [client, state] of Object.entries(states)) awareness.states.set(Number(client), state)
   const people = new Collaborators({ awareness, isReachable: () => true, mayWrite }, () => {})
-  awareness.destroy()
+  onTestFinished(() => awareness.destroy())
   return people
 }
 
@@ -28,6 +29,17 @@ test('lists the user first and the rest by client ID, with distinct colors until
     ['Bob', false],
   ])
   expect(new Set(list.map(({ colourIndex }) => colourIndex)).size).toBe(3)
+})
+
+test('a collaborator has the color that they published, unless it is taken or not in the palette', () => {
+  const withColor = (color: string) => ({ user: { color } })
+  const people = present({
+    1: withColor(personColors[5]!.light),
+    2: withColor(personColors[5]!.light),
+    3: withColor('url(x)'),
+  })
+  people.publishProfile({ name: 'Ann', color: 0 })
+  expect(people.list.map(({ colourIndex }) => colourIndex)).toEqual([0, 5, 6, 3])
 })
 
 test.each([

@@ -1,7 +1,6 @@
 // Connectivity steps: which are reached and why, in every language.
 
 import { describe, expect, it } from 'vitest'
-import { ConnectionFailures, failureLifetimeMs } from '../../../../src/elements/room/connection-failures.ts'
 import {
   type ConnectivityStatus,
   connectivitySteps,
@@ -13,6 +12,7 @@ import { languages, matchLanguage } from '../../../../src/locales/languages.ts'
 import { loadTranslator } from '../../../../src/locales/load-translator.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import type { RoomPeer } from '../../../../src/network/room/room.ts'
+import { ConnectionFailures, failureLifetimeMs } from '../../../../src/services/page/connection-failures.ts'
 
 const alone: ConnectivityStatus = {
   relay: 'none',

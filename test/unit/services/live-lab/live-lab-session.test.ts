@@ -5,7 +5,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { captionOf } from '../../../../src/elements/lab/caption.ts'
 import { hostedNodesText, restartText } from '../../../../src/elements/lab/live-cluster/node-labels.ts'
-import { ParticipantNames } from '../../../../src/elements/lab/live-cluster/participant-names.ts'
 import { ownerLabelsOf, ownNodeOf } from '../../../../src/elements/lab/node-owners.ts'
 import { createRunCaptions } from '../../../../src/elements/lab/panels/run-captions.ts'
 import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
@@ -24,6 +23,7 @@ import termination from '../../../../src/protocols/termination/lab.ts'
 import * as stores from '../../../../src/services/cluster/hosting/durable-store.ts'
 import { LiveLabSession } from '../../../../src/services/live-lab/live-lab-session.ts'
 import { SameBrowserPeers } from '../../../../src/services/live-lab/same-browser-peers.ts'
+import { KnownNames } from '../../../../src/services/page/known-names.ts'
 import { drawSession } from '../../elements/lab/diagram/draw-session.ts'
 import { advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
 import { pagesWithFakeTimers } from '../cluster/in-memory-pages.ts'
@@ -134,18 +134,17 @@ test.each([
   expect(stateOf(ann.session)).toEqual(undecided)
 })
 
-test('a reload keeps this tab’s name, and the name of a tab that closed meanwhile', async () => {
+test('a reload keeps the name of a tab that closed meanwhile', async () => {
   const stored = new Map<string, string>()
   vi.stubGlobal('sessionStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) })
   const [ann, bob] = [pages.join('ann'), pages.join('bob')]
-  const before = new ParticipantNames(ann, { t: english }, '')
-  before.rename('Annie')
+  const before = new KnownNames(ann)
   bob.setName('Bobby')
   await wait(1000)
   expect(before.nameOf(bob.self)).toBe('Bobby')
   await settle(Promise.all([ann.leave(), bob.leave()]))
-  const after = new ParticipantNames(pages.join('ann'), { t: english }, 'Default')
-  expect([after.nameOf(ann.self), after.nameOf(bob.self)]).toEqual(['Annie', 'Bobby'])
+  const after = new KnownNames(pages.join('ann'))
+  expect(after.nameOf(bob.self)).toBe('Bobby')
 })
 
 test('a live run of Safra’s algorithm ends by announcing termination', async () => {
@@ -194,14 +193,6 @@ test('a tab lists the nodes that would crash if it closed, and highlights only i
   expect(ownNodeOf(atEnd(bob))).toBe('n2')
   await openTab('cyd', lab)
   expect(hostedNodesText(bob.cluster, english)).toBe('This tab runs n2, so closing it crashes that node.')
-})
-
-test('the tabs of a browser are named after different animals', () => {
-  const stored = new Map<string, string>()
-  vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) })
-  const rooms = Array.from({ length: 9 }, (_, index) => pages.join(`tab${index}`))
-  const names = rooms.map(room => new ParticipantNames(room, { t: english }, '').nameOf(room.self))
-  expect(new Set(names.map(name => name.split(' ')[0])).size).toBe(9)
 })
 
 test('Chord counts replicas after a store', async () => {

@@ -1,28 +1,23 @@
-// Contrast of the collaborator colours on light and dark backgrounds.
+// Contrast of the person colors on light and dark backgrounds.
 
 import { describe, expect, test } from 'vitest'
-import {
-  collaboratorColours,
-  colourIndexFor,
-  initialsColour,
-} from '../../../../src/elements/documents/collaborator-colours.ts'
+import { initialsColor, personColors } from '../../../../src/elements/shared/person-colors.ts'
+import { colorCount } from '../../../../src/services/page/person.ts'
 
 const grounds = { light: '#ffffff', dark: '#11151c' } as const
 
-describe.each(collaboratorColours)('$light and $dark', colour => {
+describe.each(personColors)('$light and $dark', colour => {
   test.each(['light', 'dark'] as const)(
     '%s: the color and the initials in it have enough contrast (WCAG 1.4.3, 1.4.11)',
     ground => {
       expect(contrast(colour[ground], grounds[ground])).toBeGreaterThanOrEqual(3)
-      expect(contrast(colour[ground], initialsColour[ground])).toBeGreaterThanOrEqual(4.5)
+      expect(contrast(colour[ground], initialsColor[ground])).toBeGreaterThanOrEqual(4.5)
     },
   )
 })
 
-test('the client ID determines the color, falling back to the next free one', () => {
-  expect(colourIndexFor(collaboratorColours.length + 3, new Set())).toBe(3)
-  expect(colourIndexFor(collaboratorColours.length + 3, new Set([3, 4]))).toBe(5)
-  expect(colourIndexFor(3, new Set(collaboratorColours.keys()))).toBe(3)
+test('there is a color for every index that a profile can have', () => {
+  expect(personColors).toHaveLength(colorCount)
 })
 
 function contrast(one: string, other: string): number {

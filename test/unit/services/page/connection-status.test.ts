@@ -2,9 +2,9 @@
 
 import { EventEmitter } from 'node:events'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { failureLifetimeMs } from '../../../../src/elements/room/connection-failures.ts'
-import { ConnectionStatus } from '../../../../src/elements/room/connection-status.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
+import { failureLifetimeMs } from '../../../../src/services/page/connection-failures.ts'
+import { ConnectionStatus } from '../../../../src/services/page/connection-status.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom, settle } from '../../network/roster/owned-rooms.ts'
 
@@ -12,7 +12,7 @@ test('reports that a failure has expired, even though no event signals it', () =
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const room = Object.assign(new EventEmitter(), { peers: new Map(), onLeave() {} })
-  const status = new ConnectionStatus(room as unknown as Room, true)
+  const status = new ConnectionStatus(room as unknown as Room)
   const counts: number[] = []
   status.addEventListener('change', () => counts.push(status.failures.unreachedCount))
   room.emit('warning', { subject: 'ann', failure: 'late' })
@@ -31,7 +31,7 @@ test('a device that the roster hides is not unreachable, but a missing owner is'
   owner.roster.setAdmission('ask')
   await place.join('waiting')
   await settle()
-  const statuses = [ann, owner].map(room => new ConnectionStatus(room, false))
+  const statuses = [ann, owner].map(room => new ConnectionStatus(room))
   const counts = () => statuses.map(({ failures }) => failures.unreachedCount)
   // A newcomer on a busy network dials other students before it learns that it is in the audience.
   ann.reportConnectionProblem('classmate', 'timeout', 'late')

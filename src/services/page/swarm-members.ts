@@ -1,13 +1,12 @@
 // Combines what a page's peers know into one view of the swarm: its members and the links between them.
 
-import type { PeerId } from '../../../engine/core/ids.ts'
-import { type Infer, list, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
-import { type PeerRoute, roomMembersMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
-import type { Records } from '../../../network/records/records.ts'
-import type { RoomWithServices } from '../../../services/join-room.ts'
-import { reachablePeers } from '../../../services/reachability.ts'
-
-import { colourIndexFor } from '../../documents/collaborator-colours.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import { type Infer, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { type PeerRoute, roomMembersMax, viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
+import type { Records } from '../../network/records/records.ts'
+import type { RoomWithServices } from '../join-room.ts'
+import { reachablePeers } from '../reachability.ts'
+import { colorCount } from './person.ts'
 
 /** Every member publishes this, because a peer cannot see the links between two others. */
 export const memberRecord = record({
@@ -15,8 +14,9 @@ export const memberRecord = record({
   browser: textOf(32),
   /** The name of the visitor's peer on a page that runs several peers, and otherwise empty. */
   host: textOf(64),
-  /** Orders the members, and picks their colors. */
+  /** Orders the members. */
   number: uint,
+  color: uint,
   widgets: list(textOf(32), 16),
   links: list(record({ to: peer, route: textOf(16) }), roomMembersMax),
 })
@@ -28,6 +28,7 @@ export interface LocalPeer {
   readonly room: RoomWithServices
   readonly id: PeerId
   readonly name: string
+  readonly color: number
   readonly number: number
   /** The page's first peer, which stands for the visitor and cannot be closed. */
   readonly isVisitor: boolean
@@ -37,7 +38,7 @@ export interface LocalPeer {
 export interface SwarmMember {
   readonly id: PeerId
   readonly name: string
-  /** An index into `collaboratorColours`. The class `hue-N` sets `--hue` and `--on-hue` to it. */
+  /** An index into `personColors`. The class `hue-N` sets `--hue` and `--on-hue` to it. */
   readonly color: number
   /** A member says where it runs only once it has a widget open. */
   readonly place: 'you' | 'page' | 'tab' | 'device' | 'unknown'
@@ -78,11 +79,11 @@ export function viewOfSwarm(
   own: Pick<MemberRecord, 'browser' | 'widgets'>,
   previous: SwarmView,
 ): SwarmView {
-  const known = new Map<PeerId, { member: Omit<SwarmMember, 'color'>; number: number; links: MemberRecord['links'] }>()
-  for (const { id, name, number, isVisitor, isOnline, room } of localPeers.keys()) {
+  const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
+  for (const { id, name, color, number, isVisitor, isOnline, room } of localPeers.keys()) {
     const place = isVisitor ? 'you' : 'page'
     known.set(id, {
-      member: { id, name, place, host: '', isOnline, widgets: own.widgets },
+      member: { id, name, color, place, host: '', isOnline, widgets: own.widgets },
       number,
       links: linksOf(room),
     })
@@ -91,22 +92,17 @@ export function viewOfSwarm(
   for (const [{ room }, records] of localPeers)
     for (const { id, name } of room.peers.values()) {
       if (known.has(id)) continue
-      const { browser, host = '', number = Infinity, widgets = [], links = [] } = records.get(id) ?? {}
+      const { browser, host = '', number = Infinity, color = 0, widgets = [], links = [] } = records.get(id) ?? {}
       const place = browser === undefined ? 'unknown' : browser === own.browser ? 'tab' : 'device'
       const isOnline = reachable.has(id)
-      known.set(id, { member: { id, name, place, host, isOnline, widgets }, number, links: isOnline ? links : [] })
+      const member = { id, name, color: color % colorCount, place, host, isOnline, widgets } as const
+      known.set(id, { member, number, links: isOnline ? links : [] })
     }
 
   const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
   const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)
   const entries = [...known.values()].sort((x, y) => x.number - y.number || (x.member.id < y.member.id ? -1 : 1))
-  // Colors are dealt in an order that every page agrees on. After that, the visitor moves to the front.
-  const taken = new Set<number>()
-  const members = entries.map(({ member, number }) => {
-    const color = colourIndexFor(Number.isFinite(number) ? number : 0, taken)
-    taken.add(color)
-    return { ...member, color }
-  })
+  const members = entries.map(({ member }) => member)
   members.sort((x, y) => Number(y.place === 'you') - Number(x.place === 'you'))
   const links = new Map<string, SwarmLink>()
   for (const { member, links: outgoing } of members.map(({ id }) => known.get(id)!))

@@ -11,25 +11,23 @@ const fullError: typeof roomFullError = 'the room is full'
 
 const statusByRoom = new WeakMap<Room, ConnectionStatus>()
 
-export function trackConnectionStatus(room: Room, options: { readonly meetsAnywhere: boolean }): void {
-  statusByRoom.set(room, new ConnectionStatus(room, options.meetsAnywhere))
+export function trackConnectionStatus(room: Room): void {
+  statusByRoom.set(room, new ConnectionStatus(room))
 }
 
-/** The room must have been joined by an element. */
+/** The room must have been joined through a `PageRoom`. */
 export const connectionStatusOf = (room: Room): ConnectionStatus => statusByRoom.get(room)!
 
 /** Dispatches `change`. */
 export class ConnectionStatus extends EventTarget {
-  readonly meetsAnywhere: boolean
   readonly #room: Room
   readonly #failures = new ConnectionFailures()
   readonly #errorByUrl = new Map<string, string | null>()
   #expiryTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(room: Room, meetsAnywhere: boolean) {
+  constructor(room: Room) {
     super()
     this.#room = room
-    this.meetsAnywhere = meetsAnywhere
     const changed = () => void this.dispatchEvent(new Event('change'))
     room.on('relay-change', ({ url, error }) => void this.#errorByUrl.set(url, error))
     room.on('peer-leave', ({ id }) => this.#failures.remove(id))
@@ -41,6 +39,10 @@ export class ConnectionStatus extends EventTarget {
     })
     for (const event of ['relay-change', 'peer-leave', 'warning', 'peer-join'] as const) room.on(event, changed)
     room.onLeave(() => clearTimeout(this.#expiryTimer))
+  }
+
+  get meetsAnywhere(): boolean {
+    return this.#room.address?.meet === 'anywhere'
   }
 
   /** `unknown` until the first server has responded or failed. */

@@ -1,8 +1,4 @@
-// Shares one room membership among all elements on a page that join the same room, and leaves when the last one
-// releases it.
-
-import type { RoomWithServices } from '../../services/join-room.ts'
-import { joinRoomOfElement, type RoomAttributes } from './room-from-attributes.ts'
+// Shares a room or a document among all the elements on a page that use it, and closes it when the last one releases it.
 
 export interface CountedReference<T> {
   readonly value: T
@@ -38,11 +34,3 @@ export class ReferenceCountedMap<T> {
     }
   }
 }
-
-const roomsOfThisPage = new ReferenceCountedMap<RoomWithServices>(room => void room.leave())
-
-export const roomKeyOf = ({ room, password, relays, meet }: RoomAttributes): string =>
-  JSON.stringify([room, password, relays, meet])
-
-export const acquireRoom = (attributes: RoomAttributes): Promise<CountedReference<RoomWithServices>> =>
-  roomsOfThisPage.acquire(roomKeyOf(attributes), () => joinRoomOfElement(attributes))

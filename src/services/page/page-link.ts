@@ -1,0 +1,48 @@
+// Reads the room link with which this page was opened, and decides which elements it is meant for. Nothing here changes the
+// URL, which belongs to the page.
+
+import { parseRoomLink, type RoomAddress, splitFragment } from '../../network/room/link.ts'
+import { convertOldLink } from './old-links.ts'
+
+/** What a page uses a room for: its activities, a `<swarm-room>`, its documents, a class, or the live run of a named lab. */
+export type RoomPurpose = 'swarm' | 'room' | 'documents' | 'class' | `lab ${string}`
+
+/** A slide deck or a router may rewrite the fragment before any element has loaded, but the navigation entry keeps it. */
+let latestLink: string | null | undefined
+
+function linkedUrl(): URL {
+  if (latestLink === undefined) latestLink = performance.getEntriesByType('navigation')[0]?.name ?? null
+  const namesRoom = (url: string) => URL.canParse(url) && splitFragment(convertOldLink(url)).fields.has('room')
+  const isOfThisPage = (url: string) => new URL(url).pathname === new URL(location.href).pathname
+  // Following an anchor does not take the visitor out of their room.
+  if (latestLink === null || namesRoom(location.href) || !namesRoom(latestLink) || !isOfThisPage(latestLink))
+    latestLink = location.href
+  return new URL(latestLink)
+}
+
+/** A page calls this when it removes the link from its URL on purpose. */
+export const forgetPageLink = (): void => void (latestLink = null)
+
+export const pageLinkFields = (): URLSearchParams => splitFragment(convertOldLink(linkedUrl())).fields
+
+/** Null if the page has no link, or if it is meant for another kind of element. Throws `RoomLinkError` if it is damaged. */
+export function pageLinkFor(purpose: RoomPurpose): RoomAddress | null {
+  const linked = linkedUrl()
+  // Activities join without a click and never used this parameter, so on their page it probably means something else.
+  if (purpose === 'swarm') linked.searchParams.delete('room')
+  const link = convertOldLink(linked)
+  const { fields } = splitFragment(link)
+  const isForClass = fields.get('room') === 'class' && fields.has('owner')
+  const addressee = isForClass ? 'class' : fields.has('lab') ? `lab ${fields.get('lab')}` : null
+  const isForAnyone = addressee === null && purpose !== 'class' && !purpose.startsWith('lab ')
+  return isForAnyone || addressee === purpose ? parseRoomLink(link.href) : null
+}
+
+/** Opening another link to the same page changes only the fragment, so the page does not load again. */
+export function onPageLinkChange(listener: () => void, signal?: AbortSignal): void {
+  const fieldsIn = (url: string) => splitFragment(url).fields
+  const onHashChange = ({ oldURL, newURL }: HashChangeEvent) => {
+    if (fieldsIn(newURL).has('room') && `${fieldsIn(newURL)}` !== `${fieldsIn(oldURL)}`) listener()
+  }
+  addEventListener('hashchange', onHashChange, signal && { signal })
+}

@@ -1,0 +1,280 @@
+// A room as a page sees it: which room it is, how far it reaches, whether the user has agreed to public servers, and its
+// invitation link. The reach can change while the room runs, and the browser's other tabs in the room follow.
+
+import { bool, enumOf, type Infer, record, textOf } from '../../engine/core/schema.ts'
+import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
+import { randomId } from '../../network/identity/random-id.ts'
+import type { CommonJoinOptions } from '../../network/join-room.ts'
+import { linkToPage, pageOfLink, type RoomAddress, RoomLinkError } from '../../network/room/link.ts'
+import type { Room } from '../../network/room/room.ts'
+import { baseUrlOfPage, relaysOfPage, siteOfPage } from '../../network/room/site.ts'
+import type { OwnerKey } from '../../network/roster/owner-key.ts'
+import type { RoomWithServices } from '../join-room.ts'
+import { watchReachability } from '../reachability.ts'
+import { connectionStatusOf, trackConnectionStatus } from './connection-status.ts'
+import { pageLinkFields, pageLinkFor, type RoomPurpose } from './page-link.ts'
+import { load, save } from './web-storage.ts'
+
+/** `browser` contacts no server, `relay` the page's relays if it has any, and `public` also Nostr relays and STUN servers. */
+const reach = enumOf('browser', 'relay', 'public')
+type Reach = Infer<typeof reach>
+
+const savedOwnRoom = record({ room: textOf(256), reach })
+
+/** A closing tab may say goodbye just before it releases its lock. */
+const takeOverMs = 1000
+
+export interface PageRoomSettings {
+  readonly purpose: RoomPurpose
+  /** If it is empty, the room is the one in the page's link, or else the visitor's own. */
+  readonly room: string
+  /** Empty for a room without one. */
+  readonly password: string
+  /** Null for the relay that serves the page. */
+  readonly relays: readonly string[] | null
+  /** The page's author has chosen public servers, or wants the user to be asked. */
+  readonly publicServers: 'use' | 'ask' | null
+  readonly owner?: OwnerKey | string
+  readonly ignoresLink?: boolean
+  /** Even a named room contacts no server until `share` is called. */
+  readonly startsPrivate?: boolean
+  readonly joinOptions: Pick<CommonJoinOptions, 'nostrRelays' | 'iceServers' | 'iceTransportPolicy'>
+}
+
+const pageRooms = new WeakMap<Room, PageRoom>()
+
+/** The room must have been joined through a `PageRoom`. */
+export const pageRoomOf = (room: Room): PageRoom => pageRooms.get(room)!
+
+export class PageRoom {
+  /** The visitor's own room. Its name is a random secret, and it is private to the browser until they invite someone. */
+  readonly isOwn: boolean
+  readonly hasStorage = save('localStorage', 'tabswarm storage check', true)
+  /** Prefixes everything that is stored about this room. */
+  readonly key: string
+  /** The visitor's own room was open in no other tab, nor in this one before a reload. */
+  isNewVisit = false
+  readonly #settings: PageRoomSettings
+  readonly #link: RoomAddress | null
+  readonly #wantsPublicServers: boolean
+  readonly #rooms = new Set<Room>()
+  readonly #listeners = new Set<() => void>()
+  readonly #closed = new AbortController()
+  #name: string
+  #reach: Reach = 'browser'
+  #otherTabs: BroadcastChannel | null = null
+  #releaseLock: (() => void) | null = null
+  #isClaimingLock = false
+
+  private constructor(settings: PageRoomSettings) {
+    const { purpose, room, ignoresLink, publicServers } = settings
+    const link = ignoresLink ? null : pageLinkFor(purpose)
+    this.#settings = settings
+    this.#link = room === '' || link?.room === room ? link : null
+    this.#name = room || (this.#link?.room ?? '')
+    const ownKey = `tabswarm ${purpose} ${siteOfPage()} `
+    this.isOwn = room === '' && (link === null || link.room === load('localStorage', ownKey, savedOwnRoom)?.room)
+    this.key = this.isOwn ? ownKey : ownKey + this.#name
+    // An address that people type names no room, but can still ask for public servers.
+    const isAskedByAddress = room !== '' && !ignoresLink && `${pageLinkFields()}` === 'meet=anywhere'
+    this.#wantsPublicServers = publicServers === 'ask' || this.#link?.meet === 'anywhere' || isAskedByAddress
+  }
+
+  /** Contacts nobody yet. Throws `RoomLinkError` if the page's link is damaged. */
+  static async open(settings: PageRoomSettings): Promise<PageRoom> {
+    const opened = new PageRoom(settings)
+    const resumedReach = opened.isOwn ? await opened.#openOwnRoom() : null
+    const isPrivate = settings.startsPrivate || (opened.#link === null ? opened.isOwn : opened.#link.meet === 'tabs')
+    opened.#apply(resumedReach ?? (isPrivate ? 'browser' : opened.#sharedReach))
+    opened.#followOtherTabs()
+    return opened
+  }
+
+  get name(): string {
+    return this.#name
+  }
+
+  /** Whether other devices are welcome. They still cannot connect while `servers` is `none`. */
+  get isShared(): boolean {
+    return this.#reach !== 'browser'
+  }
+
+  get servers(): 'none' | 'relay' | 'public' {
+    if (this.#reach === 'public') return 'public'
+    return this.#relays.length > 0 ? 'relay' : 'none'
+  }
+
+  /** The link or the page asks for public servers, and the user has not agreed yet. */
+  get needsConsent(): boolean {
+    return this.#wantsPublicServers && this.#reach === 'relay'
+  }
+
+  get needsPassword(): boolean {
+    return this.#link?.hasPassword === true && this.#password === undefined
+  }
+
+  /** The invitation for other devices. It never contains the password. */
+  linkTo(page: URL = pageOfLink()): string {
+    const { purpose, owner = this.#link?.owner } = this.#settings
+    const meet = !this.isShared ? 'tabs' : this.#reach === 'public' || this.needsConsent ? 'anywhere' : undefined
+    const address: RoomAddress = {
+      room: this.#name,
+      site: this.#site,
+      relays: this.#relays.map(relay => new URL(relay, baseUrlOfPage()).href),
+      ...(meet && { meet }),
+      ...(owner !== undefined && { owner: typeof owner === 'string' ? owner : owner.id }),
+      hasPassword: this.needsPassword || this.#password !== undefined,
+    }
+    const [kind, lab = ''] = purpose.split(/ (.*)/s)
+    return linkToPage(page, address, { fields: kind === 'lab' ? { lab } : {} })
+  }
+
+  /** The link for another tab, which has to stay on this page's origin to count as the same browser. */
+  get tabLink(): string {
+    return this.linkTo(new URL(location.href))
+  }
+
+  /** Adds a member. A page can run several, each with its own `identity` label. */
+  async join({ identity }: Pick<CommonJoinOptions, 'identity'> = {}): Promise<RoomWithServices> {
+    if (this.needsPassword) throw new RoomLinkError('needsPassword', 'The link is for a room with a password.')
+    const { joinRoom } = await import('../join-room.ts')
+    const { joinOptions, owner = this.#link?.owner } = this.#settings
+    const [reachAtStart, password] = [this.#reach, this.#password]
+    const room = await joinRoom({
+      ...joinOptions,
+      ...this.#serverOptions,
+      room: this.#name,
+      site: this.#site,
+      ...(identity !== undefined && { identity }),
+      ...(owner !== undefined && { owner }),
+      ...(password !== undefined && { password }),
+      ...(!this.hasStorage && { storage: 'memory' }),
+    })
+    pageRooms.set(room, this)
+    trackConnectionStatus(room)
+    this.#rooms.add(room)
+    room.signal.addEventListener('abort', () => this.#rooms.delete(room))
+    if (this.#reach !== reachAtStart) void this.#updateServers(room)
+    // If the first tab closes, this one takes over, so that the next tab does not look like a new visit.
+    if (this.isOwn) watchReachability(room, (_, isReachable) => isReachable || void this.#claimLock(takeOverMs))
+    return room
+  }
+
+  /** Lets other devices join through the page's relays. */
+  share(): void {
+    if (!this.isShared) this.#change(this.#sharedReach)
+  }
+
+  /** Call this only when the user has agreed to it. */
+  allowPublicServers(): void {
+    this.#change('public')
+  }
+
+  /** Disconnects other devices, and withdraws the consent to public servers. */
+  makePrivate(): void {
+    this.#change('browser')
+  }
+
+  /** Calls the listener when the reach changes. */
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener)
+    return () => void this.#listeners.delete(listener)
+  }
+
+  /** Ends this tab's visit. The members stay in the room until they leave. */
+  close(): void {
+    this.#closed.abort()
+    this.#listeners.clear()
+    this.#otherTabs?.close()
+    this.#otherTabs = null
+    this.#dropLock()
+    if (this.isOwn) save('sessionStorage', `${this.key} visit`, false)
+  }
+
+  get #site(): string {
+    return this.#link?.site ?? siteOfPage()
+  }
+
+  get #password(): string | undefined {
+    return this.#settings.password || this.#link?.password
+  }
+
+  /** A link's own relays are never used, or it could make the page contact a stranger's server. */
+  get #relays(): readonly string[] {
+    return this.isShared ? (this.#settings.relays ?? relaysOfPage()) : []
+  }
+
+  get #serverOptions() {
+    return { relays: this.#relays, ...(this.#reach === 'public' && { meet: 'anywhere' as const }) }
+  }
+
+  get #sharedReach(): Reach {
+    return this.#settings.publicServers === 'use' || load('sessionStorage', this.#consentKey, bool) ? 'public' : 'relay'
+  }
+
+  /** Consent applies to one room and lasts as long as the tab, so that a reload does not ask again. */
+  get #consentKey(): string {
+    const { purpose, owner = '' } = this.#settings
+    return `tabswarm public servers for ${purpose} ${this.#name} ${typeof owner === 'string' ? owner : owner.id}`
+  }
+
+  /** Returns the reach of the visit in progress. It is null for a new one, since an invitation does not outlive its visit. */
+  async #openOwnRoom(): Promise<Reach | null> {
+    const { signal } = this.#closed
+    addEventListener('pagehide', () => this.#dropLock(), { signal })
+    addEventListener('pageshow', () => void this.#claimLock(0), { signal })
+    const isFirstTab = await this.#claimLock(0)
+    this.isNewVisit = isFirstTab && load('sessionStorage', `${this.key} visit`, bool) !== true
+    save('sessionStorage', `${this.key} visit`, true)
+    const saved = load('localStorage', this.key, savedOwnRoom)
+    // A lab must not resume a run whose tabs are long gone, whereas the activities keep what they have saved.
+    const needsNewSecret = saved === null || (this.isNewVisit && this.#settings.purpose.startsWith('lab '))
+    this.#name ||= needsNewSecret ? randomId() + randomId() : saved.room
+    return this.isNewVisit || saved === null ? null : saved.reach
+  }
+
+  async #claimLock(waitMs: number): Promise<boolean> {
+    if (this.#releaseLock !== null || this.#isClaimingLock) return false
+    this.#isClaimingLock = true
+    // Browsers that block storage refuse locks as well, and then every tab has a room of its own.
+    this.#releaseLock = await browserLocks()
+      .acquire(this.key, waitMs)
+      .catch(() => () => {})
+    this.#isClaimingLock = false
+    if (this.#closed.signal.aborted) this.#dropLock()
+    return this.#releaseLock !== null
+  }
+
+  #dropLock(): void {
+    this.#releaseLock?.()
+    this.#releaseLock = null
+  }
+
+  /** Only tabs of this browser hear the channel, so no other member can change how far the room reaches. */
+  #followOtherTabs(): void {
+    if (typeof BroadcastChannel === 'undefined') return
+    this.#otherTabs = new BroadcastChannel(`${this.#consentKey} reach`)
+    this.#otherTabs.onmessage = ({ data }) => this.#apply(reach.check(data, 'reach'))
+  }
+
+  #change(next: Reach): void {
+    if (next === this.#reach) return
+    this.#apply(next)
+    this.#otherTabs?.postMessage(next)
+  }
+
+  #apply(next: Reach): void {
+    this.#reach = next
+    if (this.isOwn) save('localStorage', this.key, { room: this.#name, reach: next })
+    if (this.#settings.publicServers !== 'use') save('sessionStorage', this.#consentKey, next === 'public')
+    for (const room of this.#rooms) void this.#updateServers(room)
+    for (const listener of [...this.#listeners]) listener()
+  }
+
+  async #updateServers(room: Room): Promise<void> {
+    if (!this.isShared) room.removeServers()
+    // The code for the servers may fail to download. The status then shows them as not responding.
+    else await room.addServers(this.#serverOptions).catch(error => room.relayChanged('', `${error}`))
+    connectionStatusOf(room).dispatchEvent(new Event('change'))
+  }
+}

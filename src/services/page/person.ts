@@ -1,0 +1,108 @@
+// The user's name and color, which are the same in every room. If a browser has several peers in one room, the first is the
+// person, and the others get distinct generated names. Without storage, all of this lasts as long as the page.
+
+import { type Infer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { randomElement, randomInteger } from '../../network/identity/random-id.ts'
+import type { Room } from '../../network/room/room.ts'
+import { load, loadText, save, saveText } from './web-storage.ts'
+
+export const colorCount = 8
+
+export interface Profile {
+  readonly name: string
+  /** Below `colorCount`. */
+  readonly color: number
+}
+
+/** The name that the user has chosen is plain text, as earlier releases saved it. */
+const chosenNameKey = 'tabswarm name'
+const tabNameKey = 'tabswarm tab name'
+const generatedKey = 'tabswarm person'
+const generated = record({ name: textOf(64), number: uint })
+
+const listeners = new Set<() => void>()
+const unsaved: { person?: Infer<typeof generated>; name?: string | undefined; tabName?: string | undefined } = {}
+let clientAlias: string | null = null
+
+const personName = (): string => unsaved.name ?? loadText('localStorage', chosenNameKey)
+const tabName = (): string => unsaved.tabName ?? loadText('sessionStorage', tabNameKey)
+
+/** The name that the user has typed for this tab or for themselves. Otherwise empty. */
+export const chosenName = (): string => tabName() || personName()
+
+/** A name such as "Owl 42" saves the user from typing one before they join. */
+function generatedPerson(animals: readonly string[]): Infer<typeof generated> {
+  const saved = load('localStorage', generatedKey, generated) ?? unsaved.person
+  if (saved !== undefined) return saved
+  const number = 10 + (randomInteger(16) % 90)
+  const person = { name: `${randomElement(animals)} ${number}`, number }
+  if (!save('localStorage', generatedKey, person)) unsaved.person = person
+  return person
+}
+
+/**
+ * The profile of one of this browser's further peers, which is different for every index from 1 up. The name has a number
+ * to set it apart from the peers of other browsers, unless it `isShort`.
+ */
+export function generatedProfile(index: number, animals: readonly string[], { isShort = false } = {}): Profile {
+  const { name, number } = generatedPerson(animals)
+  const taken = [name, personName()].map(own => own.split(' ')[0])
+  const free = animals.filter(animal => !taken.includes(animal))
+  const round = Math.floor(Math.max(0, index - 1) / free.length)
+  const suffix = !isShort ? ` ${number + round}` : round > 0 ? ` ${round + 1}` : ''
+  return { name: `${free.at((index - 1) % free.length)}${suffix}`, color: (number + index) % colorCount }
+}
+
+/** The profile of this tab in a room. An additional tab gets `fallback`, by default a generated profile. */
+export function profileIn(
+  { tabIndex }: Pick<Room, 'tabIndex'>,
+  animals: readonly string[],
+  fallback?: Profile,
+): Profile {
+  const person = generatedPerson(animals)
+  const { name, color } =
+    tabIndex === 0
+      ? { name: personName() || person.name, color: person.number % colorCount }
+      : (fallback ?? generatedProfile(tabIndex, animals))
+  return { name: tabName() || name, color }
+}
+
+/** Renames the person, or only this tab if it is an additional one. An empty name restores the generated one. */
+export function rename({ tabIndex }: Pick<Room, 'tabIndex'>, name: string): void {
+  const ofTab = tabIndex === 0 ? '' : name
+  unsaved.tabName = saveText('sessionStorage', tabNameKey, ofTab) ? undefined : ofTab
+  if (tabIndex === 0) unsaved.name = saveText('localStorage', chosenNameKey, name) ? undefined : name
+  notify()
+}
+
+/** Keeps the name that the room's other members see up to date, until the room is left. */
+export function showNameIn(room: Room, nameNow: () => string): void {
+  const update = () => nameNow() !== room.name && room.setName(nameNow())
+  room.signal.addEventListener('abort', onProfileChange(update))
+  update()
+}
+
+/** The name that a lab puts into the user's requests. */
+export const clientName = (): string => clientAlias ?? chosenName()
+
+/** A class sets an alias, because the instructor cannot moderate a name once a protocol has replicated it. */
+export function setClientAlias(alias: string | null): void {
+  if (alias === clientAlias) return
+  clientAlias = alias
+  notify()
+}
+
+/** Also reports changes that another tab makes. Returns a function that unsubscribes. */
+export function onProfileChange(listener: () => void): () => void {
+  const onStorage = ({ key }: StorageEvent) => (key === chosenNameKey || key === generatedKey) && listener()
+  listeners.add(listener)
+  globalThis.addEventListener?.('storage', onStorage)
+  return () => {
+    listeners.delete(listener)
+    globalThis.removeEventListener?.('storage', onStorage)
+  }
+}
+
+function notify(): void {
+  for (const listener of [...listeners]) listener()
+}

@@ -1,0 +1,233 @@
+// The swarm that all widgets on a page share: the visitor's peer, and any further peers that run on the same page. Each
+// one is a full room member with its own identity and WebRTC connections.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import { type Infer, list, record, textOf, uint } from '../../engine/core/schema.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
+import { randomId, randomInteger } from '../../network/identity/random-id.ts'
+import type { Records } from '../../network/records/records.ts'
+import type { RoomWithServices } from '../join-room.ts'
+import type { PageRoom } from './page-room.ts'
+import { generatedProfile, onProfileChange, type Profile, profileIn, showNameIn } from './person.ts'
+import { type CountedReference, ReferenceCountedMap } from './reference-counted.ts'
+import {
+  type LocalPeer,
+  linksOf,
+  type MemberRecord,
+  memberRecord,
+  type SwarmView,
+  viewOfSwarm,
+} from './swarm-members.ts'
+import { load, save } from './web-storage.ts'
+
+/** A second tab hides the first, so a new swarm starts with enough peers on one page to tolerate a Byzantine fault. */
+const initialPeerCount = 4
+/** A full mesh of twelve takes 132 of the 500 peer connections that Chromium allows a process. */
+const localPeersMax = 12
+
+/** What a tab remembers about its peers across a reload. The first one is the visitor's. */
+const savedPeers = list(record({ number: uint, name: textOf(64), color: uint }), localPeersMax)
+type SavedPeer = Infer<typeof savedPeers>[number]
+
+const swarms = new ReferenceCountedMap<PageSwarm>(swarm => swarm.close())
+
+/** Widgets with the same `key` share a swarm. New peers are named after `animals`. */
+export const acquirePageSwarm = (
+  key: string,
+  openRoom: () => Promise<PageRoom>,
+  animals: readonly string[],
+): Promise<CountedReference<PageSwarm>> => swarms.acquire(key, async () => new PageSwarm(await openRoom(), animals))
+
+/** Shows a room that the page has joined by other means. The page's member is the only local peer. */
+export const acquireSwarmOfRoom = (
+  room: RoomWithServices,
+  animals: readonly string[],
+): Promise<CountedReference<PageSwarm>> =>
+  swarms.acquire(`${room.id} ${room.self}`, async () => new PageSwarm(null, animals).borrow(room))
+
+export class PageSwarm {
+  /** Null if the swarm borrows a room from the page, which then decides who can join it and when to leave. */
+  readonly pageRoom: PageRoom | null
+  view: SwarmView = { members: [], links: [] }
+  /** Why the latest attempt to start a peer failed. */
+  error: unknown = null
+  readonly #animals: readonly string[]
+  readonly #browser = load('localStorage', 'tabswarm browser', textOf(32)) ?? randomId()
+  readonly #peers = new Map<LocalPeer, Records<MemberRecord>>()
+  readonly #widgets: string[] = []
+  readonly #names = new Map<PeerId, string>()
+  readonly #listeners = new Set<() => void>()
+  readonly #stopFollowingName = onProfileChange(() => this.#scheduleRefresh())
+  #saved: readonly SavedPeer[] = []
+  #peerCount = 0
+  #isClosed = false
+  #isRefreshScheduled = false
+
+  constructor(pageRoom: PageRoom | null, animals: readonly string[]) {
+    this.pageRoom = pageRoom
+    this.#animals = animals
+    save('localStorage', 'tabswarm browser', this.#browser)
+    if (pageRoom === null) return
+    pageRoom.subscribe(() => this.#notify())
+    const saved = load('sessionStorage', `${pageRoom.key} peers`, savedPeers) ?? []
+    const isNew = pageRoom.isNewVisit && saved.length === 0
+    if (isNew) save('localStorage', `${pageRoom.key} count`, 0)
+    this.#remember(
+      saved.length > 0 ? saved : Array.from({ length: isNew ? initialPeerCount : 1 }, () => this.#newPeer()),
+    )
+    for (const peer of this.#saved) void this.#join(peer)
+  }
+
+  borrow(room: RoomWithServices): this {
+    this.#addPeer(room, randomInteger(24), profileIn(room, this.#animals), true)
+    this.#refresh()
+    return this
+  }
+
+  /** The peers that have joined so far, the visitor's first. */
+  get peers(): readonly LocalPeer[] {
+    return [...this.#peers.keys()].sort((a, b) => Number(b.isVisitor) - Number(a.isVisitor) || a.number - b.number)
+  }
+
+  /** Whether some of this page's peers are still starting. */
+  get isStarting(): boolean {
+    return this.#peers.size < this.#saved.length
+  }
+
+  get canAddPeer(): boolean {
+    return this.pageRoom !== null && this.#saved.length < localPeersMax
+  }
+
+  /** Also knows members that have left. */
+  nameOf(id: PeerId): string | undefined {
+    return this.#names.get(id)
+  }
+
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener)
+    return () => void this.#listeners.delete(listener)
+  }
+
+  /** Tells the other members that this page has a widget open, until the returned function is called. */
+  announceWidget(kind: string): () => void {
+    this.#widgets.push(kind)
+    this.#scheduleRefresh()
+    return () => {
+      this.#widgets.splice(this.#widgets.indexOf(kind), 1)
+      this.#scheduleRefresh()
+    }
+  }
+
+  addPeer(): void {
+    if (!this.canAddPeer) return
+    const added = this.#newPeer()
+    this.#remember([...this.#saved, added])
+    void this.#join(added)
+    this.#notify()
+  }
+
+  closePeer(peer: LocalPeer): void {
+    this.#remember(this.#saved.filter(({ number }) => number !== peer.number))
+    this.#peers.delete(peer)
+    void peer.room.leave()
+    this.#refresh()
+    this.#notify()
+  }
+
+  setOnline({ room }: LocalPeer, isOnline: boolean): void {
+    if (isOnline) room.reconnect()
+    else room.disconnect()
+    this.#refresh()
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#stopFollowingName()
+    for (const { room } of this.#peers.keys())
+      if (this.pageRoom !== null) void room.leave()
+      else if (!room.isConnected && !room.signal.aborted) room.reconnect()
+    this.#peers.clear()
+    this.pageRoom?.close()
+    this.#refresh()
+  }
+
+  /** The tabs of a browser share a counter, so their peers never get the same name. */
+  #newPeer(): SavedPeer {
+    const { isOwn, key } = this.pageRoom!
+    const index = load('localStorage', `${key} count`, uint) ?? this.#peerCount++
+    save('localStorage', `${key} count`, index + 1)
+    const number = isOwn ? index : 1000 + randomInteger(24) // Guests come after the host's peers.
+    return { number, ...generatedProfile(index, this.#animals, { isShort: isOwn }) }
+  }
+
+  #remember(peers: readonly SavedPeer[]): void {
+    this.#saved = peers
+    save('sessionStorage', `${this.pageRoom!.key} peers`, peers)
+  }
+
+  async #join(saved: SavedPeer): Promise<void> {
+    const isVisitor = saved === this.#saved[0]
+    try {
+      const room = await this.pageRoom!.join({ identity: isVisitor ? 'swarm' : `swarm ${saved.number}` })
+      if (this.#isClosed) return await room.leave()
+      const profile = () => (isVisitor ? profileIn(room, this.#animals, saved) : saved)
+      showNameIn(room, () => profile().name)
+      this.#addPeer(room, saved.number, profile(), isVisitor)
+    } catch (error) {
+      console.error(error)
+      this.error = error
+      if (!isVisitor) this.#remember(this.#saved.filter(other => other !== saved))
+    }
+    this.#refresh()
+    this.#notify()
+  }
+
+  #addPeer(room: RoomWithServices, number: number, { color }: Profile, isVisitor: boolean): void {
+    const records = room.records('swarm member', memberRecord)
+    const peer: LocalPeer = {
+      room,
+      id: room.self,
+      color,
+      number,
+      isVisitor,
+      get name() {
+        return room.name
+      },
+      get isOnline() {
+        return room.isConnected
+      },
+    }
+    this.#peers.set(peer, records)
+    this.error = null
+    records.subscribe(this.#scheduleRefresh)
+    room.subscribe(this.#scheduleRefresh)
+  }
+
+  readonly #scheduleRefresh = (): void => {
+    if (this.#isRefreshScheduled) return
+    this.#isRefreshScheduled = true
+    queueMicrotask(() => {
+      this.#isRefreshScheduled = false
+      this.#refresh()
+    })
+  }
+
+  /** Every pong causes a refresh, so this publishes and notifies only if something visible has changed. */
+  #refresh(): void {
+    const own = { browser: this.#browser, widgets: [...new Set(this.#widgets)] }
+    const host = this.#saved.length > 1 ? (this.peers.find(({ isVisitor }) => isVisitor)?.name ?? '') : ''
+    for (const [{ id, room, number, color }, records] of this.#peers) {
+      const current: MemberRecord = { ...own, host, number, color, links: linksOf(room) }
+      if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
+    }
+    const view = viewOfSwarm(this.#peers, own, this.view)
+    if (deepEqual(view, this.view)) return
+    this.view = view
+    for (const { id, name } of view.members) this.#names.set(id, name)
+    this.#notify()
+  }
+
+  #notify(): void {
+    for (const listener of [...this.#listeners]) listener()
+  }
+}

@@ -1,0 +1,152 @@
+// Inviting a device restarts nothing, and every element's link also works in `joinRoom` and `tabswarm peer`.
+
+// @module-tag ci
+
+import { expect, type Locator, type Page } from '@playwright/test'
+import WebSocket from 'ws'
+import { joinRoom } from '../../../src/services/join-room.ts'
+import { PeerProcess } from '../../support/peer-process.ts'
+import { enterName, runOn } from '../elements/lab-sections.ts'
+import { openWindow } from '../open-window.ts'
+import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
+import { test, type Visit } from './visitor.ts'
+
+const distancesOn = (page: Page) => widgetOn(page).getByRole('table', { name: /^Distance to/ })
+
+function recordSockets(page: Page): string[] {
+  const sockets: string[] = []
+  page.on('websocket', socket => sockets.push(socket.url()))
+  return sockets
+}
+
+async function inviteToSwarm(page: Page): Promise<string> {
+  await page.getByRole('button', { name: 'Invite a device' }).click()
+  const link = await page.getByLabel('Invitation link').inputValue()
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
+  return link
+}
+
+async function openLab(visit: Visit, lab: string): Promise<Page> {
+  const page = await visit('Labs')
+  await page.locator(`.card[data-lab="${lab}"]`).getByRole('link').click()
+  return page
+}
+
+test('inviting a device keeps the peers and the values of the DHT', async ({ newTab, newDevice }) => {
+  const host = await newTab()
+  await openWidget(host, 'DHT lookup')
+  await expectFullMesh(host, 4)
+  await expect(distancesOn(host).getByRole('rowheader')).toHaveCount(4)
+  await cardOf(host, 'You').getByRole('textbox', { name: 'Value' }).fill('Room 101')
+  await cardOf(host, 'You').getByRole('button', { name: 'Put' }).click()
+  await expect(distancesOn(host).getByRole('cell', { name: 'yes' })).toHaveCount(2)
+  // Every activity keeps its state in the rooms of the page's peers.
+  const rooms = await host
+    .locator('swarm-dht')
+    .evaluateHandle((dht: any) => dht.swarm.peers.map(({ room }: any) => room))
+
+  const guest = await newDevice()
+  await guest.goto(await inviteToSwarm(host))
+  await expectFullMesh(guest, 5)
+  await expect(distancesOn(guest).getByRole('rowheader')).toHaveCount(5)
+  await cardOf(guest, 'You').getByRole('textbox', { name: 'Key' }).press('Enter')
+  await expect(cardOf(guest, 'You')).toContainText('Found “Room 101”')
+  expect(await rooms.evaluate(all => all.map((room: any) => room.signal.aborted))).toEqual([false, false, false, false])
+})
+
+test('a live lab keeps its run when it goes from tabs to devices', async ({ newTab, newDevice }) => {
+  const participantsOn = (page: Page) => page.getByRole('list', { name: 'Nodes by participant' }).getByRole('listitem')
+  const shownRunOn = (page: Page) =>
+    page.locator('swarm-lab').evaluateHandle((lab: any) => ({ lab, session: lab.session }))
+  const [ann, bob] = [await openLab(newTab, 'raft'), await openLab(newTab, 'raft')]
+  const sockets = [recordSockets(ann), recordSockets(bob)]
+  await runOn(ann, 'Browser tabs')
+  await enterName(ann, 'Ann')
+  await runOn(bob, 'Browser tabs')
+  await enterName(bob, 'Bob')
+  await expect(participantsOn(ann).filter({ hasText: /^(Ann|Bob).*n\d/s })).toHaveCount(2)
+  await expect(ann.locator('swarm-diagram .owner').filter({ hasText: 'Bob' }).first()).toBeVisible()
+  const before = await shownRunOn(ann)
+  expect(sockets.flat()).toEqual([])
+
+  await runOn(ann, 'Other devices')
+  await expect(bob.getByRole('group', { name: 'Run on' }).getByRole('button', { pressed: true })).toHaveText(
+    'Other devices',
+  )
+  const guest = await newDevice()
+  await guest.goto(await ann.getByLabel('Invitation link').inputValue({ timeout: 15_000 }))
+  await expect(participantsOn(guest).filter({ hasText: /^(Ann|Bob).*n\d/s })).toHaveCount(2)
+  expect(await before.evaluate(({ lab, session }) => lab.session === session)).toBe(true)
+})
+
+test('a person has one name and one color on every page, and another tab has its own', async ({ newDevice }) => {
+  const colorOf = async (element: Locator) => /hue-\d/.exec((await element.getAttribute('class'))!)![0]
+  const page = await newDevice()
+  const name = (await cardOf(page, 'You').getAttribute('aria-label'))!.replace(' (you)', '')
+  const color = await colorOf(cardOf(page, 'You'))
+  const visit = (section: string) => page.getByRole('banner').getByRole('link', { name: section }).click()
+  const ownEntryOn = (tab: Page) => tab.locator('swarm-editor button.person')
+
+  await visit('Rooms')
+  await expect(page.getByLabel('Your name')).toHaveValue(name)
+  await visit('Documents')
+  await expect(ownEntryOn(page)).toContainText(`${name} (you)`)
+  expect(await colorOf(ownEntryOn(page).locator('.face'))).toBe(color)
+  await ownEntryOn(page).click()
+  await page.getByLabel('Your name').fill('Ann')
+  await page.getByLabel('Your name').press('Enter')
+
+  const otherTab = await openWindow(page.context())
+  await otherTab.goto(page.url())
+  await expect(ownEntryOn(otherTab)).toContainText(/\w+ \d\d \(you\)/)
+  await otherTab.getByRole('banner').getByRole('link', { name: 'Labs' }).click()
+  await otherTab.locator('.card[data-lab="ping"]').getByRole('link').click()
+  await runOn(otherTab, 'Browser tabs')
+  await expect(otherTab.getByLabel('Your name')).toHaveValue('Ann')
+})
+
+const linkOf: Record<string, (visit: Visit) => Promise<string>> = {
+  '<swarm-room>': async visit => {
+    const page = await visit('Rooms')
+    await page.getByLabel('Room', { exact: true }).fill('links & more')
+    await page.getByRole('button', { name: 'Join', exact: true }).click()
+    return await page.getByLabel('Invitation link').inputValue()
+  },
+  '<swarm-invite>': async visit => await inviteToSwarm(await visit()),
+  '<swarm-editor>': async visit => {
+    const page = await visit('Documents')
+    await page.getByLabel('Room', { exact: true }).fill('links')
+    await page.getByRole('button', { name: 'Open', exact: true }).click()
+    await page.locator('swarm-editor').getByRole('button', { name: 'Invite', exact: true }).click()
+    return await page.getByLabel('Invitation link').inputValue()
+  },
+  '<swarm-lab>': async visit => {
+    const page = await openLab(visit, 'ping')
+    await runOn(page, 'Other devices')
+    return await page.getByLabel('Invitation link').inputValue()
+  },
+  '<swarm-classroom>': async visit => {
+    const page = await visit('Classroom')
+    await page.getByRole('button', { name: 'Start a class' }).click()
+    return (await page.locator('.lobby a').getAttribute('href'))!
+  },
+}
+
+for (const [element, createLink] of Object.entries(linkOf))
+  test(`joinRoom and tabswarm peer accept the link of ${element}`, async ({ newDevice }, testInfo) => {
+    test.slow()
+    const link = await createLink(newDevice)
+    const room = await joinRoom({ link, storage: 'memory', openWebSocket: url => new WebSocket(url) })
+    try {
+      await expect.poll(() => room.peers.size).toBeGreaterThan(0)
+    } finally {
+      await room.leave()
+    }
+    const peer = new PeerProcess([link, '--data', testInfo.outputPath('peer')])
+    try {
+      await peer.waitFor(/ joined \(/)
+    } finally {
+      await peer.stop('SIGKILL')
+    }
+    expect(link.length, 'fits a QR code of version 9').toBeLessThanOrEqual(230)
+  })
