@@ -32,7 +32,7 @@ const options = protocolOptions({
 export type GossipOptions = typeof options.defaultOptions
 
 /** Options for applications that run gossip indefinitely. The lab does not offer them. */
-export interface GossipApplication {
+interface GossipApplication {
   /** Keeps only this many keys, those that sort last. With null, a full node refuses new keys instead. */
   readonly keptKeysMax: number | null
   /** A node that only pushes skips its cycles while it has no rumors to spread, or no peers. */

@@ -9,6 +9,8 @@ import type { Workload } from '../../../src/engine/trace/workload.ts'
 import { baseScenarioOf, type Lab, worstFaultScheduleOf } from '../../../src/lab/define-lab.ts'
 import type { Scenario } from '../../../src/lab/scenario.ts'
 import files from '../../../src/protocols/files/lab.ts'
+import { metainfoOf, scenesOf } from '../../../src/protocols/files/sample-films.ts'
+import { titles } from '../../../src/protocols/files/scenarios.ts'
 import gossip from '../../../src/protocols/gossip/lab.ts'
 import type { Gossip } from '../../../src/protocols/gossip/schemas.ts'
 import pbft from '../../../src/protocols/pbft/lab.ts'
@@ -101,6 +103,17 @@ function fileClients(): Workload {
   }
 }
 
+/** The service saves pieces in the background, so a peer can lose those that it has announced. */
+const filesWithLostDisks: Lab = { ...files, faultSchedule: { ...worstFaultScheduleOf(files), disksLostMax: 3 } }
+
+/** The seeder loses the file just before the first requests for it, and has to reject them. */
+const forgetfulSeeder: readonly ScriptLine[] = [
+  { atMs: 1, node: n1, request: { type: 'share', contents: scenesOf(titles[0]!) } },
+  { atMs: 2, node: servers[3]!, request: { type: 'download', metainfo: metainfoOf(titles[0]!) } },
+  { atMs: 75, fault: { type: 'crash', node: n1, disk: 'lost' } },
+  { atMs: 76, fault: { type: 'restart', node: n1 } },
+]
+
 export const shippedLabs: { readonly [name: string]: Lab } = {
   'replicated-state': shipped(raft, {
     options: replicatedStateOptions,
@@ -126,14 +139,16 @@ export const shippedLabs: { readonly [name: string]: Lab } = {
     scenario: { workload: chat },
   }),
 
-  'file-sharing': shipped(files, {
+  'file-sharing': shipped(filesWithLostDisks, {
     options: fileSharingOptions(pieceBytesOf(0)),
     variedOptions: { pipelining: [pieceBytesOf(0), pieceBytesMax].map(bytes => fileSharingOptions(bytes).pipelining) },
     slowdown: 3,
     recoveryMs: 120_000,
-    scenario: { workload: fileClients() },
-    // These are about choking, which pipelining replaces.
-    properties: files.properties.filter(({ id }) => !['upload-slots', 'tit-for-tat', 'endgame-mode'].includes(id)),
+    scenario: { workload: fileClients(), script: forgetfulSeeder },
+    // The first three are about choking, which pipelining replaces.
+    properties: files.properties.filter(
+      ({ id }) => !['upload-slots', 'tit-for-tat', 'endgame-mode', 'durability'].includes(id),
+    ),
   }),
 
   votes: shipped(pbft, {
