@@ -83,11 +83,13 @@ export { FileError, type RoomFile, type RoomFiles, type ShareOptions } from './s
 export { joinRoom, type RoomWithServices as Room } from './services/join-room.ts'
 export type { IncomingMedia, RoomMedia } from './services/media/room-media.ts'
 export {
+  type ArchivedState,
+  type CommandContext,
   type CreateReplicatedStateOptions,
   type DispatchOptions,
   type JoinReplicatedStateOptions,
+  type Migration,
   type Reducer,
-  type ReplicaStorage,
   type ReplicatedState,
   ReplicatedStateError,
   type ReplicatedStateErrorCode,

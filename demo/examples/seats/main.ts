@@ -11,7 +11,7 @@ import { element } from '../shared/dialogs.ts'
 import { showError, showToolbar, startExample } from '../shared/page.ts'
 import { linkField, openRoom, setLinkField } from '../shared/room.ts'
 import { text } from './messages.ts'
-import { type Command, initial, reducer, type Seats, seatsSchema } from './reducer.ts'
+import { type Command, initial, rules, type Seats, seatsSchema } from './reducer.ts'
 import { showReplicas } from './replicas.ts'
 
 const tones = { pending: '', done: 'good', taken: 'bad', refused: 'bad', unknown: 'warning' }
@@ -26,9 +26,7 @@ startExample(async () => {
   const waiting = document.querySelector<HTMLElement>('#waiting')!
   waiting.hidden = id === null
   const seats =
-    id === null
-      ? await createReplicatedState(room, { initial, reducer })
-      : await joinReplicatedState(room, id, { reducer })
+    id === null ? await createReplicatedState(room, { ...rules, initial }) : await joinReplicatedState(room, id, rules)
   setLinkField('seats', seats.id)
 
   waiting.remove()

@@ -10,6 +10,7 @@ export function showReplicas(room: Room, seats: ReplicatedState<Seats, Command, 
   const list = document.querySelector('#replicas')!
   const recover = document.querySelector<HTMLButtonElement>('#recover')!
   const recovery = document.querySelector<HTMLElement>('#recovery')!
+  const archive = document.querySelector<HTMLElement>('#archive')!
   const offline = document.querySelector<HTMLInputElement>('#offline')!
   let recoveryProgress = ''
 
@@ -19,12 +20,17 @@ export function showReplicas(room: Room, seats: ReplicatedState<Seats, Command, 
 
   function render(): void {
     const { reason, canRecover, leader, voters, voterCount, learners, recoveryCount } = seats.status
+    const problems: Partial<Record<string, [tone: string, message: string]>> = {
+      connecting: ['warning', text.connecting],
+      upgrading: ['warning', text.connecting],
+      offline: ['warning', text.disconnected],
+      incompatible: ['bad', text.incompatible],
+      'no-majority': ['bad', text.noMajority(voters.length, voterCount)],
+    }
     const [tone, message] =
       reason === null
         ? ['good', text.available(voters.length, voterCount)]
-        : reason === 'connecting' || reason === 'offline'
-          ? ['warning', reason === 'offline' ? text.disconnected : text.connecting]
-          : ['bad', reason === 'no-majority' ? text.noMajority(voters.length, voterCount) : text.stopped]
+        : (problems[reason] ?? ['bad', text.stopped])
     availability.className = `notice ${tone}`
     if (availability.textContent !== message) availability.textContent = message
 
@@ -37,6 +43,11 @@ export function showReplicas(room: Room, seats: ReplicatedState<Seats, Command, 
     recovery.textContent = (reason !== null && recoveryProgress) || (recoveryCount > 0 ? text.recovered : '')
     recovery.hidden = recovery.textContent === ''
     if (reason === null) recoveryProgress = ''
+
+    const [lost] = seats.archives
+    archive.hidden = lost === undefined
+    if (lost)
+      archive.querySelector('a')!.href = `data:application/json,${encodeURIComponent(JSON.stringify(lost.state))}`
   }
 
   // Recovery can lose committed bookings, so a person has to decide, never the app.
@@ -50,6 +61,7 @@ export function showReplicas(room: Room, seats: ReplicatedState<Seats, Command, 
     )
     render()
   }
+  archive.querySelector('button')!.onclick = () => seats.discardArchive(seats.archives[0]!.id)
   offline.onchange = () => (offline.checked ? room.disconnect() : room.reconnect())
 
   seats.subscribe(render)

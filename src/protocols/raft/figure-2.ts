@@ -40,6 +40,7 @@ import {
 } from './schemas.ts'
 
 export type RaftContext = Context<Raft, RaftOptions & RaftApplication, RaftDecisions>
+export type RaftRules = Pick<RaftContext, 'options' | 'decisions'>
 
 // ---- State ----
 
@@ -73,6 +74,8 @@ export interface RaftNode {
   /** Overrides the option of the same name on this server. */
   electionTimeoutMs?: IntRange
 }
+
+export type AppliedLog = Pick<RaftNode, 'log' | 'machine' | 'sessions'>
 
 export interface Follower {
   readonly type: 'follower'
@@ -286,7 +289,7 @@ function commitTo(node: RaftNode, commitIndex: number, ctx: RaftContext): void {
 /**
  * The state machine is deterministic, so servers that apply the same entries in the same order reach the same state.
  */
-function applyEntry(node: RaftNode, index: number, ctx: RaftContext): CommandResult | null {
+export function applyEntry(node: AppliedLog, index: number, ctx: RaftRules): CommandResult | null {
   const { content } = entryAt(node.log, index)
   if (content.type === 'openSession') return sessions.open(node, index, ctx)
   if (content.type !== 'command') return null

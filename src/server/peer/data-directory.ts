@@ -7,15 +7,11 @@ import { seedBytes } from '../../network/identity/ed25519-key-pair.ts'
 import type { SeedStore } from '../../network/identity/tab-identity.ts'
 import type { RosterStorage } from '../../network/roster/ownership.ts'
 import type { DocumentStore } from '../../services/documents/storage/document-store.ts'
-import type { ReplicaStorage } from '../../services/replicated-state/public-types.ts'
 import { type DirectoryStorage, directoryStorage } from '../../storage/files/directory.ts'
 import { makeDirectory, readFileIfAny, writeFileAtomically } from '../../storage/files/durable-files.ts'
 import { AppendLog } from './append-log.ts'
 import { lockDirectory } from './directory-lock.ts'
 import { fileDocumentStore } from './file-document-store.ts'
-
-/** Appending takes one fsync, and replacing a file two, so a replica's old values are only dropped now and then. */
-const replicaValuesMax = 32
 
 export class DataDirectoryError extends Error {
   override readonly name = 'DataDirectoryError'
@@ -69,21 +65,6 @@ export class DataDirectory {
   documentStore(roomId: string, documentId: string): DocumentStore {
     const path = join('documents', roomId, documentId)
     return fileDocumentStore(this.#log(`${path}.log`), this.#log(`${path}.versions`))
-  }
-
-  replicaStorage(roomId: string): ReplicaStorage {
-    const logOf = (key: string) => {
-      if (!/^[a-z0-9-]+$/.test(key)) throw new RangeError(`key: expected letters, digits and hyphens, got ${key}`)
-      return this.#log(join('replicas', roomId, `${key}.log`))
-    }
-    return {
-      load: async key => (await logOf(key).read()).at(-1),
-      async save(key, value) {
-        const log = logOf(key)
-        // The value is saved even if this compaction fails.
-        if ((await log.append(value)) > replicaValuesMax) await log.rewrite(values => values.slice(-1)).catch(() => {})
-      },
-    }
   }
 
   async close(): Promise<void> {

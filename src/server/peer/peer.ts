@@ -10,7 +10,6 @@ import type { DocumentWarning, SharedDocument } from '../../services/documents/p
 import { StoreError } from '../../services/documents/storage/document-store.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { joinRoom, type RoomWithServices } from '../../services/join-room.ts'
-import type { ReplicaStorage } from '../../services/replicated-state/public-types.ts'
 import { DataDirectory } from './data-directory.ts'
 
 export { DataDirectoryError } from './data-directory.ts'
@@ -50,8 +49,6 @@ export type PeerEvent =
 
 export interface AlwaysOnPeer {
   readonly room: RoomWithServices
-  /** Pass this as `storage` to `createReplicatedState` or `joinReplicatedState`, to keep the replica in the data directory. */
-  readonly replicaStorage: ReplicaStorage
   /** Use this instead of `openDocument(peer.room, name)`. The document stays open until the peer stops. */
   openDocument(name: string, options?: { readonly owner?: string }): Omit<SharedDocument, 'close'>
   /** Saves everything, leaves the room and unlocks the directory. Then it rejects with a `StoreError` if any edits were not saved. */
@@ -99,7 +96,6 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
   }
   return {
     room,
-    replicaStorage: directory.replicaStorage(room.id),
     openDocument: (name, { owner } = {}) => keeper.pin({ name, owner }),
     stop: () => (stopping ??= stop()),
   }

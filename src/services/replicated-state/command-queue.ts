@@ -2,11 +2,13 @@
 // in flight at a time, because a retry of an earlier batch could otherwise land after a later one.
 
 import { accepts } from '../../engine/core/codec.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
 import { uint } from '../../engine/core/schema.ts'
 import { failureReasons } from '../../protocols/raft/schemas.ts'
 import { type BatchResponse, batchResponse, commandsPerBatchMax, jsonBytesMax, type Reply } from './machine.ts'
 import { ReplicatedStateError } from './public-types.ts'
 import type { Replica } from './replica.ts'
+import { failsAtOnce } from './status.ts'
 
 type Failure = Pick<ReplicatedStateError, 'code' | 'message' | 'cause'>
 
@@ -21,12 +23,13 @@ interface Call {
 /** A committed call waits until this replica has applied it, so that `state` includes it when `dispatch` resolves. */
 interface Committed {
   readonly reply: Reply
-  readonly epoch: number
-  readonly version: number
+  readonly node: PeerId
+  readonly count: number
 }
 
+/** It is valid only in the history of the node that opened it. */
 interface Session {
-  readonly epoch: number
+  readonly node: PeerId
   readonly id: number
   sequenceNumber: number
 }
@@ -63,8 +66,8 @@ export class CommandQueue {
     if (this.#isDraining) return
     this.#isDraining = true
     while (this.#pending.size > 0) {
-      const { status, epoch } = this.#replica
-      const session = this.#session?.epoch === epoch ? this.#session : null
+      const { status, node } = this.#replica
+      const session = this.#session?.node === node ? this.#session : null
       const isAnswered = status.isAvailable && (await (session === null ? this.#openSession() : this.#commit(session)))
       if (!isAnswered) await this.#replica.nextUpdate()
     }
@@ -72,10 +75,10 @@ export class CommandQueue {
   }
 
   async #openSession(): Promise<boolean> {
-    const { epoch } = this.#replica
+    const { node } = this.#replica
     const outcome = await this.#replica.askLeader({ type: 'openSession' })
     if (outcome.type !== 'answered' || !accepts(uint, outcome.response)) return false
-    this.#session = { epoch, id: outcome.response as number, sequenceNumber: 0 }
+    this.#session = { node, id: outcome.response as number, sequenceNumber: 0 }
     return true
   }
 
@@ -83,18 +86,20 @@ export class CommandQueue {
   async #commit(session: Session): Promise<boolean> {
     const batch = this.#nextBatch()
     const sequenceNumber = ++session.sequenceNumber
-    // This also keeps an abandoned batch from being applied after this one.
-    const numbers = { session: session.id, sequenceNumber, lowestOutstanding: sequenceNumber }
-    const proposal = { type: 'propose', ...numbers, command: batch.map(({ command }) => command) } as const
+    const { self, version } = this.#replica
+    const commands = batch.map(({ command }) => command)
+    const proposal = { type: 'propose', session: session.id, sequenceNumber, version, commands } as const
     for (const call of batch) call.mayBeApplied = true
     for (let isInDoubt = false; batch.some(call => this.#pending.has(call)); isInDoubt = true) {
       if (isInDoubt) await this.#replica.nextUpdate()
-      if (this.#replica.epoch !== session.epoch) return this.#interrupt(batch, 'The state was recovered')
+      if (this.#replica.node !== session.node) return this.#interrupt(batch, 'The state was recovered')
       const outcome = await this.#replica.askLeader(proposal)
-      if (outcome.type === 'answered' && isResponseTo(batch, outcome.response))
-        return this.#accept(batch, outcome.response, session.epoch)
-      if (outcome.type !== 'refused') continue
-      const hasExpired = outcome.reason === failureReasons.unknownSession
+      const response = outcome.type === 'answered' && isBatchResponse(outcome.response) ? outcome.response : null
+      if (response?.sender === self && response.replies.length === batch.length)
+        return this.#accept(batch, response, session.node)
+      if (outcome.type !== 'refused' && response === null) continue
+      // A cached response to somebody else means that another member has used our session.
+      const hasExpired = outcome.type !== 'refused' || outcome.reason === failureReasons.unknownSession
       if (hasExpired) this.#session = null
       if (isInDoubt && hasExpired) return this.#interrupt(batch, "This peer's session expired")
       if (isInDoubt) continue
@@ -115,9 +120,9 @@ export class CommandQueue {
     return batch
   }
 
-  #accept(batch: readonly Call[], { replies, version }: BatchResponse, epoch: number): true {
+  #accept(batch: readonly Call[], { replies, count }: BatchResponse, node: PeerId): true {
     for (const [index, call] of batch.entries())
-      if (this.#pending.delete(call)) this.#committed.set(call, { reply: replies[index]!, epoch, version })
+      if (this.#pending.delete(call)) this.#committed.set(call, { reply: replies[index]!, node, count })
     this.#settleCalls()
     return true
   }
@@ -130,17 +135,17 @@ export class CommandQueue {
 
   #settleCalls(): void {
     const { known, error, status } = this.#replica
-    for (const [call, { epoch, version, reply }] of this.#committed) {
-      const isApplied = known !== null && (known.epoch - epoch || known.machine.version - version) >= 0
+    for (const [call, { node, count, reply }] of this.#committed) {
+      const isApplied = node !== this.#replica.node || (known !== null && known.count >= count)
       if (!isApplied && error === null) continue
       this.#committed.delete(call)
       call.resolve(reply)
     }
     if (error !== null) for (const call of this.#pending) this.#giveUp(call, error)
-    if (status.reason !== 'no-majority' && status.reason !== 'offline') return
+    const { reason, message } = status
+    if (!failsAtOnce(reason)) return
     // A command in doubt waits for its timeout, because the majority may return and tell us its outcome.
-    for (const call of this.#pending)
-      if (!call.mayBeApplied) this.#giveUp(call, { code: status.reason, message: status.message })
+    for (const call of this.#pending) if (!call.mayBeApplied) this.#giveUp(call, { code: reason, message })
   }
 
   #giveUp(call: Call, { code, message, cause }: Failure): void {
@@ -153,5 +158,4 @@ export class CommandQueue {
   }
 }
 
-const isResponseTo = (batch: readonly Call[], response: unknown): response is BatchResponse =>
-  accepts(batchResponse, response) && (response as BatchResponse).replies.length === batch.length
+const isBatchResponse = (response: unknown): response is BatchResponse => accepts(batchResponse, response)

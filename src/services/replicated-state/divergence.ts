@@ -9,17 +9,17 @@ import type { Beacon } from './messages.ts'
 const digestsMax = 1024
 
 export class DivergenceDetector {
-  readonly #digestsByVersion = new Map<number, string>()
+  readonly #digestsByCount = new Map<number, string>()
   /** Voters stay in here after they leave, because they may have stopped for this very reason. */
   readonly #dissenters = new Set<PeerId>()
 
-  record({ version, digest }: MachineState): void {
-    setAsLatest(this.#digestsByVersion, version, digest, digestsMax)
+  record({ count, digest }: MachineState): void {
+    setAsLatest(this.#digestsByCount, count, digest, digestsMax)
   }
 
   /** Returns whether most voters are now known to disagree with this replica. */
   isOutvoted({ node, applied }: Beacon, voters: readonly PeerId[]): boolean {
-    const own = applied === null ? undefined : this.#digestsByVersion.get(applied.version)
+    const own = applied === null ? undefined : this.#digestsByCount.get(applied.count)
     if (own === undefined) return false
     if (own === applied!.digest) this.#dissenters.delete(node)
     else this.#dissenters.add(node)

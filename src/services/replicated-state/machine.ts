@@ -5,19 +5,23 @@
 import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import { failCheck } from '../../engine/core/failed-check.ts'
 import {
-  bool,
   bytesOf,
+  enumOf,
   type Infer,
   isRecord,
   list,
+  nullable,
+  peer,
   record,
   type Schema,
   textOf,
   uint,
+  variantOf,
 } from '../../engine/core/schema.ts'
 import { digest } from '../../engine/core/state-digest.ts'
 import { json } from '../../network/encoding/value-schemas.ts'
-import type { Reducer } from './public-types.ts'
+import { emptyLineage, lineage, segmentId, withCommand } from './history/lineage.ts'
+import type { CommandContext, Reducer } from './public-types.ts'
 
 /** These leave room for headers within Raft's limits on a snapshot, a log entry and a session's cached responses. */
 export const jsonBytesMax = { state: 64_000, command: 16_000, result: 4000 } as const
@@ -35,7 +39,6 @@ export function encodeJson(value: unknown, kind: keyof typeof jsonBytesMax): Uin
   throw new TooLargeError(`${kind}: expected at most ${jsonBytesMax[kind]} bytes of JSON, got ${bytes.length}`)
 }
 
-/** `parseUntrustedJson` has a time limit, so replicas could disagree on whether it succeeds. */
 export const decodeJson = (bytes: Uint8Array): any => JSON.parse(decoder.decode(bytes))
 
 function encodedJson(kind: keyof typeof jsonBytesMax): Schema<Uint8Array> {
@@ -55,60 +58,107 @@ function encodedJson(kind: keyof typeof jsonBytesMax): Schema<Uint8Array> {
   }
 }
 
-/** `version` counts the commands so far, and `digest` covers every state and result that they produced. */
-export const fingerprint = { version: uint, digest: textOf(16) }
-export const machineState = record({ ...fingerprint, json: encodedJson('state') })
+/** `digest` covers every state and result that the first `count` commands produced. */
+export const fingerprint = { count: uint, digest: textOf(16) }
+/** `version` is the version of the application's reducer. */
+export const machineState = record({ ...lineage, ...fingerprint, version: uint, json: encodedJson('state') })
 export type MachineState = Infer<typeof machineState>
 
+/** Commands from one peer, and the version of the reducer that they are meant for. */
+export const batch = { version: uint, commands: list(bytesOf(jsonBytesMax.command), commandsPerBatchMax) }
+
+export const machineCommand = variantOf({
+  /** The leader adds the other fields. It knows the sender from the authenticated connection. */
+  batch: { ...batch, segment: segmentId, sender: peer, role: nullable(textOf(32)) },
+  upgrade: { version: uint },
+  /** The query for linearizable reads. */
+  read: {},
+})
+export type MachineCommand = Infer<typeof machineCommand>
+
+export function commandCountOf(logged: unknown): number {
+  const { commands } = (logged ?? {}) as { commands?: unknown }
+  return Array.isArray(commands) ? commands.length : 0
+}
+
 /** A result is empty if the reducer returned none. */
-const reply = record({ error: textOf(4 * errorLengthMax), isTooLarge: bool, result: bytesOf(jsonBytesMax.result) })
+const reply = record({
+  error: nullable(record({ code: enumOf('reducer', 'too-large', 'outdated'), message: textOf(4 * errorLengthMax) })),
+  result: bytesOf(jsonBytesMax.result),
+})
 export type Reply = Infer<typeof reply>
-export const batchResponse = record({ version: uint, replies: list(reply, commandsPerBatchMax) })
+export const batchResponse = record({ count: uint, sender: nullable(peer), replies: list(reply, commandsPerBatchMax) })
 export type BatchResponse = Infer<typeof batchResponse>
 
-export const initialMachineState = (initial: unknown): MachineState => ({
-  version: 0,
+export const initialMachineState = (initial: unknown, version: number): MachineState => ({
+  ...emptyLineage,
   digest: '',
+  version,
   json: encodeJson(initial, 'state'),
 })
 
-/** Raft's command is a batch of the application's. The empty batch is the query for linearizable reads. */
+/** Both methods throw if this peer lacks the code for a version, which stops its replica before the step is saved. */
+export interface Reducers {
+  reducerOf(version: number): Reducer<any, any, unknown>
+  upgrade(state: MachineState, version: number): MachineState
+}
+
+const none = new Uint8Array()
+
 export function reducerMachine(
-  reducer: Reducer<any, any, unknown>,
-  onApplied: (state: MachineState) => void,
-): ReplicatedStateMachine<MachineState, readonly Uint8Array[], BatchResponse> {
+  reducers: Reducers,
+  onApplied?: (state: MachineState) => void,
+): ReplicatedStateMachine<MachineState, MachineCommand, BatchResponse> {
   return {
     name: 'reducer',
-    command: list(bytesOf(jsonBytesMax.command), commandsPerBatchMax),
+    command: machineCommand,
     response: batchResponse,
     state: machineState,
-    initialState: initialMachineState(null), // Never used: every replica starts from a snapshot.
-    isQuery: commands => commands.length === 0,
-    apply(state, commands) {
-      const replies = commands.map(command => {
-        const { json, error, isTooLarge, result } = reduce(reducer, state.json, command)
+    initialState: initialMachineState(null, 1), // Never used: every replica starts from a snapshot.
+    isQuery: ({ type }) => type === 'read',
+    apply(state, logged) {
+      // An upgrade adds nothing to the lineage, so it cannot make a history outrank one that has new commands.
+      if (logged.type === 'upgrade') state = reducers.upgrade(state, logged.version)
+      if (logged.type !== 'batch') return { state, response: { count: state.count, sender: null, replies: [] } }
+      const { version, segment, sender, role, commands } = logged
+      const reducer = reducers.reducerOf(state.version)
+      const replies = commands.map((command): Reply => {
+        if (version !== state.version) {
+          const message = `The command is for version ${version}, and the state has version ${state.version}.`
+          return { error: { code: 'outdated', message }, result: none }
+        }
+        const { json, error, result } = reduce(reducer, state.json, command, { sender, role })
         // The text of an error differs between JavaScript engines, so only its presence counts.
-        state = { version: state.version + 1, digest: digest([state.digest, json, result, error !== '']), json }
-        return { error, isTooLarge, result }
+        const next = digest([state.digest, json, result, error !== null])
+        state = { ...withCommand(state, segment), digest: next, version, json }
+        return { error, result }
       })
-      onApplied(state)
-      return { state, response: { version: state.version, replies } }
+      onApplied?.(state)
+      return { state, response: { count: state.count, sender, replies } }
     },
   }
 }
 
-function reduce(reducer: Reducer<any, any, unknown>, json: Uint8Array, command: Uint8Array) {
-  const none = new Uint8Array()
+function reduce(
+  reducer: Reducer<any, any, unknown>,
+  json: Uint8Array,
+  command: Uint8Array,
+  context: CommandContext,
+): Reply & { readonly json: Uint8Array } {
   try {
-    const next: unknown = reducer(decodeJson(json), decodeJson(command))
+    const next: unknown = reducer(decodeJson(json), decodeJson(command), context)
     if (!isRecord(next) || !('state' in next)) throw new TypeError('expected it to return { state, result }')
     const result = next.result === undefined ? none : encodeJson(next.result, 'result')
-    return { json: encodeJson(next.state, 'state'), result, error: '', isTooLarge: false }
+    return { json: encodeJson(next.state, 'state'), result, error: null }
   } catch (error) {
-    const isTooLarge = error instanceof TooLargeError
-    const summary = isTooLarge ? "The reducer's output exceeds a size limit" : 'The reducer failed'
+    const code = error instanceof TooLargeError ? 'too-large' : 'reducer'
+    const summary = code === 'too-large' ? "The reducer's output exceeds a size limit" : 'The reducer failed'
     const text = `${summary}: ${error instanceof Error ? error.message : String(error)}`
     // The round trip replaces lone surrogates, which cannot be sent.
-    return { json, result: none, isTooLarge, error: decoder.decode(encoder.encode(text.slice(0, errorLengthMax))) }
+    return {
+      json,
+      result: none,
+      error: { code, message: decoder.decode(encoder.encode(text.slice(0, errorLengthMax))) },
+    }
   }
 }

@@ -7,11 +7,13 @@ import { type Outcome, refused, unknownOutcome } from '../../engine/core/request
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../network/room/room.ts'
+import { ownerRole } from '../../network/roster/roster-state.ts'
 import type { Raft } from '../../protocols/raft/schemas.ts'
 import {
   type Beacon,
   type Operation,
   type ReplicaChannel,
+  type ReplicaMessage,
   replicaMessage,
   replicaRequest,
   replicaResponse,
@@ -27,23 +29,30 @@ interface RemoteMember extends Member {
   heardMs: number
 }
 
-export interface MembersListener {
-  /** Null while this replica has no running node. */
-  ownBeacon(): Beacon | null
-  onBeacon(beacon: Beacon): void
+export interface LocalReplica {
+  /** Null while it has no running node. */
+  node(): PeerId | null
+  beacon(): Beacon
+  isVoter(node: PeerId): boolean
+  onBeacon(member: Member): void
   onChange(): void
-  onRaftMessage(from: PeerId, to: PeerId, message: Message<Raft>): void
-  onRequest(to: PeerId, operation: Operation): Promise<Outcome>
+  onRaftMessage(from: Member, message: Message<Raft>): void
+  onRequest(operation: Operation, from: PeerId): Promise<Outcome>
 }
 
+const keyOf = (peer: PeerId, slot: number) => `${peer} ${slot}`
+
 export class Members {
+  readonly #room: Room
+  readonly #voterRoles: readonly string[] | undefined
   readonly #channel: ReplicaChannel
-  readonly #listener: MembersListener
-  readonly #byPeer = new Map<PeerId, RemoteMember>()
+  readonly #localBySlot = new Map<number, LocalReplica>()
+  readonly #members = new Map<string, RemoteMember>()
   readonly #stops: readonly (() => void)[]
 
-  constructor(room: Room, id: string, listener: MembersListener) {
-    this.#listener = listener
+  constructor(room: Room, id: string, voterRoles: readonly string[] | undefined) {
+    this.#room = room
+    this.#voterRoles = voterRoles
     this.#channel = room.channel(`replicated-state ${id}`, {
       message: replicaMessage,
       request: replicaRequest,
@@ -51,35 +60,39 @@ export class Members {
       mayBeBroadcast: ({ type }) => type !== 'raft',
       isTransient: ({ type }) => type !== 'goodbye',
     })
-    // In a room that uses gossip, greeting everyone would open a connection to everyone. The next beacon will do there.
-    const greet = (peer: PeerId) => room.peers.get(peer)?.route !== viaOtherPeers && this.announce(peer)
     this.#stops = [
-      this.#channel.onRequest(({ to, operation }) => listener.onRequest(to, operation) as Promise<never>),
-      this.#channel.onMessage((peer, message) => {
-        const member = this.#byPeer.get(peer)
-        if (message.type === 'beacon') {
-          const roundTrips = member?.roundTrips ?? new RoundTrips()
-          roundTrips.baselineMs = room.peers.get(peer)?.roundTripMs ?? 0
-          this.#byPeer.set(peer, { ...message, peer, roundTrips, heardMs: performance.now() })
-          if (member?.node !== message.node) greet(peer)
-          listener.onBeacon(message)
-        } else if (message.type === 'goodbye') {
-          if (member?.node === message.node) this.#remove(peer)
-        } else if (member?.node === message.from) {
-          member.heardMs = performance.now()
-          member.roundTrips.record(message)
-          listener.onRaftMessage(message.from, message.to, message.message)
-        }
-      }),
-      room.on('peer-join', ({ id }) => greet(id)),
-      room.on('peer-leave', ({ id }) => this.#remove(id)),
+      this.#channel.onRequest(({ to, operation }, { from }) => this.#answer(to, operation, from) as Promise<never>),
+      this.#channel.onMessage((peer, message) => this.#receive(peer, message)),
+      room.on('peer-join', ({ id }) => this.#greet(id)),
+      room.on('peer-leave', ({ id }) => this.#remove(({ peer }) => peer === id)),
     ]
   }
 
-  /** One per node. A node appears on two peers if it was reopened before its crashed tab was missed. */
-  reachableIn(epoch: number): Member[] {
-    const nodes = new Set([...this.#byPeer.values()].flatMap(member => (member.epoch === epoch ? [member.node] : [])))
-    return [...nodes].flatMap(node => this.#find(node) ?? [])
+  add(slot: number, replica: LocalReplica): void {
+    this.#localBySlot.set(slot, replica)
+  }
+
+  remove(slot: number, node: PeerId): void {
+    this.#localBySlot.delete(slot)
+    this.#post(null, { type: 'goodbye', slot, node })
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop()
+    this.#members.clear()
+  }
+
+  /** Whether we believe what a peer says about the state. Other peers can only follow it and dispatch commands. */
+  mayVote(peer: PeerId): boolean {
+    return this.#voterRoles?.some(role => role === roleIn(this.#room, peer)) ?? true
+  }
+
+  /** One per node, except for our replica in that slot. A node appears on two peers if it was reopened before its crashed tab was missed. */
+  reachableFrom(slot: number): Member[] {
+    const byNode = new Map<PeerId, RemoteMember>()
+    for (const member of this.#members.values())
+      if (this.#outranks(member, byNode.get(member.node))) byNode.set(member.node, member)
+    return [...byNode.values()].filter(member => member.peer !== this.#room.self || member.slot !== slot)
   }
 
   /** The timeout of our link to a node, or the minimum if the node is unreachable. */
@@ -90,26 +103,25 @@ export class Members {
   /** The timeout of the slowest reachable node among these, including the link that each of them depends on. */
   timeoutMs(isAwaited: (node: PeerId) => boolean): number {
     let timeoutMs = timeoutMsMin
-    for (const member of this.#byPeer.values())
+    for (const member of this.#members.values())
       if (isAwaited(member.node) && !this.#isSilent(member)) timeoutMs = Math.max(timeoutMs, this.#timeoutMs(member))
     return timeoutMs
   }
 
-  /** Sends this replica's beacon to one peer, or to all. */
-  announce(to?: PeerId): void {
-    const beacon = this.#listener.ownBeacon()
-    if (beacon === null) return
-    const message = { type: 'beacon', ...beacon } as const
-    ignoreFailure(to === undefined ? this.#channel.broadcast(message) : this.#channel.send(to, message))
+  /** Sends a replica's beacon to one peer, or to all. */
+  announce(slot: number, to: PeerId | null = null): void {
+    const replica = this.#localBySlot.get(slot)
+    if (replica?.node()) this.#post(to, { type: 'beacon', ...replica.beacon() })
   }
 
-  send(from: PeerId, to: PeerId, message: Message<Raft>): void {
+  send(slot: number, from: PeerId, to: PeerId, message: Message<Raft>, isWanted: (member: Member) => boolean): void {
     const member = this.#find(to)
-    if (member === undefined) return
-    ignoreFailure(this.#channel.send(member.peer, { type: 'raft', from, to, ...member.roundTrips.stamp(), message }))
+    if (member !== undefined && isWanted(member))
+      this.#post(member.peer, { type: 'raft', slot, from, to, ...member.roundTrips.stamp(), message })
   }
 
   async request(to: PeerId, operation: Operation, signal: AbortSignal): Promise<Outcome> {
+    if (this.#local(to) !== undefined) return await this.#answer(to, operation, this.#room.self)
     const member = this.#find(to)
     if (member === undefined) return refused('the node is unreachable')
     const { silenceMs } = limitsFor(this.#timeoutMs(member))
@@ -121,17 +133,59 @@ export class Members {
     }
   }
 
-  close(node: PeerId): void {
-    for (const stop of this.#stops) stop()
-    this.#byPeer.clear()
-    ignoreFailure(this.#channel.broadcast({ type: 'goodbye', node }))
+  async #answer(to: PeerId, operation: Operation, from: PeerId): Promise<Outcome> {
+    return (await this.#local(to)?.onRequest(operation, from)) ?? refused('the node is gone')
+  }
+
+  /** Null sends to all. Raft and the beacons both tolerate lost messages. */
+  #post(to: PeerId | null, message: ReplicaMessage): void {
+    const { self } = this.#room
+    if (to === self || (to === null && [...this.#localBySlot.keys()].some(slot => slot !== message.slot)))
+      queueMicrotask(() => this.#receive(self, message))
+    if (to !== self) (to === null ? this.#channel.broadcast(message) : this.#channel.send(to, message)).catch(() => {})
+  }
+
+  #receive(peer: PeerId, message: ReplicaMessage): void {
+    const member = this.#members.get(keyOf(peer, message.slot))
+    if (message.type === 'beacon') {
+      const roundTrips = member?.roundTrips ?? new RoundTrips()
+      roundTrips.baselineMs = this.#room.peers.get(peer)?.roundTripMs ?? 0
+      const heard = { ...message, peer, roundTrips, heardMs: performance.now() }
+      this.#members.set(keyOf(peer, message.slot), heard)
+      if (member?.node !== message.node) this.#greet(peer)
+      if (this.#find(message.node) === heard) for (const replica of this.#localBySlot.values()) replica.onBeacon(heard)
+    } else if (message.type === 'goodbye') {
+      this.#remove(other => other === member && other.node === message.node)
+    } else if (member?.node === message.from) {
+      member.heardMs = performance.now()
+      member.roundTrips.record(message)
+      if (this.#find(member.node) === member) this.#local(message.to)?.onRaftMessage(member, message.message)
+    }
+  }
+
+  /** In a room that uses gossip, greeting everyone would open a connection to everyone. The next beacon will do there. */
+  #greet(peer: PeerId): void {
+    if (this.#room.peers.get(peer)?.route === viaOtherPeers) return
+    for (const slot of this.#localBySlot.keys()) this.announce(slot, peer)
+  }
+
+  #local(node: PeerId): LocalReplica | undefined {
+    return [...this.#localBySlot.values()].find(replica => replica.node() === node)
   }
 
   #find(node: PeerId): RemoteMember | undefined {
-    let latest: RemoteMember | undefined
-    for (const member of this.#byPeer.values())
-      if (member.node === node && member.heardMs >= (latest?.heardMs ?? 0)) latest = member
-    return latest === undefined || this.#isSilent(latest) ? undefined : latest
+    let found: RemoteMember | undefined
+    for (const member of this.#members.values())
+      if (member.node === node && this.#outranks(member, found)) found = member
+    return found
+  }
+
+  /** Which of two members speaks for a node. A peer that may not vote cannot pose as a voter, or as a node that could become one. */
+  #outranks(member: RemoteMember, rival: RemoteMember | undefined): boolean {
+    if (this.#isSilent(member)) return false
+    const mayVote = this.mayVote(member.peer)
+    if (!mayVote && [...this.#localBySlot.values()].some(replica => replica.isVoter(member.node))) return false
+    return rival === undefined || (mayVote === this.mayVote(rival.peer) ? member.heardMs >= rival.heardMs : mayVote)
   }
 
   #isSilent(member: RemoteMember): boolean {
@@ -142,10 +196,15 @@ export class Members {
     return Math.max(member.roundTrips.timeoutMs, member.timeoutMs)
   }
 
-  #remove(peer: PeerId): void {
-    if (this.#byPeer.delete(peer)) this.#listener.onChange()
+  #remove(isGone: (member: RemoteMember) => boolean): void {
+    const gone = [...this.#members].filter(([, member]) => isGone(member))
+    for (const [key] of gone) this.#members.delete(key)
+    if (gone.length > 0) for (const replica of this.#localBySlot.values()) replica.onChange()
   }
 }
 
-/** Raft and the beacons both tolerate lost messages. */
-const ignoreFailure = (sending: Promise<void>): void => void sending.catch(() => {})
+/** The owner counts as such even before the roster lists it, and for an audience, which never sees the roster. */
+export function roleIn({ roster, self }: Room, peer: PeerId): string | null {
+  if (!roster) return null
+  return peer === roster.owner || (peer === self && roster.isOwner) ? ownerRole : roster.roleOf(peer)
+}

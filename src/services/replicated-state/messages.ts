@@ -1,4 +1,4 @@
-// What the replicas of one state send each other, and what each of them saves.
+// What the replicas of one state send each other.
 
 import { schemasOf } from '../../engine/core/codec.ts'
 import {
@@ -16,54 +16,34 @@ import {
 } from '../../engine/core/schema.ts'
 import { wireValue } from '../../engine/core/wire-value.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
-import { lastIndex, lastTerm } from '../../protocols/raft/log.ts'
 import { membersMax, schema as raftSchema } from '../../protocols/raft/schemas.ts'
-import { fingerprint, machineState } from './machine.ts'
+import { history } from './history/epoch-rules.ts'
+import { head } from './history/lineage.ts'
+import { batch, fingerprint, machineState } from './machine.ts'
 import { timeoutMsMax, timeoutMsMin } from './timeouts.ts'
 
-/**
- * A point in the state's history. Each recovery starts a new Raft group with a higher `epoch`: a counter, followed by 32
- * random bits that order concurrent recoveries. Zero means that a replica has not heard of any.
- */
-const position = { epoch: uint, term: uint, index: uint }
-export type Position = RecordOf<typeof position>
-
-export const comparePositions = (left: Position, right: Position): number =>
-  left.epoch - right.epoch || left.term - right.term || left.index - right.index
-
-/** A committed state. */
-const checkpoint = record({ ...position, machine: machineState })
+/** A committed state, and the position of its last entry. */
+export const checkpoint = record({ term: uint, index: uint, machine: machineState })
 export type Checkpoint = Infer<typeof checkpoint>
 
-export const savedReplica = record({
-  /** The Raft node's name. It is saved with the node's promises, so a peer that loses those returns as another node. */
-  node: peer,
-  epoch: uint,
-  /** Null until the node's first save. */
-  raft: nullable(raftSchema.durable),
-  /** The latest state that the application saw. Raft knows only its snapshot until it finds a leader. */
-  known: nullable(checkpoint),
-})
-export type SavedReplica = Infer<typeof savedReplica>
-
-/** Every group starts with a snapshot, so a node without one has no data. */
-export const hasLog = (raft: SavedReplica['raft']): raft is NonNullable<SavedReplica['raft']> =>
-  raft !== null && raft.snapshot.index > 0
-
-/** The most recent point that a recovery could continue from. */
-export function positionOf({ epoch, raft, known }: SavedReplica): Position {
-  if (hasLog(raft)) return { epoch, term: lastTerm(raft.log), index: lastIndex(raft.log) }
-  return { epoch: known?.epoch ?? 0, term: known?.term ?? 0, index: known?.index ?? 0 }
-}
+/** A peer's own replica has slot zero. The others are for stand-ins, which may have to replace all five voters. */
+export const slotsMax = 6
+const slot = intBetween(0, slotsMax - 1)
 
 /** Every replica broadcasts this once a second. */
 const beacon = {
+  slot,
   node: peer,
   epoch: uint,
+  floor: uint,
   /** Higher priorities become voters first, and zero never does. */
   priority: intBetween(0, 3),
   isLeaving: bool,
-  position: record(position),
+  /** Null until the replica has a state from this epoch. */
+  history: nullable(history),
+  /** The versions of the replica's reducer and of its state. */
+  version: uint,
+  stateVersion: uint,
   voters: record({ incoming: list(peer, membersMax), outgoing: list(peer, membersMax) }),
   applied: nullable(record(fingerprint)),
   /** The timeout of the link that the sender depends on: to its leader, or to a majority if it leads. */
@@ -75,22 +55,26 @@ export type Beacon = RecordOf<typeof beacon>
 
 export const replicaMessage = variantOf({
   beacon,
-  goodbye: { node: peer },
-  raft: { from: peer, to: peer, sentMs: uint, echoMs: nullable(uint), message: schemasOf(raftSchema).message },
+  goodbye: { slot, node: peer },
+  raft: { slot, from: peer, to: peer, sentMs: uint, echoMs: nullable(uint), message: schemasOf(raftSchema).message },
 })
+
+export type ReplicaMessage = Infer<typeof replicaMessage>
 
 const operation = variantOf({
   openSession: {},
-  propose: raftSchema.requests.propose.request,
+  propose: { session: uint, sequenceNumber: uint, ...batch },
   /** Asks the leader whether it can do without a node that is leaving. */
   release: { node: peer },
   getCheckpoint: {},
   /** Echoes the receiver's latest beacon, so that the receiver can tell the request's age. */
   recover: { beaconSentMs: uint },
+  /** From the leader, whose history does not contain the receiver's. */
+  resolveFork: { beaconSentMs: uint, head },
 })
 export type Operation = Infer<typeof operation>
 
-/** Nodes are renamed in each epoch, so naming the receiver also fences requests from earlier epochs. */
+/** A node belongs to one epoch, so naming the receiver also fences requests from other epochs. */
 export const replicaRequest = record({ to: peer, operation })
 
 export const replicaResponse = variantOf({
@@ -101,8 +85,4 @@ export const replicaResponse = variantOf({
 
 export const checkpointResponse = nullable(checkpoint)
 
-export type ReplicaChannel = Channel<
-  Infer<typeof replicaRequest>,
-  Infer<typeof replicaResponse>,
-  Infer<typeof replicaMessage>
->
+export type ReplicaChannel = Channel<Infer<typeof replicaRequest>, Infer<typeof replicaResponse>, ReplicaMessage>

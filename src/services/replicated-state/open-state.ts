@@ -1,5 +1,6 @@
 // Opens a replica, and presents it to the application: decoded values, subscriptions, time limits and clear errors.
 
+import type { PeerId } from '../../engine/core/ids.ts'
 import { deepFreeze } from '../../engine/core/state-value.ts'
 import { raceWithSignal } from '../../network/async/deadline.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
@@ -7,10 +8,15 @@ import { callIsolated } from '../../network/async/throw-later.ts'
 import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
+import { memoryStorage } from '../../storage/memory.ts'
+import { Application } from './application.ts'
 import { CommandQueue } from './command-queue.ts'
+import { DiskPool } from './disks.ts'
 import { decodeJson, encodeJson, initialMachineState, type MachineState } from './machine.ts'
+import { Members, roleIn } from './members.ts'
 import { searchMs } from './outage.ts'
 import {
+  type ArchivedState,
   type CreateReplicatedStateOptions,
   type DispatchOptions,
   type JoinReplicatedStateOptions,
@@ -18,10 +24,9 @@ import {
   ReplicatedStateError,
   type ReplicatedStateStatus,
 } from './public-types.ts'
-import { diskWithState } from './raft-server.ts'
-import { checkReplay } from './replay-check.ts'
 import { Replica } from './replica.ts'
-import { openDisk } from './storage.ts'
+import { runStandIns } from './stand-ins.ts'
+import { failsAtOnce } from './status.ts'
 import { priorities } from './voters.ts'
 
 /** The latest opening of each state by each peer. The next one waits for it, because two replicas must not share a disk. */
@@ -31,7 +36,7 @@ export async function createState<State, Command, Result>(
   room: Room,
   options: CreateReplicatedStateOptions<State, Command, Result>,
 ): Promise<ReplicatedState<State, Command, Result>> {
-  const initial = validated(() => initialMachineState(options.initial))
+  const initial = validated(() => initialMachineState(options.initial, options.version ?? 1))
   return await open(room, randomId(), options, initial)
 }
 
@@ -52,8 +57,8 @@ async function open<State, Command, Result>(
   initial: MachineState | null,
 ): Promise<ReplicatedState<State, Command, Result>> {
   const { signal = new AbortController().signal } = options
-  if (typeof options.reducer !== 'function')
-    throw new ReplicatedStateError('invalid', 'The reducer must be a function.')
+  const application = new Application(options)
+  checkVoterRoles(room, options.voterRoles, initial !== null)
   if (signal.aborted) throw abortError(signal)
   const key = `${room.id} ${room.self} ${id}`
   const previous = openings.get(key)
@@ -62,7 +67,7 @@ async function open<State, Command, Result>(
 
   let state: OpenState<State, Command, Result> | undefined
   let isReady = false
-  const starting = startReplica(room, id, options, previous?.closed)
+  const starting = startReplica(room, id, application, options, previous?.closed)
   const opening = {
     isClosing: () => room.signal.aborted || (!isReady && signal.aborted) || state?.isClosing === true,
     closed: starting
@@ -71,9 +76,9 @@ async function open<State, Command, Result>(
       .then(() => void (openings.get(key) === opening && openings.delete(key))),
   }
   openings.set(key, opening)
-  const ready = starting.then(async replica => {
-    state = new OpenState(id, replica)
-    if (initial !== null && !signal.aborted && replica.error === null) replica.startGroup(diskWithState(initial))
+  const ready = starting.then(async ({ replica, closed }) => {
+    state = new OpenState(id, replica, closed)
+    if (initial !== null && !signal.aborted) replica.startGroup(initial)
     await state.catchUp(signal)
     return state
   })
@@ -87,34 +92,50 @@ async function open<State, Command, Result>(
   }
 }
 
+function checkVoterRoles(room: Room, roles: readonly string[] | undefined, isCreator: boolean): void {
+  if (roles === undefined) return
+  const invalid = (problem: string) => new ReplicatedStateError('invalid', `voterRoles: ${problem}`)
+  if (!Array.isArray(roles) || roles.length === 0) throw invalid("expected a list of roles, such as ['owner'].")
+  if (room.roster === null) throw invalid('only a room with an owner has roles. Pass `owner` to joinRoom.')
+  if (isCreator && !roles.includes(roleIn(room, room.self)))
+    throw invalid('the peer that creates a state is its first voter, so it must have one of these roles.')
+}
+
 async function startReplica(
   room: Room,
   id: string,
-  { reducer, storage = 'browser', voter }: JoinReplicatedStateOptions<any, any, unknown>,
+  application: Application,
+  { storage = room.storage, voter, voterRoles }: JoinReplicatedStateOptions<any, any, unknown>,
   previousClosed: Promise<void> | undefined,
-): Promise<Replica> {
+): Promise<{ replica: Replica; closed: Promise<void> }> {
   await previousClosed
-  const disk = await openDisk(room, id, storage).catch(cause => {
-    throw new ReplicatedStateError('storage', `The replica could not be loaded: ${cause?.message ?? cause}`, { cause })
+  const members = new Members(room, id, voterRoles)
+  const disks = new DiskPool(
+    storage === 'memory' ? memoryStorage() : storage,
+    `${room.id}/${id}`,
+    room.self,
+    application,
+  )
+  const disk = await disks.open(members.mayVote(room.self)).catch(cause => {
+    members.close()
+    if (cause instanceof ReplicatedStateError) throw cause
+    const message = `The replica could not be loaded, and has been left as it is. ${cause?.message ?? cause}`
+    throw new ReplicatedStateError('storage', message, { cause })
   })
-  try {
-    if (disk.loaded !== null) await checkReplay(disk.loaded, reducer)
-  } catch (error) {
-    disk.close()
-    throw error
-  }
-  voter ??= typeof storage === 'object' && typeof document === 'undefined' ? 'preferred' : 'auto'
+  voter ??= disk.isPersistent && typeof location === 'undefined' ? 'preferred' : 'auto'
   const priority = priorities[voter === 'auto' ? (disk.isPersistent ? 'persistent' : 'inMemory') : voter]
-  const replica = new Replica({ room, id, reducer, disk, priority })
+  const options = { room, members, slot: 0, application, disk, priority }
+  const replica = new Replica(options)
+  const closed = runStandIns(replica, options, disks).then(() => members.close())
   const stop = () => replica.stop('left', 'This peer has left the room.')
   if (room.signal.aborted) stop()
   room.signal.addEventListener('abort', stop)
-  const forget = room.onLeave(() => replica.closed)
-  void replica.closed.then(() => {
+  const forget = room.onLeave(() => closed)
+  void closed.then(() => {
     room.signal.removeEventListener('abort', stop)
     forget()
   })
-  return replica
+  return { replica, closed }
 }
 
 class OpenState<State, Command, Result> implements ReplicatedState<State, Command, Result> {
@@ -123,22 +144,27 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
   readonly #commands: CommandQueue
   readonly #events = new EventEmitter<{ change: undefined }>()
   #decoded: { readonly json: Uint8Array; readonly state: State } | null = null
+  readonly #closed: Promise<void>
+  #archives: readonly ArchivedState[] = []
   #leaving: Promise<void> | null = null
 
-  constructor(id: string, replica: Replica) {
+  constructor(id: string, replica: Replica, closed: Promise<void>) {
+    this.#closed = closed
     this.id = id
     this.#replica = replica
-    let [lastState, lastStatus]: unknown[] = []
+    let last: unknown[] = []
     replica.onUpdate(() => {
-      if (replica.known === null || (this.state === lastState && this.status === lastStatus)) return
-      ;[lastState, lastStatus] = [this.state, this.status]
+      if (replica.known === null) return
+      const next = [this.state, this.status, this.archives]
+      if (next.every((value, index) => value === last[index])) return
+      last = next
       this.#events.emit('change', undefined)
     })
     this.#commands = new CommandQueue(replica)
   }
 
   get state(): State {
-    const { json } = this.#replica.known!.machine
+    const { json } = this.#replica.known!
     const decoded = this.#decoded
     if (decoded?.json === json) return decoded.state
     const isSame = decoded?.json.length === json.length && decoded.json.every((byte, index) => byte === json[index])
@@ -148,6 +174,24 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
 
   get status(): ReplicatedStateStatus {
     return this.#replica.status
+  }
+
+  get archives(): readonly ArchivedState[] {
+    const branches = this.#replica.archives
+    if (`${branches.map(({ node }) => node)}` !== `${this.#archives.map(({ id }) => id)}`)
+      this.#archives = deepFreeze(
+        branches.map(({ node, last }) => ({
+          id: node,
+          version: last!.version,
+          commandCount: last!.count,
+          state: decodeJson(last!.json),
+        })),
+      )
+    return this.#archives
+  }
+
+  discardArchive(id: string): Promise<void> {
+    return this.#replica.discardArchive(id as PeerId)
   }
 
   get isClosing(): boolean {
@@ -164,12 +208,12 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
   async dispatch(command: Command, options: DispatchOptions = {}): Promise<Result> {
     const bytes = validated(() => encodeJson(command, 'command'))
     if (this.#leaving !== null) throw new ReplicatedStateError('left', 'This peer has left the replicated state.')
-    const { error, isTooLarge, result } = await this.#withLimit(options, limit => {
+    const { error, result } = await this.#withLimit(options, limit => {
       const { reply, giveUp } = this.#commands.add(bytes)
       limit.addEventListener('abort', () => giveUp(limit.reason))
       return reply
     })
-    if (error !== '') throw new ReplicatedStateError(isTooLarge ? 'too-large' : 'reducer', error)
+    if (error !== null) throw new ReplicatedStateError(error.code, error.message)
     return result.length === 0 ? (undefined as Result) : decodeJson(result)
   }
 
@@ -177,7 +221,7 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
     await this.#withLimit(options, limit =>
       this.#retry(limit, async () => {
         const { reason, message } = this.status
-        if (reason === 'no-majority' || reason === 'offline') throw new ReplicatedStateError(reason, message)
+        if (failsAtOnce(reason)) throw new ReplicatedStateError(reason, message)
         return await this.#isCurrent()
       }),
     )
@@ -189,8 +233,8 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
     try {
       await this.#withLimit(options, limit =>
         this.#retry(limit, async () => {
-          const { isAvailable, canRecover } = this.status
-          if (!isAvailable && !canRecover && !hasAsked) throw recoveryRefusal(this.status)
+          const { canRecover } = this.status
+          if (!this.#replica.isLed && !canRecover && !hasAsked) throw recoveryRefusal(this.status)
           if (!canRecover) return await this.#isCurrent()
           hasAsked = true
           await this.#replica.requestRecovery()
@@ -209,7 +253,7 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
       .catch(() => {}) // To the others, this is then an ordinary crash.
       .then(() => {
         this.#replica.stop('left', 'This peer has left the replicated state.')
-        return this.#replica.closed
+        return this.#closed
       })
     return this.#leaving
   }
@@ -221,7 +265,8 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
   }
 
   async #isCurrent(): Promise<boolean> {
-    return this.status.isAvailable && (await this.#replica.confirmCurrent()).type === 'answered'
+    const { isLed, node } = this.#replica
+    return isLed && (await this.#replica.confirmCurrent()).type === 'answered' && this.#replica.node === node
   }
 
   /** Repeats the attempt after each update until it returns true. */
@@ -268,9 +313,9 @@ const abortError = ({ reason }: AbortSignal) =>
   new ReplicatedStateError('aborted', 'The call was aborted.', { cause: reason })
 
 function recoveryRefusal({ reason, message }: ReplicatedStateStatus): ReplicatedStateError {
-  if (reason === 'offline')
+  if (reason === 'offline' || reason === 'incompatible')
     return new ReplicatedStateError(reason, `${message} It cannot recover, because the voters may still be running.`)
-  const rule = `Recovery is possible once this peer has been online for ${searchMs / 1000} seconds without finding a majority.`
+  const rule = `A peer that may vote can recover once it has been online for ${searchMs / 1000} seconds without finding a majority.`
   return new ReplicatedStateError('too-early', `${rule} Wait for status.canRecover.`)
 }
 

@@ -1,7 +1,12 @@
 // Creates and joins replicated state. Raft loads on first use, so a page that does not call these never downloads it.
 
 import type { Room } from '../../network/room/room.ts'
-import type { CreateReplicatedStateOptions, JoinReplicatedStateOptions, ReplicatedState } from './public-types.ts'
+import type {
+  CommandContext,
+  CreateReplicatedStateOptions,
+  JoinReplicatedStateOptions,
+  ReplicatedState,
+} from './public-types.ts'
 
 /** Starts a new state with a random ID, and with this peer as its only voter. Other peers need that ID to join. */
 export function createReplicatedState<State, Command, Result = undefined>(
@@ -12,7 +17,7 @@ export function createReplicatedState<State, Command, Result = undefined>(
 export function createReplicatedState<State, Command, Output extends { readonly result?: unknown }>(
   room: Room,
   options: Omit<CreateReplicatedStateOptions<State, Command>, 'reducer'> & {
-    readonly reducer: (state: State, command: Command) => Output & { readonly state: State }
+    readonly reducer: (state: State, command: Command, context: CommandContext) => Output & { readonly state: State }
   },
 ): Promise<ReplicatedState<State, Command, Output['result']>>
 export async function createReplicatedState(room: Room, options: CreateReplicatedStateOptions<any, any, unknown>) {
@@ -34,7 +39,7 @@ export function joinReplicatedState<State, Command, Output extends { readonly re
   room: Room,
   id: string,
   options: Omit<JoinReplicatedStateOptions<State, Command>, 'reducer'> & {
-    readonly reducer: (state: State, command: Command) => Output & { readonly state: State }
+    readonly reducer: (state: State, command: Command, context: CommandContext) => Output & { readonly state: State }
   },
 ): Promise<ReplicatedState<State, Command, Output['result']>>
 export async function joinReplicatedState(

@@ -1,20 +1,24 @@
 // Describes a replica's situation to the application: whether it can commit, why not, and who votes.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Incompatibility } from '../../network/versions/version-tracker.ts'
+import { epochRules, greatest, recoveriesBefore } from './history/epoch-rules.ts'
 import type { Member } from './members.ts'
-import { comparePositions } from './messages.ts'
 import type { OutageStage } from './outage.ts'
 import type { ReplicatedStateStatus } from './public-types.ts'
 import { isPreferred, wantsToVote } from './voters.ts'
 
 export interface Situation {
   readonly self: Member
+  /** The reachable replicas of its epoch. */
   readonly others: readonly Member[]
+  mayVote(peer: PeerId): boolean
   /** The leader's node, if this replica is in its group and has applied an entry from its term. */
   readonly leader: PeerId | null
   /** The voters of the latest committed configuration, which lags behind `self.voters` during a membership change. */
   readonly committedVoters: readonly PeerId[]
   readonly outage: OutageStage
+  readonly incompatibilities: readonly Incompatibility[]
   readonly isPersistent: boolean
 }
 
@@ -31,49 +35,79 @@ const reasons = {
 const knowsVoters = ({ voters }: Member) => Number(voters.incoming.length > 0)
 
 const compareRecency = (left: Member, right: Member): number =>
-  comparePositions(left.position, right.position) ||
+  (left.history && right.history
+    ? epochRules.compareRecency(left.history, right.history)
+    : Number(left.history !== null) - Number(right.history !== null)) ||
   knowsVoters(left) - knowsVoters(right) ||
   (left.node > right.node ? 1 : -1)
 
 /** Every peer picks the same one, so people who recover at the same time usually start a single new group. */
-export const mostRecentOf = (members: readonly Member[]): Member =>
-  members.reduce((best, member) => (compareRecency(member, best) > 0 ? member : best))
+export const mostRecentOf = ({ self, others, mayVote }: Situation): Member =>
+  greatest([self, ...others.filter(({ peer }) => mayVote(peer))], compareRecency)!
+
+/** Calls do not wait for these to end. */
+export const failsAtOnce = (reason: ReplicatedStateStatus['reason']) =>
+  reason === 'no-majority' || reason === 'offline' || reason === 'incompatible'
+
+/** The voters that matter now, and those of them that are unreachable if that leaves no majority. */
+export function votersIn(situation: Situation): { voters: readonly PeerId[]; missing: PeerId[] } {
+  const { self, others, leader } = situation
+  const missingFrom = (voters: readonly PeerId[]) => {
+    const missing = voters.filter(voter => voter !== self.node && !others.some(({ node }) => node === voter))
+    return { voters, missing: missing.length >= voters.length / 2 ? missing : [] }
+  }
+  // Without a leader, our own configuration may be long out of date.
+  const { incoming, outgoing } = (leader === null ? mostRecentOf(situation) : self).voters
+  // During a membership change, either set of voters can be the one that blocks it.
+  const leaving = missingFrom(outgoing)
+  return leaving.missing.length > 0 ? leaving : missingFrom(incoming)
+}
 
 export function statusOf(situation: Situation): ReplicatedStateStatus {
-  const { self, others, leader, committedVoters, outage, isPersistent } = situation
+  const { self, others, mayVote, leader, committedVoters, outage, incompatibilities, isPersistent } = situation
   const all = [self, ...others].sort((left, right) => (left.peer < right.peer ? -1 : 1))
-  const among = (nodes: readonly PeerId[]) => all.filter(({ node }) => nodes.includes(node))
-  const lacksMajority = (nodes: readonly PeerId[]) => among(nodes).length <= nodes.length / 2
-  // Without a leader, our own configuration may be long out of date.
-  const { incoming, outgoing } = (leader === null ? mostRecentOf(all) : self).voters
-  // During a membership change, either set of voters can be the one that blocks it.
-  const voters = outgoing.length > 0 && lacksMajority(outgoing) ? outgoing : incoming
+  const { voters, missing } = votersIn(situation)
+  const lacksMajority = missing.length > 0 || voters.length === 0
   const leading = all.find(({ node }) => node === leader)
   // A follower needs only the leader. A leader that has lost its majority does not step down at once.
-  const isAvailable = leading !== undefined && !(leading === self && lacksMajority(voters))
-  const reason = isAvailable ? null : self.epoch > 0 && lacksMajority(voters) ? reasons[outage] : 'connecting'
-  const reachable = among(voters)
+  const isLed = leading !== undefined && !(leading === self && lacksMajority)
+  const stranded = self.epoch > 0 ? reasons[outage] : 'connecting'
+  // The missing voters may run another release, in which case they only seem to be gone.
+  const isIncompatible = incompatibilities.length > 0 && outage !== 'brief'
+  const unled = !lacksMajority ? 'connecting' : isIncompatible ? 'incompatible' : stranded
+  const reason = !isLed ? unled : self.stateVersion < self.version ? 'upgrading' : null
+  const reachable = all.filter(({ node }) => voters.includes(node))
   const messages = {
     connecting: 'Looking for a leader.',
+    upgrading: `The state has version ${self.stateVersion}, and is waiting for its voters to run version ${self.version}.`,
     offline: 'This peer is not connected to the room.',
+    incompatible: mustUpdate(incompatibilities),
     'no-majority': noMajority(reachable.length, voters.length),
   }
   const alwaysOn = all.filter(member => isPreferred(member) && wantsToVote(member)).map(({ node }) => node)
+  const { incoming, outgoing } = self.voters
   return {
-    isAvailable,
+    isAvailable: reason === null,
     reason,
     message: reason === null ? '' : messages[reason],
-    canRecover: reason === 'no-majority' && outage === 'confirmed',
+    canRecover: reason === 'no-majority' && outage === 'confirmed' && mayVote(self.peer),
     role: leading === self ? 'leader' : reachable.includes(self) ? 'voter' : 'learner',
     leader: leading?.peer ?? null,
     voters: reachable.map(({ peer }) => peer),
     voterCount: voters.length,
-    learners: all.filter(member => !reachable.includes(member)).map(({ peer }) => peer),
+    learners: all.filter(member => member.slot === 0 && !reachable.includes(member)).map(({ peer }) => peer),
     isHeldByAlwaysOnPeers:
-      isAvailable && [...committedVoters, ...incoming, ...outgoing].every(node => alwaysOn.includes(node)),
-    recoveryCount: Math.max(0, Math.floor(self.epoch / 2 ** 32) - 1),
+      isLed && [...committedVoters, ...incoming, ...outgoing].every(node => alwaysOn.includes(node)),
+    recoveryCount: recoveriesBefore(self.epoch),
     isPersistent,
   }
+}
+
+function mustUpdate(incompatibilities: readonly Incompatibility[]): string {
+  if (incompatibilities.some(({ mustUpdate }) => mustUpdate === 'self'))
+    return 'The room runs a newer version of Tabswarm. Update this peer, or reload the page.'
+  const other = incompatibilities[0]?.kind === 'relay' ? 'The relay' : 'Another peer'
+  return `${other} runs an older version of Tabswarm, and must be updated before the voters can be reached.`
 }
 
 function noMajority(reachable: number, count: number): string {

@@ -24,17 +24,6 @@ export const limitsFor = (timeoutMs: number) => ({
 })
 export type Limits = ReturnType<typeof limitsFor>
 
-/**
- * Raft derives its other timeouts from this range too. Votes split often when the range spans only a few round trips, so
- * candidates back off by their rank among the voters, which keeps them from colliding again.
- */
-export function electionRangeMs(timeoutMs: number, candidateRank: number | null): readonly [number, number] {
-  if (candidateRank === null) return [timeoutMs, 2 * timeoutMs]
-  const slotMs = Math.ceil(timeoutMs / 4)
-  const startMs = timeoutMs + 2 * candidateRank * slotMs
-  return [startMs, startMs + slotMs]
-}
-
 /** As in TCP (RFC 7323), each side reads only its own clock, and even a very late reply is a valid sample. */
 export interface Timestamps {
   readonly sentMs: number

@@ -1,7 +1,7 @@
-// Decides who should vote and who should lead. The leader asks for the next step whenever its last one has finished.
+// Decides who should vote, who should lead and when to upgrade. The leader asks for the next step whenever its last one has finished.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Request } from '../../engine/core/protocol.ts'
+import type { Message, Request } from '../../engine/core/protocol.ts'
 import { areSameVoters } from '../../protocols/raft/extensions/membership.ts'
 import { type MembershipConfiguration, membersMax, type Raft } from '../../protocols/raft/schemas.ts'
 
@@ -9,6 +9,8 @@ import { type MembershipConfiguration, membersMax, type Raft } from '../../proto
 export interface Candidate {
   readonly node: PeerId
   readonly priority: number
+  /** The version of its reducer. */
+  readonly version: number
   readonly isLeaving: boolean
   /** Whether its log is known to match the leader's. */
   readonly isReplicating: boolean
@@ -25,18 +27,24 @@ export const wantsToVote = ({ priority, isLeaving }: Pick<Candidate, 'priority' 
  * Returns null if nothing needs to change. The leader never removes itself, which would leave the group waiting for an
  * election timeout. It makes its successor a voter and transfers leadership, and the successor removes it.
  */
-export function nextMembershipStep(
+export function nextLeaderStep(
   leader: PeerId,
   { incoming, learners }: MembershipConfiguration,
+  stateVersion: number,
   candidates: readonly Candidate[],
-): Request<Raft> | null {
+): Request<Raft> | { readonly type: 'upgrade'; readonly version: number } | null {
   // Among equal priorities, we keep the current leader and voters.
   const seniority = ({ node }: Candidate) => Number(node === leader) + Number(incoming.includes(node))
   const eligible = candidates
     .filter(candidate => wantsToVote(candidate) && (candidate.isReplicating || incoming.includes(candidate.node)))
-    .sort((left, right) => right.priority - left.priority || seniority(right) - seniority(left))
+    .sort(
+      (left, right) =>
+        right.version - left.version || right.priority - left.priority || seniority(right) - seniority(left),
+    )
   // Tabs often close together. If they voted next to an always-on peer, they would take its majority with them.
-  const ranked = eligible.some(isPreferred) ? eligible.filter(isPreferred) : eligible
+  // Otherwise the votes go to the newest version, because the state is upgraded only once all voters can follow.
+  const isNewest = ({ version }: Candidate) => version === eligible[0]!.version
+  const ranked = eligible.filter(eligible.some(isPreferred) ? isPreferred : isNewest)
   // An even number of voters tolerates no more failures than one voter fewer.
   const wanted = ranked.slice(0, ranked.length >= 5 ? 5 : ranked.length >= 3 ? 3 : 1)
   const [best] = wanted
@@ -45,6 +53,14 @@ export function nextMembershipStep(
 
   const voters = [...new Set([leader, ...wanted.map(({ node }) => node)])]
   const others = candidates.flatMap(({ node }) => (voters.includes(node) ? [] : [node])).slice(0, membersMax)
-  if (areSameVoters(voters, incoming) && areSameVoters(others, learners)) return null
-  return { type: 'reconfigure', voters, learners: others }
+  if (!areSameVoters(voters, incoming) || !areSameVoters(others, learners))
+    return { type: 'reconfigure', voters, learners: others }
+  const version = Math.min(...candidates.flatMap(({ node, version }) => (voters.includes(node) ? version : [])))
+  return version > stateVersion ? { type: 'upgrade', version } : null
 }
+
+const learnerMessages = ['appendEntriesAccepted', 'appendEntriesRejected', 'installSnapshotReply', 'requestReadIndex']
+
+/** What we accept from a peer that may not vote. After a restored backup its term can be ahead, but it must not use up all terms. */
+export const isLearnerMessage = (message: Message<Raft>, ownTerm: number): boolean =>
+  learnerMessages.includes(message.type) && (!('term' in message) || message.term <= ownTerm + 2 ** 24)

@@ -132,9 +132,46 @@ test('stays linearizable until every tab has been replaced, and resumes after al
   for (const page of [lastVoter, learner]) await clients.stop(page, () => page.close())
   // Of the six disks in this browser, a single new tab has to find the last voter's.
   const reopened = await load(await context.newPage())
-  const lockedDisks = async () => (await navigator.locks.query()).held!.filter(({ name }) => name!.includes('replica '))
+  const lockedDisks = async () =>
+    (await navigator.locks.query()).held!.filter(({ name }) => name!.includes('replicas/'))
   await patiently.poll(() => reopened.evaluate(lockedDisks)).toEqual([])
   await open(reopened, id)
   expect(clients.history.problems(await reopened.evaluate(() => window.registerPage.register!.read()))).toEqual([])
   expect(errors).toEqual([])
+})
+
+test('a tab resumes the voters of closed tabs and of its own earlier joins', async ({ context }) => {
+  const first = await load(await context.newPage())
+  const id = await open(first, null)
+  const second = await load(await context.newPage())
+  await open(second, id)
+  const write = (id: number) =>
+    second.evaluate(id => window.registerPage.register!.dispatch({ id, f: 'write', value: id }), id)
+  const expectVoters = (voterCount: number) =>
+    patiently.poll(() => statusOf(second)).toMatchObject({ isAvailable: true, voterCount, recoveryCount: 0 })
+  await write(1)
+  await first.close()
+  await patiently.poll(async () => (await statusOf(second))!.role).toBe('leader')
+  await write(2)
+
+  for (let count = 0; count < 2; count++) await second.evaluate(id => window.registerPage.joinAgain(id), id)
+  await expectVoters(3)
+  await open(await load(second), id)
+  await expectVoters(1)
+  await write(3)
+  expect(await second.evaluate(() => window.registerPage.register!.state.applied)).toEqual([1, 2, 3])
+})
+
+test('opens a state on a page that is too busy to answer within a second', async ({ page }) => {
+  await load(page)
+  await page.evaluate(() => {
+    const { request } = LockManager.prototype
+    LockManager.prototype.request = function (this: LockManager, ...all: Parameters<typeof request>) {
+      const granted = request.apply(this, all)
+      for (const untilMs = performance.now() + 1200; performance.now() < untilMs; );
+      return granted
+    } as typeof request
+  })
+  await open(page, null)
+  expect(await statusOf(page)).toMatchObject({ isAvailable: true, isPersistent: true })
 })

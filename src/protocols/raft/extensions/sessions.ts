@@ -3,7 +3,7 @@
 // response. Sessions change only when entries are applied, so they are identical on every server.
 
 import { applyOnce, type CommandResult, findCachedResponse } from '../../shared/replicated-logs/exactly-once.ts'
-import type { RaftContext, RaftNode } from '../figure-2.ts'
+import type { AppliedLog, RaftRules } from '../figure-2.ts'
 import { type EntryContent, failureReasons, type RaftSession } from '../schemas.ts'
 
 export const sessionDecisions = {
@@ -12,7 +12,7 @@ export const sessionDecisions = {
 }
 
 /** A session's ID is the index of the entry that opened it, which is unique and the same on every server. */
-export function open({ sessions }: RaftNode, index: number, ctx: RaftContext): CommandResult {
+export function open({ sessions }: AppliedLog, index: number, ctx: RaftRules): CommandResult {
   if (sessions.length >= ctx.options.sessionsMax) expireLeastRecentlyUsed(sessions)
   sessions.push({ id: index, lastUsedIndex: index, lowestOutstanding: 0, responses: [] })
   return { type: 'answered', response: index }
@@ -29,10 +29,10 @@ export const findSession = (sessions: readonly RaftSession[], id: number): RaftS
   sessions.find(session => session.id === id)
 
 export function applyCommandOnce(
-  node: RaftNode,
+  node: AppliedLog,
   command: Extract<EntryContent, { type: 'command' }>,
   index: number,
-  ctx: RaftContext,
+  ctx: RaftRules,
 ): CommandResult {
   const session = findSession(node.sessions, command.session)
   // Without its session, we cannot tell whether the command is a duplicate.

@@ -2,19 +2,37 @@
 // entries which the leader has discarded receives the leader's snapshot through InstallSnapshot (Figure 13).
 
 import { checkSnapshotLimits } from '../../../algorithms.ts'
-import { concatBytes, decode, durableBytesMax, encode, MalformedError, type PeerId } from '../../../protocol.ts'
 import {
+  concatBytes,
+  type Durable,
+  decode,
+  durableBytesMax,
+  encode,
+  MalformedError,
+  type PeerId,
+  type WireValue,
+} from '../../../protocol.ts'
+import {
+  applyEntry,
   type FollowerProgress,
   handleFollowerReply,
   type Leader,
   persist,
   type RaftContext,
   type RaftNode,
+  type RaftRules,
   recognizeLeader,
 } from '../figure-2.ts'
 import { compactTo, createLog, type LogPosition, termAt } from '../log.ts'
 import type { RaftOptions } from '../options.ts'
-import { type AppendEntries, type RaftLog, type RaftMessage, type RaftSnapshot, raftSnapshot } from '../schemas.ts'
+import {
+  type AppendEntries,
+  type Raft,
+  type RaftLog,
+  type RaftMessage,
+  type RaftSnapshot,
+  raftSnapshot,
+} from '../schemas.ts'
 import { configurationAt, useLatestConfiguration } from './membership.ts'
 import { respondToFollowerReads } from './reads.ts'
 
@@ -77,6 +95,13 @@ export function compactIfDue(node: RaftNode, ctx: RaftContext): void {
   const log = compactTo(node.log, Math.max(node.log.compactedIndex, snapshot.index - trailingEntries))
   persist(node, { snapshot, log }, ctx)
   ctx.emit({ type: 'compacted', index: snapshot.index })
+}
+
+/** The state machine's state after a saved log's entries up to `index`, whether or not they are committed. */
+export function replayLog({ snapshot, log }: Durable<Raft>, index: number, rules: RaftRules): WireValue {
+  const applied = { log, machine: snapshot.machine, sessions: [...snapshot.sessions] }
+  for (let next = snapshot.index + 1; next <= index; next++) applyEntry(applied, next, rules)
+  return applied.machine
 }
 
 /** Drops the entries that a follower has already compacted. They are committed, so they must match the leader's. */

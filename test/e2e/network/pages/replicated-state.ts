@@ -19,6 +19,10 @@ const registerPage = {
       : joinReplicatedState(room, id, { reducer }))
     return this.register.id
   },
+  /** Hot reloading runs an app's module again, without leaving the room that it joined before. */
+  async joinAgain(id: string): Promise<void> {
+    await joinReplicatedState(await joinRoom({ room: 'replicated state' }), id, { reducer })
+  },
   perform,
 }
 

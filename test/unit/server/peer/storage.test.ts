@@ -4,7 +4,6 @@ import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } f
 import { type FileHandle, open } from 'node:fs/promises'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { AppendLog } from '../../../../src/server/peer/append-log.ts'
-import { DataDirectory } from '../../../../src/server/peer/data-directory.ts'
 import { lockDirectory } from '../../../../src/server/peer/directory-lock.ts'
 import { fileDocumentStore } from '../../../../src/server/peer/file-document-store.ts'
 import { temporaryFolder } from '../../cli/run-command.ts'
@@ -70,21 +69,6 @@ describe('a log', () => {
     expect(await new AppendLog(path).read()).toEqual([a, c])
     expect(readdirSync(files.path('')).filter(name => name.endsWith('.tmp'))).toEqual([])
   })
-})
-
-it("a replica's latest value survives a restart, in a file that does not keep growing", async () => {
-  const path = newPath()
-  const first = await DataDirectory.open(path)
-  const storage = first.replicaStorage('room')
-  for (let value = 1; value <= 100; value++) await storage.save('seats', new Uint8Array(100).fill(value))
-  await expect(storage.save('../seats', a)).rejects.toThrow(RangeError)
-  await first.close()
-  await expect(storage.save('seats', a)).rejects.toThrow('has stopped')
-  expect(readFileSync(`${path}/replicas/room/seats.log`).length).toBeLessThan(5000)
-  const second = await DataDirectory.open(path)
-  onTestFinished(() => second.close())
-  expect(await second.replicaStorage('room').load('seats')).toEqual(new Uint8Array(100).fill(100))
-  expect(await second.replicaStorage('other').load('seats')).toBeUndefined()
 })
 
 it.each([

@@ -7,6 +7,5 @@ const [link, dataDirectory, id] = process.argv.slice(3) as [string, string, stri
 const peer = await startPeer({ link, dataDirectory })
 await joinReplicatedState(peer.room, id, {
   reducer: (count: number, step: number) => ({ state: count + step }),
-  storage: peer.replicaStorage,
 })
 console.log('joined')

@@ -1,6 +1,6 @@
 // Tests the runtime the way protocols are tested. After any history of churn, no acknowledged write or saved edit is lost,
-// no node runs twice, records converge, removed members stay out, replicated state is linearizable, and no
-// safety property of Raft is reported as violated.
+// no node runs twice, records converge, removed members stay out, replicated state is linearizable across upgrades
+// and archives whatever a recovery loses, and no safety property of Raft is reported as violated.
 
 // @module-tag ci
 

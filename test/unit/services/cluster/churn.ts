@@ -1,5 +1,5 @@
-// A seeded history of joins, slow joins, reloads, closed tabs, sleep, partitions and removals, for peers that run Raft,
-// share a replicated state and edit a document in a room with an owner. It uses the real code on the in-memory network,
+// A seeded history of joins, slow joins, reloads, closed tabs, sleep, partitions, removals, upgrades and recoveries,
+// for peers that run Raft, share a replicated state and edit a document in a room with an owner. It uses the real code on the in-memory network,
 // with fake timers.
 
 import { vi } from 'vitest'
@@ -18,12 +18,13 @@ import { openDocument } from '../../../../src/services/documents/open-document.t
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
 import { MemoryDatabase } from '../../../../src/services/documents/storage/in-memory-store.ts'
 import { createState, joinState } from '../../../../src/services/replicated-state/open-state.ts'
-import type { ReplicaStorage } from '../../../../src/services/replicated-state/public-types.ts'
+import { searchMs } from '../../../../src/services/replicated-state/outage.ts'
+import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
 import { SimulatedClock } from '../../network/simulated-clock.ts'
 import { slowStorage } from '../replicated-state/in-memory-peers.ts'
-import { initial, perform, type Register, reducer } from '../replicated-state/register.ts'
+import { initial, perform, type Register, reducer, secondVersion } from '../replicated-state/register.ts'
 import { RegisterHistory } from '../replicated-state/register-history.ts'
 import { slowClusterStore } from './in-memory-pages.ts'
 import { get, liveRaft, put, violatedSafetyOf } from './live-raft.ts'
@@ -39,6 +40,7 @@ const actions = [
   'partition',
   'heal',
   'remove',
+  'upgrade',
 ] as const
 const stepCount = 10
 const quietMs = 7000
@@ -69,7 +71,7 @@ interface Peer {
   readonly id: PeerId
   readonly store: ReturnType<typeof slowClusterStore>
   readonly database: MemoryDatabase
-  readonly replicaStorage: ReplicaStorage
+  readonly replicaStorage: KeyValueStorage
   tab: Tab | null
   isRemoved: boolean
 }
@@ -82,6 +84,7 @@ interface Tab {
   counter: number
   cluster: RoomCluster | null
   register: Register | null
+  readonly isUpgraded: boolean
   isAsleep: boolean
 }
 
@@ -96,7 +99,7 @@ export async function runChurn(seed: number, join: typeof joinCluster) {
   })
   const churn = new Churn(clock, new SeededRandom(seed), join)
   try {
-    await churn.run()
+    await churn.run(seed % 3 === 0)
     const problems = await churn.judge()
     return { problems, story: churn.story.join(', ') }
   } finally {
@@ -123,6 +126,9 @@ class Churn {
   readonly #history = new RegisterHistory()
   #registerId: string | null = null
   #counter = 0
+  /** Whether tabs that open now get the app's second version. */
+  #isUpgraded = false
+  #hasRecovered = false
 
   constructor(clock: SimulatedClock, random: SeededRandom, join: typeof joinCluster) {
     this.#clock = clock
@@ -130,11 +136,13 @@ class Churn {
     this.#join = join
   }
 
-  async run(): Promise<void> {
+  /** A recovery gives up linearizability, so most histories have none. */
+  async run(withRecoveries: boolean): Promise<void> {
     for (let count = this.#random.between(1, 4); count > 0; count--) await this.#open(this.#newPeer(), 0)
     for (let step = 0; step < stepCount; step++) {
       await this.#work(this.#random.pick([0, 1, 3, 6]))
       await this.#perform(this.#random.pick(actions))
+      if (withRecoveries && step % 4 === 2) await this.#isolateAndRecover()
     }
     await this.#work(6)
   }
@@ -142,6 +150,7 @@ class Churn {
   /** Heals the network, reopens the closed tabs, and lets everything settle first. */
   async judge(): Promise<string[]> {
     this.#room.network.heal()
+    for (const peer of this.#peers) if (peer.tab?.isUpgraded !== this.#isUpgraded) await this.#close(peer)
     for (const peer of this.#peers) if (peer.tab === null) await this.#open(peer, 0)
     for (const { tab } of this.#peers) this.#setAsleep(tab!, false)
     await this.#clock.advance(quietMs)
@@ -171,6 +180,9 @@ class Churn {
   async #judgeRegister(): Promise<void> {
     for (const { id, isRemoved } of this.#peers) if (isRemoved) this.#peers[0]!.tab!.room.roster!.admit(id)
     if (this.#peers.some(({ isRemoved }) => isRemoved)) await this.#clock.advance(quietMs)
+    const registers = () => this.#peers.flatMap(({ tab }) => tab!.register ?? [])
+    // The winning group may have lost a voter that moved on to another group and has since discarded its node.
+    if (this.#hasRecovered && registers().every(({ status }) => !status.isAvailable)) await this.#recoverOn(registers())
     const voterCount = [1, 1, 3, 3, 5, 5][this.#peers.length - 1]
     for (const { id, tab } of this.#peers) {
       const { register } = tab!
@@ -182,7 +194,28 @@ class Churn {
       if (last.type !== 'ok') this.#problems.add(`the register makes no progress on ${id}`)
     }
     const final = await this.#clock.advanceUntilSettled(this.#peers[0]!.tab!.register!.read())
-    for (const problem of this.#history.problems(final)) this.#problems.add(problem)
+    const archives = registers().flatMap(({ archives }) => archives.map(({ state }) => state as typeof initial))
+    const problems = this.#hasRecovered ? this.#history.lossesIn([final, ...archives]) : this.#history.problems(final)
+    for (const problem of problems) this.#problems.add(problem)
+    if (!this.#hasRecovered && archives.length > 0) this.#problems.add('a state was archived without a recovery')
+    if (this.#isUpgraded !== 'migrationCount' in final) this.#problems.add('the register has the wrong version')
+  }
+
+  async #isolateAndRecover(): Promise<void> {
+    const { id } = this.#random.pick(this.#peers)
+    this.story.push(`${performance.now()} ms: isolate ${id}`)
+    this.#room.network.partition([id])
+    await this.#recoverOn(this.#peers.flatMap(({ tab }) => tab?.register ?? []))
+  }
+
+  /** Everyone who is offered a recovery accepts it at once. */
+  async #recoverOn(registers: readonly Register[]): Promise<void> {
+    await this.#clock.advance(searchMs + 4000)
+    const stranded = registers.filter(({ status }) => status.canRecover)
+    this.story.push(`${performance.now()} ms: recover on ${stranded.length} tabs`)
+    this.#hasRecovered ||= stranded.length > 0
+    await this.#clock.advanceUntilSettled(Promise.allSettled(stranded.map(register => register.recover())))
+    await this.#clock.advance(2000)
   }
 
   async closeAll(): Promise<void> {
@@ -196,9 +229,10 @@ class Churn {
     this.story.push(`${performance.now()} ms: ${action} ${isJoin || action === 'heal' ? '' : peer.id}`)
     if (isJoin && this.#peers.length < peersMax)
       await this.#open(this.#newPeer(), action === 'join' ? 0 : random.pick([1500, 6000]))
-    if (action === 'close' || action === 'reload') await this.#close(peer)
-    if ((action === 'reopen' || action === 'reload') && peer.tab === null)
-      await this.#open(peer, random.pick([0, 1500]))
+    this.#isUpgraded ||= action === 'upgrade'
+    const isReload = action === 'reload' || action === 'upgrade'
+    if (action === 'close' || isReload) await this.#close(peer)
+    if ((action === 'reopen' || isReload) && peer.tab === null) await this.#open(peer, random.pick([0, 1500]))
     if (action === 'sleep' && peer.tab !== null) {
       const { tab } = peer
       this.#setAsleep(tab, true)
@@ -262,7 +296,16 @@ class Churn {
     const link = new Link(this.#room.network.adapter(peer.id), this.#random.pick([0, 5, 40]))
     const room = await this.#room.join(peer.id, isFirst ? key : key.id, { adapter: link })
     const document = openDocument(room, 'notes', { storage: async () => peer.database.open() })
-    const tab: Tab = { link, room, document, counter: 0, cluster: null, register: null, isAsleep: false }
+    const tab: Tab = {
+      link,
+      room,
+      document,
+      counter: 0,
+      cluster: null,
+      register: null,
+      isAsleep: false,
+      isUpgraded: this.#isUpgraded,
+    }
     peer.tab = tab
     this.#publishCounter(tab)
     setTimeout(() => link.setConnected(peer.tab === tab && !tab.isAsleep), connectMs)
@@ -281,7 +324,12 @@ class Churn {
 
   /** The first tab creates it, and the others get its ID as if from a link. */
   async #openRegister(peer: Peer, tab: Tab): Promise<void> {
-    const options = { reducer, storage: peer.replicaStorage, voter: 'auto' } as const
+    const options = {
+      reducer,
+      ...(tab.isUpgraded && secondVersion),
+      storage: peer.replicaStorage,
+      voter: 'auto',
+    } as const
     if (this.#registerId === null) {
       tab.register = await this.#clock.advanceUntilSettled(createState(tab.room, { ...options, initial }))
       this.#registerId = tab.register.id
@@ -289,7 +337,10 @@ class Churn {
     }
     joinState(tab.room, this.#registerId, options).then(
       register => (tab.register = register),
-      error => peer.tab === tab && this.#problems.add(`${peer.id} cannot open the register: ${error}`),
+      error => {
+        const isExpected = peer.tab !== tab || (error.code === 'outdated' && !tab.isUpgraded && this.#isUpgraded)
+        if (!isExpected) this.#problems.add(`${peer.id} cannot open the register: ${error}`)
+      },
     )
   }
 

@@ -7,22 +7,36 @@ import { Room } from '../../../../src/network/room/room.ts'
 import { createState, joinState } from '../../../../src/services/replicated-state/open-state.ts'
 import type {
   JoinReplicatedStateOptions,
-  ReplicaStorage,
   ReplicatedState,
 } from '../../../../src/services/replicated-state/public-types.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
+import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 
 /** As in IndexedDB, a save takes effect in order and is confirmed later. */
-export function slowStorage(saveMs: number): ReplicaStorage {
-  const values = new Map<string, Uint8Array>()
+export function slowStorage(saveMs: number): KeyValueStorage {
+  const memory = memoryStorage()
   return {
-    load: async key => values.get(key),
-    save(key, value) {
-      values.set(key, value)
-      return new Promise(resolve => setTimeout(resolve, saveMs))
+    ...memory,
+    isPersistent: true,
+    async write(table, changes) {
+      await memory.write(table, changes)
+      await new Promise(resolve => setTimeout(resolve, saveMs))
     },
   }
 }
+
+export async function copyOf(storage: KeyValueStorage): Promise<KeyValueStorage> {
+  const copy = slowStorage(5)
+  for (const table of await storage.tables('')) void copy.write(table, await storage.read(table))
+  return copy
+}
+
+export const failureOf = (call: Promise<unknown>) =>
+  advanceTimeUntilSettled(call.then(() => expect.unreachable()).catch(error => error))
+export const untilRecoverable = (...states: List[]) =>
+  until(() => states.every(({ status }) => status.canRecover), 25_000)
+export const range = (length: number) => Array.from({ length }, (_, index) => index)
 
 /** Appends the command to a list, so that a lost, repeated or reordered command shows. */
 export const append = (state: unknown[], command: unknown) => ({ state: [...state, command], result: state.length })
@@ -44,7 +58,8 @@ export class Peers {
   /** Peers whose rooms have a relay. The test reports its status through `relayChanged`. */
   readonly withRelay = new Set<string>()
   id = ''
-  readonly #disks = new Map<string, ReplicaStorage>()
+  readonly storages = new Map<string, KeyValueStorage>()
+  readonly wireVersions = new Map<string, number>()
 
   /** The first peer creates the state. Resolves once the voters have settled. */
   async start<const Names extends string[]>(...names: Names) {
@@ -54,8 +69,8 @@ export class Peers {
   }
 
   async open(name: string, options: Options = {}): Promise<List> {
-    if (!this.#disks.has(name)) this.#disks.set(name, slowStorage(5))
-    const all = { reducer: append, storage: this.#disks.get(name)!, voter: 'auto' as const, ...options }
+    if (!this.storages.has(name)) this.storages.set(name, slowStorage(5))
+    const all = { reducer: append, storage: this.storages.get(name)!, voter: 'auto' as const, ...options }
     const room = this.roomOf(name)
     const state = await (this.id === '' ? createState(room, { ...all, initial: [] }) : joinState(room, this.id, all))
     this.id = state.id
@@ -65,7 +80,7 @@ export class Peers {
 
   roomOf(name: string): Room {
     if (this.rooms.has(name)) return this.rooms.get(name)!
-    const adapter = this.network.adapter(peerId(name))
+    const adapter = this.network.adapter(peerId(name), { wireVersion: this.wireVersions.get(name) })
     const send: typeof adapter.send = (to, bytes) => (this.drops(name, to) ? undefined : adapter.send(to, bytes))
     const [suspend, resume] = [() => this.network.partition([peerId(name)]), () => this.network.heal()]
     const usesRelays = this.withRelay.has(name)

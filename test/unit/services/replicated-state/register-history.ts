@@ -40,11 +40,15 @@ export class RegisterHistory {
     const verdict = verdictOf(linearizable(history, casRegister))
     const explanation = verdict.type === 'violated' ? english(verdict.explanation) : verdict.type
     const problems = verdict.type === 'holds' ? [] : [`linearizability: ${explanation}`]
-    for (const [id, outcome] of this.#commands) {
-      const count = final.applied.filter(applied => applied === id).length
-      if (!{ ok: [1], fail: [0], info: [0, 1] }[outcome].includes(count))
-        problems.push(`command ${id} ended with ${outcome}, and was applied ${count} times`)
-    }
-    return problems
+    return [...problems, ...this.lossesIn([final])]
+  }
+
+  /** After a recovery, all that holds is that each acknowledged command is in the final state or an archive, and in none twice. */
+  lossesIn(states: readonly (typeof initial)[]): string[] {
+    return [...this.#commands].flatMap(([id, outcome]) => {
+      const count = Math.max(...states.map(({ applied }) => applied.filter(other => other === id).length))
+      const isAllowed = { ok: [1], fail: [0], info: [0, 1] }[outcome].includes(count)
+      return isAllowed ? [] : `command ${id} ended with ${outcome}, and was applied ${count} times`
+    })
   }
 }

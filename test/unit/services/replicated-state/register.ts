@@ -20,6 +20,19 @@ export function reducer(state: typeof initial, { id, f, value }: Operation) {
   return { state: { value: result ? id : state.value, applied: [...state.applied, id] }, result }
 }
 
+/** Its migration marks the state, and its reducer refuses a state that has been migrated twice or not at all. */
+export const secondVersion = {
+  version: 2,
+  reducer(state: typeof initial & { migrationCount?: number }, operation: Operation) {
+    if (state.migrationCount !== 1) throw new Error('the state has the wrong version')
+    const next = reducer(state, operation)
+    return { ...next, state: { ...next.state, migrationCount: 1 } }
+  },
+  migrations: [
+    { from: 1, reducer, migrate: (state: any) => ({ ...state, migrationCount: (state.migrationCount ?? 0) + 1 }) },
+  ],
+}
+
 export async function perform(register: Register, operation: Operation): Promise<Completion> {
   try {
     if (operation.f === 'read') return { type: 'ok', value: (await register.read()).value }

@@ -19,14 +19,20 @@ import {
 import { statusOf } from '../../../../src/services/replicated-state/status.ts'
 import { priorities } from '../../../../src/services/replicated-state/voters.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
-import { append, type List, type Peers, peersWithFakeTimers, slowStorage, until } from './in-memory-peers.ts'
+import {
+  append,
+  failureOf,
+  type List,
+  type Peers,
+  peersWithFakeTimers,
+  range,
+  slowStorage,
+  until,
+  untilRecoverable,
+} from './in-memory-peers.ts'
 
 let peers: Peers
 peersWithFakeTimers(fresh => (peers = fresh))
-
-const failureOf = (call: Promise<unknown>) => settled(call.then(() => expect.unreachable()).catch(error => error))
-const untilRecoverable = (...states: List[]) => until(() => states.every(({ status }) => status.canRecover), 25_000)
-const range = (length: number) => Array.from({ length }, (_, index) => index)
 
 describe('commands', () => {
   it('sells a seat once, and infers the types from the reducer', async () => {
@@ -206,7 +212,7 @@ describe('opening', () => {
     const storage = slowStorage(5)
     const ann = await settled(peers.open('ann', { storage }))
     await settled(ann.dispatch('first'))
-    storage.save = () => Promise.reject(new Error('disk full'))
+    storage.write = () => Promise.reject(new Error('disk full'))
     expect(await failureOf(ann.dispatch('second'))).toMatchObject({ code: 'storage', outcome: 'unknown' })
     expect([ann.state, ann.status.message]).toEqual([['first'], 'The replica could not be saved: disk full'])
   })
@@ -291,7 +297,11 @@ describe('always-on peers', () => {
       timeoutMs: 500,
       sentMs: 0,
       applied: null,
-      position: { epoch: 1, term: 1, index: 1 },
+      slot: 0,
+      floor: 0,
+      history: null,
+      version: 1,
+      stateVersion: 1,
       voters: { incoming: [peerId('server')], outgoing: [] },
     })
     const situation = {
@@ -299,6 +309,8 @@ describe('always-on peers', () => {
       others: [member('server', priorities.preferred)],
       leader: peerId('server'),
       outage: 'brief' as const,
+      mayVote: () => true,
+      incompatibilities: [],
       isPersistent: true,
     }
     const isHeld = (...voters: string[]) =>
@@ -404,7 +416,7 @@ describe('recovery', () => {
       expect([state, status.recoveryCount]).toEqual([['first', 'second'], 1])
   })
 
-  it('continues from the most recent replica, and fences the old voters', async () => {
+  it('continues from the most recent replica, and fences old voters that have no more commands', async () => {
     const [a, b, , d, e] = await peers.start('a', 'b', 'c', 'd', 'e')
     peers.drops = (_, to) => to === 'e'
     await settled(a.dispatch('kept'))
@@ -420,6 +432,7 @@ describe('recovery', () => {
     await peers.start('c')
     for (const { state, status } of peers.states.values())
       expect([state, status]).toMatchObject([['kept', 'new'], { recoveryCount: 1, voterCount: 5, isAvailable: true }])
+    expect([a.archives, d.archives]).toMatchObject([[{ state: ['kept', 'lost'] }], []])
   })
 
   it('keeps a command whose commit only the lost leader knew about', async () => {
@@ -458,7 +471,7 @@ describe('a changed reducer', () => {
     const ann = await settled(peers.open('ann', { storage }))
     for (const index of range(count)) await settled(ann.dispatch(index))
     await peers.close('ann')
-    const save = vi.spyOn(storage, 'save')
+    const save = vi.spyOn(storage, 'write')
     const reducer = (state: unknown[], command: number) => append(state, 10 * command)
     expect(await failureOf(peers.open('ann', { storage, reducer }))).toMatchObject({ code: 'reducer-changed' })
     expect(save).not.toHaveBeenCalled()

@@ -1,0 +1,116 @@
+// How replicas are saved, and how the tabs of one browser share their disks.
+
+// @module-tag ci
+
+import { readFileSync } from 'node:fs'
+import { describe, expect, it, vi } from 'vitest'
+import { segmentsMax } from '../../../../src/services/replicated-state/history/lineage.ts'
+import { jsonBytesMax } from '../../../../src/services/replicated-state/machine.ts'
+import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
+import { append, failureOf, type Peers, peersWithFakeTimers, range, slowStorage, until } from './in-memory-peers.ts'
+
+let peers: Peers
+peersWithFakeTimers(fresh => (peers = fresh))
+
+const keepFirst = ([first]: unknown[], command: unknown) => ({ state: [first ?? command], result: 0 })
+
+it('saves a dispatch by appending to the log, whatever the size of the state', async () => {
+  const storage = slowStorage(5)
+  const reducer = (state: unknown[], length: number) => keepFirst(state, 'x'.repeat(length))
+  const ann = await settled(peers.open('ann', { storage, reducer }))
+  await settled(ann.dispatch(60_000))
+  const write = vi.spyOn(storage, 'write')
+  for (const _ of range(200)) await settled(ann.dispatch(0))
+  const sizes = write.mock.calls.map(([, changes]) =>
+    changes.reduce((sum, change) => sum + ('key' in change ? (change.value as Uint8Array).length : 0), 0),
+  )
+  expect(sizes.toSorted((left, right) => left - right)[sizes.length >> 1]).toBeLessThan(300)
+  expect(sizes.reduce((sum, size) => sum + size) / 200).toBeLessThan(2500) // This includes the snapshots.
+  expect((await storage.read((await storage.tables(''))[0]!)).length).toBeLessThan(70)
+})
+
+it('has room for the largest state next to the longest lineage', { timeout: 120_000 }, async () => {
+  const reducer = (state: unknown[]) => keepFirst(state, 'x'.repeat(jsonBytesMax.state - 4))
+  for (const index of range(segmentsMax + 30)) {
+    const ann = await settled(peers.open('ann', { reducer }))
+    await settled(ann.dispatch(index))
+    await settled(ann.leave())
+  }
+  await settled(peers.open('ann', { reducer }))
+  expect((await settled(peers.open('bob', { reducer }))).state[0]).toHaveLength(jsonBytesMax.state - 4)
+})
+
+it.each([
+  ['damaged', (bytes: Uint8Array) => Uint8Array.of(...bytes, 0)],
+  ['newer', (bytes: Uint8Array) => bytes.with(0, 99)],
+])('reports a %s replica and leaves it untouched, whichever part is unreadable', async (reason, change) => {
+  const [ann] = await peers.start('ann')
+  await settled(ann.dispatch('first'))
+  await peers.close('ann')
+  const storage = peers.storages.get('ann')!
+  const [table] = (await storage.tables('')) as [string]
+  for (const { key, value } of await storage.read(table)) {
+    await settled(storage.write(table, [{ key, value: change(value as Uint8Array) }]))
+    const write = vi.spyOn(storage, 'write')
+    expect(await failureOf(peers.open('ann'))).toMatchObject({ code: 'storage', cause: { reason } })
+    expect(write).not.toHaveBeenCalled()
+    write.mockRestore()
+    await settled(storage.write(table, [{ key, value }]))
+  }
+  expect((await settled(peers.open('ann'))).state).toEqual(['first'])
+})
+
+it('opens a replica in the first format, which an only voter saved after 70 commands', async () => {
+  const storage = slowStorage(5)
+  peers.id = '0123456789abcdef'
+  const value = new Uint8Array(readFileSync(new URL('first-format.bin', import.meta.url)))
+  await settled(storage.write(`replicas/${peers.roomOf('ann').id}/${peers.id}/migrated`, [{ key: 'replica', value }]))
+  const reducer = (state: unknown[]) => append(state, 'other')
+  expect(await failureOf(peers.open('ann', { storage, reducer }))).toMatchObject({ code: 'reducer-changed' })
+  await settled((await settled(peers.open('ann', { storage }))).dispatch(70))
+  await peers.close('ann')
+  await settled(peers.open('ann', { storage }))
+  expect((await settled(peers.open('bob'))).state).toEqual(range(71))
+})
+
+describe('tabs that share a storage', () => {
+  async function openTabs(count: number) {
+    const storage = slowStorage(5)
+    const names = range(count).map(index => `tab${index}`)
+    for (const name of [...names, 'reopened', 'another']) peers.storages.set(name, storage)
+    const states = await peers.start(...names)
+    await settled(states[0]!.dispatch('first'))
+    return names
+  }
+
+  it.each([2, 3, 5])('continue without a recovery when all but the last of %i close', async count => {
+    const names = await openTabs(count)
+    const survivor = peers.states.get(names.at(-1)!)!
+    const reasons = new Set<unknown>()
+    survivor.subscribe((_, { reason }) => reasons.add(reason))
+    await peers.close(...names.slice(0, -1))
+    expect(await settled(survivor.dispatch('second'))).toBe(1)
+    await until(() => survivor.status.role === 'leader' && survivor.status.voterCount === 1)
+    await peers.settle()
+    expect(survivor.status).toMatchObject({ recoveryCount: 0, voters: [names.at(-1)], learners: [] })
+    expect(reasons).not.toContain('no-majority')
+  })
+
+  it('resume in one tab after three voters have closed, and free the other disks again', async () => {
+    await peers.close(...(await openTabs(3)))
+    const reopened = await settled(peers.open('reopened'))
+    expect(await settled(reopened.dispatch('second'))).toBe(1)
+    await peers.settle()
+    await peers.start('another', 'tab0')
+    expect(await peers.storages.get('tab0')!.tables('')).toHaveLength(3)
+    expect(reopened.status).toMatchObject({ recoveryCount: 0, voters: ['another', 'reopened', 'tab0'] })
+  })
+
+  it('keep running a voter for a tab that never votes', async () => {
+    await openTabs(1)
+    const learner = await settled(peers.open('another', { voter: 'never' }))
+    await peers.close('tab0')
+    await vi.advanceTimersByTimeAsync(10_000)
+    expect(await settled(learner.dispatch('second'))).toBe(1)
+  })
+})
