@@ -21,7 +21,7 @@ const nonceBytes = 24
  * `page` is the recipient's Nostr key, which changes on every reload. `signature` proves that the sender's Nostr key
  * belongs to `from`.
  */
-export const envelope = variantOf({
+const envelope = variantOf({
   announcement: { from: peer, signature: bytesOf(signatureBytes), isResponse: bool },
   messages: {
     from: peer,

@@ -1,40 +1,51 @@
-// Catches accidental wire format changes by hashing the encodings of random values. A variant is sent as its position
-// in the schema, so after a change, pages of two versions would misread each other. Append new variants, and give any
-// other change a new version of the libp2p protocol; then run
-// `npx vitest run --project 'node*' test/unit/network/wire-format --update`.
+// Fails if a wire format changes while the wire version stays the same. It does not use Vitest's snapshots, so `--update`
+// cannot silence it.
 
-import { expect, test } from 'vitest'
-import type { Schema } from '../../../src/engine/core/schema.ts'
-import { SeededRandom } from '../../../src/engine/core/seeded-random.ts'
-import { digest } from '../../../src/engine/core/state-digest.ts'
-import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
-import { roomMessage } from '../../../src/network/messaging/messages.ts'
-import { relayClientMessage, relayServerMessage } from '../../../src/network/network-adapters/relay-protocol.ts'
-import { passwordMessage } from '../../../src/network/password/password-messages.ts'
-import { sessionFrame } from '../../../src/network/sessions/frames.ts'
-import { signalingMessage } from '../../../src/network/webrtc/signaling-messages.ts'
-import { clusterMessage, clusterRequest, clusterResponse } from '../../../src/services/cluster/messages.ts'
-import { muxedMessage } from '../../../src/services/documents/network/messages.ts'
-import { filesMessage } from '../../../src/services/files/messages.ts'
-import { mediaOffer } from '../../../src/services/media/media-description.ts'
+// @module-tag ci
 
-const schemas: Readonly<Record<string, Schema<unknown>>> = {
-  roomMessage,
-  sessionFrame,
-  signalingMessage,
-  relayClientMessage,
-  relayServerMessage,
-  filesMessage,
-  clusterMessage,
-  clusterRequest,
-  clusterResponse,
-  passwordMessage,
-  mediaOffer,
-  muxedMessage,
-}
+import { beforeAll, expect, test } from 'vitest'
+import { wireVersion } from '../../../src/network/versions/greeting.ts'
+import { collectWireFormats } from '../../support/wire-format/collect.ts'
+import {
+  changedFormats,
+  readSnapshot,
+  reasonNotToRecord,
+  type WireSnapshot,
+} from '../../support/wire-format/snapshot.ts'
 
-test.each(Object.entries(schemas))('%s keeps its encoding', (_name, schema) => {
-  const random = new SeededRandom(1)
-  const samples = Array.from({ length: 200 }, () => schema.sample(random))
-  expect(digest(samples.map(value => [value, encodeWithSchema(schema, value)]))).toMatchSnapshot()
+let current: WireSnapshot
+
+beforeAll(async () => {
+  current = { version: wireVersion, formats: await collectWireFormats() }
+}, 300_000)
+
+test('the wire formats are those recorded for this wire version', () => {
+  const recorded = readSnapshot()
+  expect(reasonNotToRecord(recorded, current)).toBeNull()
+  expect(recorded.version, 'Run `npm run wire-format` to record the new version').toBe(wireVersion)
+})
+
+test('a change can only be recorded under a higher version', () => {
+  const changed = { version: wireVersion, formats: { ...current.formats, 'services/polls.ts ballot': '0' } }
+  expect(reasonNotToRecord(current, changed)).toContain('- services/polls.ts ballot')
+  expect(reasonNotToRecord(current, { ...changed, version: wireVersion + 1 })).toBeNull()
+  expect(reasonNotToRecord(current, { ...current, version: wireVersion - 1 })).toContain('must not go back')
+})
+
+test('notices changes to variants, limits, names and protocols, but not a renamed schema', async () => {
+  const edits: Record<string, [before: string | RegExp, after: string]> = {
+    'network/network-adapters/message-forwarder.ts': ['requestNeighbors: {},', 'requestNeighbors: {}, ping: {},'],
+    'network/nostr/envelope.ts': ['messagesPerEventMax = ', 'messagesPerEventMax = 1 + '],
+    'network/nostr/host-connections.ts': ["'tabswarm hosts'", "'hosts'"],
+    'protocols/raft/schemas.ts': [/\bmessages: \{/, 'messages: { ping: {},'],
+    'services/chat.ts': ['textOf(', 'textOf(1 + '],
+    'network/network-adapters/encrypted.ts': [/\bencryptedMessage\b/g, 'sealedMessage'],
+  }
+  const files = Object.keys(edits)
+  const before = await collectWireFormats(files)
+  const after = await collectWireFormats(files, (file, source) =>
+    edits[file] ? source.replace(...edits[file]) : source,
+  )
+  const changed = changedFormats({ version: 1, formats: before }, { version: 1, formats: after })
+  expect([...new Set(changed.map(name => name.split(' ')[0]))]).toEqual(files.slice(0, -1))
 })

@@ -1,0 +1,86 @@
+// Pins everything that two releases need in order to find out that they differ. NEVER update these expectations: a release
+// that fails them looks dead to every earlier one.
+
+import { expect, it, onTestFinished } from 'vitest'
+import { concatBytes, fromHex, toHex } from '../../../../src/engine/core/bytes.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
+import { roomNameInInvitation } from '../../../../src/network/invitations/text-format.ts'
+import { joinRoom } from '../../../../src/network/join-room.ts'
+import { lazyNoiseAndYamux } from '../../../../src/network/libp2p/lazy-noise-and-yamux.ts'
+import { relayProtocol, urlOfRoom } from '../../../../src/network/network-adapters/relay-protocol.ts'
+import { EnvelopeCodec } from '../../../../src/network/nostr/envelope.ts'
+import { signalingKind, topicTag } from '../../../../src/network/nostr/events.ts'
+import { deriveRoomKeys } from '../../../../src/network/room/keys.ts'
+import { decodeGreeting, encodeGreeting } from '../../../../src/network/versions/greeting.ts'
+import { eventually } from '../eventually.ts'
+
+const [from, version] = [peerId('ann'), 0xf1020304]
+const golden = {
+  hello: '746162737761726d00f102030403616e6e',
+  here: '746162737761726d01f102030403616e6e',
+  bye: '746162737761726d02f102030403616e6e',
+} as const
+const room = { site: 'https://school.example/', room: 'cs101' }
+const rendezvousId = '515806aa65ae029d8dc4d7e697f85b1892b18e0a96c4faadf13dc8ed1feaa284'
+
+it.each(['hello', 'here', 'bye'] as const)('%s has its bytes, and anything may follow them', type => {
+  expect(toHex(encodeGreeting({ type, version, from }))).toBe(golden[type])
+  expect(decodeGreeting(fromHex(`${golden[type]}ff`))).toEqual({ type, version, from, rest: Uint8Array.of(255) })
+})
+
+it('rejects a greeting that is truncated, or has an unknown type or an invalid ID', () => {
+  const hello = fromHex(golden.hello)
+  const withId = (id: Uint8Array) => concatBytes(hello.subarray(0, 13), Uint8Array.of(id.length), id)
+  const ids = [new Uint8Array(0), new Uint8Array(129).fill(97), Uint8Array.of(255)]
+  const truncated = Array.from(hello, (_, length) => hello.subarray(0, length))
+  for (const bytes of [...truncated, hello.with(0, 0), hello.with(8, 3), ...ids.map(withId)])
+    expect(decodeGreeting(bytes)).toBeNull()
+  expect(decodeGreeting(withId(new Uint8Array(128).fill(97)))).not.toBeNull()
+})
+
+it('a room has its rendezvous ID', async () => {
+  expect((await deriveRoomKeys(room)).rendezvousId).toBe(rendezvousId)
+  expect((await deriveRoomKeys({ ...room, password: 'secret', owner: 'owner' })).rendezvousId).toBe(
+    'd9de3da5fe39221e4a430b8c47eedfb8d0bfb0dd8a8404304b447c175d7c14db',
+  )
+})
+
+it('a relay is greeted at its URL, over its protocols and with a length prefix', () => {
+  const { connectionEncrypters, streamMuxers } = lazyNoiseAndYamux()
+  const protocols = [connectionEncrypters[0]({} as never).protocol, streamMuxers[0]().protocol, relayProtocol]
+  expect(urlOfRoom('wss://school.example/relay', rendezvousId)).toBe(`wss://school.example/relay?room=${rendezvousId}`)
+  expect(protocols).toEqual(['/noise', '/yamux/1.0.0', '/tabswarm/relay'])
+  expect(toHex(withLengthPrefix(fromHex(golden.hello)))).toBe(`00000011${golden.hello}`)
+})
+
+it("a tab answers a greeting on its room's channel", async () => {
+  const joined = await joinRoom({ ...room, storage: 'memory' })
+  const channel = new BroadcastChannel(`tabswarm ${rendezvousId}`)
+  onTestFinished(() => joined.leave().then(() => channel.close()))
+  const answers: unknown[] = []
+  channel.onmessage = ({ data }) => answers.push(decodeGreeting(data.greeting))
+  channel.postMessage({ greeting: fromHex(golden.hello) })
+  await eventually(() => answers).toContainEqual(expect.objectContaining({ type: 'here', from: joined.self }))
+  expect(joined.incompatibilities).toEqual([{ kind: 'peer', id: from, mustUpdate: 'self', version }])
+})
+
+it('a Nostr event has its kind, topic and encryption', () => {
+  const codec = new EnvelopeCodec(rendezvousId)
+  expect([signalingKind, topicTag, codec.topic]).toEqual([
+    25_050,
+    'x',
+    '7249aa41b0250f93a7f5fb7c60e274481875d45fb755af09964d0c9fdb1c5985',
+  ])
+  const event = {
+    pubkey: 'ab'.repeat(32),
+    content: 'VRMoYaNa-5gUlWyAZh92bPdwxyPvQ0F70Zq-89w2I-kM2QmS27z1xpO0WmfBlppUxLlHdVzgLHGRE19Wsqg',
+  }
+  expect(codec.decode(event)).toMatchObject({ type: 'bye', version, from })
+})
+
+it('an invitation has its prefix', () => {
+  expect(() => roomNameInInvitation(`swarm${version}.${'A'.repeat(64)}`)).toThrow(
+    `got ${version}; this page must update`,
+  )
+})
