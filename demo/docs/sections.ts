@@ -31,7 +31,7 @@ export const docsSections: readonly DocsSection[] = [
   { title: 'Embedding and teaching', slugs: ['embedding', 'theming', 'teaching', 'play-the-node', 'grading'] },
   { title: 'Protocols', slugs: ['writing-a-protocol', 'protocol-reference', 'playground', 'clusters', 'cli'] },
   { title: 'Concepts', slugs: ['how-peers-connect', 'identity', 'choosing-a-data-model', 'security', 'simulator'] },
-  { title: 'Deployment', slugs: ['static-hosting', 'relay', 'tls', 'turn', 'csp'] },
+  { title: 'Deployment', slugs: ['static-hosting', 'relay', 'tls', 'turn', 'csp', 'upgrading'] },
   { title: 'Help', slugs: ['troubleshooting', 'browser-support', 'performance', 'limits', 'changelog'] },
   {
     title: 'Elements: labs',

@@ -6,7 +6,7 @@ import type { Room } from '../../network/room/room.ts'
 import { type ConnectionStatus, connectionStatusOf } from '../../services/page/connection-status.ts'
 import { pageRoomOf } from '../../services/page/page-room.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
-import { publicServersText, unreachedDevicesText } from './connectivity-steps.ts'
+import { incompatibilityText, publicServersText, unreachedDevicesText } from './connectivity-steps.ts'
 import { invitationStyles, renderPublicServerConsent } from './invitation-view.ts'
 
 export const connectionNoticeStyles = css`
@@ -41,11 +41,11 @@ export class ConnectionNotice implements ReactiveController {
   render(): TemplateResult | typeof nothing {
     const room = this.#room()
     if (room && pageRoomOf(room).needsConsent) return renderPublicServerConsent(pageRoomOf(room), this.language.t)
-    const [servers, unreached] = this.#sentences
-    if (servers === '' && unreached === '') return nothing
+    const [servers, ...problems] = this.#sentences
+    if (servers === '' && problems.length === 0) return nothing
     return html`<div class="connection-notice">
       ${servers === '' ? nothing : html`<p class="quiet">${servers}</p>`}
-      ${unreached === '' ? nothing : html`<p role="alert">${unreached}</p>`}
+      ${problems.map(problem => html`<p role="alert">${problem}</p>`)}
     </div>`
   }
 
@@ -57,10 +57,11 @@ export class ConnectionNotice implements ReactiveController {
     if (this.#sentences.join() !== this.#shownText) this.#host.requestUpdate()
   }
 
-  get #sentences(): readonly [servers: string, unreached: string] {
-    if (this.#status === null) return ['', '']
+  get #sentences(): readonly [servers: string, ...problems: string[]] {
+    if (this.#status === null) return ['']
     const { meetsAnywhere, servers, failures } = this.#status
     const { t } = this.language
-    return [meetsAnywhere ? publicServersText(servers !== 'failed', t) : '', unreachedDevicesText(failures, t)]
+    const problems = [incompatibilityText(this.#room()?.incompatibilities ?? [], t), unreachedDevicesText(failures, t)]
+    return [meetsAnywhere ? publicServersText(servers !== 'failed', t) : '', ...problems.filter(text => text !== '')]
   }
 }

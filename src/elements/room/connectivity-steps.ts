@@ -2,6 +2,7 @@
 
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { Incompatibility } from '../../network/versions/version-tracker.ts'
 import type { ConnectionFailureSummary } from '../../services/page/connection-failures.ts'
 
 type ConnectionMethod = 'tabs' | 'relay' | 'invitation' | 'direct'
@@ -15,7 +16,7 @@ export interface ConnectivityStep {
 }
 
 export interface ConnectivityStatus {
-  readonly relay: RelayState
+  readonly relay: RelayState | 'incompatible'
   /** Whether the page uses public third-party servers. */
   readonly meetsAnywhere: boolean
   readonly hasAcceptedInvitation: boolean
@@ -73,7 +74,11 @@ export function connectivitySteps(
         )
   return [
     { step: 'tabs', isReached: true, explanation: t('Tabs of the same browser find each other without a server.') },
-    { step: 'relay', isReached: relay === 'joined', explanation: relayWords[relay] },
+    {
+      step: 'relay',
+      isReached: relay === 'joined',
+      explanation: relay === 'incompatible' ? t('The relay and this page run different versions.') : relayWords[relay],
+    },
     {
       step: 'invitation',
       isReached: hasAcceptedInvitation,
@@ -106,6 +111,19 @@ export const unreachedDevicesText = ({ unreachedCount, cause }: ConnectionFailur
   unreachedCount === 0 || cause === null
     ? ''
     : `${t('{count, plural, one {A device was found but cannot be reached.} other {{count} devices were found but cannot be reached.}}', { count: unreachedCount })} ${t(connectionErrorMessages[cause])}`
+
+/** Empty if every peer and relay runs this page's version. */
+export function incompatibilityText(incompatibilities: readonly Incompatibility[], t: Translator): string {
+  if (incompatibilities.length === 0) return ''
+  if (incompatibilities.some(({ mustUpdate }) => mustUpdate === 'self'))
+    return t('A newer version is available, and others already use it. Reload this page to update.')
+  if (incompatibilities.some(({ kind }) => kind === 'relay'))
+    return t("The relay runs an older version, so it cannot connect this page. Ask the site's operator to update it.")
+  return t(
+    '{count, plural, one {Another member runs an older version, and must update to take part.} other {{count} members run an older version, and must update to take part.}}',
+    { count: incompatibilities.length },
+  )
+}
 
 /** Routes through further relays are named `relay2` and so on. */
 export function stepOfPeerConnection(route: string): ConnectionMethod | 'turn' | 'others' {

@@ -16,7 +16,13 @@ import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
 import { renderChat } from './chat-view.ts'
-import { connectivitySteps, type RelayState, routeMessages, stepOfPeerConnection } from './connectivity-steps.ts'
+import {
+  connectivitySteps,
+  incompatibilityText,
+  type RelayState,
+  routeMessages,
+  stepOfPeerConnection,
+} from './connectivity-steps.ts'
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
 import { InvitationController, takeInvitationFromLink } from './invitation-controller.ts'
 import { renderPublicServerConsent } from './invitation-view.ts'
@@ -276,11 +282,13 @@ export class SwarmRoom extends LitElement {
     const access = hasPassword
       ? t('The link does not contain the password. Share it separately.')
       : t('Anyone with the link can join this room and see what its members share.')
+    const incompatibility = incompatibilityText(room.incompatibilities, t)
     return html`<header>
         <div><h2>${this.room}</h2>
           <p class="quiet-text">${hasPassword ? t('Protected by a password') : t('Open room, no password')}<br />${t('{others, plural, =0 {No one else is here} one {1 other is here} other {{others} others are here}}', { others: this.peers.length })}</p></div>
         <button class="quiet" part="button" @click=${() => void announceLeaving(this).then(() => this.#leave())}>${t('Leave')}</button>
       </header>
+      ${incompatibility === '' ? nothing : html`<p class="error" role="alert">${incompatibility}</p>`}
       ${pageRoom.needsConsent ? renderPublicServerConsent(pageRoom, t) : nothing}
       <div class="columns">
         <div class="column">
@@ -325,7 +333,10 @@ export class SwarmRoom extends LitElement {
     const { meetsAnywhere, failures } = connectionStatusOf(room)
     const steps = connectivitySteps(
       {
-        relay: relayState,
+        relay:
+          relayState !== 'joined' && room.incompatibilities.some(({ kind }) => kind === 'relay')
+            ? 'incompatible'
+            : relayState,
         meetsAnywhere,
         hasAcceptedInvitation: this.#invitation.hasAcceptedInvitation,
         routes: this.peers.filter(({ isReachable }) => isReachable).map(({ route }) => route),

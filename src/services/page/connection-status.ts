@@ -37,7 +37,8 @@ export class ConnectionStatus extends EventTarget {
       clearTimeout(this.#expiryTimer)
       this.#expiryTimer = setTimeout(changed, failureLifetimeMs + 1000) // clocks and timers are rounded
     })
-    for (const event of ['relay-change', 'peer-leave', 'warning', 'peer-join'] as const) room.on(event, changed)
+    for (const event of ['relay-change', 'peer-leave', 'warning', 'peer-join', 'incompatibility-change'] as const)
+      room.on(event, changed)
     room.onLeave(() => clearTimeout(this.#expiryTimer))
   }
 

@@ -149,7 +149,7 @@ test('two browsers share a document by invitation, without a server @full', asyn
   await expect(bob.getByRole('dialog')).toContainText('Accept it only if you trust its sender')
   await expect(answer).toHaveCount(0)
   await bob.getByRole('button', { name: 'Accept' }).press('Enter')
-  await expect(answer).toHaveValue(/^swarm1\./)
+  await expect(answer).toHaveValue(/^swarm\d+\./)
   for (const colorScheme of ['light', 'dark'] as const) {
     await bob.emulateMedia({ colorScheme })
     expect(await findAccessibilityViolations(bob)).toEqual([])
@@ -170,7 +170,7 @@ test('moving to another room hides the invitation to the previous one', async ({
   }
   await openDialog()
   await ann.getByRole('button', { name: 'Create an invitation' }).click()
-  await expect(ann.getByLabel('Invitation', { exact: true })).toHaveValue(/^swarm1\./)
+  await expect(ann.getByLabel('Invitation', { exact: true })).toHaveValue(/^swarm\d+\./)
   await editorIn(ann).evaluate(editor => editor.setAttribute('room', 'cs102'))
   await expect(ann.getByRole('dialog')).toHaveCount(0)
   await openDialog()

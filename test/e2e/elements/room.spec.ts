@@ -206,14 +206,14 @@ test('an invitation link fills in the room, and produces an answer once accepted
   const bob = await joinAs(context, origin, 'Bob', `&invitation=${invitation}`)
   await expect(bob.getByLabel('Received invitation or answer')).toHaveValue(invitation)
   await bob.getByRole('button', { name: 'Accept' }).click()
-  await expect(bob.getByLabel('Answer', { exact: true })).toHaveValue(/^swarm1\./)
+  await expect(bob.getByLabel('Answer', { exact: true })).toHaveValue(/^swarm\d+\./)
 })
 
 test('a user who dismisses an invitation link can create their own invitation', async ({ context }) => {
   const page = await joinAs(context, origin, 'Bob', '&invitation=swarm1.unwanted')
   await expect(page.getByLabel('Received invitation or answer')).toHaveValue('swarm1.unwanted')
   await page.keyboard.press('Escape')
-  expect(await invitationOf(page)).toMatch(/^swarm1\./)
+  expect(await invitationOf(page)).toMatch(/^swarm\d+\./)
   await expect(page.getByLabel('Received invitation or answer')).toHaveValue('')
 })
 

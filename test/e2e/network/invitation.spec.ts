@@ -63,7 +63,7 @@ test('prefetched code lets a page create an invitation after its server becomes 
   const host = await openRoomTab(context, `${pages.origin}/room.html`, { room: 'island' })
   await host.page.evaluate(`import('${(await prefetched).url()}').then(() => {})`) // waits for its own imports
   await context.route('**', route => route.abort())
-  expect(await invite(host)).toMatch(/^swarm1\./)
+  expect(await invite(host)).toMatch(/^swarm\d+\./)
   await context.close()
 })
 

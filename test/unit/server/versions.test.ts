@@ -13,6 +13,7 @@ import { roomLink } from '../../../src/network/room/link.ts'
 import { wireVersion } from '../../../src/network/versions/greeting.ts'
 import { startPeer } from '../../../src/server/peer/peer.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
+import { PeerProcess } from '../../support/peer-process.ts'
 import { temporaryFolder } from '../cli/run-command.ts'
 import { eventually } from '../network/eventually.ts'
 import { framedGreeting } from '../network/framed-greeting.ts'
@@ -75,6 +76,15 @@ it('tells both peers about the newer one while the relay is outdated, and admits
     [{ kind: 'peer', id: outdated.self, mustUpdate: 'other' }],
   ])
   expect(current.discovery).toBe('online')
+})
+
+it('`tabswarm peer` prints that it must be updated', { timeout: 180_000 }, async () => {
+  const relay = await startTestRelay({ wireVersion: nextVersion })
+  const peer = new PeerProcess([roomLink(await join(relay, nextVersion)), '--data', files.path('command')])
+  onTestFinished(async () => void (await peer.stop('SIGKILL')))
+  expect(await peer.waitFor(/The relay .*\n/)).toBe(
+    `The relay "${urlOf(relay)}" runs a newer version (wire version ${nextVersion}). Update tabswarm and restart this peer.\n`,
+  )
 })
 
 it('exchanges only greetings with a client of another version, whatever it or a member sends', async () => {

@@ -192,3 +192,17 @@ describe('two peers with two signaling adapters', () => {
     await dispose()
   })
 })
+
+it('refuses a link to a peer of another version that a server has introduced', async () => {
+  let version = 0
+  const { members, warnings, dispose } = await pair(
+    adapter => adapter,
+    node => Object.assign(node, { wireVersion: ++version }),
+  )
+  try {
+    await eventually(() => warnings.join()).toContain('no greeting from')
+    expect(members.map(({ adapter }) => adapter.peers())).toEqual([[], []])
+  } finally {
+    await dispose()
+  }
+})

@@ -21,6 +21,7 @@ import {
   invitationTextLengthMax,
   roomNameInInvitation,
 } from '../../../../src/network/invitations/text-format.ts'
+import { wireVersion } from '../../../../src/network/versions/greeting.ts'
 import { eventually } from '../eventually.ts'
 import { InMemorySignaling, signalOf } from '../in-memory-signaling.ts'
 
@@ -81,7 +82,7 @@ describe('an invitation', () => {
     }
     const terms = { session: 2 ** 32 - 1, room: 'algorithms', expiresAtS: 2_000_000_000 }
     const text = await encodeInvitation(await keyOf(1), terms, two)
-    expect(text).toMatch(/^swarm1\.[\w-]+$/)
+    expect(text).toMatch(/^swarm\d+\.[\w-]+$/)
     expect(text.length).toBeLessThan(300)
     console.log(`an invitation: ${text.length} characters`)
   })
@@ -166,12 +167,21 @@ describe('an invitation', () => {
     for (const garbage of [
       '',
       'hello',
-      'swarm1.',
-      'swarm1.AAAA',
+      `swarm${wireVersion}.`,
+      `swarm${wireVersion}.AAAA`,
       'x'.repeat(2 * invitationTextLengthMax),
       text.slice(0, -9),
     ])
       expect(await errorCodeOf(bob.link.accept(garbage))).toBe('garbled')
+  })
+  it('says which side must update if an invitation or answer is from another version', async () => {
+    const calls = new InMemorySignaling()
+    const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
+    const from = (version: number, text: string) => text.replace(`swarm${wireVersion}.`, `swarm${version}.`)
+    const invitation = await ann.link.invite()
+    expect(await errorCodeOf(bob.link.accept(from(wireVersion + 1, invitation)))).toBe('newerVersion')
+    const answer = await bob.link.accept(invitation)
+    expect(await errorCodeOf(ann.link.accept(from(wireVersion - 1, answer!)))).toBe('olderVersion')
   })
   it('rejects an answer to another invitation', async () => {
     const calls = new InMemorySignaling()
