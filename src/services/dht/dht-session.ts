@@ -11,10 +11,10 @@ import type { KademliaNode } from '../../protocols/kademlia/protocol.ts'
 import { xorDistance } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
+import { dhtWidgetOptions } from '../node/configurations.ts'
 import { RoomGroup } from '../room-group.ts'
 import { dhtMessageBytesMax } from './distributed-hash-table.ts'
 import { RoomKademlia } from './kademlia.ts'
-import { roomTableOptions, type TableOptions } from './room-protocol.ts'
 import {
   callsMax,
   type DhtCall,
@@ -26,15 +26,6 @@ import {
   replicaCount,
   valueBytesMax,
 } from './status.ts'
-
-/** With two contacts per bucket, each of four peers would almost always know all the others, and no lookup would take a hop. */
-export const widgetTableOptions: TableOptions = {
-  ...roomTableOptions,
-  bucketSize: replicaCount,
-  contactsPerBucket: 1,
-  parallelism: 1,
-  republishMs: 30_000,
-}
 
 export interface DhtBucket {
   /** How many leading bits its IDs share with this peer's. */
@@ -57,7 +48,7 @@ export class DhtSession {
     this.group = new RoomGroup(room, 'tabswarm dht', dhtStatus, { keys: [], operation: null })
     const channel = this.group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
     this.#table = new RoomKademlia(this.group, channel, {
-      options: widgetTableOptions,
+      options: dhtWidgetOptions,
       onStep: (step, node) => this.#observe(step, node),
     })
     channel.onMessage((from, bytes) => this.#table.receive(from, bytes))

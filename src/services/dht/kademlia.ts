@@ -1,7 +1,7 @@
 // Runs this member's Kademlia node over a room channel. The room already knows its members, so the node does not have to
 // discover them.
 
-import { encode } from '../../engine/core/codec.ts'
+import { encode, schemasOf } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message } from '../../engine/core/protocol.ts'
 import { text } from '../../engine/core/schema.ts'
@@ -15,11 +15,13 @@ import { closestPeers } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocols/shared/distributed-hash-tables/versioned-values.ts'
+import { dhtOptions, type dhtWidgetOptions } from '../node/configurations.ts'
 import { type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
 import { canReach, type NodeMembership, reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import type { DhtChannel } from './distributed-hash-table.ts'
 import { OpenPut } from './open-put.ts'
-import { messageSchema, roomTableOptions, type TableOptions } from './room-protocol.ts'
+
+export const messageSchema = schemasOf(kademlia().schema).message
 
 export const dhtKeyBytesMax = 128
 export const dhtValueBytesMax = 32_768
@@ -28,6 +30,8 @@ export const dhtValueBytesMax = 32_768
 const clockSkewMsMax = 24 * 3_600_000
 /** The handover skips members that do not answer, so only a very slow one can take this long. */
 const handOverMsMax = 30_000
+
+type TableOptions = typeof dhtOptions | typeof dhtWidgetOptions
 
 export interface RoomKademliaOptions {
   readonly options?: TableOptions
@@ -42,11 +46,7 @@ export class RoomKademlia {
   readonly #node: RunningNode<Kademlia, KademliaNode>
   readonly #openPuts = new Set<OpenPut>()
 
-  constructor(
-    room: NodeMembership,
-    channel: DhtChannel,
-    { options = roomTableOptions, onStep }: RoomKademliaOptions = {},
-  ) {
+  constructor(room: NodeMembership, channel: DhtChannel, { options = dhtOptions, onStep }: RoomKademliaOptions = {}) {
     this.#room = room
     this.#channel = channel
     this.#options = options

@@ -2,12 +2,13 @@
 // draw the whole table. Lookups never read it.
 
 import { bool, enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { dhtWidgetOptions } from '../node/configurations.ts'
 
 export const keyBytesMax = 64
 export const valueBytesMax = 256
 export const listedKeysMax = 32
 export const callsMax = 32
-export const replicaCount = 2
+export const replicaCount = dhtWidgetOptions.bucketSize
 
 const key = textOf(keyBytesMax)
 

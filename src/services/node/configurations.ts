@@ -4,6 +4,7 @@
 
 import type { files } from '../../protocols/files/protocol.ts'
 import type { gossip } from '../../protocols/gossip/protocol.ts'
+import type { kademlia } from '../../protocols/kademlia/protocol.ts'
 import type { pbft } from '../../protocols/pbft/protocol.ts'
 import type { proofOfStake } from '../../protocols/proof-of-stake/protocol.ts'
 import type { proofOfWork } from '../../protocols/proof-of-work/protocol.ts'
@@ -53,6 +54,32 @@ export const fileSharingOptions = (pieceBytes: number) =>
       retryDelayMs: 500,
     },
   }) as const satisfies OptionsOf<typeof files>
+
+/** `room.dht` */
+export const dhtOptions = {
+  knowsAllMembers: true,
+  /** The number of members that store a value (Maymounkov and Mazières 2002, section 2.3). */
+  bucketSize: 8,
+  /** With buckets of eight, the first eight members could hide all later ones in half of the ID space. */
+  contactsPerBucket: Infinity,
+  parallelism: 3,
+  /** A member that does not respond within this time plus a round trip is skipped. This allows for opening a connection first. */
+  timeoutMs: 2500,
+  refreshMs: 3_600_000,
+  republishMs: 300_000,
+  /** Each value goes to eight members, so republishing uses about 1 Mbit/s of this page's uplink. */
+  republishRate: { perSecond: 16_000, burst: 128_000 },
+  lifetimeMs: 24 * 3_600_000,
+} as const satisfies OptionsOf<typeof kademlia>
+
+/** With two contacts per bucket, each of four peers would almost always know all the others, and no lookup would take a hop. */
+export const dhtWidgetOptions = {
+  ...dhtOptions,
+  bucketSize: 2,
+  contactsPerBucket: 1,
+  parallelism: 1,
+  republishMs: 30_000,
+} as const satisfies OptionsOf<typeof kademlia>
 
 /** The service adds the ballot box, the voter's key and the committee. */
 export const voteOptions = {

@@ -2,6 +2,7 @@
 // the protocol's properties under random faults. To add one, export its options from src/services/node/configurations.ts
 // and list it here.
 
+import { propertiesFor } from '../../../src/engine/checkers/properties/property.ts'
 import { memberIds, type PeerId } from '../../../src/engine/core/ids.ts'
 import type { FaultSchedule } from '../../../src/engine/faults/fault-schedule.ts'
 import type { ScriptLine } from '../../../src/engine/trace/script-line.ts'
@@ -13,6 +14,9 @@ import { metainfoOf, scenesOf } from '../../../src/protocols/files/sample-films.
 import { titles } from '../../../src/protocols/files/scenarios.ts'
 import gossip from '../../../src/protocols/gossip/lab.ts'
 import type { Gossip } from '../../../src/protocols/gossip/schemas.ts'
+import kademlia from '../../../src/protocols/kademlia/lab.ts'
+import type { KademliaNode } from '../../../src/protocols/kademlia/protocol.ts'
+import type { Kademlia } from '../../../src/protocols/kademlia/schemas.ts'
 import pbft from '../../../src/protocols/pbft/lab.ts'
 import proofOfStake from '../../../src/protocols/proof-of-stake/lab.ts'
 import proofOfWork from '../../../src/protocols/proof-of-work/lab.ts'
@@ -22,6 +26,8 @@ import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
 import { pieceBytesMax, pieceBytesOf } from '../../../src/services/files/pieces.ts'
 import { fanoutMax } from '../../../src/services/gossip/status.ts'
 import {
+  dhtOptions,
+  dhtWidgetOptions,
   fileSharingOptions,
   gossipOptions,
   minerOptions,
@@ -114,6 +120,62 @@ const forgetfulSeeder: readonly ScriptLine[] = [
   { atMs: 76, fault: { type: 'restart', node: n1 } },
 ]
 
+const kademliaProperties = (...ids: string[]) => kademlia.properties.filter(({ id }) => ids.includes(id))
+/** The other properties assume the paper's bucket maintenance, or the lab's short timeouts and lifetimes. */
+const dhtSafety = ['closest-nodes', 'monotonic-versions', 'justified-not-found']
+
+/** The simulator does not tell a node that a member is down or cut off, so here only republishing repairs those faults. */
+const dhtUnderAllFaults = (options: typeof dhtOptions | typeof dhtWidgetOptions): Lab =>
+  shipped(kademlia, {
+    options,
+    slowdown: 5,
+    recoveryMs: 2 * options.republishMs + 60_000,
+    scenario: { workload: slowClients(kademlia, 10) },
+    properties: kademliaProperties(...dhtSafety, 'store-acknowledged', 'replication'),
+  })
+
+const valuesSurvive = propertiesFor<Kademlia, KademliaNode>().liveness({
+  id: 'values-survive',
+  description: 'Every value that a node has stored is still on some member after any number of members were replaced.',
+  memory: () => ({ keys: new Set<string>() }),
+  observe({ keys }, event) {
+    if (event.type !== 'step') return
+    for (const effect of event.effects)
+      if (effect.type === 'emit' && effect.event.type === 'stored') keys.add(effect.event.key)
+  },
+  check({ keys }, cluster) {
+    const lost = [...keys].filter(key => cluster.members.every(peer => !cluster.node(peer)?.values.has(key)))
+    return keys.size === 0 ? 'nothing was stored' : lost.length === 0 || `lost ${lost.join(', ')}`
+  },
+})
+
+/** The first member hands over and leaves. After that, members join or vanish, too quickly for republishing to keep up. */
+function dhtUnderChurn(options: typeof dhtOptions | typeof dhtWidgetOptions, faults: FaultSchedule['weights']): Lab {
+  const faultSchedule: FaultSchedule = {
+    ...worstFaultScheduleOf(kademlia),
+    everyMs: [3000, 6000],
+    untilMs: 280_000,
+    weights: { join: 10, leave: 10, delay: 1, duplicate: 1, heal: 2, ...faults },
+  }
+  const puts = range(20).map(index => ({ type: 'put', key: `key ${index}`, value: 'value' }) as const)
+  const script: readonly ScriptLine<Kademlia>[] = [
+    ...puts.map(request => ({ atMs: 100, node: n1, request })),
+    { atMs: 1000, node: n1, request: { type: 'leave' } },
+    { atMs: 1500, fault: { type: 'leave', node: n1 } },
+  ]
+  const { workload: _, ...withoutClients } = baseScenarioOf(kademlia)
+  return shipped(
+    { ...kademlia, faultSchedule, scenarios: [withoutClients] },
+    {
+      options,
+      slowdown: 1,
+      recoveryMs: 10_000,
+      scenario: { script },
+      properties: [...kademliaProperties(...dhtSafety), valuesSurvive],
+    },
+  )
+}
+
 export const shippedLabs: { readonly [name: string]: Lab } = {
   'replicated-state': shipped(raft, {
     options: replicatedStateOptions,
@@ -150,6 +212,12 @@ export const shippedLabs: { readonly [name: string]: Lab } = {
       ({ id }) => !['upload-slots', 'tit-for-tat', 'endgame-mode', 'durability'].includes(id),
     ),
   }),
+
+  dht: dhtUnderAllFaults(dhtOptions),
+  'dht-churn': dhtUnderChurn(dhtOptions, { loss: 2, reorder: 1 }),
+  'dht-widget': dhtUnderAllFaults(dhtWidgetOptions),
+  // With two replicas, a lost STORE leaves a single copy until the next member vanishes.
+  'dht-widget-churn': dhtUnderChurn(dhtWidgetOptions, {}),
 
   votes: shipped(pbft, {
     options: voteOptions,

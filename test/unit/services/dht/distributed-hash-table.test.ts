@@ -20,11 +20,11 @@ import type { Kademlia } from '../../../../src/protocols/kademlia/schemas.ts'
 import { idOf } from '../../../../src/protocols/shared/distributed-hash-tables/hashed-id.ts'
 import { DistributedHashTable } from '../../../../src/services/dht/distributed-hash-table.ts'
 import { dhtKeyBytesMax, dhtValueBytesMax } from '../../../../src/services/dht/kademlia.ts'
-import { roomTableOptions } from '../../../../src/services/dht/room-protocol.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
+import { dhtOptions } from '../../../../src/services/node/configurations.ts'
 import { eventually } from '../../network/eventually.ts'
 
-const replicationFactor = roomTableOptions.bucketSize
+const replicationFactor = dhtOptions.bucketSize
 const rooms: RoomWithServices[] = []
 afterEach(async () => void (await Promise.all(rooms.splice(0).map(room => room.leave()))))
 

@@ -5,11 +5,11 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { decode, encode } from '../../../../src/engine/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { RoomKademlia } from '../../../../src/services/dht/kademlia.ts'
+import { messageSchema, RoomKademlia } from '../../../../src/services/dht/kademlia.ts'
 import type { StoreMessage } from '../../../../src/services/dht/open-put.ts'
-import { messageSchema, roomTableOptions } from '../../../../src/services/dht/room-protocol.ts'
+import { dhtOptions } from '../../../../src/services/node/configurations.ts'
 
-const { bucketSize: replicationFactor, republishRate, lifetimeMs: valueLifetimeMs } = roomTableOptions
+const { bucketSize: replicationFactor, republishRate, lifetimeMs: valueLifetimeMs } = dhtOptions
 const large = 'A'.repeat(40_000)
 /** How many large values the rate allows in this time. */
 const allowedIn = (seconds: number) =>
@@ -28,14 +28,18 @@ it('handover keeps three large values in flight, and sends the next when one is 
   expect(page.copies).toHaveLength(4)
 })
 
-it('a member that never answers does not hold up the copies for the others', async () => {
-  const page = await startPage(peer => peer !== members[1])
+it('a silent member does not hold up the copies for the others, and gets its own once it answers', async () => {
+  let silent = members[1]
+  const page = await startPage(peer => peer !== silent)
   for (let key = 0; key < 100; key++) page.store(`${key}`, large)
   for (const peer of [members[0]!, ...members.slice(3)]) page.leave(peer)
   await vi.advanceTimersByTimeAsync(60_000)
   const countFor = (peer: PeerId) => page.copies.filter(({ to }) => to === peer).length
   expect(countFor(members[2]!)).toBe(100)
   expect(countFor(members[1]!)).toBeLessThanOrEqual(3)
+  silent = undefined
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(new Set(page.copies.filter(({ to }) => to === members[1]).map(({ key }) => key)).size).toBe(100)
 })
 
 it('republishing after five to ten minutes stays within the rate limit', async () => {
@@ -65,6 +69,12 @@ async function startPage(confirmsAtOnce = (_: PeerId) => false) {
     const message = decode(messageSchema, bytes, 'message')
     if (message.type === 'store') copies.push({ ...message, to })
     if (message.type === 'store' && confirmsAtOnce(to)) setTimeout(() => confirm({ ...message, to }), 10)
+    if (message.type === 'ping' && confirmsAtOnce(to))
+      setTimeout(
+        () =>
+          node.receive(to, encode(messageSchema, { type: 'pingReply', callId: message.callId, response: undefined })),
+        10,
+      )
     if (message.type !== 'findNode') return
     setTimeout(() => {
       node.receive(to, encode(messageSchema, { type: 'findNodeReply', callId: message.callId, response: [] }))
