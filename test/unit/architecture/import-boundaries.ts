@@ -101,10 +101,12 @@ const codeModules: readonly CodeModule[] = [
     mayImport: ['core', 'faults', 'trace', 'network', 'services', 'lab'],
   },
   { name: 'configurations', path: 'src/services/node/configurations.ts', isPure: true, mayImport: ['state machine'] },
+  { name: 'epoch rules', path: 'src/services/replicated-state/history', isPure: true, mayImport: ['core'] },
   {
     name: 'services',
     path: 'src/services',
     mayImport: [
+      'epoch rules',
       'core',
       'algorithms',
       'faults',
