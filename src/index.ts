@@ -70,7 +70,6 @@ export type {
   SharedDocument,
   VersionHistory,
 } from './services/documents/public-types.ts'
-export { type DocumentStore, StoreError } from './services/documents/storage/document-store.ts'
 export { VersionError } from './services/documents/storage/version-history.ts'
 export {
   type DocumentKeys,
@@ -98,6 +97,7 @@ export {
 export { createReplicatedState, joinReplicatedState } from './services/replicated-state/replicated-state.ts'
 export { browserStorage } from './storage/indexeddb.ts'
 export { memoryStorage } from './storage/memory.ts'
+export type { StorageOption } from './storage/open-storage.ts'
 export {
   type KeyRange,
   type KeyValueStorage,

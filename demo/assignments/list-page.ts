@@ -1,7 +1,7 @@
 // The script of the list of assignments. It shows the points that were earned in this browser, for each programming language.
 
 import { extensions, programmingLanguages } from './programming-languages.ts'
-import { loadProgress } from './saved-progress.ts'
+import { loadProgress, savedProgress } from './saved-progress.ts'
 
 function showProgress(): void {
   for (const place of document.querySelectorAll<HTMLElement>('[data-progress-of]')) {
@@ -18,6 +18,4 @@ function showProgress(): void {
   }
 }
 
-// `pageshow` also fires when the Back button restores the page from the cache.
-for (const type of ['pageshow', 'storage']) addEventListener(type, showProgress)
-showProgress()
+savedProgress.subscribe(showProgress)

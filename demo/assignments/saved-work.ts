@@ -1,39 +1,38 @@
 // Saves a student's code in this browser, separately for each assignment and programming language. Code that is replaced rather
 // than edited, such as by a reset or an import, is kept as an earlier version.
 
-import { bool, type Infer, list, record, type Schema, text, uint } from '../../src/engine/core/schema.ts'
-import { readStored, writeStored } from './storage.ts'
+import { bool, type Infer, record } from '../../src/engine/core/schema.ts'
+import { SavedFormat } from '../../src/storage/format.ts'
+import { anyText, asJson, SavedValues } from '../../src/storage/saved-values.ts'
+import type { KeyValueStorage } from '../../src/storage/storage.ts'
 
-const earlierVersionsMax = 10
-
-/** Accepts any string, because code that failed validation would be lost. */
-const code: Schema<string> = {
-  ...text,
-  check: (value, path) => (typeof value === 'string' ? value : text.check(value, path)),
-}
-const version = record({ code, isImported: bool })
-const earlierVersions = list(record({ version, replacedAtMs: uint }))
+const version = record({ code: anyText, isImported: bool })
+export const codeFormat = new SavedFormat('solution', 1, asJson(version))
 
 /** `isImported` means that the code came from a file and has not been edited since, so someone else may have written it. */
 export type Version = Infer<typeof version>
-type EarlierVersion = Infer<typeof earlierVersions>[number]
 
 export class SavedWork {
   readonly fileName: string
   readonly starter: Version
+  readonly saved: SavedValues<Version>
   #current: Version
-  /** What storage held when this tab last read or wrote it. */
-  #stored: Version | null
-  /** Earlier versions that storage had no room for. */
-  #unsavedVersions: readonly EarlierVersion[] | null = null
-  /** Storage is blocked or full, so the latest code exists only in this tab. */
-  hasSaveFailed = false
 
-  constructor(fileName: string, starter: string) {
+  static async open(
+    fileName: string,
+    starter: string,
+    openStorage?: () => Promise<KeyValueStorage>,
+  ): Promise<SavedWork> {
+    const saved = new SavedValues(`assignments/code/${fileName}`, codeFormat, openStorage)
+    await saved.loaded
+    return new SavedWork(fileName, starter, saved)
+  }
+
+  private constructor(fileName: string, starter: string, saved: SavedValues<Version>) {
     this.fileName = fileName
     this.starter = { code: starter, isImported: false }
-    this.#stored = readStored(this.fileName, version)
-    this.#current = this.#stored ?? this.starter
+    this.saved = saved
+    this.#current = saved.get('code') ?? this.starter
   }
 
   get current(): Version {
@@ -41,8 +40,8 @@ export class SavedWork {
   }
 
   /** The most recent one comes first. */
-  get earlierVersions(): readonly EarlierVersion[] {
-    return this.#unsavedVersions ?? readStored(`${this.fileName}:earlier`, earlierVersions) ?? []
+  get earlierVersions(): readonly { readonly version: Version; readonly replacedAtMs: number }[] {
+    return this.saved.replacedValues('code').map(({ value, replacedAtMs }) => ({ version: value, replacedAtMs }))
   }
 
   edit(code: string): void {
@@ -56,37 +55,25 @@ export class SavedWork {
 
   /** Adopts what another tab has saved. Returns whether the code changed. */
   followOtherTabs(): boolean {
-    const stored = this.#readIfChanged()
-    if (stored === null) return false
-    if (this.hasSaveFailed) this.#keep(this.#current)
-    this.#current = this.#stored = stored
-    this.hasSaveFailed = false
-    return true
+    const changed = this.#changedElsewhere()
+    this.#current = changed ?? this.#current
+    return changed !== undefined
   }
 
   #save(next: Version): void {
-    // A frozen tab can miss another tab's edits, and is now about to overwrite them.
-    const missed = this.#readIfChanged()
-    if (missed !== null) this.#keep(missed)
+    const missed = this.#changedElsewhere()
+    if (missed !== undefined) this.#keep(missed)
     this.#current = next
-    // If storage has no room for the replaced code, it must stay where it is.
-    if (this.#unsavedVersions !== null) this.#saveVersions(this.#unsavedVersions)
-    this.hasSaveFailed = this.#unsavedVersions !== null || !writeStored(this.fileName, next)
-    if (!this.hasSaveFailed) this.#stored = next
+    this.saved.set('code', next)
   }
 
-  #readIfChanged(): Version | null {
-    const stored = readStored(this.fileName, version)
-    return stored?.code === this.#stored?.code ? null : stored
+  #changedElsewhere(): Version | undefined {
+    const saved = this.saved.get('code')
+    return saved?.code === this.#current.code ? undefined : saved
   }
 
   #keep(version: Version): void {
-    if (version.code === this.starter.code) return
-    const others = this.earlierVersions.filter(other => other.version.code !== version.code)
-    this.#saveVersions([{ version, replacedAtMs: Date.now() }, ...others].slice(0, earlierVersionsMax))
-  }
-
-  #saveVersions(versions: readonly EarlierVersion[]): void {
-    this.#unsavedVersions = writeStored(`${this.fileName}:earlier`, versions) ? null : versions
+    if (version.code !== this.starter.code)
+      this.saved.keepReplaced('code', version, other => other.code === version.code)
   }
 }

@@ -8,20 +8,20 @@ import { explainFailure } from '../../src/assignments/stage-lab.ts'
 import type { Violation } from '../../src/assignments/violation.ts'
 import { baseStyles } from '../../src/elements/shared/base-styles.ts'
 import { downloadFile } from '../../src/elements/shared/download-file.ts'
-import { enumOf } from '../../src/engine/core/schema.ts'
 import { msg } from '../../src/engine/core/text.ts'
+import { isUnreadable } from '../../src/storage/saved-values.ts'
 import { CodeEditor } from '../playground/code-editor.ts'
 import { editorStyles } from '../playground/styles.ts'
 import type { Counterexample } from './counterexample.ts'
 import { type Extension, extensions, programmingLanguages } from './programming-languages.ts'
 import { pythonSupport } from './python-support.ts'
 import { NoAnswerError } from './sandbox/solution-sandbox.ts'
+import { loadLanguage, saveLanguage } from './saved-language.ts'
 import { saveVerdict } from './saved-progress.ts'
-import { SavedWork, type Version } from './saved-work.ts'
+import type { SavedWork, Version } from './saved-work.ts'
 import { SolutionGrader } from './solution-grader.ts'
 import { renderStageList, renderViolation, type TestedStage } from './stage-list.ts'
 import { renderDownload, renderStatus, type Status, type Translators } from './status.ts'
-import { readStored, writeStored } from './storage.ts'
 import { workbenchStyles } from './styles.ts'
 
 const importBytesMax = 1 << 18
@@ -39,7 +39,7 @@ const notices = {
 
 interface WorkbenchContent extends Translators {
   readonly assignment: Assignment
-  readonly starters: Readonly<Record<Extension, string>>
+  readonly work: Readonly<Record<Extension, SavedWork>>
 }
 
 /** Below this width the code is a pane of its own. It must match styles.ts. */
@@ -75,23 +75,17 @@ export class Workbench extends LitElement {
   constructor(content: WorkbenchContent) {
     super()
     this.#content = content
-    const { assignment, starters } = content
-    const open = (extension: Extension) => ({
-      work: new SavedWork(`${assignment.name}.${extension}`, starters[extension]),
-      results: new Map(),
-    })
+    const open = (extension: Extension) => ({ work: content.work[extension], results: new Map() })
     this.#solutions = { ts: open('ts'), py: open('py') }
-    const choice = enumOf(...extensions)
-    this.#extension = readStored(`${assignment.name}:language`, choice) ?? readStored('language', choice) ?? 'ts'
+    this.#extension = loadLanguage(content.assignment.name)
     this.status = { type: 'idle' }
     this.pane = 'handout'
     this.notice = this.download = this.counterexample = null
 
     wideScreen.addEventListener('change', () => this.requestUpdate())
-    // A tab in the back-forward cache misses storage events.
-    for (const type of ['storage', 'pageshow']) window.addEventListener(type, () => this.#followOtherTabs())
+    for (const extension of extensions) content.work[extension].saved.subscribe(() => this.#followOtherTabs())
     window.addEventListener('beforeunload', event => {
-      if (extensions.some(extension => this.#solutions[extension].work.hasSaveFailed)) event.preventDefault()
+      if (extensions.some(extension => content.work[extension].saved.saveError !== null)) event.preventDefault()
     })
   }
 
@@ -129,22 +123,17 @@ export class Workbench extends LitElement {
     this.#run?.abort()
     this.#run = this.notice = null
     this.#extension = extension
-    this.#rememberLanguage()
+    saveLanguage(this.#content.assignment.name, this.#extension)
     this.status = { type: 'idle' }
     this.#work.followOtherTabs()
     this.#showSolution()
-  }
-
-  /** Each assignment reopens in the language it was last used in. An untouched one follows the latest choice. */
-  #rememberLanguage(): void {
-    for (const key of ['language', `${this.#content.assignment.name}:language`]) writeStored(key, this.#extension)
   }
 
   #onEdit(): void {
     const code = this.#editor.files[this.#editor.file]!
     if (code === this.#work.current.code) return // The editor is catching up with a replacement.
     this.#work.edit(code)
-    this.#rememberLanguage()
+    saveLanguage(this.#content.assignment.name, this.#extension)
     this.notice = null
     this.requestUpdate()
   }
@@ -332,7 +321,8 @@ export class Workbench extends LitElement {
     const { t } = this.#content
     const { type, replaced } = this.notice ?? {}
     return html`<div aria-live="polite">
-      ${this.#work.hasSaveFailed ? html`<p class="notice failure">${t('Your browser could not save your code. Export it to keep it.')}</p>` : nothing}
+      ${isUnreadable(this.#work.saved.loadError) ? html`<p class="notice failure">${t('Your saved code could not be loaded. It has not been changed. Reload the page to try again.')}</p>` : nothing}
+      ${this.#work.saved.saveError ? html`<p class="notice failure">${t('Your browser could not save your code. Export it to keep it.')}</p>` : nothing}
       ${
         type === undefined
           ? nothing

@@ -6,7 +6,7 @@ import { nextPaint } from '../../src/elements/shared/lazy-loading.ts'
 import type { ChallengeGoal } from '../../src/lab/interactive/challenge.ts'
 import type { LabSession } from '../../src/lab/interactive/session.ts'
 import { type Progress, type RecordStore, recordStoreFrom, reportProgress, takeLaunchQuery } from './progress-report.ts'
-import { forgetProgress, loadProgress, saveProgress } from './saved-progress.ts'
+import { openProgress } from './saved-progress.ts'
 
 const main = document.querySelector('main')!
 const chapter = main.dataset.chapter!
@@ -76,7 +76,7 @@ workshop?.addEventListener('swarm-run', ({ detail }) => {
   isOpeningSolution = false
 })
 
-const saved = loadProgress(chapter)
+const saved = openProgress(chapter)
 for (const [position, task] of tasks.entries()) {
   if (task.dataset.goal === undefined) setUpQuestion(task, position)
   else setUpExercise(task, position)
@@ -84,10 +84,10 @@ for (const [position, task] of tasks.entries()) {
 
 function setUpQuestion(question: HTMLElement, position: number): void {
   for (const [index, choice] of [...question.querySelectorAll('input')].entries()) {
-    choice.checked = saved[position] === index
+    void saved.loaded.then(() => (choice.checked = saved.get(`${position}`) === index))
     choice.addEventListener('change', () => {
       location.hash = question.dataset.answer!
-      saveProgress(chapter, position, index)
+      saved.set(`${position}`, index)
       const title = question.querySelector('legend')!.textContent
       report(question, { type: 'answered', title, isRight: choice.closest('.right') !== null })
     })
@@ -98,7 +98,9 @@ function setUpExercise(exercise: HTMLElement, position: number): void {
   const status = document.createElement('output')
   exercise.firstElementChild!.append(' ', status)
   const solvedText = `✓ ${main.dataset.solved}`
-  if (saved[position] === true) status.textContent = solvedText
+  void saved.loaded.then(() => {
+    if (saved.get(`${position}`) === true) status.textContent = solvedText
+  })
 
   const goal = JSON.parse(exercise.dataset.goal!) as ChallengeGoal
   const unlimited = { actionsMax: Number.POSITIVE_INFINITY, timeLimitMs: Number.POSITIVE_INFINITY }
@@ -117,7 +119,7 @@ function setUpExercise(exercise: HTMLElement, position: number): void {
       }
       isReported = true
       status.textContent = solvedText
-      saveProgress(chapter, position, true)
+      saved.set(`${position}`, true)
       report(exercise, { type: 'solved', title: exercise.querySelector('strong')!.textContent, isRight: true })
     }
     session.watch(check)
@@ -135,21 +137,21 @@ function isChangedByReader({ lab, run }: LabSession): boolean {
 
 /** The contents page shows how many of each chapter's questions and exercises are done. */
 const meters = [...main.querySelectorAll<HTMLProgressElement>('progress[data-chapter]')]
+const progressOf = new Map(meters.map(meter => [meter, openProgress(meter.dataset.chapter!)]))
 const resetButton = main.querySelector<HTMLButtonElement>('.reset-progress')
 
 function showProgress(): void {
-  for (const meter of meters) {
-    meter.value = Object.keys(loadProgress(meter.dataset.chapter!)).length
+  for (const [meter, progress] of progressOf) {
+    meter.value = progress.entries().length
     meter.nextElementSibling!.textContent = `${meter.value}/${meter.max}`
     meter.parentElement!.hidden = meter.value === 0
   }
   if (resetButton) resetButton.hidden = meters.every(({ value }) => value === 0)
 }
 
-// `pageshow` also fires when the Back button restores the page from the cache.
-addEventListener('pageshow', showProgress)
+for (const progress of progressOf.values()) progress.subscribe(showProgress)
 resetButton?.addEventListener('click', () => {
   if (!confirm(resetButton.dataset.question)) return
-  for (const meter of meters) forgetProgress(meter.dataset.chapter!)
+  for (const progress of progressOf.values()) for (const [task] of progress.entries()) progress.delete(task)
   showProgress()
 })

@@ -1,24 +1,12 @@
 // Remembers the reader's answers and solved exercises in this browser. Translations of a chapter share their progress.
 
-/** The tasks of a chapter that the reader has done, by their position: the chosen answer, or `true` for a solved exercise. */
-export type ChapterProgress = Readonly<Record<string, number | true>>
+import { type Schema, uint } from '../../src/engine/core/schema.ts'
+import { SavedFormat } from '../../src/storage/format.ts'
+import { asJson, SavedValues } from '../../src/storage/saved-values.ts'
 
-const keyOf = (chapter: string) => `tabswarm-course:${chapter}`
+/** The chosen answer, or `true` for a solved exercise. */
+const result: Schema<number | true> = { ...uint, check: (value, path) => value === true || uint.check(value, path) }
+export const resultFormat = new SavedFormat('answer', 1, asJson(result))
 
-/** Storage may be blocked, as in a sandboxed iframe, or hold anything. Either way the chapter starts afresh. */
-export function loadProgress(chapter: string): ChapterProgress {
-  try {
-    const entries = Object.entries(JSON.parse(localStorage.getItem(keyOf(chapter)) ?? '{}') as ChapterProgress)
-    return Object.fromEntries(entries.filter(([, value]) => value === true || Number.isInteger(value)))
-  } catch {
-    return {}
-  }
-}
-
-export function saveProgress(chapter: string, task: number, result: number | true): void {
-  try {
-    localStorage.setItem(keyOf(chapter), JSON.stringify({ ...loadProgress(chapter), [task]: result }))
-  } catch {} // The chapter works without saved progress.
-}
-
-export const forgetProgress = (chapter: string): void => localStorage.removeItem(keyOf(chapter))
+/** The keys are the positions of the tasks that the reader has done. */
+export const openProgress = (chapter: string) => new SavedValues(`course/${chapter}`, resultFormat)

@@ -22,6 +22,7 @@ export const docsSections: readonly DocsSection[] = [
       'media',
       'dht',
       'gossip',
+      'storage',
       'always-on-peer',
       'libp2p',
       'testing',

@@ -3,6 +3,7 @@
 import { html, LitElement, nothing, type TemplateResult } from 'lit'
 import { baseStyles } from '../../src/elements/shared/base-styles.ts'
 import { ellipsize } from '../../src/engine/core/ellipsize.ts'
+import { isUnreadable } from '../../src/storage/saved-values.ts'
 import { language, loadPageTranslator } from '../shared/page-language.ts'
 import { CodeEditor } from './code-editor.ts'
 import { Compiler } from './compiler/compiler.ts'
@@ -18,7 +19,7 @@ import {
 } from './projects.ts'
 import type { Problem, Task, TaskReport } from './sandbox/messages.ts'
 import { Sandbox } from './sandbox/sandbox.ts'
-import { loadSavedEdits } from './saved-edits.ts'
+import { loadEdits, openSavedEdits } from './saved-edits.ts'
 import { defaultProjectId } from './starters.ts'
 import { describeProblem, renderStatus, renderVerdict, type Status } from './status.ts'
 import { playgroundStyles } from './styles.ts'
@@ -26,6 +27,7 @@ import { playgroundStyles } from './styles.ts'
 /** Browsers limit how often a page may change its URL, so we wait for a pause in typing. */
 const urlDelayMs = 400
 
+const savedEdits = openSavedEdits()
 const t = await loadPageTranslator()
 
 export class Playground extends LitElement {
@@ -60,6 +62,7 @@ export class Playground extends LitElement {
     this.linkError = null
     this.isCopied = false
     this.#sandbox.element.title = t('Simulation of the protocol')
+    savedEdits.subscribe(() => (savedEdits.saveError === null ? this.requestUpdate() : this.#showWhetherSaved()))
     window.addEventListener('popstate', () => void this.#open()) // This also fires when only the fragment changes.
   }
 
@@ -93,8 +96,12 @@ export class Playground extends LitElement {
     try {
       const requested = await loadProject(id)
       const project = requested ?? (await loadProject(defaultProjectId))!
-      const draft = await Draft.open(project.id, requested === null || linked === 'malformed' ? null : linked)
-      this.#hasRaftEdits = id === formerRaftId || !isEmpty(await loadSavedEdits(formerRaftId))
+      const draft = await Draft.open(
+        savedEdits,
+        project.id,
+        requested === null || linked === 'malformed' ? null : linked,
+      )
+      this.#hasRaftEdits = id === formerRaftId || !isEmpty(await loadEdits(savedEdits, formerRaftId))
       if (generation !== this.#generation) return
       if (id === formerRaftId && isEmpty(draft.edits)) return location.replace(raftAssignmentUrl)
       this.#opened = { project, draft }
@@ -154,11 +161,17 @@ export class Playground extends LitElement {
     history.replaceState({ isSaved }, '', url)
   }
 
+  #showWhetherSaved(): void {
+    const isSaved = this.#opened?.draft.isSaved
+    if (isSaved !== undefined && history.state?.isSaved !== isSaved) history.replaceState({ isSaved }, '')
+    this.requestUpdate()
+  }
+
   #onEdit(): void {
     if (this.#opened === null) return
     const { project, draft } = this.#opened
     draft.update(changedFiles(project.originals, this.#editor.files))
-    if (history.state?.isSaved !== draft.isSaved) history.replaceState({ isSaved: draft.isSaved }, '')
+    this.#showWhetherSaved()
     this.#interrupt({ type: 'edited' })
     this.#discarded = this.linkError = null
     this.isCopied = false
@@ -326,6 +339,8 @@ export class Playground extends LitElement {
       </div>`
     if (draft.hasSaveFailed)
       return html`<p class="notice" role="alert">${t('Your browser could not save your edits. Copy the link to keep them.')}</p>`
+    if (isUnreadable(savedEdits.loadError))
+      return html`<p class="notice" role="alert">${t('Your saved code could not be loaded. It has not been changed. Reload the page to try again.')}</p>`
     if (discarded === null) return nothing
     return html`<div class="bar notice">
       ${t('All files were reset to the original code.')}

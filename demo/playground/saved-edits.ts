@@ -1,36 +1,45 @@
-// Saves the reader's edits in the browser, separately for each project. Each tab keeps its own copy in sessionStorage, and a new
-// tab starts from the most recent one in localStorage.
+// Saves the reader's edits in the browser, separately for each project. Each tab also keeps its own copy in sessionStorage, and a
+// new tab starts from the most recently saved one.
 
-import { editsInFragment, type Files, parseEdits } from './edits.ts'
-import { defaultProjectId } from './starters.ts'
+import { failCheck } from '../../src/engine/core/failed-check.ts'
+import { text } from '../../src/engine/core/schema.ts'
+import { SavedFormat } from '../../src/storage/format.ts'
+import { asJson, SavedValues } from '../../src/storage/saved-values.ts'
+import type { KeyValueStorage } from '../../src/storage/storage.ts'
+import { type Files, parseEdits, starterFile } from './edits.ts'
 
-/** The playground used to keep a single file under this key, compressed as in a `#code=` link. */
-const singleFileKey = 'tabswarm-playground'
+export const editsFormat = new SavedFormat<Files>(
+  'playground project',
+  1,
+  asJson({
+    name: 'files',
+    check: (value, path) => parseEdits(JSON.stringify(value)) ?? failCheck(path, 'files', value),
+    sample: random => ({ [starterFile]: text.sample(random) }),
+  }),
+)
 
-const keyOf = (projectId: string): string => `${singleFileKey}:${projectId}`
+export const openSavedEdits = (openStorage?: () => Promise<KeyValueStorage>) =>
+  new SavedValues('playground', editsFormat, openStorage)
 
-export async function loadSavedEdits(projectId: string): Promise<Files> {
-  const saved = read(keyOf(projectId))
-  if (saved !== null) return parseEdits(saved) ?? {}
-  const singleFile = projectId === defaultProjectId ? read(singleFileKey) : null
-  const edits = singleFile === null ? null : await editsInFragment(`#code=${singleFile}`)
-  return edits === null || edits === 'malformed' ? {} : edits
+const tabKeyOf = (projectId: string): string => `tabswarm-playground:${projectId}`
+
+export async function loadEdits(saved: SavedValues<Files>, projectId: string): Promise<Files> {
+  await saved.loaded
+  return inThisTab(area => parseEdits(area.getItem(tabKeyOf(projectId)) ?? '')) ?? saved.get(projectId) ?? {}
 }
 
-/** Returns false if storage is blocked or full. */
-export function saveEdits(projectId: string, edits: Files): boolean {
-  try {
-    for (const storage of [sessionStorage, localStorage]) storage.setItem(keyOf(projectId), JSON.stringify(edits))
-    return true
-  } catch {
-    return false
-  }
+export function saveEdits(saved: SavedValues<Files>, projectId: string, edits: Files): void {
+  saved.set(projectId, edits)
+  inThisTab(area => {
+    area.removeItem(tabKeyOf(projectId)) // If there is no room for the new copy, the old one must not hide the saved edits.
+    area.setItem(tabKeyOf(projectId), JSON.stringify(edits))
+  })
 }
 
-function read(key: string): string | null {
+function inThisTab<Result>(use: (area: Storage) => Result): Result | null {
   try {
-    return sessionStorage.getItem(key) ?? localStorage.getItem(key)
+    return use(sessionStorage)
   } catch {
-    return null
+    return null // It is blocked or full.
   }
 }

@@ -10,13 +10,7 @@ import { listenForPageClose } from './async/page-close.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
 import { RoomServers, relayUrlsOf, type ServerOptions } from './connections/room-servers.ts'
 import { isSignedBy, peerIdOfKey } from './identity/ed25519-key-pair.ts'
-import {
-  browserSeedStore,
-  claimIdentity,
-  type SeedStore,
-  type TabIdentity,
-  temporaryIdentity,
-} from './identity/tab-identity.ts'
+import { claimIdentity, type TabIdentity, temporaryIdentity } from './identity/tab-identity.ts'
 import { invitationAdapter } from './invitations/network-adapter.ts'
 import { createLibp2pNode } from './libp2p/node.ts'
 import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
@@ -31,7 +25,7 @@ import { Room } from './room/room.ts'
 import type { Libp2pSetup, RoomLibp2p } from './room/room-libp2p.ts'
 import { siteOfPage } from './room/site.ts'
 import type { OwnerKey } from './roster/owner-key.ts'
-import type { Ownership, RosterStorage } from './roster/ownership.ts'
+import type { Ownership } from './roster/ownership.ts'
 import { type PeerSessionAdapter, peerSessions } from './sessions/peer-sessions.ts'
 import { VersionTracker } from './versions/version-tracker.ts'
 import type { SignalingAdapter } from './webrtc/dialer.ts'
@@ -100,10 +94,8 @@ export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> extends
    * every page load starts afresh with a new identity.
    */
   readonly storage?: StorageOption
-  /** @internal */
-  readonly seeds?: SeedStore
-  /** Where the roster is kept between runs, if not in the browser. @internal */
-  readonly rosterStorage?: (key: string) => RosterStorage
+  /** A fixed identity, for callers that ensure by themselves that only one peer uses it. @internal */
+  readonly seed?: Uint8Array
   /** Lets one page join a room several times. Each label gets its own identity, which survives a reload. */
   readonly identity?: string
   /** Overrides the limits on each member's traffic, processing time and memory. */
@@ -126,25 +118,26 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     const { link: _, ...own } = options
     return await joinRoom({ ...joinOptionsOfLink(options), ...own })
   }
-  const { password, site = siteOfPage(), storage = 'browser' } = options
+  const { password, site = siteOfPage() } = options
   const room = await roomNameIn(options)
   if (options.libp2p !== undefined && typeof options.libp2p.start !== 'function')
     throw new TypeError("libp2p: expected the result of libp2pNode(options), which 'tabswarm/libp2p' exports")
   const relays = relayUrlsOf(options, options.openWebSocket)
-  const opening = openStorage(storage)
-  opening.catch(() => {}) // It is awaited below.
-  const seeds = options.seeds ?? (storage === 'browser' ? browserSeedStore() : 'memory') // opens in parallel with the steps below
+  const opening = openStorage(options.storage) // It opens in parallel with the steps below, which await it.
+  opening.catch(() => {})
   let joined: Room<Presence> | undefined
   const ice = iceOptionsOf(options, () => (joined?.address ?? options).meet === 'anywhere')
   const preparedConnection = preparePeerConnection(ice)
   let identity: TabIdentity | undefined
   let libp2p: RoomLibp2p<unknown> | undefined
   try {
-    const ownership = options.owner === undefined ? null : await loadOwnership(options.owner, options)
+    const ownership = options.owner === undefined ? null : await loadOwnership(options.owner)
     const keys = await deriveRoomKeys({ site, room, password, owner: ownership?.shortId })
     const scope = identityScope(keys, options)
     await closingRooms.get(scope)
-    identity = seeds === 'memory' ? await temporaryIdentity() : await claimIdentity({ scope, seeds })
+    const storage = await opening
+    const isClaimed = options.seed === undefined && options.storage !== 'memory'
+    identity = await (isClaimed ? claimIdentity({ scope, storage }) : temporaryIdentity(options.seed))
     const address: RoomAddress = {
       room,
       site,
@@ -157,7 +150,7 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     if (options.libp2p !== undefined) libp2p = await options.libp2p.start(identity.privateKey)
     joined = await openRoom({
       options,
-      storage: await opening,
+      storage,
       ice,
       address,
       keys,
@@ -273,8 +266,9 @@ async function openRoom<Presence>({
   })
   const adapter = peerSessions(links)
   const signer = { sign: (statement: Uint8Array) => privateKey.sign(statement), verify: isSignedBy }
+  const onStorageError = (error: unknown) => room?.reportStorageError(error)
   const opened = new Room({
-    ...((await ownership?.open({ adapter, roomId, signer })) ?? {
+    ...((await ownership?.open({ adapter, roomId, signer, storage, onStorageError })) ?? {
       adapter,
       recordStore: new RecordStore({ self, roomId, signer }),
     }),
@@ -311,12 +305,9 @@ async function openRoom<Presence>({
   return opened
 }
 
-async function loadOwnership(
-  owner: OwnerKey | string,
-  { storage = 'browser', rosterStorage }: Pick<CommonJoinOptions, 'storage' | 'rosterStorage'>,
-): Promise<Ownership> {
-  const { browserRosterStorage, parseOwner } = await import('./roster/ownership.ts')
-  return parseOwner(owner, storage === 'browser' ? browserRosterStorage : rosterStorage)
+async function loadOwnership(owner: OwnerKey | string): Promise<Ownership> {
+  const { parseOwner } = await import('./roster/ownership.ts')
+  return parseOwner(owner)
 }
 
 /** Signaling between the tabs of this browser, where BroadcastChannel exists. */

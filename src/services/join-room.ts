@@ -7,7 +7,7 @@ import type { Room } from '../network/room/room.ts'
 import type { RoomCluster } from './cluster/cluster.ts'
 import type { ClusterOptions, RunSettings } from './cluster/options.ts'
 import { DistributedHashTable } from './dht/distributed-hash-table.ts'
-import { type OpenFileStore, RoomFiles } from './files/room-files.ts'
+import { RoomFiles } from './files/room-files.ts'
 import { RoomMedia } from './media/room-media.ts'
 
 /** A group of connected peers, as returned by `joinRoom`. */
@@ -32,11 +32,6 @@ export interface RoomWithServices<Presence = unknown, Libp2p = unknown> extends 
   ): Promise<RoomCluster<V, Node>>
 }
 
-export interface ServiceOptions {
-  /** Keeps shared files across reloads. */
-  readonly openFileStore?: OpenFileStore
-}
-
 /**
  * Joins a room. The promise resolves as soon as this peer is ready, which is usually before it has found anyone else.
  * Listen for `peer-join` to learn when other members connect.
@@ -44,23 +39,17 @@ export interface ServiceOptions {
 export async function joinRoom<Presence = unknown, Libp2p = unknown>(
   options: JoinOptions<Presence, Libp2p>,
 ): Promise<RoomWithServices<Presence, Libp2p>> {
-  const room = await joinCoreRoom(options)
-  const openFileStore = async () => (await import('./files/file-store.ts')).browserFileStore(`${room.id} ${room.self}`)
-  const services = (options.storage ?? 'browser') === 'browser' ? { openFileStore } : {}
-  return withServices(room, services) as RoomWithServices<Presence, Libp2p>
+  return withServices(await joinCoreRoom(options)) as RoomWithServices<Presence, Libp2p>
 }
 
-export function withServices<Presence>(
-  room: Room<Presence>,
-  { openFileStore }: ServiceOptions = {},
-): RoomWithServices<Presence> {
+export function withServices<Presence>(room: Room<Presence>): RoomWithServices<Presence> {
   const loadClusters = () => import('./cluster/open-cluster.ts')
   const createCluster: RoomWithServices['createCluster'] = async (protocol, options) =>
     await (await loadClusters()).createCluster(room, { ...options, protocol })
   const joinCluster: RoomWithServices['joinCluster'] = async (protocol, options) =>
     await (await loadClusters()).joinCluster(room, { ...options, protocol })
   return Object.assign(room, {
-    files: new RoomFiles(room, openFileStore ?? null),
+    files: new RoomFiles(room),
     dht: new DistributedHashTable(room),
     media: new RoomMedia(room),
     createCluster,

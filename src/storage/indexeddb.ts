@@ -1,10 +1,16 @@
 // Storage in the browser: one IndexedDB database per origin, which all its tabs share.
 
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb'
-import { allKeys, type KeyValueStorage, type StorageEntry, StorageError } from './storage.ts'
+import { withBrowserMigration } from './migration/pending.ts'
+import { allKeys, type KeyValueStorage, type StorageChange, type StorageEntry, StorageError } from './storage.ts'
 
 interface Stores extends DBSchema {
   entries: { key: [table: string, key: string]; value: StorageEntry['value'] }
+}
+
+export interface IndexedDbStorage extends KeyValueStorage {
+  /** Adds the receipt and applies the changes in one transaction, unless the receipt already exists. */
+  writeOnce(receipt: [table: string, key: string], table: string, changes: readonly StorageChange[]): Promise<void>
 }
 
 const connections = new WeakMap<IDBFactory, Promise<KeyValueStorage>>()
@@ -16,12 +22,14 @@ const connections = new WeakMap<IDBFactory, Promise<KeyValueStorage>>()
 export async function browserStorage(): Promise<KeyValueStorage> {
   const factory = globalThis.indexedDB
   if (factory === undefined) throw new StorageError('missing', 'IndexedDB is not available to this page.')
-  const connection = connections.get(factory) ?? connect(() => connections.delete(factory))
+  const connection =
+    connections.get(factory) ?? withBrowserMigration(connectToIndexedDb(() => connections.delete(factory)))
   connections.set(factory, connection)
   return await connection
 }
 
-async function connect(onClosed: () => void): Promise<KeyValueStorage> {
+/** Without the migration of old data. */
+export async function connectToIndexedDb(onClosed = () => {}): Promise<IndexedDbStorage> {
   try {
     const database = await openDB<Stores>('tabswarm storage', 1, {
       upgrade: database => void database.createObjectStore('entries'),
@@ -39,7 +47,7 @@ async function connect(onClosed: () => void): Promise<KeyValueStorage> {
   }
 }
 
-function storageIn(database: IDBPDatabase<Stores>): KeyValueStorage {
+function storageIn(database: IDBPDatabase<Stores>): IndexedDbStorage {
   const rangeOf = (table: string, { from, to } = allKeys) => IDBKeyRange.bound([table, from], [table, to], false, true)
 
   /** Commits explicitly. An automatic commit waits for its tab, which may be frozen and would then block all other tabs. */
@@ -54,13 +62,18 @@ function storageIn(database: IDBPDatabase<Stores>): KeyValueStorage {
       onClose = () => reject(new DOMException('the browser has closed the database', 'AbortError'))
       database.addEventListener('close', onClose)
       const transaction = database.transaction('entries', mode, { durability })
-      // The transaction knows why it failed. Its requests may only report that they were aborted.
-      const done = transaction.done.catch(error => Promise.reject(transaction.error ?? error))
-      done.catch(reject)
+      transaction.done.catch(() => {})
+      // A request's error comes before the transaction has one, and the requests after it only report that they were aborted.
+      let firstError: DOMException | null = null
+      transaction.addEventListener('error', ({ target }) => (firstError ??= (target as IDBRequest).error))
+      transaction.addEventListener('abort', () => {
+        const errors = [firstError, transaction.error]
+        reject(errors.find(error => error && error.name !== 'AbortError') ?? new DOMException('aborted', 'AbortError'))
+      })
       try {
         const result = request(transaction.store)
         result.catch(() => {})
-        done.then(() => resolve(result), reject)
+        transaction.addEventListener('complete', () => resolve(result))
         transaction.commit()
       } catch (error) {
         reject(error)
@@ -71,6 +84,19 @@ function storageIn(database: IDBPDatabase<Stores>): KeyValueStorage {
       .finally(() => database.removeEventListener('close', onClose))
   }
 
+  function write(table: string, changes: readonly StorageChange[], isRelaxed: boolean, receipt?: [string, string]) {
+    return transact('readwrite', isRelaxed ? 'relaxed' : 'strict', store => {
+      // If a request fails, so does the transaction.
+      if (receipt !== undefined) store.add(new Uint8Array(), receipt).catch(() => {})
+      for (const change of changes) {
+        const request =
+          'key' in change ? store.put(change.value, [table, change.key]) : store.delete(rangeOf(table, change.delete))
+        request.catch(() => {})
+      }
+      return Promise.resolve()
+    })
+  }
+
   return {
     isPersistent: true,
     async read(table, range) {
@@ -79,16 +105,11 @@ function storageIn(database: IDBPDatabase<Stores>): KeyValueStorage {
       )
       return keys.map(([, key], index) => ({ key, value: values[index]! }))
     },
-    async write(table, changes, { isRelaxed = false } = {}) {
-      await transact('readwrite', isRelaxed ? 'relaxed' : 'strict', store => {
-        for (const change of changes) {
-          const request =
-            'key' in change ? store.put(change.value, [table, change.key]) : store.delete(rangeOf(table, change.delete))
-          request.catch(() => {}) // The transaction fails too.
-        }
-        return Promise.resolve()
-      })
-    },
+    write: (table, changes, { isRelaxed = false } = {}) => write(table, changes, isRelaxed),
+    writeOnce: (receipt, table, changes) =>
+      write(table, changes, false, receipt).catch(error => {
+        if (error.cause?.name !== 'ConstraintError') throw error
+      }),
     async tables(prefix) {
       const names: string[] = []
       for (;;) {

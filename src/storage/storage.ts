@@ -34,11 +34,12 @@ export interface KeyValueStorage {
 
 /**
  * - `missing`: this page has no storage, as in a sandboxed frame.
+ * - `blocked`: another tab is holding up the storage.
  * - `full`: the disk or the site's quota is full.
  * - `damaged`: the saved data cannot be read. It has been left untouched.
  * - `newer`: a later release saved the data. It has been left untouched.
  */
-export type StorageErrorReason = 'missing' | 'full' | 'damaged' | 'newer' | 'failed'
+export type StorageErrorReason = 'missing' | 'blocked' | 'full' | 'damaged' | 'newer' | 'failed'
 
 /** Data could not be loaded or saved. */
 export class StorageError extends Error {
@@ -57,3 +58,7 @@ export const allKeys = keysWithPrefix('')
 
 /** Pads a whole number so that keys sort numerically. */
 export const numberKey = (number: number): string => `${number}`.padStart(16, '0')
+
+/** Where a value is kept after it has lost a conflict, or has been replaced rather than edited. */
+export const replacedKey = (key: string, replacedAtMs: number): string => `replaced ${key} ${numberKey(replacedAtMs)}`
+export const replacedKeys = (key: string): KeyRange => keysWithPrefix(`replaced ${key} `)

@@ -11,10 +11,11 @@ import {
   muxedRequest,
 } from '../../src/services/documents/network/messages.ts'
 import type { OpenDocumentOptions } from '../../src/services/documents/open-document.ts'
-import { MemoryDatabase } from '../../src/services/documents/storage/in-memory-store.ts'
 import { emptyStateDigest } from '../../src/services/documents/sync/encoded-state-cache.ts'
 import { documentIdOf } from '../../src/services/documents/write-permission.ts'
+import type { KeyValueStorage } from '../../src/storage/storage.ts'
 import { InMemoryRooms, insertText } from '../unit/services/documents/in-memory-rooms.ts'
+import { memoryDisk } from '../unit/storage/test-storage.ts'
 
 export { bytesOf, times } from '../unit/services/documents/raw-updates.ts'
 
@@ -27,15 +28,15 @@ export const heartbeat = {
 } as const
 
 interface Setup extends Pick<OpenDocumentOptions, 'owner' | 'permit'> {
-  readonly database?: MemoryDatabase
+  readonly database?: KeyValueStorage
   readonly text?: string
   readonly rooms?: InMemoryRooms
 }
 
 export async function attackStoredDocument(setup: Setup = {}) {
   vi.useFakeTimers()
-  const { database = new MemoryDatabase(), text = 'precious', rooms = new InMemoryRooms(), ...access } = setup
-  const options = { ...access, storage: async () => database.open() }
+  const { database = memoryDisk(), text = 'precious', rooms = new InMemoryRooms(), ...access } = setup
+  const options = { ...access, storage: database }
   const member = rooms.join('ann', options)
   insertText(member, text)
   const eve = rooms.room('eve')

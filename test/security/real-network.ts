@@ -47,7 +47,7 @@ export async function joinAsRealPeer({ relay, seed = newSeed(), ...options }: Re
   const room = await joinRoom({
     ...options,
     relays: [relay, ...(options.relays ?? [])],
-    seeds: { load: async () => seed, save: async () => {} },
+    seed,
     openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
   })
   undo.push(() => room.leave())

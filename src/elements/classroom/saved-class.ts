@@ -3,27 +3,33 @@
 import { type Infer, record, text, uint } from '../../engine/core/schema.ts'
 import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
 import { parseCode, recoveryCodeLength } from '../../network/roster/owner-key.ts'
-import { remember, remembered } from './tab-storage.ts'
+import { SavedFormat } from '../../storage/format.ts'
+import { anyText, asJson, SavedValues } from '../../storage/saved-values.ts'
+import { remember, remembered, storageKeyOf } from './tab-storage.ts'
 
 /** Long enough for a teaching day. Next week's lesson should start with a new class. */
 export const savedClassLifetimeMs = 12 * 60 * 60 * 1000
 /** How long a tab that is closing or reloading may take to release its lock. */
 const lockWaitMs = 500
 
-const savedClass = record({ recoveryCode: text, records: text, path: text, savedMs: uint })
+const savedClass = record({ recoveryCode: text, records: anyText, path: text, savedMs: uint })
 type SavedClass = Infer<typeof savedClass>
+export const classFormat = new SavedFormat('class', 1, asJson(savedClass))
+
+let opened: SavedValues<SavedClass> | undefined
+const savedClasses = () => (opened ??= new SavedValues('classes', classFormat))
 
 /** Copies this tab's class to the browser, replacing any earlier one. */
 export function saveClass(recoveryCode: string): void {
   const records = remembered('records') ?? ''
   const saved: SavedClass = { recoveryCode, records, path: location.pathname, savedMs: Date.now() }
-  remember('saved class', JSON.stringify(saved))
+  savedClasses().set(storageKeyOf('saved class'), saved)
 }
 
 /** Removes the class from this tab and from the browser. */
-export function forgetClass(recoveryCode: string): void {
+export async function forgetClass(recoveryCode: string): Promise<void> {
   for (const key of ['recovery code', 'records'] as const) remember(key, null)
-  if (loadSavedClass()?.recoveryCode === recoveryCode) remember('saved class', null)
+  if ((await loadSavedClass())?.recoveryCode === recoveryCode) savedClasses().delete(storageKeyOf('saved class'))
 }
 
 /**
@@ -36,11 +42,11 @@ export const claimClass = (recoveryCode: string): Promise<(() => void) | null> =
     .acquire(`tabswarm class ${recoveryCode.slice(0, 4)}`, lockWaitMs)
     .catch(() => null)
 
-export const hasSavedClass = (): boolean => loadSavedClass()?.path === location.pathname
+export const hasSavedClass = async (): Promise<boolean> => (await loadSavedClass())?.path === location.pathname
 
 /** Moves the saved class into this tab and returns its recovery code, unless the class is still open in another tab. */
 export async function restoreSavedClass(): Promise<string | null> {
-  const saved = loadSavedClass()
+  const saved = await loadSavedClass()
   const release = saved?.path === location.pathname ? await claimClass(saved.recoveryCode) : null
   if (saved === null || release === null) return null
   release()
@@ -48,14 +54,12 @@ export async function restoreSavedClass(): Promise<string | null> {
   return saved.recoveryCode
 }
 
-function loadSavedClass(): SavedClass | null {
-  try {
-    const saved = savedClass.check(JSON.parse(remembered('saved class') ?? ''), 'saved class')
-    const isCurrent = Date.now() - saved.savedMs < savedClassLifetimeMs
-    if (isCurrent && parseCode(saved.recoveryCode, recoveryCodeLength) !== null) return saved
-  } catch {
-    // Nothing is saved, or another version saved it.
-  }
-  remember('saved class', null)
+async function loadSavedClass(): Promise<SavedClass | null> {
+  const [classes, key] = [savedClasses(), storageKeyOf('saved class')]
+  await classes.loaded
+  const saved = classes.get(key)
+  if (saved === undefined || parseCode(saved.recoveryCode, recoveryCodeLength) === null) return null
+  if (Date.now() - saved.savedMs < savedClassLifetimeMs) return saved
+  classes.delete(key)
   return null
 }

@@ -169,7 +169,7 @@ export class SwarmClassroom extends LitElement {
     try {
       const initial = initialClass(this.code)
       if (initial !== null) void this.#join(initial.keyHash, initial.recoveryCode)
-      else if (hasSavedClass()) void this.#resume()
+      else void this.#resume()
     } catch (error) {
       this.#showJoinError(error)
     }
@@ -193,6 +193,7 @@ export class SwarmClassroom extends LitElement {
 
   async #resume(): Promise<void> {
     const attempt = ++this.#joinCount
+    if (!(await hasSavedClass()) || attempt !== this.#joinCount) return
     this.joining = 'resume'
     const recoveryCode = await restoreSavedClass()
     if (attempt !== this.#joinCount) return
@@ -264,7 +265,7 @@ export class SwarmClassroom extends LitElement {
 
   /** Leaves permanently, unlike a reload, which rejoins the class. */
   #leaveAndForget(): void {
-    if (this.joined?.recoveryCode) forgetClass(this.joined.recoveryCode)
+    if (this.joined?.recoveryCode) void forgetClass(this.joined.recoveryCode)
     remember('class code', null)
     remember('prediction', null)
     void this.#leave()

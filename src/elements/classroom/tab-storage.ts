@@ -1,13 +1,10 @@
-// Stores per-tab state, so that a tab rejoins the same class after a reload. Only the saved class is shared by all
-// tabs and outlives them.
+// Stores per-tab state, so that a tab rejoins the same class after a reload.
 
-type Key = 'recovery code' | 'class code' | 'admitted class' | 'prediction' | 'records' | 'saved class'
-
-const storageOf = (key: Key): Storage => (key === 'saved class' ? localStorage : sessionStorage)
+type Key = 'recovery code' | 'class code' | 'admitted class' | 'prediction' | 'records'
 
 export function remembered(key: Key): string | null {
   try {
-    return storageOf(key).getItem(storageKeyOf(key))
+    return sessionStorage.getItem(storageKeyOf(key))
   } catch {
     return null // storage may be disabled, for example in a frame
   }
@@ -16,8 +13,8 @@ export function remembered(key: Key): string | null {
 /** Pass null to remove the value. */
 export function remember(key: Key, value: string | null): void {
   try {
-    if (value === null) storageOf(key).removeItem(storageKeyOf(key))
-    else storageOf(key).setItem(storageKeyOf(key), value)
+    if (value === null) sessionStorage.removeItem(storageKeyOf(key))
+    else sessionStorage.setItem(storageKeyOf(key), value)
   } catch {
     // storage may be disabled
   }
@@ -28,7 +25,7 @@ export function remember(key: Key, value: string | null): void {
  * another subdomain or port could otherwise frame the instructor's controls (clickjacking). Some browsers lack
  * `ancestorOrigins`.
  */
-function storageKeyOf(key: Key): string {
+export function storageKeyOf(key: Key | 'saved class'): string {
   const isFramed = globalThis.parent !== globalThis.window
   return isFramed ? `tabswarm ${key} in ${Array.from(location.ancestorOrigins ?? [])}` : `tabswarm ${key}`
 }

@@ -293,6 +293,7 @@ const storageErrorMessages = {
   blocked: msg('Another tab prevents this document from being saved. Saving will be tried again.'),
   full: msg('The disk is full. New changes exist only in this tab until there is free space.'),
   damaged: msg('Some of the stored data is damaged and could not be read. The rest was loaded.'),
+  newer: msg('A newer version of this page saved this document. Reload the page to open it.'),
   failed: msg('Saving failed and will be tried again.'),
 }
 

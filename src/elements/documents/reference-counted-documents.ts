@@ -100,7 +100,11 @@ function applyPermits({ opened, holders }: OpenDocumentEntry): void {
 }
 
 function open(room: Room, { room: roomName, document: name, owner, permit }: DocumentAddress): OpenedDocument {
-  const document = openDocument(room, name, { ...(owner !== '' && { owner }), ...(permit !== null && { permit }) })
+  const document = openDocument(room, name, {
+    storage: 'browser',
+    ...(owner !== '' && { owner }),
+    ...(permit !== null && { permit }),
+  })
   return {
     document,
     room: roomName === '' ? null : room,

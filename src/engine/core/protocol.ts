@@ -1,6 +1,7 @@
 // The types that define a protocol. A protocol is a deterministic state machine that takes inputs and returns effects.
 // Because it has no side effects, the same code runs in the simulator, on real peers and in tests.
 
+import type { ByteReader } from './byte-reader-writer.ts'
 import type { Peers } from './cluster-members.ts'
 import type { PeerId, RequestId } from './ids.ts'
 import type { Fields, Infer, RecordOf, Schema, VariantOf, Variants } from './schema.ts'
@@ -24,6 +25,8 @@ export interface ProtocolSchema {
   readonly jobs?: { readonly [name: string]: { readonly request: Fields; readonly result: Schema<any> } }
   /** The state that survives a crash. */
   readonly durable: Schema<any>
+  /** Whenever `durable` changes, add a function that reads the previous encoding and returns the current type. Never remove one. */
+  readonly earlierDurables?: readonly ((from: ByteReader) => any)[]
 }
 
 /** Whole milliseconds on a node's local clock. Readings from different nodes are not comparable. */

@@ -2,25 +2,24 @@
 // Keys are stored in numbered slots of a scope, such as a room; a tab locks one slot while it is open.
 
 import type { PrivateKey } from '@libp2p/interface'
+import { bytesOf } from '../../engine/core/schema.ts'
+import { SavedFormat } from '../../storage/format.ts'
+import { type KeyValueStorage, StorageError } from '../../storage/storage.ts'
 import { browserLocks, type CrossTabLocks } from './cross-tab-lock.ts'
-import { generateKeyPair, keyPairFromSeed, newSeed, seedBytes } from './ed25519-key-pair.ts'
+import { keyPairFromSeed, newSeed, seedBytes } from './ed25519-key-pair.ts'
 
 const identitySlotsMax = 64
 /** How long a reloaded page waits for its predecessor to release the slot. */
 const reloadTimeoutMs = 500
 
-/** Persistent storage of key seeds. Each slot needs its own: a key is for one room and one tab. */
-export interface SeedStore {
-  load(slot: string): Promise<Uint8Array | undefined>
-  save(slot: string, seed: Uint8Array): Promise<void>
-}
+export const seedFormat = new SavedFormat('identity', 1, bytesOf(seedBytes))
 
 /** Storage of one tab that survives a reload; a duplicated tab gets a copy. */
 export type TabStorage = Pick<Storage, 'getItem' | 'setItem'>
 
 export interface TabIdentityOptions {
   readonly scope: string
-  readonly seeds: SeedStore
+  readonly storage: KeyValueStorage
   readonly locks?: CrossTabLocks
   readonly tabStorage?: TabStorage
 }
@@ -40,7 +39,7 @@ export class TabIdentityError extends Error {
 }
 
 export async function claimIdentity(options: TabIdentityOptions): Promise<TabIdentity> {
-  const { scope, seeds, locks = browserLocks(), tabStorage = sessionTabStorage() } = options
+  const { scope, storage, locks = browserLocks(), tabStorage = sessionTabStorage() } = options
   const storageKey = `tabswarm identity ${scope}`
   const remembered = Number(tabStorage.getItem(storageKey) ?? -1)
   const slots = [...Array(identitySlotsMax).keys()].filter(slot => slot !== remembered)
@@ -51,7 +50,7 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
     let release = await lock(slot === remembered ? reloadTimeoutMs : 0)
     if (release === null) continue // held by another tab
     tabStorage.setItem(storageKey, `${slot}`)
-    const seed = await loadOrCreateSeed(seeds, name).catch(error => {
+    const seed = await loadOrCreateSeed(storage, name, { isRelaxed: true }).catch(error => {
       release?.()
       throw error
     })
@@ -69,55 +68,26 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
 }
 
 /** Identity that is not stored and ends with the page. */
-export const temporaryIdentity = async (): Promise<TabIdentity> => ({
-  privateKey: await generateKeyPair(),
+export const temporaryIdentity = async (seed = newSeed()): Promise<TabIdentity> => ({
+  privateKey: await keyPairFromSeed(seed),
   slot: 0,
   release: () => {},
   reclaim: async () => true,
 })
 
-/**
- * Stores seeds in IndexedDB; where the browser denies it, as in some embedded frames, a key lasts as long as the page.
- */
-export function browserSeedStore(): SeedStore {
-  const opening = openSeedDatabase().catch(memorySeedStore)
-  return {
-    load: async slot => (await opening).load(slot),
-    save: async (slot, seed) => (await opening).save(slot, seed),
-  }
-}
-
-/** Without the library `idb`: a page needs its identity before anything else, and would load a kilobyte more for it. */
-async function openSeedDatabase(): Promise<SeedStore> {
-  const opening = indexedDB.open('tabswarm', 1)
-  opening.onupgradeneeded = () => void opening.result.createObjectStore('seeds')
-  const database = await resultOf(opening)
-  const seedsFor = (mode: IDBTransactionMode) => database.transaction('seeds', mode).objectStore('seeds')
-  return {
-    load: slot => resultOf(seedsFor('readonly').get(slot)),
-    save: async (slot, seed) => void (await resultOf(seedsFor('readwrite').put(seed, slot))),
-  }
-}
-
-const resultOf = <Result>(request: IDBRequest<Result>): Promise<Result> =>
-  new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result)
-    request.onerror = () => reject(request.error)
-  })
-
-export function memorySeedStore(): SeedStore {
-  const seeds = new Map<string, Uint8Array>()
-  return {
-    load: async slot => seeds.get(slot),
-    save: async (slot, seed) => void seeds.set(slot, seed),
-  }
-}
-
-async function loadOrCreateSeed(seeds: SeedStore, slot: string): Promise<Uint8Array> {
-  const stored = await seeds.load(slot)
-  if (stored instanceof Uint8Array && stored.length === seedBytes) return stored
+/** With `isRelaxed`, a new seed need not reach the disk: a full one must not keep a tab out of a room, and a slow one must not delay it. */
+export async function loadOrCreateSeed(
+  storage: KeyValueStorage,
+  slot: string,
+  { isRelaxed = false } = {},
+): Promise<Uint8Array> {
+  const stored = await seedFormat.load(storage, 'identities', slot)
+  if (stored?.length === seedBytes) return stored
+  if (stored !== undefined) throw new StorageError('damaged', 'The saved identity is damaged (its key is too short).')
   const seed = newSeed()
-  await seeds.save(slot, seed)
+  await storage.write('identities', [seedFormat.entry(slot, seed)], { isRelaxed }).catch(error => {
+    if (!isRelaxed || error.reason !== 'full') throw error
+  })
   return seed
 }
 

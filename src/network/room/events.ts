@@ -1,6 +1,7 @@
 // Events of a room, with their payloads.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { StorageError } from '../../storage/storage.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { Incompatibility } from '../versions/version-tracker.ts'
@@ -33,6 +34,8 @@ export interface RoomEvents<Presence = unknown> {
   'incompatibility-change': readonly Incompatibility[]
   /** The browser went online or offline. When it goes online, pending retries start at once. */
   'network-change': { readonly isOnline: boolean }
+  /** The roster, a shared file or a vote could not be loaded or saved. Without a listener, the error is logged to the console. */
+  'storage-error': StorageError
   /** A connection attempt failed. `failure` is a code for the cause, and `reason` is a description for developers. */
   warning: { readonly subject: string; readonly reason: string; readonly failure: DirectConnectionFailure | null }
 }

@@ -5,7 +5,7 @@ import { utf8Length } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
 import { memoryStorage } from '../../storage/memory.ts'
-import type { KeyValueStorage } from '../../storage/storage.ts'
+import { type KeyValueStorage, StorageError } from '../../storage/storage.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import type { RoomServers, ServerOptions } from '../connections/room-servers.ts'
@@ -428,6 +428,13 @@ export class Room<Presence = unknown> {
   /** Emits a failed connection attempt. @internal */
   reportConnectionProblem(subject: string, reason: string, failure: DirectConnectionFailure | null = null): void {
     this.#events.emit('warning', { subject, reason, failure })
+  }
+
+  /** Reports a failure to load or save in the background, where no caller is waiting for the result. @internal */
+  reportStorageError(cause: unknown): void {
+    const error =
+      cause instanceof StorageError ? cause : new StorageError('failed', (cause as Error).message, { cause })
+    if (!this.#events.emit('storage-error', error) && !this.signal.aborted) console.warn(error.message)
   }
 
   /** @internal */

@@ -1,7 +1,9 @@
 // Sets up a room that has an owner. Other rooms never load this module.
 
-import { fromHex, toHex } from '../../engine/core/bytes.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { list as listOf } from '../../engine/core/schema.ts'
+import { SavedFormat } from '../../storage/format.ts'
+import { type KeyValueStorage, keysWithPrefix, onlyKey } from '../../storage/storage.ts'
+import { randomId } from '../identity/random-id.ts'
 import {
   ownerAuthor,
   type RecordSigner,
@@ -17,18 +19,17 @@ import { type OwnerKey, ownerKey, ownerSigner, parseOwnerId, shortIdOf } from '.
 import { Roster } from './roster.ts'
 import { BackupCipher } from './roster-backup.ts'
 import { RosterRecord } from './roster-record.ts'
-import { decodeRoster, emptyRoster, ownerTabTopic, removedIn, rosterTopic } from './roster-state.ts'
+import { ownerTabTopic } from './roster-state.ts'
 
-/** Keeps one of the owner's signed records across reloads. Without it, a removed peer could hand a reloaded member an older one. */
-export interface RosterStorage {
-  load(): string | null
-  save(record: string): void
-}
+export const rosterFormat = new SavedFormat('roster', 1, listOf(signedRecord))
 
 interface OwnershipOptions {
   readonly adapter: RoomNetworkAdapter
   readonly roomId: string
   readonly signer?: RecordSigner
+  /** Keeps the owner's signed records across reloads. Without it, a removed peer could hand a reloaded member an older one. */
+  readonly storage?: KeyValueStorage
+  readonly onStorageError?: (error: unknown) => void
 }
 
 export interface Ownership {
@@ -40,7 +41,7 @@ export interface Ownership {
   open(options: OwnershipOptions): Promise<Required<Pick<RoomOptions, 'adapter' | 'recordStore' | 'roster'>>>
 }
 
-export function parseOwner(owner: OwnerKey | string, storageOf?: (key: string) => RosterStorage): Ownership {
+export function parseOwner(owner: OwnerKey | string): Ownership {
   const key = typeof owner === 'string' ? null : ownerKey(String(owner?.recoveryCode))
   const id = key?.id ?? parseOwnerId(String(owner))
   if (id === null)
@@ -48,13 +49,14 @@ export function parseOwner(owner: OwnerKey | string, storageOf?: (key: string) =
   return {
     id,
     shortId: shortIdOf(id),
-    async open({ adapter, roomId, signer }) {
+    async open({ adapter, roomId, signer, storage, onStorageError = () => {} }) {
       const signers = { signer, ownerSigner: ownerSigner(id, key?.recoveryCode ?? null) }
       const recordStore = new RecordStore({ self: adapter.self, roomId, ...signers })
       const list = new RosterRecord(recordStore, key !== null)
-      if (storageOf !== undefined) {
-        await persist(recordStore, list, storageOf(roomId))
-        await persist(recordStore, ownerTabIn(recordStore), storageOf(`${roomId} owner`))
+      if (storage?.isPersistent) {
+        const place = { storage, table: `rosters/${roomId}`, onError: onStorageError }
+        await persist(recordStore, list, 'roster', place)
+        await persist(recordStore, ownerTabIn(recordStore), 'owner', place)
       }
       const gate = new AdmissionGate(adapter, recordStore, list, key && new BackupCipher(key.recoveryCode))
       return { adapter: gate.adapter, recordStore, roster: new Roster(gate, recordStore) }
@@ -79,68 +81,28 @@ const ownerTabIn = (store: RecordStore): SavedRecord => ({
     }),
 })
 
-async function persist(store: RecordStore, record: SavedRecord, storage: RosterStorage): Promise<void> {
-  let known: string | null = null
-  const load = async () => {
-    const saved = storage.load()
-    if (saved === null || saved === known) return
-    known = saved
-    await Promise.all(parseSaved(saved).map(signed => record.receive(signed)))
-  }
-  await load()
+/**
+ * Each save adds an entry, and deletes only those that it has merged. Tabs share the storage, and another one may have saved a
+ * removal that this one has missed.
+ */
+async function persist(
+  store: RecordStore,
+  record: SavedRecord,
+  name: string,
+  { storage, table, onError }: { storage: KeyValueStorage; table: string; onError: (error: unknown) => void },
+): Promise<void> {
+  const entries = await storage.read(table, keysWithPrefix(`${name} `))
+  await Promise.all(entries.flatMap(({ value }) => rosterFormat.decode(value)).map(signed => record.receive(signed)))
+  const mergedKeys = entries.map(({ key }) => key)
   record.subscribe(async () => {
-    await load() // Tabs share the storage, and another one may have saved a removal that this one has missed.
-    const copies = await Promise.all(record.copies.map(stored => store.sign(stored)))
-    known = copies.map(signed => toHex(encodeWithSchema(signedRecord, signed))).join(' ')
-    storage.save(known)
-  })
-}
-
-const parseSaved = (saved: string): SignedRecord[] =>
-  saved
-    .split(' ')
-    .flatMap(hex => (/^([0-9a-f]{2})+$/.test(hex) && decodeOrNull(signedRecord, fromHex(hex), 'record')) || [])
-
-const storageKey = 'tabswarm rosters'
-/** A tenth of the usual quota, which the user's saved work needs too. */
-const savedLengthMax = 500_000
-
-/** The owner's claim is always kept: it is small, and it is all that protects the audience from a removed owner tab. */
-const mayForget = (saved: string): boolean =>
-  parseSaved(saved).every(
-    signed => signed.topic === rosterTopic && removedIn(decodeRoster(signed) ?? emptyRoster).length === 0,
-  )
-
-/** Drops the oldest entries that may be forgotten until the rest fit. */
-function trimmed(entries: readonly [string, string][], lengthMax: number): [string, string][] {
-  let length = entries.reduce((sum, [, saved]) => sum + saved.length, 0)
-  return entries.filter(([, saved]) => {
-    if (length <= lengthMax || !mayForget(saved)) return true
-    length -= saved.length
-    return false
-  })
-}
-
-/** Keeps records in `localStorage`, unless that is blocked or full. It never drops a removal to make space. */
-export function browserRosterStorage(key: string): RosterStorage {
-  const loadAll = (): Map<string, string> => {
+    const [replaced, key] = [mergedKeys.splice(0), `${name} ${randomId()}`]
     try {
-      return new Map(JSON.parse(localStorage.getItem(storageKey) ?? '[]'))
-    } catch {
-      return new Map()
+      const copies = await Promise.all(record.copies.map(stored => store.sign(stored)))
+      await storage.write(table, [...replaced.map(key => ({ delete: onlyKey(key) })), rosterFormat.entry(key, copies)])
+      mergedKeys.push(key)
+    } catch (error) {
+      mergedKeys.push(...replaced)
+      onError(error) // The roster still binds this page until it is closed.
     }
-  }
-  return {
-    load: () => loadAll().get(key) ?? null,
-    save(record) {
-      const others = [...loadAll()].filter(([other]) => other !== key)
-      for (const lengthMax of [savedLengthMax, 0]) {
-        try {
-          return localStorage.setItem(storageKey, JSON.stringify([...trimmed(others, lengthMax), [key, record]]))
-        } catch {
-          // If making space does not help either, the roster still binds this page until it is closed.
-        }
-      }
-    },
-  }
+  })
 }

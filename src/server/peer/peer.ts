@@ -2,15 +2,16 @@
 
 import WebSocket from 'ws'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { loadOrCreateSeed } from '../../network/identity/tab-identity.ts'
 import { joinOptionsOfLink, linkFields } from '../../network/room/link.ts'
 import type { Standing } from '../../network/roster/roster-state.ts'
 import type { Incompatibility } from '../../network/versions/version-tracker.ts'
 import { DocumentKeeper } from '../../services/documents/document-keeper.ts'
 import type { DocumentWarning, SharedDocument } from '../../services/documents/public-types.ts'
-import { StoreError } from '../../services/documents/storage/document-store.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { joinRoom, type RoomWithServices } from '../../services/join-room.ts'
-import { DataDirectory } from './data-directory.ts'
+import { StorageError } from '../../storage/storage.ts'
+import { openDataDirectory } from './data-directory.ts'
 
 export { DataDirectoryError } from './data-directory.ts'
 
@@ -51,7 +52,7 @@ export interface AlwaysOnPeer {
   readonly room: RoomWithServices
   /** Use this instead of `openDocument(peer.room, name)`. The document stays open until the peer stops. */
   openDocument(name: string, options?: { readonly owner?: string }): Omit<SharedDocument, 'close'>
-  /** Saves everything, leaves the room and unlocks the directory. Then it rejects with a `StoreError` if any edits were not saved. */
+  /** Saves everything, leaves the room and unlocks the directory. Then it rejects with a `StorageError` if any edits were not saved. */
   stop(): Promise<void>
 }
 
@@ -63,23 +64,27 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
   const { dataDirectory, password, permits = [], name = 'Always-on peer', log = () => {} } = options
   const access = password === undefined ? {} : { password }
   const address = joinOptionsOfLink({ link: options.link, ...access })
-  const directory = await DataDirectory.open(dataDirectory)
+  const directory = await openDataDirectory(dataDirectory, ({ message }) => log({ event: 'error', message }))
+  const { storage } = directory
   const logError = (subject: string, { message }: Error) => log({ event: 'error', message: `${subject}: ${message}` })
-  const room = await joinRoom({
-    ...address,
-    ...access,
-    name,
-    wireVersion: options.wireVersion,
-    storage: directory.storage,
-    seeds: directory.seeds,
-    rosterStorage: key => directory.roster(key, error => logError('Cannot save the roster', error)),
-    openWebSocket: url => new WebSocket(url),
-  }).catch(async error => {
-    await directory.close()
-    throw error
-  })
+  // A directory has one peer at a time, so its identity needs no slots.
+  const room = await loadOrCreateSeed(storage, 'always-on peer')
+    .then(seed =>
+      joinRoom({
+        ...address,
+        ...access,
+        name,
+        storage,
+        seed,
+        wireVersion: options.wireVersion,
+        openWebSocket: url => new WebSocket(url),
+      }),
+    )
+    .catch(async error => {
+      await directory.close()
+      throw error
+    })
   const keeper = new DocumentKeeper(room, {
-    openStore: async id => directory.documentStore(room.id, id),
     permits: [...permits, ...permitsInLink(options.link)],
     onOpened: document => logDocument(document, log),
     onError: (document, error) => logError(`Cannot open "${document}"`, error),
@@ -92,7 +97,8 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
     const unsaved = await keeper.close()
     await room.leave()
     await directory.close()
-    if (unsaved.length > 0) throw new StoreError('failed', `Could not save the latest edits to: ${unsaved.join(', ')}.`)
+    if (unsaved.length > 0)
+      throw new StorageError('failed', `Could not save the latest edits to: ${unsaved.join(', ')}.`)
   }
   return {
     room,
@@ -116,6 +122,7 @@ function logRoom(room: RoomWithServices, log: (event: PeerEvent) => void): void 
     joinedRelays.set(url, isJoined)
   })
   for (const event of ['peer-join', 'peer-leave'] as const) room.on(event, ({ id, name }) => log({ event, id, name }))
+  room.on('storage-error', ({ message }) => log({ event: 'error', message }))
   room.on('warning', ({ failure }) => failure === 'otherPassword' && log({ event: 'other-password' }))
   let logged = new Set<string>()
   room.on('incompatibility-change', current => {

@@ -15,7 +15,7 @@ const nodesMax = 64
 /** Peers that arrive together share one restart. */
 const restartDelayMs = 500
 
-export interface ChainSessionOptions extends Pick<ClusterOptions, 'store'> {
+export interface ChainSessionOptions extends Pick<ClusterOptions, 'storage'> {
   readonly room: ClusterRoom
   /** Closes the session. */
   readonly signal: AbortSignal
@@ -43,10 +43,10 @@ export interface BlockSummary {
 
 export function openChainCluster<V extends ProtocolSchema, Node>(
   protocol: Protocol<V, Node>,
-  { room, store, signal, discoveryMs, isExpected }: ChainSessionOptions,
+  { room, storage, signal, discoveryMs, isExpected }: ChainSessionOptions,
 ): Promise<RoomCluster<V, Node>> {
   const nodes = (participantCount: number) => Math.min(participantCount, nodesMax)
-  const options = { ...(store && { store }), signal, discoveryMs, isExpected }
+  const options = { ...(storage && { storage }), signal, discoveryMs, isExpected }
   return joinOrCreateCluster(room, { ...options, name: `widget ${protocol.name}`, protocol, acceptsJoins: true, nodes })
 }
 

@@ -12,8 +12,8 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import { deadline } from '../../network/async/deadline.ts'
 import { sleep } from '../../network/async/sleep.ts'
 import type { Room } from '../../network/room/room.ts'
+import { memoryStorage } from '../../storage/memory.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
-import { memoryClusterStore } from '../cluster/hosting/durable-store.ts'
 import { nodesOn } from '../cluster/manifest.ts'
 import { createCluster, joinCluster } from '../cluster/open-cluster.ts'
 import { automaticNodesMax, LabClusterConfigReader, nodeCountFor } from '../live-lab/cluster-config.ts'
@@ -142,7 +142,7 @@ export class ClassCluster extends LabCluster {
       permissions: classPermissions(() => session.lesson, runId),
       signal,
       // A browser keeps only a few saved runs. After a reload, the students hand the groups' manifests back.
-      ...(isGroup && session.isInstructor && { store: memoryClusterStore() }),
+      ...(isGroup && session.isInstructor && { storage: memoryStorage() }),
     }
     const labOptions = {
       lab,

@@ -6,13 +6,11 @@ import type { ProtocolSchema } from '../../engine/core/protocol.ts'
 import { raceWithSignal } from '../../network/async/deadline.ts'
 import { waitAtMost } from '../../network/async/sleep.ts'
 import { RoomCluster } from './cluster.ts'
-import { browserClusterStore, type ClusterStore, memoryClusterStore } from './hosting/durable-store.ts'
 import { ClusterError, type ClusterOptions, type ClusterRoom, type RunSettings } from './options.ts'
+import { SavedDisks } from './saved-disks.ts'
 
 /** Leaves room for the prefixes of the cluster's channel and record topics. */
 const nameBytesMax = 48
-/** Without IndexedDB, disks last as long as the room, so a peer can still close a cluster and join it again. */
-const memoryStores = new WeakMap<ClusterRoom, ClusterStore>()
 
 /** Starts a new run, or resumes the run that this peer was in before a reload. Exactly one peer should call this. */
 export function createCluster<V extends ProtocolSchema, Node>(
@@ -63,11 +61,8 @@ async function open<V extends ProtocolSchema, Node>(
     throw new ClusterError(`A cluster needs a name of 1 to ${nameBytesMax} bytes.`)
   signal.throwIfAborted()
   const kind = isThrowaway ? 'lab' : runId === undefined ? 'cluster' : 'class'
-  const memory = memoryStores.get(room) ?? memoryClusterStore()
-  memoryStores.set(room, memory)
-  const store =
-    options.store ?? (room.id === '' ? memory : browserClusterStore(`${room.id} ${room.self}`, kind, memory))
-  const cluster = new RoomCluster({ ...options, room, name, store, isThrowaway })
+  const disks = new SavedDisks(options.storage ?? room.storage, room, name, kind)
+  const cluster = new RoomCluster({ ...options, room, name, disks, isThrowaway })
   try {
     await raceWithSignal(signal, Promise.all([start(cluster), cluster.opened]))
     return cluster

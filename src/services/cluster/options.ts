@@ -4,9 +4,9 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import type { Room } from '../../network/room/room.ts'
-import type { ClusterStore } from './hosting/durable-store.ts'
+import type { KeyValueStorage } from '../../storage/storage.ts'
 
-export type ClusterRoom = Pick<Room, 'id' | 'self' | 'peers' | 'on' | 'channel' | 'records' | 'onLeave'>
+export type ClusterRoom = Pick<Room, 'id' | 'self' | 'storage' | 'peers' | 'on' | 'channel' | 'records' | 'onLeave'>
 
 /** Options for creating or joining a cluster. */
 export interface ClusterOptions<V extends ProtocolSchema = any, Node = any> {
@@ -21,8 +21,8 @@ export interface ClusterOptions<V extends ProtocolSchema = any, Node = any> {
   /** How many nodes must be reachable for `hasQuorum`. Default: a majority. */
   readonly quorum?: (memberCount: number) => number
   readonly permissions?: ClusterPermissions
-  /** Where nodes keep their disks. Default: IndexedDB. */
-  readonly store?: ClusterStore
+  /** Where nodes keep their disks. Default: the room's storage. */
+  readonly storage?: KeyValueStorage
   /** Cancels creating or joining. It has no effect once the cluster is open. */
   readonly signal?: AbortSignal
 }

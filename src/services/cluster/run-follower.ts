@@ -14,7 +14,6 @@ import {
   runConditions,
   withFault,
 } from './conditions.ts'
-import type { ClusterStore } from './hosting/durable-store.ts'
 import {
   clusterNodesMax,
   hostOf,
@@ -28,6 +27,7 @@ import {
 import type { NodeMessage } from './messages.ts'
 import { Run, type RunOptions } from './run.ts'
 import { RunDirectory, type RunDirectoryOptions, startDelayMs } from './run-directory.ts'
+import type { SavedDisks } from './saved-disks.ts'
 import { RunStore, type SavedRun } from './saved-run.ts'
 
 /** A message can overtake the manifest that introduces its run or its sender. It is held this long. */
@@ -40,7 +40,7 @@ const conditionsRecord = record({ runId: runIdSchema, conditions: runConditions 
 export interface RunFollowerOptions<V extends ProtocolSchema, Node>
   extends RunDirectoryOptions<V, Node>,
     Pick<RunOptions<V, Node>, 'isReachable' | 'onEvent' | 'warn'> {
-  readonly store: ClusterStore
+  readonly disks: SavedDisks
   /** Called after this peer has switched to another run, and whenever its run may have changed. */
   readonly changed: () => void
   /** A run could not be followed, because it is not supported or the store failed. */
@@ -61,7 +61,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
 
   constructor(options: RunFollowerOptions<V, Node>) {
     this.#options = options
-    this.#store = new RunStore(options.store, options.name)
+    this.#store = new RunStore(options.disks)
     this.directory = new RunDirectory(options, this.#store)
     this.#conditions = options.room.records(`tabswarm faults ${options.name}`, conditionsRecord)
     this.#unsubscribe = [

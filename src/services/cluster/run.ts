@@ -4,7 +4,6 @@ import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 import { MemberList } from '../../engine/core/cluster-members.ts'
 import {
   decodeMessage,
-  decodeOwnDisk,
   encode,
   encodedLength,
   messageBytesMaxOf,
@@ -15,6 +14,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message, Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
+import { type StorageEntry, StorageError } from '../../storage/storage.ts'
 import { type ForwardingResult, NodeHost } from '../node/node-host.ts'
 import { type Membership, slowestRoundTripMs } from '../reachability.ts'
 import type { SynchronizedClock } from './clock.ts'
@@ -25,6 +25,7 @@ import type { Warn } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { EventLog } from './recording/event-log.ts'
 import { checkpointOf, encodeConditions, encodeEvent, faultEvent } from './recording/log-entry.ts'
+import { diskFormatOf } from './saved-disks.ts'
 import type { RunStore, SavedRun } from './saved-run.ts'
 
 export interface RunOptions<V extends ProtocolSchema, Node> {
@@ -53,7 +54,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   isClosed = false
   readonly #outboxes = new Map<PeerId, Outbox>()
   /** What the nodes saved before a reload, until they have started from it. */
-  readonly #unreadDisks: Map<PeerId, Uint8Array | null>
+  readonly #unreadDisks: Map<PeerId, StorageEntry['value'] | null>
   /** Nodes whose disk is lost or unreadable. With an empty one, they would break the promises that they have made. */
   readonly nodesKeptDown = new Set<PeerId>()
 
@@ -147,11 +148,11 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     if (this.manifest.nodes.find(({ id }) => id === node)!.diskId !== diskId) return this.#keepDown(node)
     const disk = this.#unreadDisks.get(node) ?? null
     try {
-      const durable = disk === null ? undefined : decodeOwnDisk(schemasOf(protocol.schema).durable, disk, 'disk')
+      const durable = disk === null ? undefined : diskFormatOf(protocol.schema).decode(disk)
       this.#unreadDisks.delete(node)
       this.environment.startNode(node, durable, null)
     } catch (error) {
-      if (!(error instanceof MalformedError)) throw error
+      if (!(error instanceof StorageError || error instanceof MalformedError)) throw error
       warn(node, `its disk is unreadable, so it stays down: ${error.message}`)
       this.#keepDown(node)
     }
@@ -165,7 +166,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   #saveDisk(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null {
     const { store, protocol } = this.options
     this.#unreadDisks.delete(node)
-    const disk = durable === undefined ? null : encode(schemasOf(protocol.schema).durable, durable)
+    const disk = durable === undefined ? null : diskFormatOf(protocol.schema).encode(durable)
     return store.saveDisk(this.manifest.id, node, disk)
   }
 

@@ -1,15 +1,15 @@
 // What a peer keeps of its run across reloads: the manifest, the clock offset, the shared faults and its nodes' disks.
 
 import { assert } from '../../engine/core/assert.ts'
-import { encode } from '../../engine/core/codec.ts'
-import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, int, list, record, uint } from '../../engine/core/schema.ts'
 import { Semaphore } from '../../network/async/semaphore.ts'
-import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
 import { randomInteger } from '../../network/identity/random-id.ts'
+import { SavedFormat } from '../../storage/format.ts'
+import type { StorageEntry } from '../../storage/storage.ts'
 import { initialConditions, type RunConditions, runConditions } from './conditions.ts'
-import type { ClusterStore } from './hosting/durable-store.ts'
 import { type RunManifest, runIdSchema, runManifest } from './manifest.ts'
+import type { SavedDisks } from './saved-disks.ts'
 
 const runHeader = record({ manifest: runManifest, clockOffsetMs: int, diskId: uint })
 type RunHeader = Infer<typeof runHeader>
@@ -20,38 +20,36 @@ const reservations = list(record({ runId: runIdSchema, diskId: uint }), reservat
 
 export interface SavedRun extends RunHeader {
   readonly conditions: RunConditions
-  readonly disks: ReadonlyMap<PeerId, Uint8Array | null>
+  readonly disks: ReadonlyMap<PeerId, StorageEntry['value'] | null>
 }
 
-const headerKey = peerId('header')
-const conditionsKey = peerId('conditions')
-const reservationsKey = peerId('reservations')
-const diskPrefix = 'node '
+export const runFormat = new SavedFormat('run', 1, runHeader)
+export const reservationsFormat = new SavedFormat('list of reservations', 1, reservations)
+export const conditionsFormat = new SavedFormat('list of faults', 1, runConditions)
 
 export class RunStore {
-  readonly #store: ClusterStore
-  readonly #name: string
+  readonly #disks: SavedDisks
   /** A reservation can be requested at any time, even while a run is being loaded or replaced. */
   readonly #turns = new Semaphore(1)
   /** Undefined until it has been loaded. */
   #header: RunHeader | null | undefined
   #reservations: Infer<typeof reservations> = []
 
-  constructor(store: ClusterStore, name: string) {
-    this.#store = store
-    this.#name = name
+  constructor(disks: SavedDisks) {
+    this.#disks = disks
   }
 
-  /** Must be called first. */
+  /** Must be called first. If it rejects, nothing can be saved. */
   load(): Promise<SavedRun | null> {
     return this.#turns.run(async () => {
-      const stored = await this.#store.load(this.#name)
-      const bytesOf = (key: PeerId) => stored?.disks.get(key) ?? new Uint8Array()
-      this.#reservations = decodeOrNull(reservations, bytesOf(reservationsKey), 'saved reservations') ?? []
-      this.#header = decodeOrNull(runHeader, bytesOf(headerKey), 'saved run')
-      if (stored === null || this.#header === null) return null
-      const disks = this.#header.manifest.nodes.map(({ id }) => [id, stored.disks.get(diskKeyOf(id)) ?? null] as const)
-      const conditions = decodeOrNull(runConditions, bytesOf(conditionsKey), 'saved faults') ?? initialConditions
+      const values = (await this.#disks.load())?.values
+      const read = <Value>(format: SavedFormat<Value>, key: string) =>
+        values?.has(key) ? format.decode(values.get(key)!) : null
+      const conditions = read(conditionsFormat, 'conditions') ?? initialConditions
+      this.#reservations = read(reservationsFormat, 'reservations') ?? []
+      this.#header = read(runFormat, 'header')
+      if (this.#header === null) return null
+      const disks = this.#header.manifest.nodes.map(({ id }) => [id, values!.get(`node ${id}`) ?? null] as const)
       return { ...this.#header, conditions, disks: new Map(disks) }
     })
   }
@@ -63,9 +61,9 @@ export class RunStore {
       if (this.#header?.manifest.id === runId) return this.#header.diskId
       const { diskId, others } = this.#reservationFor(runId)
       this.#reservations = [...others, { runId, diskId }].slice(-reservationsMax)
-      const bytes = encode(reservations, this.#reservations)
-      if (this.#header === null) await this.#reset('', [[reservationsKey, bytes]])
-      else await this.#store.saveDisk(this.#name, this.#header.manifest.id, reservationsKey, bytes)
+      const value = reservationsFormat.encode(this.#reservations)
+      if (this.#header === null) await this.#disks.reset('', [{ key: 'reservations', value }])
+      else await this.#disks.save(this.#header.manifest.id, 'reservations', value)
       return diskId
     })
   }
@@ -73,11 +71,12 @@ export class RunStore {
   /** Deletes the previous run, and returns the disk ID. A reservation is good for only one set of empty disks. */
   begin(manifest: RunManifest, clockOffsetMs: number): Promise<number> {
     return this.#turns.run(async () => {
+      assert(this.#header !== undefined, 'the saved run could not be loaded')
       const { diskId, others } = this.#reservationFor(manifest.id)
       const header = { manifest, clockOffsetMs, diskId }
-      await this.#reset(manifest.id, [
-        [headerKey, encode(runHeader, header)],
-        [reservationsKey, encode(reservations, others)],
+      await this.#disks.reset(manifest.id, [
+        runFormat.entry('header', header),
+        reservationsFormat.entry('reservations', others),
       ])
       this.#header = header
       this.#reservations = others
@@ -86,25 +85,19 @@ export class RunStore {
   }
 
   async update(manifest: RunManifest): Promise<void> {
-    await this.#store.saveDisk(this.#name, manifest.id, headerKey, encode(runHeader, { ...this.#header!, manifest }))
+    await this.#disks.save(manifest.id, 'header', runFormat.encode({ ...this.#header!, manifest }))
   }
 
   async saveConditions(runId: string, conditions: RunConditions): Promise<void> {
-    await this.#store.saveDisk(this.#name, runId, conditionsKey, encode(runConditions, conditions))
+    await this.#disks.save(runId, 'conditions', conditionsFormat.encode(conditions))
   }
 
   saveDisk(runId: string, node: PeerId, disk: Uint8Array | null): Promise<void> | null {
-    return this.#store.saveDisk(this.#name, runId, diskKeyOf(node), disk)
+    return this.#disks.save(runId, `node ${node}`, disk)
   }
 
   #reservationFor(runId: string) {
     const { diskId = randomInteger(32) } = this.#reservations.find(other => other.runId === runId) ?? {}
     return { diskId, others: this.#reservations.filter(other => other.runId !== runId) }
   }
-
-  #reset(id: string, disks: readonly (readonly [PeerId, Uint8Array])[]): Promise<void> {
-    return this.#store.reset(this.#name, { id, createdMs: Date.now(), disks: new Map(disks) })
-  }
 }
-
-const diskKeyOf = (node: PeerId) => `${diskPrefix}${node}` as PeerId

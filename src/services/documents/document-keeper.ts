@@ -8,15 +8,12 @@ import type { Room } from '../../network/room/room.ts'
 import { documentMuxOf, openDocumentsPerPeerMax } from './network/document-mux.ts'
 import { openAlwaysOnDocument } from './open-document.ts'
 import type { SharedDocument } from './public-types.ts'
-import type { DocumentStore } from './storage/document-store.ts'
 import { type DocumentIdentity, documentIdOf, PermissionError, type WritePermit } from './write-permission.ts'
 
 export const idleDocumentTimeoutMs = 60_000
 const identifyTimeoutMs = 10_000
 
 export interface DocumentKeeperOptions {
-  /** Receives the document's ID in hexadecimal. */
-  readonly openStore: (id: string) => Promise<DocumentStore>
   /** Each is tried on every document that has an owner. */
   readonly permits: readonly WritePermit[]
   readonly onOpened: (document: SharedDocument) => void
@@ -93,8 +90,7 @@ export class DocumentKeeper {
     if (existing !== undefined) return existing
     if (this.#open.size >= openDocumentsPerPeerMax) this.#evict(this.#idle().slice(0, 1))
     const { name, owner } = identity
-    const storage = () => this.#options.openStore(id)
-    const document = openAlwaysOnDocument(this.#room, name, { storage, ...(owner !== undefined && { owner }) })
+    const document = openAlwaysOnDocument(this.#room, name, owner === undefined ? {} : { owner })
     document.awareness.setLocalState(null) // Nobody is editing here.
     for (const permit of this.#options.permits) if (!document.status.canWrite) tryPermit(document, permit)
     const kept = { document, usedMs: performance.now(), isPinned: false }

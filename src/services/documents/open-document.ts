@@ -5,8 +5,8 @@ import { Doc } from 'yjs'
 import { fromHex, toHex } from '../../engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
-import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import type { Room } from '../../network/room/room.ts'
+import { openStorage, type StorageOption } from '../../storage/open-storage.ts'
 import { documentNameLengthMax } from './limits.ts'
 import {
   type DocumentChannel,
@@ -16,9 +16,7 @@ import {
 } from './network/document-mux.ts'
 import type { AlwaysOnRequest, AlwaysOnResponse, WriterProof } from './network/messages.ts'
 import type { DocumentEvents, DocumentStatus, DocumentWarning, SharedDocument, VersionHistory } from './public-types.ts'
-import type { DocumentStore } from './storage/document-store.ts'
-import { openIndexedDbStore } from './storage/indexeddb-store.ts'
-import { DocumentPersistence, storeOpenTimeoutMs } from './storage/persistence.ts'
+import { DocumentPersistence } from './storage/persistence.ts'
 import { StoredVersionHistory } from './storage/version-history.ts'
 import { AwarenessSync } from './sync/awareness.ts'
 import { encodeWholeDocument } from './sync/document-encoding.ts'
@@ -36,16 +34,16 @@ import {
 
 /** Options for `openDocument`. */
 export interface OpenDocumentOptions {
-  /** Where to save the document. Defaults to IndexedDB. Pass `memory` to save nothing, or a function to open a custom store. */
-  readonly storage?: 'browser' | 'memory' | (() => Promise<DocumentStore>)
+  /** Where to save the document. Defaults to the room's storage, or to `browser` without a room. Pass `memory` to save nothing. */
+  readonly storage?: StorageOption
   /** The owner's public key. Without one, everyone in the room may write. */
   readonly owner?: string
   /** Proves that this tab may edit a document that has an owner. */
   readonly permit?: WritePermit
 }
 
-/** Documents that are still saving their last edits, by database name. Reopening one has to wait for that. */
-const closingDatabases = new Map<string, Promise<void>>()
+/** Documents that are still saving their last edits, by table. Reopening one has to wait for that. */
+const closingTables = new Map<string, Promise<void>>()
 
 /**
  * Opens a Yjs document that is synchronized with the room and saved in this browser. Await its `loaded` promise before
@@ -68,7 +66,7 @@ class OpenDocument implements SharedDocument {
   readonly #updates = new DocumentUpdates(this.doc)
   readonly #identity: DocumentIdentity
   readonly #isAlwaysOn: boolean
-  readonly #databaseName: string
+  readonly #table: string
   readonly #self: PeerId
   readonly #channel: DocumentChannel | null
   readonly #synchronizer: DocumentSynchronizer
@@ -81,7 +79,7 @@ class OpenDocument implements SharedDocument {
   constructor(
     room: Room | null,
     name: string,
-    { owner, permit, storage = 'browser' }: OpenDocumentOptions,
+    { owner, permit, storage = room?.storage ?? 'browser' }: OpenDocumentOptions,
     isAlwaysOn: boolean,
   ) {
     if (name.length === 0 || name.length > documentNameLengthMax)
@@ -125,16 +123,19 @@ class OpenDocument implements SharedDocument {
       onWarning,
       onMisbehavingPeer,
     })
-    this.#databaseName = `tabswarm document ${room?.id ?? ''} ${toHex(documentId)}`
-    const openStore = storeOpenerFor(storage, this.#databaseName)
-    this.#persistence = new DocumentPersistence({ updates, openStore, onStatusChange, onWarning })
+    this.#table = `documents/${room?.id ?? ''}/${toHex(documentId)}`
+    const opening = Promise.resolve(closingTables.get(this.#table)).then(() => openStorage(storage))
+    this.#persistence = new DocumentPersistence({
+      updates,
+      storage: opening,
+      table: this.#table,
+      onStatusChange,
+      onWarning,
+    })
     // This comes last, so that an edit changes `storage` and `alwaysOn` in one event.
     updates.listen({ onLocalUpdate: onStatusChange, onIncomingUpdate() {}, onUnreportedChange: onStatusChange })
     this.#status = this.#currentStatus()
-    const startSync = () => this.#synchronizer.start()
-    // A frozen tab's transaction can block the store indefinitely.
-    const stopWaiting = startTimeout(storeOpenTimeoutMs, startSync)
-    this.loaded = this.#persistence.loaded.then(startSync).finally(stopWaiting)
+    this.loaded = this.#persistence.loaded.then(() => this.#synchronizer.start())
     this.versions = new StoredVersionHistory({
       doc,
       loaded: this.loaded,
@@ -212,9 +213,9 @@ class OpenDocument implements SharedDocument {
     const drained = this.#synchronizer.deliverEdits()
     this.#synchronizer.close()
     const saved = this.#persistence.close()
-    closingDatabases.set(this.#databaseName, saved)
+    closingTables.set(this.#table, saved)
     await Promise.all([this.#channel?.close(drained), saved]).finally(() => {
-      if (closingDatabases.get(this.#databaseName) === saved) closingDatabases.delete(this.#databaseName)
+      if (closingTables.get(this.#table) === saved) closingTables.delete(this.#table)
     })
     this.#updates.close()
     this.#events.clear()
@@ -273,15 +274,6 @@ class OpenDocument implements SharedDocument {
     this.#status = now
     this.#events.emit('status-change', now)
   }
-}
-
-function storeOpenerFor(
-  storage: NonNullable<OpenDocumentOptions['storage']>,
-  name: string,
-): (() => Promise<DocumentStore>) | null {
-  if (typeof storage === 'function') return storage
-  const closing = closingDatabases.get(name) ?? Promise.resolve()
-  return storage === 'browser' ? () => closing.then(() => openIndexedDbStore(name)) : null
 }
 
 const offlineChannel: DocumentSender = {

@@ -3,6 +3,7 @@
 import type { Awareness } from 'y-protocols/awareness'
 import type { Doc } from 'yjs'
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { StorageErrorReason } from '../../storage/storage.ts'
 import type { WritePermit } from './write-permission.ts'
 
 /** A Yjs document that is synchronized with a room and saved locally. Open one with `openDocument`. */
@@ -78,7 +79,10 @@ export interface DocumentEvents {
 
 /** A problem with a document. The `is` field identifies its kind. */
 export type DocumentWarning =
-  /** The document cannot be stored. It stays in memory, and we retry unless the store failed to open. */
+  /**
+   * The document cannot be stored. It stays in memory, and we retry unless the storage failed to open. `damaged` means that some
+   * stored updates could not be decoded and were skipped, or that the document cannot be encoded for peers.
+   */
   | { readonly is: 'storage'; readonly reason: StorageErrorReason; readonly message: string }
   /** A peer violated the protocol, and was disconnected. */
   | { readonly is: 'security'; readonly peer: PeerId; readonly message: string }
@@ -92,9 +96,6 @@ export type DocumentWarning =
   | { readonly is: 'reader'; readonly peer: PeerId }
   /** This tab edited `doc` without write permission, so the edit is not shared. */
   | { readonly is: 'unshared' }
-
-/** `damaged`: some stored updates could not be decoded and were skipped, or the document cannot be encoded for peers. */
-export type StorageErrorReason = 'missing' | 'blocked' | 'full' | 'damaged' | 'failed'
 
 /** Named versions of a document, stored in this browser. */
 export interface VersionHistory {

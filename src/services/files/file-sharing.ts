@@ -15,7 +15,7 @@ import type { Room } from '../../network/room/room.ts'
 import { fileOf } from '../../protocols/files/hash-tree.ts'
 import { canReach, watchReachability } from '../reachability.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
-import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
+import { type FileDescription, FileStore, type StoredFile, type StoredPiece } from './file-store.ts'
 import {
   bitfieldOf,
   type FileOffer,
@@ -48,13 +48,9 @@ interface FileSharingOptions {
 }
 
 /** Starts sharing, and resumes the files that were stored before a reload. */
-export async function openFileSharing({
-  store = noFileStore,
-  ...options
-}: Omit<FileSharingOptions, 'store'> & { readonly store: FileStore | undefined }): Promise<FileSharing> {
-  const stored = await store.load().catch(() => null)
-  // If loading failed, save nothing: overwriting a stored description could make a private file public.
-  return new FileSharing({ ...options, store: stored === null ? noFileStore : store }, stored ?? [])
+export async function openFileSharing(options: Omit<FileSharingOptions, 'store'>): Promise<FileSharing> {
+  const store = new FileStore(options.room)
+  return new FileSharing({ ...options, store }, await store.load())
 }
 
 export class FileSharing {
@@ -73,7 +69,7 @@ export class FileSharing {
   })
   #isReportDue = false
 
-  constructor(options: FileSharingOptions, stored: Awaited<ReturnType<FileStore['load']>>) {
+  constructor(options: FileSharingOptions, stored: readonly StoredFile[]) {
     this.#options = options
     const { room, offers } = options
     this.#channel = room.channel(filesChannelName, filesChannelOptions)
@@ -136,7 +132,7 @@ export class FileSharing {
   remove(id: string): void {
     const file = this.#files.get(id)
     if (!file?.isWanted) return
-    void this.#options.store.deleteFile(file.file).catch(() => {}) // then storage is unavailable, and it was never saved
+    void this.#options.store.deleteFile(file.file).catch(() => {}) // The store reports it.
     this.#replace(file.file)
     if (file.members.size === 0) this.#files.delete(id)
     this.#advertise(file.file.readers)

@@ -1,8 +1,11 @@
-// Stores a member's pieces, so that it can resume seeding and downloading after a reload.
+// Stores a member's pieces, so that it can resume seeding and downloading after a reload. Each file has its own table.
 
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
-import type { PeerId } from '../../engine/core/ids.ts'
+import { bytesOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { Semaphore } from '../../network/async/semaphore.ts'
+import type { Room } from '../../network/room/room.ts'
 import type { Piece } from '../../protocols/files/schemas.ts'
+import { SavedFormat } from '../../storage/format.ts'
+import { allKeys, type KeyValueStorage, keysWithPrefix, numberKey } from '../../storage/storage.ts'
 import type { FileKey } from './messages.ts'
 import { pieceBytesOf } from './pieces.ts'
 
@@ -11,123 +14,122 @@ const storedBytesMax = 8_589_934_592
 /** Usage is measured when a page saves its first piece, and again each time it has saved this fraction of the limit. */
 const uncountedShareMax = 1 / 64
 
-export interface FileDescription extends FileKey {
-  readonly name: string
-  readonly mimeType: string
+const description = record({
+  root: textOf(64),
+  size: uint,
+  name: textOf(2 ** 16),
+  mimeType: textOf(2 ** 16),
   /** Null for a file that is shared with the whole room. */
-  readonly readers: readonly PeerId[] | null
-}
+  readers: nullable(list(peer)),
+})
+export type FileDescription = Infer<typeof description>
+
+export const fileFormat = new SavedFormat('shared file', 1, record({ file: description, savedMs: uint }))
+/** The piece's bytes are in a separate entry, so that they can stay a Blob. */
+export const pieceFormat = new SavedFormat('file piece', 1, record({ content: textOf(512), proof: list(bytesOf(32)) }))
 
 export interface StoredPiece extends Piece {
   readonly bytes: Blob
 }
 
-interface StoredFile {
+export interface StoredFile {
   readonly file: FileDescription
   readonly pieces: ReadonlyMap<number, StoredPiece>
 }
 
-export interface FileStore {
-  load(): Promise<readonly StoredFile[]>
-  saveFile(file: FileDescription): Promise<void>
+type FileRoom = Pick<Room, 'id' | 'self' | 'storage' | 'reportStorageError'>
+
+/** Failures are reported to the room. Sharing goes on without storage, and pieces are downloaded again after a reload. */
+export class FileStore {
+  readonly #room: FileRoom
+  readonly #storage: KeyValueStorage
+  /** Includes the member, because several tabs can be in the same room. */
+  readonly #prefix: string
+  readonly #bytesMax: number
+  readonly #turns = new Semaphore(1)
+  #uncountedBytes = Number.POSITIVE_INFINITY
+  #isWritable: boolean
+
+  constructor(room: FileRoom, bytesMax = storedBytesMax) {
+    this.#room = room
+    this.#storage = room.storage
+    this.#prefix = `files/${room.id}/${room.self}/`
+    this.#bytesMax = bytesMax
+    this.#isWritable = room.storage.isPersistent
+  }
+
+  async load(): Promise<StoredFile[]> {
+    try {
+      const tables = await this.#storage.tables(this.#prefix)
+      return (await Promise.all(tables.map(table => this.#loadFile(table)))).flat()
+    } catch (error) {
+      this.#isWritable = false // Overwriting a stored description could make a private file public.
+      this.#room.reportStorageError(error)
+      return []
+    }
+  }
+
+  saveFile(file: FileDescription): Promise<void> {
+    return this.#change(file, table =>
+      this.#storage.write(table, [fileFormat.entry('file', { file, savedMs: Date.now() })]),
+    )
+  }
+
   /** Does nothing if the file has been deleted. */
-  savePieces(file: FileKey, pieces: ReadonlyMap<number, StoredPiece>): Promise<void>
-  deleteFile(file: FileKey): Promise<void>
-}
-
-/** For pages without persistent storage. */
-export const noFileStore: FileStore = {
-  load: async () => [],
-  saveFile: async () => {},
-  savePieces: async () => {},
-  deleteFile: async () => {},
-}
-
-/** Uses IndexedDB. `owner` identifies the room and the member, because several tabs can be in the same room. */
-export function browserFileStore(owner: string, bytesMax = storedBytesMax): FileStore {
-  let uncountedBytes = Number.POSITIVE_INFINITY
-  let opening: Promise<Database> | null = null
-  const opened = () => {
-    opening ??= openDatabase()
-    return opening
-  }
-  const keyOf = ({ root, size }: FileKey): StoredFileKey => [owner, root, size]
-  return {
-    async load() {
-      const database = await opened()
-      const records = await database.getAll('files', rangeBelow([owner]))
-      return await Promise.all(
-        records.map(async ({ file }) => ({ file, pieces: await loadPieces(database, keyOf(file)) })),
-      )
-    },
-    async saveFile(file) {
-      const database = await opened()
-      await database.put('files', { file, savedMs: Date.now() }, keyOf(file))
-    },
-    async savePieces(file, pieces) {
-      const key = keyOf(file)
-      const transaction = (await opened()).transaction(['files', 'pieces'], 'readwrite', { durability: 'relaxed' })
-      const isListed = (await transaction.objectStore('files').getKey(key)) !== undefined
-      const store = transaction.objectStore('pieces')
-      await Promise.all([
-        ...[...(isListed ? pieces : [])].map(([number, piece]) => store.put(piece, [...key, number])),
-        transaction.done,
+  savePieces(file: FileKey, pieces: ReadonlyMap<number, StoredPiece>): Promise<void> {
+    return this.#change(file, async table => {
+      if ((await fileFormat.load(this.#storage, table, 'file')) === undefined) return
+      const entries = [...pieces].flatMap(([number, piece]) => [
+        pieceFormat.entry(`piece ${numberKey(number)}`, piece),
+        { key: `bytes ${numberKey(number)}`, value: piece.bytes },
       ])
-      for (const { bytes } of pieces.values()) uncountedBytes += bytes.size
-      if (uncountedBytes < uncountedShareMax * bytesMax) return
-      uncountedBytes = 0
-      await deleteOldest(await opened(), bytesMax)
-    },
-    deleteFile: async file => deleteStoredFile(await opened(), keyOf(file)),
+      await this.#storage.write(table, entries, { isRelaxed: true })
+      for (const { bytes } of pieces.values()) this.#uncountedBytes += bytes.size
+      if (this.#uncountedBytes < uncountedShareMax * this.#bytesMax) return
+      this.#uncountedBytes = 0
+      await this.#deleteOldest()
+    })
+  }
+
+  deleteFile(file: FileKey): Promise<void> {
+    return this.#change(file, table => this.#storage.write(table, [{ delete: allKeys }]))
+  }
+
+  /** Changes take turns, so that a deletion cannot come between reading a description and saving its pieces. */
+  #change({ root, size }: FileKey, change: (table: string) => Promise<void>): Promise<void> {
+    if (!this.#isWritable) return Promise.resolve()
+    const changed = this.#turns.run(() => change(`${this.#prefix}${size}-${root}`))
+    changed.catch(error => this.#room.reportStorageError(error))
+    return changed
+  }
+
+  async #loadFile(table: string): Promise<StoredFile | []> {
+    const entries = new Map((await this.#storage.read(table)).map(({ key, value }) => [key, value]))
+    if (!entries.has('file')) return [] // Another tab has evicted it.
+    const pieces = new Map<number, StoredPiece>()
+    for (const [key, value] of entries) {
+      const [part, number] = key.split(' ')
+      if (part !== 'piece') continue
+      const bytes = new Blob([entries.get(`bytes ${number}`) as BlobPart])
+      pieces.set(Number(number), { ...pieceFormat.decode(value), bytes })
+    }
+    return { file: fileFormat.decode(entries.get('file')!).file, pieces }
+  }
+
+  /** Counts stored pieces rather than file sizes, because a member can claim any size for a file it never sends. */
+  async #deleteOldest(): Promise<void> {
+    const measure = async (table: string) => {
+      const { file, savedMs = 0 } = (await fileFormat.load(this.#storage, table, 'file')) ?? {}
+      if (file === undefined) return { table, savedMs, bytes: Number.POSITIVE_INFINITY } // Only pieces are left of it.
+      const { length } = await this.#storage.read(table, keysWithPrefix('piece '))
+      return { table, savedMs, bytes: Math.min(file.size, length * pieceBytesOf(file.size)) }
+    }
+    const measured = await Promise.allSettled((await this.#storage.tables('files/')).map(measure))
+    const readable = measured.flatMap(result => (result.status === 'fulfilled' ? result.value : []))
+    let totalBytes = 0
+    for (const { table, bytes } of readable.sort((left, right) => right.savedMs - left.savedMs)) {
+      totalBytes += bytes
+      if (totalBytes > this.#bytesMax) await this.#storage.write(table, [{ delete: allKeys }])
+    }
   }
 }
-
-type StoredFileKey = [owner: string, root: string, size: number]
-
-interface Stores extends DBSchema {
-  files: { key: StoredFileKey; value: { file: FileDescription; savedMs: number } }
-  pieces: { key: [...StoredFileKey, number: number]; value: StoredPiece }
-}
-type Database = IDBPDatabase<Stores>
-
-const openDatabase = (): Promise<Database> =>
-  openDB<Stores>('tabswarm files', 2, {
-    upgrade(database) {
-      for (const name of database.objectStoreNames) database.deleteObjectStore(name) // version 1 kept parts of downloads
-      database.createObjectStore('files')
-      database.createObjectStore('pieces')
-    },
-  })
-
-async function loadPieces(database: Database, file: StoredFileKey): Promise<Map<number, StoredPiece>> {
-  const [keys, pieces] = await Promise.all([
-    database.getAllKeys('pieces', rangeBelow(file)),
-    database.getAll('pieces', rangeBelow(file)),
-  ])
-  return new Map(keys.map(([, , , number], index) => [number, pieces[index]!]))
-}
-
-/** Counts stored pieces rather than file sizes, because a member can claim any size for a file it never sends. */
-async function deleteOldest(database: Database, bytesMax: number): Promise<void> {
-  const [keys, records] = await Promise.all([database.getAllKeys('files'), database.getAll('files')])
-  const newestFirst = records
-    .map(({ file, savedMs }, index) => ({ key: keys[index]!, size: file.size, savedMs }))
-    .sort((left, right) => right.savedMs - left.savedMs)
-  let bytes = 0
-  for (const { key, size } of newestFirst) {
-    bytes += Math.min(size, (await database.count('pieces', rangeBelow(key))) * pieceBytesOf(size))
-    if (bytes > bytesMax) await deleteStoredFile(database, key)
-  }
-}
-
-async function deleteStoredFile(database: Database, file: StoredFileKey): Promise<void> {
-  const transaction = database.transaction(['files', 'pieces'], 'readwrite')
-  await Promise.all([
-    transaction.objectStore('files').delete(file),
-    transaction.objectStore('pieces').delete(rangeBelow(file)),
-    transaction.done,
-  ])
-}
-
-/** Matches all keys with this prefix. IndexedDB sorts arrays after strings and numbers. */
-const rangeBelow = (prefix: readonly (string | number)[]): IDBKeyRange => IDBKeyRange.bound(prefix, [...prefix, []])

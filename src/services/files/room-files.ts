@@ -6,7 +6,6 @@ import { loadOnce } from '../../network/async/load-once.ts'
 import { callIsolated } from '../../network/async/throw-later.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { FileSharing } from './file-sharing.ts'
-import type { FileStore } from './file-store.ts'
 import { fileOffers, offersTopic } from './messages.ts'
 
 /** Thrown when a file cannot be shared or downloaded. */
@@ -47,8 +46,6 @@ export interface ShareOptions {
   readonly unreadable?: (id: string) => void
 }
 
-export type OpenFileStore = () => Promise<FileStore>
-
 /** Shares files among the members of a room. It is available as `room.files`. */
 export class RoomFiles {
   readonly #open: () => Promise<FileSharing>
@@ -56,19 +53,18 @@ export class RoomFiles {
   #latest: readonly RoomFile[] = []
 
   /** @internal */
-  constructor(room: Room, openStore: OpenFileStore | null) {
+  constructor(room: Room) {
     const offers = room.records(offersTopic, fileOffers)
     // After a reload our old record comes back, and it would offer files that this page is not serving.
     const stopRetracting = offers.subscribe(author => {
       if (author === room.self && offers.get(author)?.length) offers.publish([])
     })
     this.#open = loadOnce(async () => {
-      const [{ openFileSharing }, store] = await Promise.all([import('./file-sharing.ts'), openStore?.()])
+      const { openFileSharing } = await import('./file-sharing.ts')
       stopRetracting()
       return await openFileSharing({
         room,
         offers,
-        store,
         changed: files => {
           this.#latest = files
           for (const watcher of this.#watchers) callIsolated(watcher, files)

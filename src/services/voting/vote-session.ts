@@ -8,7 +8,7 @@ import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
-import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/hosting/durable-store.ts'
+import { SavedDisks } from '../cluster/saved-disks.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
   cleanText,
@@ -56,7 +56,6 @@ export interface VoteSessionOptions {
   readonly changed: () => void
   /** Called with every PBFT message that this page sends or receives. A received one has not been verified yet. */
   readonly observe?: (observed: ObservedMessage) => void
-  readonly store?: ClusterStore
 }
 
 export class VoteSession {
@@ -82,14 +81,15 @@ export class VoteSession {
   #isClosed = false
 
   constructor(room: Room, options: VoteSessionOptions) {
-    const { self, id } = room
+    const { self } = room
     this.#room = room
     this.#options = options
     const question = cleanText(options.question, questionBytesMax)
     this.#isAcceptable = election => question === '' || election.question === question
     const name = voteChannelName(question)
-    const store = options.store ?? (id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`, 'vote'))
-    this.#saved = new SavedVote(store, name)
+    this.#saved = new SavedVote(new SavedDisks(room.storage, room, name, 'vote'), error =>
+      room.reportStorageError(error),
+    )
     this.#channel = room.channel(name, voteChannelSchemas)
     this.#rollCall = new RollCall({
       self,
@@ -160,7 +160,7 @@ export class VoteSession {
     this.#abandonedId = this.#vote?.id ?? null
     this.#replica?.close()
     this.#replica = this.#vote = null
-    this.#saved.save(null, this.previousVote).catch(() => {}) // the browser denies access to its storage
+    this.#saved.save(null, this.previousVote).catch(error => this.#room.reportStorageError(error))
     this.#records.publishMissing(null, this.#knownVotes)
     this.#options.changed()
   }
@@ -183,7 +183,7 @@ export class VoteSession {
 
   /** Restores the votes that this page followed before a reload. */
   async #resume(): Promise<void> {
-    const saved = await this.#saved.load().catch(() => null) // the browser denies access to its storage
+    const saved = await this.#saved.load()
     this.#hasResumed = true
     if (this.#isClosed) return
     if (saved?.previous) this.previousVote ??= this.#createVote(saved.previous)
@@ -233,7 +233,7 @@ export class VoteSession {
     if (isKnown || !mayEnter || !this.#isAcceptable(signed.election)) return
     if (own !== null) this.#rollCall.finish(signed.election)
     this.#keepResult()
-    this.#saved.save({ signed, own }, this.previousVote).catch(() => {}) // without storage the replica cannot save either, and reports that
+    this.#saved.save({ signed, own }, this.previousVote).catch(error => this.#room.reportStorageError(error))
     this.#enter({ signed, own })
   }
 

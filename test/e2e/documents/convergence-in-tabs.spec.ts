@@ -95,17 +95,17 @@ test('without IndexedDB, the page is warned and the document is still shared', a
   await expect.poll(textsIn(tabs)).toEqual(['shared', 'shared'])
   expect(await tabs[1]!.evaluate(() => [window.shared.status.storage, window.warnings])).toEqual([
     'memory',
-    [{ is: 'storage', reason: 'missing', message: 'not here' }],
+    [{ is: 'storage', reason: 'missing', message: expect.stringContaining('not here') }],
   ])
 })
 
 test('a full disk is reported, and edits are saved once there is space again', async ({ context }) => {
   await context.addInitScript(() => {
-    const add = IDBObjectStore.prototype.add
+    const put = IDBObjectStore.prototype.put
     Object.assign(window, { isFull: false })
-    IDBObjectStore.prototype.add = function (...given) {
+    IDBObjectStore.prototype.put = function (...given) {
       if ((window as unknown as { isFull: boolean }).isFull) throw new DOMException('no room', 'QuotaExceededError')
-      return add.apply(this, given)
+      return put.apply(this, given)
     }
   })
   const tab = await openTab(context, 'full')
@@ -125,6 +125,24 @@ test('a full disk is reported, and edits are saved once there is space again', a
   })
   await open(tab, 'full')
   expect(await textsIn([tab])()).toEqual(['too much'])
+})
+
+test("exceeding the site's real quota is reported as a full disk", async ({ context, page }) => {
+  // Chromium caches the free space, so the quota must be set before the site first saves.
+  const session = await context.newCDPSession(page)
+  await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(pages.origin).origin, quotaSize: 200_000 })
+  const tab = await openTab(context, 'quota')
+  const isSaved = await tab.evaluate(async () => {
+    window.shared.doc.getMap().set(
+      'noise',
+      new Uint8Array(2_000_000).map(() => Math.random() * 256),
+    )
+    return await window.shared.flush()
+  })
+  expect([isSaved, await tab.evaluate(() => window.warnings)]).toMatchObject([
+    false,
+    [{ is: 'storage', reason: 'full' }],
+  ])
 })
 
 test('the stock CodeMirror binding syncs text and remote cursors', async ({ context }) => {

@@ -110,6 +110,15 @@ test('the instructor renames and removes a student, projects, resumes and ends t
   for (const page of [instructor, ann]) await expect(page.getByRole('alert')).toHaveText('The class has ended.')
   await instructor.reload()
   await expect(instructor.getByRole('button', { name: 'Start a class' })).toBeVisible()
-  expect(await instructor.evaluate(() => localStorage.getItem('tabswarm saved class'))).toBeNull()
+  const countSavedClasses = async () => {
+    const opening = indexedDB.open('tabswarm storage')
+    await new Promise(resolve => (opening.onsuccess = resolve))
+    const counting = opening.result
+      .transaction('entries')
+      .objectStore('entries')
+      .count(IDBKeyRange.bound(['classes'], ['classes', []]))
+    return await new Promise(resolve => (counting.onsuccess = () => resolve(counting.result)))
+  }
+  await expect.poll(() => instructor.evaluate(countSavedClasses)).toBe(0)
   for (const context of [laptop, ann.context()]) await context.close()
 })

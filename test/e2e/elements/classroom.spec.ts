@@ -117,7 +117,7 @@ test("students follow the instructor, make predictions and host a run that outli
   await expect.poll(async () => (await shownBy(ann)).position).toBeGreaterThan(position)
 
   // Without the saved class, the next tab stands for another device.
-  await ann.evaluate(() => localStorage.removeItem('tabswarm saved class'))
+  await ann.evaluate(forgetSavedClass)
   const other = await open(context, '?protocol=ping')
   await other.locator('summary').click()
   await other.getByLabel('Recovery code').fill(recoveryCode)
@@ -428,3 +428,13 @@ test('a lab with one node per student hides the node count field', async ({ cont
   await instructor.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
   await expect(nodes).toHaveCount(0)
 })
+
+/** Runs in a page. The closed tab may have left its last save in localStorage. */
+async function forgetSavedClass(): Promise<void> {
+  for (const key of Object.keys(localStorage))
+    if (key.startsWith('tabswarm unsaved classes')) localStorage.removeItem(key)
+  const opening = indexedDB.open('tabswarm storage')
+  await new Promise(resolve => (opening.onsuccess = resolve))
+  const entries = opening.result.transaction('entries', 'readwrite').objectStore('entries')
+  await new Promise(resolve => (entries.delete(IDBKeyRange.bound(['classes'], ['classes', []])).onsuccess = resolve))
+}

@@ -76,14 +76,14 @@ test('returning to the simulator while joining is not an error, and the next att
   await page.goto(`${site.origin}demo/lab.html?protocol=ping&nodes=2`)
   // The cluster opens its disk after the room is joined, and before it has a run.
   await page.locator('swarm-lab').evaluate(lab => {
-    const { open } = IDBFactory.prototype
-    IDBFactory.prototype.open = function (name, version) {
-      if (name !== 'tabswarm') {
-        IDBFactory.prototype.open = open
+    const { getAll } = IDBObjectStore.prototype
+    IDBObjectStore.prototype.getAll = function (range) {
+      if ((range as IDBKeyRange).lower[0].startsWith('clusters/')) {
+        IDBObjectStore.prototype.getAll = getAll
         lab.removeAttribute('run-on')
         lab.classList.add('left')
       }
-      return open.call(this, name, version)
+      return getAll.call(this, range)
     }
   })
   await runOn(page, 'Browser tabs')

@@ -52,10 +52,7 @@ async function newIdentity() {
 async function joinWithSeed(page: Page, url: string, seed: Uint8Array): Promise<RoomTab> {
   await page.goto(url)
   await page.waitForFunction(() => window.join !== undefined)
-  const id = await page.evaluate(
-    ({ place, seed }) => window.join({ ...place, seeds: { load: async () => seed, save: async () => {} } }),
-    { place, seed },
-  )
+  const id = await page.evaluate(({ place, seed }) => window.join({ ...place, seed }), { place, seed })
   return { page, id }
 }
 

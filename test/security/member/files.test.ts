@@ -5,7 +5,7 @@ import { peerId } from '../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
 import { Room } from '../../../src/network/room/room.ts'
 import { fileOf } from '../../../src/protocols/files/hash-tree.ts'
-import { type FileDescription, noFileStore } from '../../../src/services/files/file-store.ts'
+import { FileStore } from '../../../src/services/files/file-store.ts'
 import {
   type FileKey,
   fileOffers,
@@ -19,6 +19,7 @@ import { digestOf, fileBytesMax, pieceBytesOf, pieceDigestsOf, piecesMax } from 
 import { eventually } from '../../unit/network/eventually.ts'
 import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 import { bytesIn, offerIn, seederOffer, testFile, watchFiles } from '../../unit/services/files/file-fixtures.ts'
+import { memoryDisk } from '../../unit/storage/test-storage.ts'
 
 afterEach(leaveRooms)
 
@@ -30,9 +31,7 @@ const forgedPiece = { proof: [new Uint8Array(32)], bytes: new Uint8Array(pieceBy
 /** Bob starts a download whose only source is Eve. She never responds unless the test says how. */
 async function downloadFromEve({ offered = key, isPrivate = false } = {}) {
   const network = new InMemoryNetwork()
-  const saved: FileDescription[] = []
-  const store = { ...noFileStore, saveFile: async (description: FileDescription) => void saved.push(description) }
-  const room = join(network, bob, { openFileStore: async () => store })
+  const room = join(network, bob, { storage: memoryDisk() })
   const eve = new Room({ adapter: network.adapter(peerId('eve')) })
   onTestFinished(() => eve.leave())
   const channel = eve.channel(filesChannelName, filesChannelOptions)
@@ -45,7 +44,7 @@ async function downloadFromEve({ offered = key, isPrivate = false } = {}) {
   else offers.publish([seederOffer(offered)])
   const download = room.files.download((await offerIn(room)).id)
   download.catch(() => {}) // some tests end first
-  return { network, room, channel, offers, respond, list, download, saved }
+  return { network, room, channel, offers, respond, list, download }
 }
 
 it('a forged piece is rejected, its sender is named and never asked again, and others supply the file', async () => {
@@ -97,11 +96,11 @@ it('a private file is in no record, and neither side serves it to a member that 
 })
 
 it.each([false, true])('offering a private file first (privately: %s) gives no access to it', async isPrivate => {
-  const { network, channel, download, saved } = await downloadFromEve({ isPrivate })
+  const { network, room, channel, download } = await downloadFromEve({ isPrivate })
   await join(network, ann).files.share(file, { to: bob })
   await download
   await expect(channel.request(bob, { ...key, number: 1 })).rejects.toThrow('this file is not here')
-  await eventually(() => saved.at(-1)?.readers).toEqual([ann])
+  await eventually(async () => (await new FileStore(room).load())[0]?.file.readers).toEqual([ann])
 })
 
 it('offering a file before its owner shares it privately does not make it public', async () => {

@@ -12,6 +12,7 @@ import { RecordStore } from '../../../src/network/records/store.ts'
 import { gateMessage, gateTag } from '../../../src/network/roster/admission-gate.ts'
 import { ownerKey } from '../../../src/network/roster/owner-key.ts'
 import { parseOwner } from '../../../src/network/roster/ownership.ts'
+import type { StorageEntry } from '../../../src/storage/storage.ts'
 import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 import { key, OwnedRoom, peersOf, settle } from '../../unit/network/roster/owned-rooms.ts'
 
@@ -96,7 +97,7 @@ it('a removed member cannot replay the old roster to a member that reloads while
 })
 
 /** A tab with the identity of the owner's first tab and its records from that time, but without the owner's key. */
-function returnAsFormerOwner(records: ReadonlyMap<string, string>) {
+function returnAsFormerOwner(records: readonly StorageEntry[]) {
   room.savedRosters.set('host', records)
   return room.join('host')
 }

@@ -10,7 +10,6 @@ import { english } from '../../../src/locales/translator.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
 import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
 import { replicatedState } from '../../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../src/services/cluster/hosting/durable-store.ts'
 import { BallotBox, type VoteCommand, VoterCommands } from '../../../src/services/voting/ballot-box.ts'
 import { CurrentVote, type CurrentVoteOptions } from '../../../src/services/voting/current-vote.ts'
 import { acceptElection, createVoter, type Election, type OwnVoter } from '../../../src/services/voting/election.ts'
@@ -21,6 +20,8 @@ import {
   StateVerifier,
 } from '../../../src/services/voting/result-certificate.ts'
 import { checkResultFile, resultFileText } from '../../../src/services/voting/vote-result.ts'
+import { memoryStorage } from '../../../src/storage/memory.ts'
+import type { KeyValueStorage } from '../../../src/storage/storage.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled } from '../../unit/network/simulated-time.ts'
 import {
   countsOn,
@@ -30,6 +31,7 @@ import {
   type VotingPage,
   zooOrSea,
 } from '../../unit/services/voting/in-memory-votes.ts'
+import { memoryDisk } from '../../unit/storage/test-storage.ts'
 import { joinAsChair } from '../scripted-chair.ts'
 
 useVotingPages()
@@ -124,7 +126,7 @@ it('a latecomer keeps its key if the chair admits it and then refuses it', async
 /** Ann and Ben follow Eve's vote. She executes each page's commands in a separate history, and shows it only that one. */
 async function openRoom() {
   const network = new InMemoryNetwork()
-  const store = memoryClusterStore()
+  const store = memoryStorage()
   const pages = [openPage(network, 'ann', store), openPage(network, 'ben')] as const
   const chair = joinAsChair(network, 'eve')
   const histories = new Map(pages.map(({ room }) => [room.self, [] as VoteCommand[]]))
@@ -159,7 +161,7 @@ async function openRoom() {
 async function reload(
   { room, session }: VotingPage,
   network: InMemoryNetwork,
-  store: ClusterStore,
+  store: KeyValueStorage,
   meanwhile = async () => {},
 ) {
   session.close()
@@ -228,19 +230,18 @@ it('the previous result survives a reload, and its vote is not rejoined', async 
 
 it("the next vote reuses its storage entry, so it does not evict another tab's key", async () => {
   const { store, pages, takePart, beginNextVote } = await openRoom()
-  const reset = vi.spyOn(store, 'reset')
   await takePart(pages[0], 1)
   await beginNextVote(pages[0])
-  expect(new Set(reset.mock.calls.map(([name]) => name)).size).toBe(1)
+  expect(await store.tables('')).toHaveLength(1)
 })
 
 it('an honest chair that counts alone is not blamed if it reloads before saving a state', async () => {
   const network = new InMemoryNetwork()
-  const store = memoryClusterStore()
+  const store = memoryDisk()
   const [chair, watcher] = [openPage(network, 'ann', store), openPage(network, 'ben')]
   await advanceTimeUntilSettled(chair.session.start(zooOrSea, []))
   await advanceTimeUntil(() => phaseOn(watcher) === 'voting')
-  const slowSave = vi.spyOn(store, 'saveDisk').mockReturnValue(new Promise(() => {}))
+  const slowSave = vi.spyOn(store, 'write').mockReturnValue(new Promise(() => {}))
   chair.session.vote!.vote(0).catch(() => {})
   await vi.advanceTimersByTimeAsync(3_000)
   slowSave.mockRestore()
@@ -260,7 +261,7 @@ it('a latecomer whose request seemed to fail can vote if the chair admits it', a
 
 it('a latecomer that is reloaded before a slow chair has answered keeps its key', async () => {
   const network = new InMemoryNetwork()
-  const store = memoryClusterStore()
+  const store = memoryStorage()
   const page = openPage(network, 'ann', store)
   const { channel, records, announce } = joinAsChair(network, 'eve')
   await announce(signed)

@@ -5,12 +5,12 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { sleep } from '../../../src/network/async/sleep.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
-import { memoryClusterStore } from '../../../src/services/cluster/hosting/durable-store.ts'
 import { acceptElection, createVoter, type SignedElection } from '../../../src/services/voting/election.ts'
 import { certifiedBytesMax } from '../../../src/services/voting/result-certificate.ts'
 import { invitationRate } from '../../../src/services/voting/roll-call.ts'
 import { VoteReplica } from '../../../src/services/voting/vote-replica.ts'
 import { VoteSession } from '../../../src/services/voting/vote-session.ts'
+import { memoryStorage } from '../../../src/storage/memory.ts'
 import { join } from '../../unit/network/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../../unit/network/simulated-time.ts'
 import {
@@ -22,6 +22,7 @@ import {
   type VotingPage,
   zooOrSea,
 } from '../../unit/services/voting/in-memory-votes.ts'
+import { beforeReads } from '../../unit/storage/test-storage.ts'
 import { joinAsChair } from '../scripted-chair.ts'
 
 useVotingPages()
@@ -185,14 +186,18 @@ it('a latecomer that follows a forged copy of a vote cannot be admitted to the r
 
 it('a voter keeps its key if it is invited to another vote while it loads its saved one', async () => {
   const { network, ann, eve } = await openRoom()
-  const store = memoryClusterStore()
+  const store = memoryStorage()
   const dan = openPage(network, 'dan', store)
   await advanceTimeUntil(() => ann.room.peers.has(dan.room.self))
   await ann.session.start(zooOrSea, [dan.room.self])
   await advanceTimeUntil(() => phaseOn(dan) === 'voting')
   dan.session.close()
   await dan.room.leave()
-  const reloaded = openPage(network, 'dan', { ...store, load: name => sleep(1000).then(() => store.load(name)) })
+  const reloaded = openPage(
+    network,
+    'dan',
+    beforeReads(store, () => sleep(1000)),
+  )
   await vi.advanceTimersByTimeAsync(100)
   await advanceTimeUntilSettled(expect(eve.invite(reloaded)).rejects.toThrow('another vote has begun'))
   expect(reloaded.session.vote!.isVoter).toBe(true)

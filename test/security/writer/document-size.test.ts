@@ -2,9 +2,10 @@
 
 import { expect, it, vi } from 'vitest'
 import { sleep } from '../../../src/network/async/sleep.ts'
-import { MemoryDatabase } from '../../../src/services/documents/storage/in-memory-store.ts'
 import { InMemoryRooms, insertText, textOf } from '../../unit/services/documents/in-memory-rooms.ts'
 import { typed } from '../../unit/services/documents/raw-updates.ts'
+import { notesIn } from '../../unit/services/documents/storage/stored-updates.ts'
+import { beforeReads, memoryDisk } from '../../unit/storage/test-storage.ts'
 import { attackStoredDocument, bytesOf, heartbeat, times } from '../malicious-document-peer.ts'
 
 vi.mock('../../../src/services/documents/limits.ts', async importOriginal => ({
@@ -85,8 +86,8 @@ it('a newcomer receives a document that was edited after reaching its size limit
 })
 
 it('a stored document above the limits is loaded, and a newcomer that cannot take it is not synchronized', async () => {
-  const database = new MemoryDatabase()
-  await database.open().append(clients(0, 200))
+  const database = memoryDisk()
+  await notesIn(database).append(clients(0, 200))
   const { member, join } = await attackStoredDocument({ database })
   expect(member.document.doc.store.clients.size).toBe(201)
   const bob = await join('bob')
@@ -113,7 +114,7 @@ it('a page is warned if its own edit has too many objects', async () => {
 it('the stored edits count toward the limit even if they are slow to load', async () => {
   const { member, database, post, serve } = await attackStoredDocument({ text: 'x'.repeat(350_000) })
   await member.document.close()
-  const reloaded = new InMemoryRooms().open(member.room, { storage: () => sleep(2000).then(() => database.open()) })
+  const reloaded = new InMemoryRooms().open(member.room, { storage: beforeReads(database, () => sleep(2000)) })
   for (let attempt = 0; attempt < 3; attempt++) {
     await post(heartbeat)
     await serve(typed('y'.repeat(350_000)))
@@ -130,7 +131,7 @@ it('the store stays near the size limit while a writer keeps adding and deleting
     await send(bytesOf(0, 1, 7, 1, clock, 1))
   }
   expect(member.warnings).toEqual([])
-  const stored = await database.open().load()
-  expect(stored.reduce((sum, { length }) => sum + length, 0)).toBeLessThan(600_000)
+  const stored = await notesIn(database).load()
+  expect(stored.reduce((sum, update) => sum + update!.length, 0)).toBeLessThan(600_000)
   expect(textOf(await reload())).toBe('precious')
 })

@@ -81,7 +81,7 @@ const codeModules: readonly CodeModule[] = [
   { name: 'state machine', path: 'src/protocols', isPure: true, mayImport: publicApi },
   { name: 'protocol template', path: 'src/cli/protocol-templates', isPure: true, mayImport: publicApi },
 
-  { name: 'storage', path: 'src/storage', mayImport: ['core'], packages: ['platform'] },
+  { name: 'storage', path: 'src/storage', mayImport: ['core'], packages: ['platform', 'arithmetic'] },
   // The only part of the network that the build needs.
   {
     name: 'libp2p build data',
@@ -98,7 +98,7 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'lab services',
     path: /^src\/services\/(classroom|live-lab)\//,
-    mayImport: ['core', 'faults', 'trace', 'network', 'services', 'lab'],
+    mayImport: ['core', 'faults', 'trace', 'storage', 'network', 'services', 'lab'],
   },
   { name: 'configurations', path: 'src/services/node/configurations.ts', isPure: true, mayImport: ['state machine'] },
   { name: 'epoch rules', path: 'src/services/replicated-state/history', isPure: true, mayImport: ['core'] },

@@ -16,12 +16,12 @@ import ping from '../../../src/protocols/ping/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
 import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
 import type { RoomCluster } from '../../../src/services/cluster/cluster.ts'
-import { memoryClusterStore } from '../../../src/services/cluster/hosting/durable-store.ts'
 import { createCluster, joinCluster } from '../../../src/services/cluster/open-cluster.ts'
 import type { ClusterOptions, RunSettings } from '../../../src/services/cluster/options.ts'
+import { memoryStorage } from '../../../src/storage/memory.ts'
 import { effectsProtocol } from '../engine/host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settled } from '../network/simulated-time.ts'
-import { InMemoryPages, slowClusterStore } from '../services/cluster/in-memory-pages.ts'
+import { InMemoryPages, slowDisk } from '../services/cluster/in-memory-pages.ts'
 
 let pages: InMemoryPages
 beforeEach(() => {
@@ -43,11 +43,11 @@ const lab = labWith((memory, event) => (memory.total += event.input?.request?.am
 
 type Options = Partial<ClusterOptions> & RunSettings
 
-/** Ann creates the cluster, or resumes it from her store. Everyone else joins it. */
+/** Ann creates the cluster, or resumes it from her storage. Everyone else joins it. */
 async function open(name: string, options: Options = {}) {
   const room = pages.join(name)
-  const all = { protocol: effectsProtocol, nodes: 2, store: memoryClusterStore(), ...options } as ClusterOptions
-  return { room, store: all.store!, cluster: await (name === 'ann' ? createCluster : joinCluster)(room, all) }
+  const all = { protocol: effectsProtocol, nodes: 2, storage: memoryStorage(), ...options } as ClusterOptions
+  return { room, storage: all.storage!, cluster: await (name === 'ann' ? createCluster : joinCluster)(room, all) }
 }
 
 const openBoth = (ofBob: Options = {}) =>
@@ -75,7 +75,7 @@ describe('a violation is reported', () => {
     await settled(bob.cluster.close()) // As a page does when it is unloaded.
     await vi.advanceTimersByTimeAsync(10)
     await settled(bob.room.leave())
-    await settled(open('bob', { store: bob.store }))
+    await settled(open('bob', { storage: bob.storage }))
     await vi.advanceTimersByTimeAsync(1000)
     cluster.injectFault({ type: 'skew', node: n1, byMs: -60_000 })
     cluster.injectFault({ type: 'crash', node: n1, disk: 'lost' })
@@ -85,7 +85,7 @@ describe('a violation is reported', () => {
   })
 
   it('after a crash has prevented a save', async () => {
-    const { cluster } = await settled(open('ann', { store: slowClusterStore(50) }))
+    const { cluster } = await settled(open('ann', { storage: slowDisk(50) }))
     const run = follow(cluster)
     await keep(cluster)
     await keep(cluster, n1, 2, 10)
@@ -131,7 +131,7 @@ describe('a violation is unknown', () => {
   })
 
   it('after a message whose sender has not finished its save in the recording', async () => {
-    const [{ cluster }] = await openBoth({ store: slowClusterStore(50) })
+    const [{ cluster }] = await openBoth({ storage: slowDisk(50) })
     const recording = cluster.record()
     await keep(cluster, n2)
     await keep(cluster, n1, 99)
@@ -165,7 +165,7 @@ describe('a violation is unknown', () => {
     const first = await settled(open('ann'))
     await keep(first.cluster)
     await settled(first.room.leave())
-    const { cluster } = await settled(open('ann', { store: first.store }))
+    const { cluster } = await settled(open('ann', { storage: first.storage }))
     const run = follow(cluster)
     await keep(cluster, n1, 99)
     expect(verdictOf(run)).toBe('unknown')
@@ -175,7 +175,7 @@ describe('a violation is unknown', () => {
 it('catches a Raft mutant after a gap, because Election Safety tolerates gaps', async () => {
   const parameters = { scenario: raft.baseScenario, mutant: 'acceptsHalfAsMajority', options: {} }
   const protocol = protocolOf(raft, protocolOptionsOf(raft, parameters), findMutant(raft, parameters.mutant))
-  const options = { nodes: 3, protocol, store: memoryClusterStore() }
+  const options = { nodes: 3, protocol, storage: memoryStorage() }
   const first = await settled(open('ann', options))
   await vi.advanceTimersByTimeAsync(1000)
   await settled(first.room.leave())

@@ -5,11 +5,11 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { memorySeedStore } from '../../../src/network/identity/tab-identity.ts'
 import { encodeInvitation } from '../../../src/network/invitations/text-format.ts'
 import { type JoinOptions, joinRoom } from '../../../src/network/join-room.ts'
 import { withResolvers } from '../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
 import type { Room } from '../../../src/network/room/room.ts'
+import { memoryStorage } from '../../../src/storage/memory.ts'
 import { eventually } from './eventually.ts'
 import { InMemorySignaling } from './in-memory-signaling.ts'
 
@@ -83,7 +83,7 @@ describe('joinRoom', () => {
     expect(url).toBe('http://127.0.0.1:1/course/relay')
   })
   it("keeps a page's ID if it rejoins while a handler from its previous room is running", async () => {
-    const options = { room: 'again', seeds: memorySeedStore() }
+    const options = { room: 'again', storage: memoryStorage() }
     const first = await join(options)
     const { promise, resolve } = withResolvers<void>()
     first.onLeave(() => promise)

@@ -14,10 +14,19 @@ import {
   withCaption,
 } from '../../../lab/walkthrough.ts'
 import type { Translator } from '../../../locales/translator.ts'
+import { isUnreadable } from '../../../storage/saved-values.ts'
 import { adoptStyles } from '../../shared/lazy-loading.ts'
 import type { PlaybackController } from '../playback/controller.ts'
 import { secondsText } from '../playback/steps.ts'
-import { type Draft, draftsOf, isDraftOf, openDraft, replaceDraft, saveDraft } from './walkthrough-drafts.ts'
+import {
+  type Draft,
+  type Drafts,
+  isDraftOf,
+  newestFirst,
+  openDraft,
+  openDrafts,
+  saveDraft,
+} from './walkthrough-drafts.ts'
 
 interface EditorHost extends LitElement {
   readonly playback: PlaybackController
@@ -26,7 +35,7 @@ interface EditorHost extends LitElement {
 
 export class WalkthroughEditor {
   readonly #host: EditorHost
-  #hasSaveFailed = false
+  readonly #draftsByLab = new Map<string, Drafts>()
   /** Reverses the latest removal. It is offered until the next edit, while the same run is shown. */
   #removal: { readonly run: SimulatedRun; undo(): void } | null = null
 
@@ -50,7 +59,8 @@ export class WalkthroughEditor {
             @input=${(event: Event) => this.#edit(run, { ...walkthroughOf(run), title: textIn(event) })} /></label>
         ${this.#renderCaption(session, run, t)}
         ${this.#removal?.run === run ? html`<button type="button" class="restore" @click=${this.#removal.undo}>${t('Undo removal')}</button>` : nothing}
-        ${this.#hasSaveFailed ? html`<p class="error" role="alert">${t('This browser could not save the draft. To keep it, copy the link from “Share or embed”.')}</p>` : nothing}
+        ${isUnreadable(this.#draftsOf(run).loadError) ? html`<p class="error" role="alert">${t('Some saved drafts could not be loaded. They have not been changed.')}</p>` : nothing}
+        ${this.#draftsOf(run).saveError ? html`<p class="error" role="alert">${t('This browser could not save the draft. To keep it, copy the link from “Share or embed”.')}</p>` : nothing}
         ${
           first === undefined
             ? nothing
@@ -90,15 +100,16 @@ export class WalkthroughEditor {
   }
 
   #renderDrafts(run: SimulatedRun, t: Translator): TemplateResult | typeof nothing {
-    const { name } = run.lab
-    const drafts = draftsOf(name)
+    const saved = this.#draftsOf(run)
+    const drafts = newestFirst(saved)
     if (drafts.length === 0) return nothing
     const open = (draft: Draft) => this.#host.openSession(openDraft(draft)).then(() => this.#focus('.run-title'))
     const remove = (draft: Draft, { detail }: MouseEvent) => {
       if (detail > 1) return // The second half of a double click would hit the next draft.
-      replaceDraft(name, draft.link, null)
+      saved.delete(draft.link)
       this.#offerUndo(run, () => {
-        this.#afterSave(replaceDraft(name, undefined, draft))
+        saved.set(draft.link, draft)
+        this.#removal = null
         this.#focus('.run-title')
       })
     }
@@ -113,13 +124,17 @@ export class WalkthroughEditor {
   }
 
   #edit(run: SimulatedRun, walkthrough: Walkthrough): void {
-    this.#afterSave(saveDraft(run, walkthrough))
-  }
-
-  #afterSave(isSaved: boolean): void {
-    this.#hasSaveFailed = !isSaved
+    saveDraft(this.#draftsOf(run), run, walkthrough)
     this.#removal = null
     this.#host.requestUpdate()
+  }
+
+  #draftsOf({ lab: { name } }: SimulatedRun): Drafts {
+    if (!this.#draftsByLab.has(name)) {
+      this.#draftsByLab.set(name, openDrafts(name))
+      this.#draftsByLab.get(name)!.subscribe(() => this.#host.requestUpdate())
+    }
+    return this.#draftsByLab.get(name)!
   }
 
   #offerUndo(run: SimulatedRun, undo: () => void): void {

@@ -2,13 +2,15 @@
 
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
 import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
+import { memoryStorage } from '../../../storage/memory.ts'
+import { reasonForFallback } from '../../../storage/open-storage.ts'
+import { type KeyValueStorage, StorageError, type StorageErrorReason } from '../../../storage/storage.ts'
 import { documentBytesMax } from '../limits.ts'
-import type { DocumentWarning, StorageErrorReason } from '../public-types.ts'
+import type { DocumentWarning } from '../public-types.ts'
 import { withoutFormatCleanup } from '../sync/format-cleanup.ts'
 import { mergeManyUpdates } from '../sync/merge-updates.ts'
 import type { DocumentUpdates } from '../sync/update-origins.ts'
-import { type DocumentStore, StoreError } from './document-store.ts'
-import { MemoryDatabase } from './in-memory-store.ts'
+import { DocumentStore } from './document-store.ts'
 
 /** The store is compacted once it holds more updates than this. */
 export const updatesBeforeCompactionMax = 500
@@ -16,15 +18,15 @@ export const updatesBeforeCompactionMax = 500
 const uncompactedBytesMax = 2 * documentBytesMax
 /** Authors store their own edits, so we can afford to batch remote updates for a moment. */
 export const incomingUpdatesSaveDelayMs = 250
-/** After this time the document is usable without its store. Updates are saved when the store opens later. */
+/** A frozen tab can block the store indefinitely. After this time the document is usable without its store. Updates are saved when the store loads later. */
 export const storeOpenTimeoutMs = 5000
 /** How long to wait before retrying a failed write. */
 export const storeRetryDelayMs = 10_000
 
 export interface DocumentPersistenceOptions {
   readonly updates: DocumentUpdates
-  /** Null if nothing is to be stored. */
-  readonly openStore: (() => Promise<DocumentStore>) | null
+  readonly storage: Promise<KeyValueStorage>
+  readonly table: string
   readonly onStatusChange: () => void
   readonly onWarning: (warning: DocumentWarning) => void
 }
@@ -61,12 +63,11 @@ export class DocumentPersistence {
     this.loaded = new Promise(resolve => {
       const stopWaiting = startTimeout(storeOpenTimeoutMs, () => {
         this.#storeState = 'blocked'
-        this.#reportError(new StoreError('blocked', `the database did not open within ${storeOpenTimeoutMs} ms`))
+        this.#reportError(new StorageError('blocked', `the document did not load within ${storeOpenTimeoutMs} ms`))
         options.onStatusChange()
         resolve()
       })
-      void this.store.then(stopWaiting)
-      void this.#load().then(resolve)
+      void this.#load().then(stopWaiting).then(resolve)
     })
   }
 
@@ -98,8 +99,6 @@ export class DocumentPersistence {
     await this.flush()
     this.#isClosed = true
     this.#cancelWriteTimer?.()
-    const isClosed = this.store.then(store => store.close())
-    if (this.#storeState !== 'blocked') await isClosed
   }
 
   #hasStore(): boolean {
@@ -118,13 +117,13 @@ export class DocumentPersistence {
   }
 
   async #openStore(): Promise<DocumentStore> {
-    try {
-      if (this.#options.openStore !== null) return await this.#options.openStore()
-    } catch (error) {
+    const storage = await this.#options.storage.catch(error => {
       this.#reportError(error)
-    }
-    this.#storeState = 'none'
-    return new MemoryDatabase().open()
+      return memoryStorage()
+    })
+    if (!storage.isPersistent) this.#storeState = 'none'
+    if (reasonForFallback(storage) !== undefined) this.#reportError(reasonForFallback(storage))
+    return new DocumentStore(storage, this.#options.table)
   }
 
   async #load(): Promise<void> {
@@ -147,12 +146,13 @@ export class DocumentPersistence {
     const updates = await store.load()
     this.#applyStored(updates)
     this.#isLoaded = true
-    this.#uncompactedBytes = updates.slice(1).reduce((sum, { length }) => sum + length, 0)
+    this.#uncompactedBytes = updates.slice(1).reduce((sum, update) => sum + (update?.length ?? 0), 0)
     if (this.#needsCompaction(updates.length)) void this.#compact(store)
   }
 
-  #applyStored(updates: readonly Uint8Array[]): void {
-    const damaged = this.#options.updates.applyStored(updates)
+  #applyStored(updates: readonly (Uint8Array | null)[]): void {
+    const intact = updates.filter(update => update !== null)
+    const damaged = updates.length - intact.length + this.#options.updates.applyStored(intact)
     if (damaged === 0) return
     this.#hasDamagedUpdates = true
     const message = `${damaged} of ${updates.length} updates cannot be decoded`
@@ -192,12 +192,12 @@ export class DocumentPersistence {
   async #append(update: Uint8Array): Promise<void> {
     const store = await this.store
     if (this.#hasDamagedUpdates && this.#uncompactedBytes > uncompactedBytesMax)
-      throw new StoreError('failed', 'the stored updates are too large, and cannot be compacted')
+      throw new StorageError('failed', 'the stored updates are too large, and cannot be compacted')
     let count: number
     try {
       count = await store.append(update)
     } catch (error) {
-      if (!(error instanceof StoreError && error.reason === 'full')) throw error
+      if (!(error instanceof StorageError && error.reason === 'full')) throw error
       await this.#compact(store)
       count = await store.append(update)
     }
@@ -237,7 +237,7 @@ export class DocumentPersistence {
 
   /** Reports an error once, until the reason changes. */
   #reportError(error: unknown): void {
-    const reason = error instanceof StoreError ? error.reason : 'failed'
+    const reason = error instanceof StorageError ? error.reason : 'failed'
     if (reason === this.#lastErrorReason) return
     this.#lastErrorReason = reason
     this.#options.onWarning({ is: 'storage', reason, message: (error as Error).message })

@@ -1,90 +1,103 @@
 // A student's code survives reloads, other tabs, resets and a full disk.
 
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { SavedWork } from '../../../../demo/assignments/saved-work.ts'
+import { type KeyValueStorage, StorageError } from '../../../../src/storage/storage.ts'
+import { beforeWrites, memoryDisk } from '../../storage/test-storage.ts'
 
-let stored: Map<string, string>
-let hasRoomFor: (key: string) => boolean
+let disk: KeyValueStorage
+let isFull: boolean
+let tabs: SavedWork[]
 
 beforeEach(() => {
-  stored = new Map()
-  hasRoomFor = () => true
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem(key: string, value: string) {
-      if (!hasRoomFor(key)) throw new DOMException('full', 'QuotaExceededError')
-      stored.set(key, value)
-    },
-  })
+  isFull = false
+  tabs = []
+  disk = beforeWrites(memoryDisk(), () => isFull && Promise.reject(new StorageError('full', 'no space')))
 })
-afterEach(() => vi.unstubAllGlobals())
 
-const openTab = (fileName = 'raft.ts') => new SavedWork(fileName, 'starter')
+/** Waits until the other tabs have saved. */
+async function openTab(fileName = 'raft.ts') {
+  for (const tab of tabs) await tab.saved.flush()
+  tabs.push(await SavedWork.open(fileName, 'starter', async () => disk))
+  return tabs.at(-1)!
+}
+const savedCode = async (fileName?: string) => (await openTab(fileName)).current.code
 const earlierCode = (work: SavedWork) => work.earlierVersions.map(({ version }) => version.code)
 
-test('each file keeps its own code, even if that is empty or not valid Unicode', () => {
-  openTab().edit('half a pair: \ud83d')
-  openTab('raft.py').edit('')
-  expect(openTab().current.code).toBe('half a pair: \ud83d')
-  expect(openTab('raft.py').current.code).toBe('')
-  expect(openTab('crdt-set.ts').current.code).toBe('starter')
+test('each file keeps its own code, even if that is empty or not valid Unicode', async () => {
+  const [typescript, python] = [await openTab(), await openTab('raft.py')]
+  typescript.edit('half a pair: \ud83d')
+  python.edit('')
+  expect(await savedCode()).toBe('half a pair: \ud83d')
+  expect(await savedCode('raft.py')).toBe('')
+  expect(await savedCode('crdt-set.ts')).toBe('starter')
 })
 
-test('replaced code is kept, newest first, without duplicates or the starter', () => {
-  const work = openTab()
+test('replaced code is kept, newest first, without duplicates or the starter', async () => {
+  const work = await openTab()
   for (const code of ['one', 'two', 'one']) {
     work.edit(code)
     work.replace(work.starter)
   }
   work.replace({ code: 'from a file', isImported: true })
-  expect(earlierCode(openTab())).toEqual(['one', 'two'])
+  expect(earlierCode(await openTab())).toEqual(['one', 'two'])
 })
 
-test('imported code stays untrusted after a reload, until it is edited', () => {
-  openTab().replace({ code: 'from a file', isImported: true })
-  expect(openTab().current.isImported).toBe(true)
-  openTab().edit('from a file, edited')
-  expect(openTab().current.isImported).toBe(false)
+test('imported code stays untrusted after a reload, until it is edited', async () => {
+  const first = await openTab()
+  first.replace({ code: 'from a file', isImported: true })
+  const second = await openTab()
+  expect(second.current.isImported).toBe(true)
+  second.edit('from a file, edited')
+  expect((await openTab()).current.isImported).toBe(false)
 })
 
-test('a tab follows another, and keeps the edits that it missed', () => {
-  const [first, second] = [openTab(), openTab()]
+test('a tab follows another, and keeps the edits that it missed', async () => {
+  const [first, second] = [await openTab(), await openTab()]
   first.edit('seen')
+  await first.saved.flush()
+  await second.saved.refresh()
   expect(second.followOtherTabs()).toBe(true)
   expect(second.current.code).toBe('seen')
   expect(second.followOtherTabs()).toBe(false)
 
   first.edit('missed')
+  await first.saved.flush()
   second.edit('seen, and edited')
-  expect(openTab().current.code).toBe('seen, and edited')
-  expect(earlierCode(openTab())).toEqual(['missed'])
+  expect(await savedCode()).toBe('seen, and edited')
+  expect(earlierCode(await openTab())).toEqual(['missed'])
 })
 
-test('a failed save is reported, and the next one catches up', () => {
-  const work = openTab()
-  hasRoomFor = () => false
+test('a failed save is reported, and the next one catches up', async () => {
+  const work = await openTab()
+  isFull = true
   work.edit('unsaved')
-  expect(work).toMatchObject({ hasSaveFailed: true, current: { code: 'unsaved' } })
-  hasRoomFor = () => true
+  await work.saved.flush()
+  expect(work).toMatchObject({ saved: { saveError: { reason: 'full' } }, current: { code: 'unsaved' } })
+  isFull = false
   work.edit('saved')
-  expect(work.hasSaveFailed).toBe(false)
-  expect(openTab().current.code).toBe('saved')
+  expect([await savedCode(), work.saved.saveError]).toEqual(['saved', null])
 })
 
-test('a reset does not overwrite code if there is no room for a backup', () => {
-  const work = openTab()
+test('a reset and the backup of the code are saved together or not at all', async () => {
+  const work = await openTab()
   work.edit('precious')
-  hasRoomFor = key => !key.endsWith(':earlier')
+  await work.saved.flush()
+  isFull = true
   work.replace(work.starter)
-  expect(work.hasSaveFailed).toBe(true)
-  expect(earlierCode(work)).toEqual(['precious'])
-  expect(openTab().current.code).toBe('precious')
+  expect([await savedCode(), earlierCode(work)]).toEqual(['precious', ['precious']])
+  isFull = false
+  expect([await savedCode(), earlierCode(await openTab())]).toEqual(['starter', ['precious']])
 })
 
-test('damaged storage counts as empty', () => {
-  openTab().edit('code')
-  for (const damage of ['{', '{"code":7}']) {
-    for (const key of stored.keys()) stored.set(key, damage)
-    expect(openTab().current.code).toBe('starter')
-  }
+test.each([
+  ['damaged', Uint8Array.of(1, 1, 123)],
+  ['newer', Uint8Array.of(2)],
+])('%s code is reported, and never overwritten', async (reason, value) => {
+  await disk.write('assignments/code/raft.ts', [{ key: 'code', value }])
+  const work = await openTab()
+  work.edit('typed')
+  await work.saved.flush()
+  expect(work.saved).toMatchObject({ loadError: { reason }, saveError: { reason } })
+  expect(await disk.read('assignments/code/raft.ts')).toEqual([{ key: 'code', value }])
 })

@@ -4,21 +4,25 @@ import { deflateRawSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Draft } from '../../../../demo/playground/draft.ts'
 import { editsInFragment, fragmentOf, unpackedLengthMax } from '../../../../demo/playground/edits.ts'
-import { defaultProjectId } from '../../../../demo/playground/starters.ts'
+import { openSavedEdits } from '../../../../demo/playground/saved-edits.ts'
+import { type KeyValueStorage, StorageError } from '../../../../src/storage/storage.ts'
+import { beforeWrites, memoryDisk, stubWebStorage } from '../../storage/test-storage.ts'
 
 const pack = (text: string): string => deflateRawSync(text).toString('base64url')
 
-function stubStorage(name: string): void {
-  const items = new Map<string, string>()
-  vi.stubGlobal(name, { getItem: (key: string) => items.get(key) ?? null, setItem: items.set.bind(items) })
-}
+let disk: KeyValueStorage
+let saved: ReturnType<typeof openSavedEdits>
 
-beforeEach(() => ['localStorage', 'sessionStorage'].forEach(stubStorage))
+beforeEach(() => {
+  stubWebStorage('sessionStorage')
+  disk = memoryDisk()
+  saved = openSavedEdits(async () => disk)
+})
 afterEach(() => void vi.unstubAllGlobals())
 
 const raft = 'protocol=raft'
 const [mine, theirs] = [{ 'raft/lab.ts': '// mine' }, { 'raft/lab.ts': '// theirs' }]
-const savedEdits = async (id: string) => (await Draft.open(id, null)).edits
+const savedEdits = async (id: string) => (await Draft.open(saved, id, null)).edits
 
 test('edits survive a round trip through a link', async () => {
   const edits = { 'raft/log.ts': "const greeting = '¿Qué tal? 👋'\n".repeat(50), 'shared/a.ts': '' }
@@ -36,35 +40,31 @@ test('a truncated, empty, oversized or ill-formed link is rejected', async () =>
   expect(await editsInFragment(`#code=${pack('!'.repeat(unpackedLengthMax))}`)).not.toBe('malformed')
 })
 
-test('links and saved code from the single-file playground are still readable', async () => {
+test('links from the single-file playground are still readable', async () => {
   expect(await editsInFragment(`#code=${pack('// old')}`)).toEqual({ 'protocol.ts': '// old' })
-  localStorage.setItem('tabswarm-playground', pack('// old'))
-  expect(await savedEdits(raft)).toEqual({})
-  const draft = await Draft.open(defaultProjectId, null)
-  expect(draft.edits).toEqual({ 'protocol.ts': '// old' })
-  draft.update({})
-  expect(await savedEdits(defaultProjectId)).toEqual({})
 })
 
 test('edits are saved per project, and a new tab finds them', async () => {
-  const draft = await Draft.open(raft, null)
+  const draft = await Draft.open(saved, raft, null)
   draft.update(mine)
-  stubStorage('sessionStorage')
+  await saved.flush()
+  stubWebStorage('sessionStorage')
+  saved = openSavedEdits(async () => disk)
   expect([await savedEdits(raft), await savedEdits('starter=raft')]).toEqual([mine, {}])
-  expect(await Draft.open(raft, mine)).toMatchObject({ isUntrusted: false, hasConflict: false })
+  expect(await Draft.open(saved, raft, mine)).toMatchObject({ isUntrusted: false, hasConflict: false })
 })
 
 test('code from a link is saved only after the reader edits it', async () => {
-  const draft = await Draft.open(raft, theirs)
+  const draft = await Draft.open(saved, raft, theirs)
   expect([draft.isUntrusted, await savedEdits(raft)]).toEqual([true, {}])
   draft.update(mine)
   expect([draft.isUntrusted, await savedEdits(raft)]).toEqual([false, mine])
 })
 
 test('code from a link replaces saved edits only on request', async () => {
-  const earlier = await Draft.open(raft, null)
+  const earlier = await Draft.open(saved, raft, null)
   earlier.update(mine)
-  const draft = await Draft.open(raft, theirs)
+  const draft = await Draft.open(saved, raft, theirs)
   const changed = { 'raft/lab.ts': '// theirs, changed' }
   draft.update(changed)
   expect([draft.isSaved, await savedEdits(raft)]).toEqual([false, mine])
@@ -72,9 +72,10 @@ test('code from a link replaces saved edits only on request', async () => {
   expect([draft.isSaved, await savedEdits(raft)]).toEqual([true, changed])
 })
 
-test('blocked storage is reported, and editing still works', async () => {
-  vi.stubGlobal('sessionStorage', undefined)
-  const draft = await Draft.open(raft, null)
+test('a full disk is reported, and editing still works', async () => {
+  disk = beforeWrites(disk, () => Promise.reject(new StorageError('full', 'no space')))
+  const draft = await Draft.open(saved, raft, null)
   draft.update(mine)
+  await saved.flush()
   expect([draft.hasSaveFailed, draft.edits]).toEqual([true, mine])
 })

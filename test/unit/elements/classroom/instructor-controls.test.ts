@@ -13,24 +13,18 @@ import {
 import { remember, remembered } from '../../../../src/elements/classroom/tab-storage.ts'
 import { WakeLock } from '../../../../src/elements/classroom/wake-lock.ts'
 import { english } from '../../../../src/locales/translator.ts'
+import { browserStorage } from '../../../../src/storage/indexeddb.ts'
+import { stubBrowserProfile, stubWebStorage } from '../../storage/test-storage.ts'
 
 afterEach(() => {
   vi.unstubAllGlobals()
   vi.restoreAllMocks()
 })
 
-function stubStorage(name: 'localStorage' | 'sessionStorage'): void {
-  const items = new Map<string, string>()
-  vi.stubGlobal(name, {
-    getItem: (key: string) => items.get(key) ?? null,
-    setItem: (key: string, value: string) => items.set(key, value),
-    removeItem: (key: string) => items.delete(key),
-  })
-}
-
 describe('a saved class', () => {
   const recoveryCode = '0123456789ABCDEFGHJK'
-  beforeEach(() => {
+  const savedEntries = async () => await (await browserStorage()).read('classes')
+  beforeEach(async () => {
     const held = new Set<string>()
     const request = async (name: string, _: unknown, granted: (lock: object | null) => unknown) => {
       if (held.has(name)) return granted(null)
@@ -40,11 +34,11 @@ describe('a saved class', () => {
     }
     vi.stubGlobal('navigator', { locks: { request } })
     vi.stubGlobal('location', { pathname: '/classroom.html' })
-    stubStorage('localStorage')
-    stubStorage('sessionStorage')
+    stubBrowserProfile()
     remember('records', 'predictions')
     saveClass(recoveryCode)
-    stubStorage('sessionStorage') // This stands for a new tab.
+    await expect.poll(savedEntries).not.toEqual([])
+    stubWebStorage('sessionStorage') // This stands for a new tab.
   })
 
   it('resumes with its records, but only after its tab has closed', async () => {
@@ -54,27 +48,23 @@ describe('a saved class', () => {
     expect([await restoreSavedClass(), remembered('records')]).toEqual([recoveryCode, 'predictions'])
   })
 
-  it('does not resume on another page', () => {
+  it('does not resume on another page', async () => {
     vi.stubGlobal('location', { pathname: '/docs.html' })
-    expect(hasSavedClass()).toBe(false)
+    expect(await hasSavedClass()).toBe(false)
   })
 
-  it('is erased once it has expired', () => {
-    expect(hasSavedClass()).toBe(true)
+  it('is erased once it has expired', async () => {
+    expect(await hasSavedClass()).toBe(true)
     vi.spyOn(Date, 'now').mockReturnValue(Date.now() + savedClassLifetimeMs)
-    expect([hasSavedClass(), remembered('saved class')]).toEqual([false, null])
+    expect(await hasSavedClass()).toBe(false)
+    await expect.poll(savedEntries).toEqual([])
   })
 
-  it('is erased when it is forgotten, but not when another class is', () => {
-    forgetClass('A'.repeat(20))
-    expect(hasSavedClass()).toBe(true)
-    forgetClass(recoveryCode)
-    expect(remembered('saved class')).toBeNull()
-  })
-
-  it.each(['{', '{"recoveryCode":1}'])('ignores the invalid entry %s', entry => {
-    remember('saved class', entry)
-    expect(hasSavedClass()).toBe(false)
+  it('is erased when it is forgotten, but not when another class is', async () => {
+    await forgetClass('A'.repeat(20))
+    expect(await hasSavedClass()).toBe(true)
+    await forgetClass(recoveryCode)
+    await expect.poll(savedEntries).toEqual([])
   })
 })
 

@@ -10,12 +10,9 @@ import {
   lockReplyTimeoutMs,
 } from '../../../../src/network/identity/cross-tab-lock.ts'
 import { peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import {
-  browserSeedStore,
-  claimIdentity,
-  memorySeedStore,
-  type TabStorage,
-} from '../../../../src/network/identity/tab-identity.ts'
+import { claimIdentity, type TabStorage } from '../../../../src/network/identity/tab-identity.ts'
+import { browserStorage } from '../../../../src/storage/indexeddb.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
 import { UnconnectedBroadcastChannel } from '../unconnected-broadcast-channel.ts'
 
 const newTab = (copied: Record<string, string> = {}): TabStorage & { kept: Record<string, string> } => {
@@ -23,17 +20,17 @@ const newTab = (copied: Record<string, string> = {}): TabStorage & { kept: Recor
   return { kept, getItem: key => kept[key] ?? null, setItem: (key, value) => void (kept[key] = value) }
 }
 
-async function claimAs(tab: TabStorage, scope: string, seeds = sharedSeeds) {
+async function claimAs(tab: TabStorage, scope: string, storage = sharedSeeds) {
   const { privateKey, ...identity } = await claimIdentity({
     scope,
-    seeds,
+    storage,
     tabStorage: tab,
     locks: broadcastChannelLocks(crypto.randomUUID()),
   })
   return { id: peerIdOfKey(privateKey), ...identity }
 }
 
-const sharedSeeds = memorySeedStore()
+const sharedSeeds = memoryStorage()
 
 describe('a tab identity', () => {
   it('survives a reload, and differs between two tabs', async () => {
@@ -82,16 +79,22 @@ describe('a tab identity', () => {
     first.release()
     const tab = newTab()
     await expect(
-      claimAs(tab, 'failed', { ...sharedSeeds, load: () => Promise.reject(new Error('busy')) }),
+      claimAs(tab, 'failed', { ...sharedSeeds, read: () => Promise.reject(new Error('busy')) }),
     ).rejects.toThrow('busy')
     const second = await claimAs(tab, 'failed')
     expect(second.id).toBe(first.id)
     second.release()
   })
+  it('is not replaced if its seed is damaged', async () => {
+    const [storage, damaged] = [memoryStorage(), [{ key: 'damaged 0', value: Uint8Array.of(1, 1, 7) }]]
+    await storage.write('identities', damaged)
+    await expect(claimAs(newTab(), 'damaged', storage)).rejects.toMatchObject({ reason: 'damaged' })
+    expect(await storage.read('identities')).toEqual(damaged)
+  })
   it('is stored in IndexedDB', async () => {
-    const first = await claimAs(newTab(), 'kept', browserSeedStore())
+    const first = await claimAs(newTab(), 'kept', await browserStorage())
     first.release()
-    const second = await claimAs(newTab(), 'kept', browserSeedStore())
+    const second = await claimAs(newTab(), 'kept', await browserStorage())
     expect(second.id).toBe(first.id)
     second.release()
   })

@@ -4,7 +4,7 @@ import { vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
-import { type RoomWithServices, type ServiceOptions, withServices } from '../../../../src/services/join-room.ts'
+import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../eventually.ts'
 
 const rooms: Room[] = []
@@ -17,10 +17,10 @@ export async function leaveRooms(): Promise<void> {
 export function join(
   network: InMemoryNetwork,
   id: PeerId,
-  { wireVersion, ...options }: Partial<RoomOptions> & ServiceOptions & { readonly wireVersion?: number } = {},
+  { wireVersion, ...options }: Partial<RoomOptions> & { readonly wireVersion?: number } = {},
 ): RoomWithServices {
   const adapter = network.adapter(id, { wireVersion })
-  const room = withServices(new Room({ adapter, name: `${id}'s name`, ...options }), options)
+  const room = withServices(new Room({ adapter, name: `${id}'s name`, ...options }))
   rooms.push(room)
   return room
 }

@@ -67,7 +67,7 @@ export class SimulatedClass {
       room: 'class',
       name,
       ...(this.#password !== undefined && { password: this.#password }),
-      seeds: { load: async () => seed, save: async () => {} },
+      seed,
       iceServers: this.webRtc.iceServersOf(computer),
       ...(this.#meetingPoint === 'nostr' && { meet: 'anywhere', nostrRelays: ['ws://127.0.0.1/'] }),
       openWebSocket: () => this.#openNostrSocket(computer),

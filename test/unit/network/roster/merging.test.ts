@@ -5,6 +5,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { type Roster, takeoverMs } from '../../../../src/network/roster/roster.ts'
+import { rosterCopy } from '../../../../src/storage/migration/first-formats.ts'
+import type { StorageEntry } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../room/in-memory-rooms.ts'
 import firstFormat from './first-format.json' with { type: 'json' }
 import { key, OwnedRoom, peersOf, settle } from './owned-rooms.ts'
@@ -85,7 +87,8 @@ it('spreads a removal while the owner is away, and keeps it across reloads', asy
   expect([member.roster.admission, peersOf(member)]).toEqual(['locked', []])
   const [host] = await meet('host')
   expect(peersOf(host)).toEqual([bob])
-  expect(room.savedRosters.get(bob)).toEqual(room.savedRosters.get('host'))
+  const savedBy = (name: string) => room.savedRosters.get(name)!.map(({ value }) => value)
+  expect(savedBy(bob)).toEqual(savedBy('host'))
 })
 
 it('never lets a removed member in while the rosters are merging', async () => {
@@ -148,7 +151,7 @@ it('learns of a removal from a witness that has since joined the audience', asyn
 it('does not overwrite a removal that another tab has saved', async () => {
   await decideOn('desktop', removeEve, ann)
   const [host, member] = await meet('host', bob)
-  room.savedRosters.set(bob, room.savedRosters.get(ann)!)
+  room.savedRosters.set(bob, [...room.savedRosters.get(bob)!, ...room.savedRosters.get(ann)!])
   lock(host.roster)
   await leave([host, member])
   const [reloaded] = await meet(bob)
@@ -157,9 +160,11 @@ it('does not overwrite a removal that another tab has saved', async () => {
 
 // The fixture was written by the last release that used this format. Do not regenerate it.
 describe('a roster saved in the first format', () => {
+  const migrated = (saved: Record<string, string>) =>
+    Object.entries(saved).flatMap(([name, records]) => rosterCopy(name, records).entries as StorageEntry[])
   beforeEach(() => {
-    for (const name of ['host', eve]) room.savedRosters.set(name, new Map(Object.entries(firstFormat.beforeRemoval)))
-    for (const name of [ann, bob]) room.savedRosters.set(name, new Map(Object.entries(firstFormat.afterRemoval)))
+    for (const name of ['host', eve]) room.savedRosters.set(name, migrated(firstFormat.beforeRemoval))
+    for (const name of [ann, bob]) room.savedRosters.set(name, migrated(firstFormat.afterRemoval))
   })
 
   it('opens while the owner is away', async () => {

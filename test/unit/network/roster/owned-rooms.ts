@@ -6,6 +6,8 @@ import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-mem
 import type { RoomOptions } from '../../../../src/network/room/room.ts'
 import { type OwnerKey, ownerKey } from '../../../../src/network/roster/owner-key.ts'
 import { parseOwner } from '../../../../src/network/roster/ownership.ts'
+import { Table } from '../../../../src/storage/memory.ts'
+import type { KeyValueStorage, StorageEntry } from '../../../../src/storage/storage.ts'
 import { join } from '../room/in-memory-rooms.ts'
 
 export const key = ownerKey('0123456789ABCDEFGHJK')
@@ -15,18 +17,30 @@ export const settle = () => vi.advanceTimersByTimeAsync(500)
 export class OwnedRoom {
   readonly network = new InMemoryNetwork()
   #isCreated = false
-  readonly savedRosters = new Map<string, ReadonlyMap<string, string>>()
+  readonly savedRosters = new Map<string, readonly StorageEntry[]>()
 
   async join(name: string, owner: OwnerKey | string = key.id, options: Partial<RoomOptions> = {}) {
-    const storageOf = (key: string) => ({
-      load: () => this.savedRosters.get(name)?.get(key) ?? null,
-      save: (record: string) => void this.savedRosters.set(name, new Map(this.savedRosters.get(name)).set(key, record)),
-    })
+    const storage: KeyValueStorage = {
+      isPersistent: true,
+      read: async (_, range) => this.#tableOf(name).read(range),
+      write: async (_, changes) => {
+        const table = this.#tableOf(name)
+        table.apply(changes)
+        this.savedRosters.set(name, table.read())
+      },
+      tables: async () => ['rosters/room'],
+    }
     const adapter = options.adapter ?? this.network.adapter(peerId(name))
-    const owned = await parseOwner(owner, storageOf).open({ adapter, roomId: 'room' })
+    const owned = await parseOwner(owner).open({ adapter, roomId: 'room', storage })
     if (owner === key && !this.#isCreated) owned.roster.setAdmission('open')
     this.#isCreated ||= owner === key
     return Object.assign(join(this.network, peerId(name), { name, ...options, ...owned }), { roster: owned.roster })
+  }
+
+  #tableOf(name: string): Table {
+    const table = new Table()
+    table.apply(this.savedRosters.get(name) ?? [])
+    return table
   }
 
   /** Joins the owner and these members, and waits until they have met. */

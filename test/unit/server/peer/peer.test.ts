@@ -82,7 +82,7 @@ it('loses nothing that it confirmed when it is killed, and is still admitted whi
   expect(bob.text.toString()).toMatch(/^confirmed!+$/)
   expect([...bob.room.peers.keys()]).toEqual([id])
   expect(await second.stop('SIGTERM')).toBe(0)
-  expect(readdirSync(files.path('killed')).sort()).toEqual(['documents', 'identity.key', 'rosters'])
+  expect(readdirSync(files.path('killed')).sort()).toEqual(['tables'])
 })
 
 it.runIf(process.platform === 'linux')(

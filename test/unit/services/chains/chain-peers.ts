@@ -3,13 +3,14 @@
 import { afterEach, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { ChainSession, ChainSessionOptions } from '../../../../src/services/chains/chain-session.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
+import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { pagesWithFakeTimers } from '../cluster/in-memory-pages.ts'
 
 export function chainPeers<Session extends ChainSession>(open: (options: ChainSessionOptions) => Promise<Session>) {
   const pages = pagesWithFakeTimers()
-  const stores = new Map<string, ClusterStore>()
+  const stores = new Map<string, KeyValueStorage>()
   const closers = new Map<string, () => Promise<void>>()
   /** The peers that have announced the widget, and those that share a page. */
   const [expected, local] = [new Set<string>(), new Set<string>()]
@@ -19,15 +20,15 @@ export function chainPeers<Session extends ChainSession>(open: (options: ChainSe
   /** A name that was used before is a reload: the peer keeps its disk. */
   function join(name: string, discoveryMs: number, loadingMs = 0): Promise<Session> {
     const [room, controller] = [pages.join(name), new AbortController()]
-    const store = stores.get(name) ?? memoryClusterStore()
-    stores.set(name, store)
+    const storage = stores.get(name) ?? memoryStorage()
+    stores.set(name, storage)
     closers.set(name, () => {
       controller.abort()
       return room.leave()
     })
     const [isExpected, isLocal] = [(peer: string) => expected.has(peer), (peer: string) => local.has(peer)]
     const start = () =>
-      open({ room, store, signal: controller.signal, discoveryMs, isExpected, isLocal, onChange, onBlockMessage })
+      open({ room, storage, signal: controller.signal, discoveryMs, isExpected, isLocal, onChange, onBlockMessage })
     return loadingMs === 0 ? start() : new Promise(resolve => setTimeout(resolve, loadingMs)).then(start)
   }
 

@@ -16,17 +16,17 @@ import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { createCluster, type joinCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
-import { MemoryDatabase } from '../../../../src/services/documents/storage/in-memory-store.ts'
 import { createState, joinState } from '../../../../src/services/replicated-state/open-state.ts'
 import { searchMs } from '../../../../src/services/replicated-state/outage.ts'
 import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
 import { SimulatedClock } from '../../network/simulated-clock.ts'
+import { memoryDisk } from '../../storage/test-storage.ts'
 import { slowStorage } from '../replicated-state/in-memory-peers.ts'
 import { initial, perform, type Register, reducer, secondVersion } from '../replicated-state/register.ts'
 import { RegisterHistory } from '../replicated-state/register-history.ts'
-import { slowClusterStore } from './in-memory-pages.ts'
+import { slowDisk } from './in-memory-pages.ts'
 import { get, liveRaft, put, violatedSafetyOf } from './live-raft.ts'
 
 const actions = [
@@ -69,8 +69,8 @@ vi.mock(import('../../../../src/network/roster/owner-key.ts'), async importOrigi
 /** What survives a reload. */
 interface Peer {
   readonly id: PeerId
-  readonly store: ReturnType<typeof slowClusterStore>
-  readonly database: MemoryDatabase
+  readonly storage: ReturnType<typeof slowDisk>
+  readonly database: KeyValueStorage
   readonly replicaStorage: KeyValueStorage
   tab: Tab | null
   isRemoved: boolean
@@ -286,8 +286,8 @@ class Churn {
   #newPeer(): Peer {
     const id = peerId(`p${this.#peers.length + 1}`)
     const saveMs = this.#random.pick([1, 20])
-    const [store, replicaStorage] = [slowClusterStore(saveMs), slowStorage(saveMs)]
-    this.#peers.push({ id, store, replicaStorage, database: new MemoryDatabase(), tab: null, isRemoved: false })
+    const [storage, replicaStorage] = [slowDisk(saveMs), slowStorage(saveMs)]
+    this.#peers.push({ id, storage, replicaStorage, database: memoryDisk(), tab: null, isRemoved: false })
     return this.#peers.at(-1)!
   }
 
@@ -295,7 +295,7 @@ class Churn {
     const isFirst = peer === this.#peers[0]
     const link = new Link(this.#room.network.adapter(peer.id), this.#random.pick([0, 5, 40]))
     const room = await this.#room.join(peer.id, isFirst ? key : key.id, { adapter: link })
-    const document = openDocument(room, 'notes', { storage: async () => peer.database.open() })
+    const document = openDocument(room, 'notes', { storage: peer.database })
     const tab: Tab = {
       link,
       room,
@@ -310,7 +310,7 @@ class Churn {
     this.#publishCounter(tab)
     setTimeout(() => link.setConnected(peer.tab === tab && !tab.isAsleep), connectMs)
     const isRecording = this.#random.chance(0.4)
-    const options = { protocol: raft.protocol, store: peer.store }
+    const options = { protocol: raft.protocol, storage: peer.storage }
     // The founder gives the others a moment to arrive, so that most runs span several peers.
     const opening = isFirst
       ? new Promise(resolve => setTimeout(resolve, 400)).then(() => createCluster(room, options))

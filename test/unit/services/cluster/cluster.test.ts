@@ -3,14 +3,17 @@
 import { describe, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { answered } from '../../../../src/engine/core/request-outcome.ts'
-import { memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
+import { sleep } from '../../../../src/network/async/sleep.ts'
 import { createCluster, joinCluster, joinOrCreateCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { requestTimeoutMs } from '../../../../src/services/cluster/requests.ts'
+import { SavedDisks } from '../../../../src/services/cluster/saved-disks.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
 import { collectGarbage } from '../../../support/collect-garbage.ts'
 import { countingProtocol } from '../../engine/core/counting-protocol.ts'
 import { effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
-import { type ClusterPage, nodePlacementOf, pagesWithFakeTimers, slowClusterStore } from './in-memory-pages.ts'
+import { beforeWrites } from '../../storage/test-storage.ts'
+import { type ClusterPage, nodePlacementOf, pagesWithFakeTimers, slowDisk } from './in-memory-pages.ts'
 
 const pages = pagesWithFakeTimers()
 const options = { protocol: effectsProtocol }
@@ -45,7 +48,7 @@ describe('starting a run', () => {
     const participants = ['ann', 'bob', 'cyd', 'dan'].map(peerId)
     const opening = [pages.open('ann', { protocol, participants }, createCluster), pages.open('bob', { protocol })]
     await wait(2000)
-    opening.push(pages.open('dan', { protocol, store: slowClusterStore(100) }))
+    opening.push(pages.open('dan', { protocol, storage: slowDisk(100) }))
     await wait(2000)
     expect(startTimes).toEqual([])
     const [ann] = await settle(Promise.all(opening))
@@ -54,12 +57,8 @@ describe('starting a run', () => {
   })
 
   it('delivers messages that arrive before their receiver has started', async () => {
-    const memory = memoryClusterStore()
-    const reset: typeof memory.reset = async (...all) => {
-      await new Promise(resolve => setTimeout(resolve, 2000))
-      await memory.reset(...all)
-    }
-    const opening = pages.open('bob', { ...options, store: { ...memory, reset } })
+    const storage = beforeWrites(memoryStorage(), (_, changes) => changes.length > 1 && sleep(2000)) // starting a run
+    const opening = pages.open('bob', { ...options, storage })
     const ann = await settle(pages.open('ann', { ...options, participants: ['ann', 'bob'].map(peerId) }, createCluster))
     await keep(ann, n1, 7)
     expect((await settle(opening)).cluster.node(n2)!.heard).toEqual([{ from: n1, total: 7 }])
@@ -189,7 +188,7 @@ describe('a latecomer', () => {
     const cyd = await settle(pages.open('cyd', options))
     await wait(5000)
     expect(cyd.cluster.ownNode).toBe(null)
-    await settle(pages.open('ann', { ...options, store: ann.store }))
+    await settle(pages.open('ann', { ...options, storage: ann.storage }))
     await wait(2000)
     expect(cyd.cluster.ownNode).toBe(n3)
   })
@@ -211,7 +210,7 @@ describe('a peer that leaves', () => {
     await wait(30_000)
     expect(nodePlacementOf(ann)).toBe('n1@ann n2@bob n3@cyd')
     expect((await keep(ann, n2, 1)).type).toBe('refused')
-    await settle(pages.open('bob', { ...options, store: bob.store }))
+    await settle(pages.open('bob', { ...options, storage: bob.storage }))
     await wait(100)
     expect(await keep(ann, n2, 1)).toEqual(answered(6))
   })
@@ -235,10 +234,10 @@ describe('a peer that leaves', () => {
     await keep(ann, n1, 4)
     await keep(ann, n2, 5)
     await settle(pages.close())
-    await settle(pages.open('bob', { ...options, store: bob.store }))
+    await settle(pages.open('bob', { ...options, storage: bob.storage }))
     const cyd = await settle(pages.open('cyd', options))
     expect(await keep(cyd, n2, 1)).toEqual(answered(6))
-    const again = await settle(pages.open('ann', { ...options, store: ann.store }, createCluster))
+    const again = await settle(pages.open('ann', { ...options, storage: ann.storage }, createCluster))
     expect(again.cluster.node(n1)!.total).toBe(4)
   })
 
@@ -247,7 +246,7 @@ describe('a peer that leaves', () => {
     await keep(ann, n2, 5)
     await settle(bob.room.leave())
     await settle(ann.cluster.restart({ participants: [ann.room.self] }))
-    const { cluster } = await settle(pages.open('bob', { ...options, store: bob.store }))
+    const { cluster } = await settle(pages.open('bob', { ...options, storage: bob.storage }))
     await wait(1000)
     expect([cluster.manifest.id, cluster.node(n2)]).toEqual([ann.cluster.manifest.id, undefined])
   })
@@ -255,8 +254,12 @@ describe('a peer that leaves', () => {
   it('does not start a node whose disk is unreadable', async () => {
     const [ann] = await start('ann')
     await settle(ann.room.leave())
-    await ann.store.saveDisk(effectsProtocol.name, ann.cluster.manifest.id, peerId('node n1'), Uint8Array.of(255))
-    const { cluster } = await settle(pages.open('ann', { ...options, store: ann.store }))
+    await new SavedDisks(ann.storage, ann.room, effectsProtocol.name, 'cluster').save(
+      ann.cluster.manifest.id,
+      'node n1',
+      Uint8Array.of(255),
+    )
+    const { cluster } = await settle(pages.open('ann', { ...options, storage: ann.storage }))
     cluster.injectFault({ type: 'cut', from: n2, to: n3 })
     expect([cluster.node(n1), cluster.node(n2)?.total]).toEqual([undefined, 0])
     expect(cluster.nodes.map(({ hasLostDisk }) => hasLostDisk)).toEqual([true, false, false])
@@ -279,7 +282,7 @@ describe('a peer that leaves', () => {
     )
 
     await settle(evicted.room.leave())
-    const reloaded = await settle(pages.open('bob', { ...options, store: evicted.store }))
+    const reloaded = await settle(pages.open('bob', { ...options, storage: evicted.storage }))
     await cyd.cluster.close()
     await wait(1000)
     expect([reloaded.cluster.node(n2), ann.cluster.hasQuorum]).toEqual([undefined, false])
@@ -295,23 +298,39 @@ describe('a peer that leaves', () => {
     await wait(1000)
     await keep(ann, n3, 5)
     await settle(pages.close())
-    await settle(pages.open('bob', { ...options, store: bob.store }))
+    await settle(pages.open('bob', { ...options, storage: bob.storage }))
     const { cluster } = await settle(pages.open('cyd', options))
     expect(cluster.members).toEqual([n1, n2])
-    await settle(pages.open('ann', { ...options, store: ann.store }))
+    await settle(pages.open('ann', { ...options, storage: ann.storage }))
     await wait(2000)
     expect([cluster.ownNode, cluster.node(n3)]).toEqual([n3, undefined])
   })
 
+  it('reports a saved run that it cannot read, and leaves it untouched', async () => {
+    const [{ room, storage, cluster }] = await start('ann')
+    await settle(room.leave())
+    await new SavedDisks(storage, room, effectsProtocol.name, 'cluster').save(
+      cluster.manifest.id,
+      'header',
+      Uint8Array.of(9),
+    )
+    const [table] = await storage.tables('clusters/')
+    const before = await storage.read(table!)
+    await settle(
+      expect(pages.open('ann', { ...options, storage }, createCluster)).rejects.toMatchObject({ reason: 'newer' }),
+    )
+    expect(await storage.read(table!)).toEqual(before)
+  })
+
   it('starts its node if it reloads between getting ready and receiving the manifest', async () => {
-    const store = memoryClusterStore()
+    const storage = memoryStorage()
     const room = pages.join('bob')
-    joinCluster(room, { ...options, store }).catch(() => {})
+    joinCluster(room, { ...options, storage }).catch(() => {})
     const opening = pages.open('ann', { ...options, participants: ['ann', 'bob', 'cyd'].map(peerId) }, createCluster)
     await wait(2000)
     await settle(room.leave())
     const ann = await settle(opening)
-    await settle(pages.open('bob', { ...options, store }))
+    await settle(pages.open('bob', { ...options, storage }))
     await wait(100)
     expect([nodePlacementOf(ann), await keep(ann, n2, 1)]).toEqual(['n1@ann n2@bob n3@ann(bot)', answered(1)])
   })

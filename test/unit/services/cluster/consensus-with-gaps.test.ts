@@ -38,7 +38,7 @@ it.each<{ lab: Lab; options: Record<string, string | number> }>([
   pages.cut('ann')
   await vi.advanceTimersByTimeAsync(4000)
   await settle(ann!.room.leave())
-  observers.push(check(await settle(pages.open('ann', { protocol, store: ann!.store }))))
+  observers.push(check(await settle(pages.open('ann', { protocol, storage: ann!.storage }))))
   await vi.advanceTimersByTimeAsync(3000)
   pages.cut()
   await vi.advanceTimersByTimeAsync(4000)

@@ -1,4 +1,4 @@
-// Pages in one process that take part in a cluster, each with its own store and a room on the in-memory network.
+// Pages in one process that take part in a cluster, each with its own storage and a room on the in-memory network.
 
 import { afterEach, beforeEach, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -6,16 +6,18 @@ import type { ProtocolSchema } from '../../../../src/engine/core/protocol.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
 import { createCluster, joinCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import type { ClusterOptions, RunSettings } from '../../../../src/services/cluster/options.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
+import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { memoryDisk } from '../../storage/test-storage.ts'
 
 type PageOptions<V extends ProtocolSchema, Node> = ClusterOptions<V, Node> & RunSettings
 
 export interface ClusterPage<V extends ProtocolSchema = any, Node = any> {
   readonly room: Room
-  readonly store: ClusterStore
+  readonly storage: KeyValueStorage
   readonly cluster: RoomCluster<V, Node>
   readonly warnings: string[]
 }
@@ -44,12 +46,12 @@ export class InMemoryPages {
     openCluster: typeof createCluster = joinCluster,
   ): Promise<ClusterPage<V, Node>> {
     const room = this.join(name)
-    const { store = memoryClusterStore(), protocol } = options
+    const { storage = memoryStorage(), protocol } = options
     const defaults = typeof protocol === 'function' ? { name: 'test' } : {}
-    const cluster = await openCluster(room, { ...defaults, ...options, store })
+    const cluster = await openCluster(room, { ...defaults, ...options, storage })
     const warnings: string[] = []
     cluster.on('warning', ({ subject, reason }) => warnings.push(`${subject}: ${reason}`))
-    return { room, store, cluster, warnings }
+    return { room, storage, cluster, warnings }
   }
 
   /** Separates these pages from all others, until the next call. */
@@ -58,8 +60,8 @@ export class InMemoryPages {
   }
 
   /** Joins the room without opening a cluster. */
-  join(name: string): Room {
-    const room = new Room({ adapter: this.#network.adapter(peerId(name)), name })
+  join(name: string, storage = memoryStorage()): Room {
+    const room = new Room({ adapter: this.#network.adapter(peerId(name)), name, storage })
     this.#rooms.push(room)
     return room
   }
@@ -82,11 +84,9 @@ export function pagesWithFakeTimers(): InMemoryPages {
 }
 
 /** As in IndexedDB, a save takes effect in order and is confirmed later. */
-export function slowClusterStore(saveMs: number, memory = memoryClusterStore()): ClusterStore {
-  return {
-    ...memory,
-    saveDisk: (...disk) => memory.saveDisk(...disk) ?? new Promise(resolve => setTimeout(resolve, saveMs)),
-  }
+export function slowDisk(saveMs: number, disk = memoryDisk()): KeyValueStorage {
+  const confirmLater = () => new Promise<void>(resolve => setTimeout(resolve, saveMs))
+  return { ...disk, write: (table, changes) => disk.write(table, changes).then(confirmLater) }
 }
 
 /** For example `n1@ann n2@bob n3@ann(bot)`. */

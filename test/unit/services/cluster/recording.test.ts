@@ -14,7 +14,7 @@ import type { Recording } from '../../../../src/services/cluster/recording/recor
 import { countingProtocol } from '../../engine/core/counting-protocol.ts'
 import { effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
 import { longSimulation, advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
-import { type ClusterPage, pagesWithFakeTimers, slowClusterStore } from './in-memory-pages.ts'
+import { type ClusterPage, pagesWithFakeTimers, slowDisk } from './in-memory-pages.ts'
 
 const pages = pagesWithFakeTimers()
 const [n1, n2, n3] = memberIds(3) as [PeerId, PeerId, PeerId]
@@ -49,7 +49,7 @@ it('puts faults between the steps that they separate, and messages after the sav
   const all = await settle(
     Promise.all([
       pages.open('ann', options, createCluster),
-      ...['bob', 'cyd'].map(name => pages.open(name, { ...options, store: slowClusterStore(2) })),
+      ...['bob', 'cyd'].map(name => pages.open(name, { ...options, storage: slowDisk(2) })),
     ]),
   )
   const recordings = all.map(({ cluster }) => cluster.record())
@@ -105,7 +105,7 @@ describe('a peer', () => {
     await wait(200)
     expect(faultsIn(recording)).toEqual(['crash n2'])
     await settle(bob.room.leave())
-    await settle(pages.open('bob', { protocol: countingProtocol, store: bob.store }))
+    await settle(pages.open('bob', { protocol: countingProtocol, storage: bob.storage }))
     await wait(500)
     expect([faultsIn(recording), recording.firstGapIndex]).toEqual([['crash n2', 'restart n2'], null])
     expectSelfContained(recording, countingProtocol)
@@ -130,7 +130,7 @@ describe('a peer', () => {
     bob.cluster.injectFault(silence)
     await wait(500)
     await settle(ann.room.leave())
-    await settle(pages.open('ann', { protocol: effectsProtocol, store: ann.store }))
+    await settle(pages.open('ann', { protocol: effectsProtocol, storage: ann.storage }))
     await wait(1000)
     expect(faultsIn(recording)).toEqual(['byzantine n1', 'byzantine n1', 'crash n1', 'restart n1'])
     expect([recording.firstGapIndex, recording.isHonest(n1)]).toEqual([4, true])

@@ -7,9 +7,10 @@ import type { Room } from '../../../../src/network/room/room.ts'
 import { DocumentKeeper } from '../../../../src/services/documents/document-keeper.ts'
 import { drainTimeoutMs } from '../../../../src/services/documents/limits.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
-import { MemoryDatabase } from '../../../../src/services/documents/storage/in-memory-store.ts'
+import { updateFormat } from '../../../../src/services/documents/storage/document-store.ts'
 import { newDocumentKeys, type WritePermit } from '../../../../src/services/documents/write-permission.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
+import { beforeReads, beforeWrites, memoryDisk } from '../../storage/test-storage.ts'
 import { detectionMs, impairedRooms, wait } from '../impaired-rooms.ts'
 
 function open(room: Room, options: OpenDocumentOptions = {}) {
@@ -26,22 +27,25 @@ async function durationOf(work: Promise<unknown>): Promise<number> {
 
 /** An always-on peer whose disk takes a moment for everything. */
 function startKeeper(room: Room, permits: WritePermit[] = []) {
-  const database = new MemoryDatabase()
+  const database = memoryDisk()
   const disk = { writeMs: 200 }
+  Object.assign(
+    room.storage,
+    beforeReads(
+      beforeWrites(database, () => sleep(disk.writeMs)),
+      () => sleep(200),
+    ),
+  )
   const keeper = new DocumentKeeper(room, {
     permits,
-    async openStore() {
-      await sleep(200)
-      const store = database.open()
-      return { ...store, append: update => sleep(disk.writeMs).then(() => store.append(update)) }
-    },
     onOpened() {},
     onError() {},
   })
   onTestFinished(() => void keeper.close())
   async function storedText(): Promise<string> {
     const doc = new Doc()
-    for (const update of await database.open().load()) applyUpdate(doc, update)
+    for (const table of await database.tables('documents/'))
+      for (const { value } of await database.read(table)) applyUpdate(doc, updateFormat.decode(value))
     return doc.getText('text').toString()
   }
   return { disk, storedText }

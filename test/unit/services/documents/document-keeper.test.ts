@@ -5,37 +5,36 @@ import { applyUpdate, Doc } from 'yjs'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { DocumentKeeper, idleDocumentTimeoutMs } from '../../../../src/services/documents/document-keeper.ts'
 import { documentMuxOf, openDocumentsPerPeerMax } from '../../../../src/services/documents/network/document-mux.ts'
-import { StoreError } from '../../../../src/services/documents/storage/document-store.ts'
-import { MemoryDatabase } from '../../../../src/services/documents/storage/in-memory-store.ts'
 import { grantWriting, newDocumentKeys, type WritePermit } from '../../../../src/services/documents/write-permission.ts'
+import { StorageError } from '../../../../src/storage/storage.ts'
+import { beforeWrites, memoryDisk } from '../../storage/test-storage.ts'
 import { InMemoryRooms, insertText, type RoomDocument, textOf } from './in-memory-rooms.ts'
+import { notesIn } from './storage/stored-updates.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 const pass = (ms = 2000) => vi.advanceTimersByTimeAsync(ms)
 const alwaysOn = ({ document }: RoomDocument) => document.status.alwaysOn
 
-function startKeeper(rooms: InMemoryRooms, permits: WritePermit[] = [], databases = new Map<string, MemoryDatabase>()) {
-  const room = rooms.room(`keeper${permits.length}`)
+function startKeeper(rooms: InMemoryRooms, permits: WritePermit[] = [], database = memoryDisk()) {
   const disk = { beforeAppend: async () => {} }
+  const room = rooms.room(
+    `keeper${permits.length}`,
+    beforeWrites(database, () => disk.beforeAppend()),
+  )
   const errors: string[] = []
   const keeper = new DocumentKeeper(room, {
     permits,
-    async openStore(id) {
-      databases.set(id, databases.get(id) ?? new MemoryDatabase())
-      const store = databases.get(id)!.open()
-      return { ...store, append: update => disk.beforeAppend().then(() => store.append(update)) }
-    },
     onOpened() {},
     onError: name => errors.push(name),
   })
   onTestFinished(async () => void (await keeper.close()))
-  /** The text of the first document, as it is on disk. */
-  const storedText = async () => {
+  /** The text of "notes", as it is on disk. */
+  const storedText = async (owner?: string) => {
     const doc = new Doc()
-    for (const update of await [...databases.values()][0]!.open().load()) applyUpdate(doc, update)
+    for (const update of await notesIn(database, room.id, owner).load()) applyUpdate(doc, update!)
     return doc.getText('text').toString()
   }
-  return { room, keeper, disk, databases, errors, storedText }
+  return { room, keeper, disk, database, errors, storedText }
 }
 
 it('keeps documents that it was not told about, and serves them after their authors have left', async () => {
@@ -117,7 +116,7 @@ it("confirms one member's edits while another keeps typing", async () => {
 it('reports a full disk, holds on to the unsaved edits, and saves them when there is space', async () => {
   const rooms = new InMemoryRooms()
   const { disk, storedText } = startKeeper(rooms)
-  disk.beforeAppend = () => Promise.reject(new StoreError('full', 'no space'))
+  disk.beforeAppend = () => Promise.reject(new StorageError('full', 'no space'))
   const ann = rooms.join('ann')
   insertText(ann, 'text')
   await pass()
@@ -140,7 +139,7 @@ it("serves a document with an owner only with a permit, and never stores a reade
   const ann = rooms.join('ann', { owner: owner.publicKey, permit: { secretKey: owner.secretKey } })
   insertText(ann, 'rules')
   await pass()
-  expect([alwaysOn(ann), await first.storedText()]).toEqual(['absent', 'rules'])
+  expect([alwaysOn(ann), await first.storedText(owner.publicKey)]).toEqual(['absent', 'rules'])
   await ann.room.leave()
   const eve = rooms.join('eve', { owner: owner.publicKey })
   await pass()
@@ -148,12 +147,12 @@ it("serves a document with an owner only with a permit, and never stores a reade
 
   await first.keeper.close()
   await first.room.leave()
-  const second = startKeeper(rooms, [permitFor('other'), permitFor('notes')], first.databases)
+  const second = startKeeper(rooms, [permitFor('other'), permitFor('notes')], first.database)
   await pass()
   expect([textOf(eve), alwaysOn(eve)]).toEqual(['rules', 'saved'])
   insertText(eve, 'no ')
   await pass()
-  expect([alwaysOn(eve), await second.storedText()]).toEqual(['failed', 'rules'])
+  expect([alwaysOn(eve), await second.storedText(owner.publicKey)]).toEqual(['failed', 'rules'])
 })
 
 it('keeps more documents than can be open at once, and closes those that nobody uses', {

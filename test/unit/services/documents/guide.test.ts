@@ -1,10 +1,8 @@
 // These tests run the examples in the guide to shared documents, in rooms with in-memory links.
 
-import 'fake-indexeddb/auto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { IDBFactory } from 'fake-indexeddb'
-import { beforeEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
 import { grantWriting, newDocumentKeys } from '../../../../src/services/documents/write-permission.ts'
@@ -16,11 +14,6 @@ const guide = readFileSync(join(import.meta.dirname, '../../../../demo/docs/page
 /** Returns the first example below a heading, without its import. */
 const exampleUnder = (heading: string): string =>
   /```ts\nimport .*\n([\s\S]*?)\n```/.exec(guide.split(`## ${heading}\n`)[1]!)![1]!
-
-// The examples all use the same document name, so each one needs empty storage.
-beforeEach(() => {
-  globalThis.indexedDB = new IDBFactory()
-})
 
 /** Runs the code with these variables, and returns the documents that it opened. */
 async function run(code: string, variables: Readonly<Record<string, unknown>>): Promise<SharedDocument[]> {

@@ -10,6 +10,7 @@ import { Room } from '../../../../src/network/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { DocumentWarning, SharedDocument } from '../../../../src/services/documents/public-types.ts'
+import { memoryDisk } from '../../storage/test-storage.ts'
 
 export interface RoomDocument {
   readonly room: Room
@@ -39,10 +40,11 @@ export class InMemoryRooms {
     return this.open(room, options, document)
   }
 
-  room(name: string): Room {
+  room(name: string, storage = memoryDisk()): Room {
     const room = new Room({
       adapter: this.#wrap(this.hub.adapter(peerId(name))),
       id: 'classroom',
+      storage,
       limits: this.#limits,
     })
     this.#rooms.push(room)

@@ -1,17 +1,17 @@
-// Eviction in the IndexedDB file store.
+// Eviction in the file store.
 
-import 'fake-indexeddb/auto'
-import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, expect, it, vi } from 'vitest'
-import { browserFileStore, type FileStore } from '../../../../src/services/files/file-store.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import { FileStore } from '../../../../src/services/files/file-store.ts'
 import { fileBytesMax } from '../../../../src/services/files/pieces.ts'
+import { memoryDisk } from '../../storage/test-storage.ts'
 import { testFile } from './file-fixtures.ts'
 
 afterEach(() => {
   vi.useRealTimers()
-  globalThis.indexedDB = new IDBFactory()
 })
 
+const roomOf = (id: string, storage = memoryDisk()) => ({ id, self: peerId('ann'), storage, reportStorageError() {} })
 const descriptionOf = (root: string, size: number) => ({ root, size, name: root, mimeType: '', readers: null })
 
 async function saveWholeFile(store: FileStore, root: string, size: number): Promise<void> {
@@ -24,7 +24,8 @@ const namesIn = async (store: FileStore) => (await store.load()).map(({ file }) 
 
 it('a large file evicts nothing until its pieces arrive', async () => {
   vi.useFakeTimers({ toFake: ['Date'] })
-  const [earlier, current] = [browserFileStore('earlier room'), browserFileStore('current room')]
+  const disk = memoryDisk()
+  const [earlier, current] = [new FileStore(roomOf('earlier', disk)), new FileStore(roomOf('current', disk))]
   await saveWholeFile(earlier, 'notes', 100)
   vi.advanceTimersByTime(1000)
   for (const root of ['a', 'b']) await current.saveFile(descriptionOf(root, fileBytesMax))
@@ -34,7 +35,7 @@ it('a large file evicts nothing until its pieces arrive', async () => {
 
 it('a full store evicts the oldest files', async () => {
   vi.useFakeTimers({ toFake: ['Date'] })
-  const store = browserFileStore('room', 250)
+  const store = new FileStore(roomOf('room'), 250)
   for (const root of ['a', 'b', 'c']) {
     await saveWholeFile(store, root, 100)
     vi.advanceTimersByTime(1000)

@@ -2,17 +2,18 @@
 
 // @module-tag ci
 
-import 'fake-indexeddb/auto'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { fileOf } from '../../../../src/protocols/files/hash-tree.ts'
 import { sanitizeFileName } from '../../../../src/services/files/file-name.ts'
-import { browserFileStore, type FileStore, noFileStore } from '../../../../src/services/files/file-store.ts'
+import { FileStore, type StoredFile } from '../../../../src/services/files/file-store.ts'
 import { fileOffers, offersMax, offersTopic } from '../../../../src/services/files/messages.ts'
 import { pieceBytesOf, pieceDigestsOf, pieceOf } from '../../../../src/services/files/pieces.ts'
+import { type StorageChange, StorageError } from '../../../../src/storage/storage.ts'
 import { eventually } from '../../network/eventually.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
+import { beforeWrites, memoryDisk } from '../../storage/test-storage.ts'
 import { bytesIn, offerIn, testFile, watchFiles } from './file-fixtures.ts'
 
 const [ann, bob, carol] = [peerId('ann'), peerId('bob'), peerId('carol')]
@@ -105,11 +106,17 @@ describe('a shared file', () => {
     const blob = testFile(2 * pieceBytes)
     const { metainfo, pieces } = fileOf(await pieceDigestsOf(blob, () => {}))
     const file = { root: metainfo.root, size: blob.size, name: 'a', mimeType: '', readers: null }
-    const lists = [ann, bob].map((id, index) => {
-      const half = new Map([[index + 1, { ...pieces.get(index + 1)!, bytes: pieceOf(blob, index + 1) }]])
-      const store = { ...noFileStore, load: async () => [{ file, pieces: half }] }
-      return watchFiles(join(network, id, { openFileStore: async () => store }))
-    })
+    const lists: ReturnType<typeof watchFiles>[] = []
+    for (const [index, id] of [ann, bob].entries()) {
+      const room = join(network, id, { storage: memoryDisk() })
+      const store = new FileStore(room)
+      await store.saveFile(file)
+      await store.savePieces(
+        file,
+        new Map([[index + 1, { ...pieces.get(index + 1)!, bytes: pieceOf(blob, index + 1) }]]),
+      )
+      lists.push(watchFiles(room))
+    }
     await eventually(() => lists.map(list => list()[0]?.copies)).toEqual([2, 2])
   })
   it('may be empty', async () => {
@@ -200,33 +207,40 @@ describe('a shared file', () => {
 describe('after a reload', () => {
   it('a member resumes its download, and requests only the missing pieces', async () => {
     const network = new InMemoryNetwork()
-    const store = browserFileStore('room bob')
     const file = testFile(12 * pieceBytes)
-    const before = join(network, bob, { openFileStore: async () => store })
+    const before = join(network, bob, { storage: memoryDisk() })
+    const store = new FileStore(before)
     const id = await before.files.share(file)
     await eventually(() => store.load().then(([stored]) => stored?.pieces.size)).toBe(12)
     await before.leave()
 
+    const [{ file: description, pieces }] = (await store.load()) as [StoredFile]
+    await store.deleteFile(description)
+    await store.saveFile(description)
+    await store.savePieces(description, firstOf(pieces, 5))
     const received: number[] = []
-    const interrupted: FileStore = {
-      ...store,
-      load: async () => (await store.load()).map(({ file, pieces }) => ({ file, pieces: firstOf(pieces, 5) })),
-      savePieces: async (_, pieces) => void received.push(...pieces.keys()),
+    const noteSaved = (_: string, changes: readonly StorageChange[]) => {
+      for (const change of changes)
+        if ('key' in change && change.key.startsWith('bytes ')) received.push(Number(change.key.slice(6)))
     }
-    const after = join(network, bob, { openFileStore: async () => interrupted })
+    const after = join(network, bob, { storage: beforeWrites(before.storage, noteSaved) })
     expect(await offerIn(after)).toMatchObject({ id, status: 'downloading', bytes: 5 * pieceBytes })
     await join(network, ann).files.share(file)
     expect(await bytesIn(await after.files.download(id))).toEqual(await bytesIn(file))
     await eventually(() => received.toSorted((left, right) => left - right)).toEqual([6, 7, 8, 9, 10, 11, 12])
   })
-  it('keeps saving a download after one write has failed', async () => {
+  it('reports a write that fails, and keeps saving the download', async () => {
     const network = new InMemoryNetwork()
-    const savePieces = vi.fn(async () => {}).mockRejectedValueOnce(new Error('the disk is busy'))
-    const receiver = join(network, bob, { openFileStore: async () => ({ ...noFileStore, savePieces }) })
+    const savePieces = vi.fn(async () => {}).mockRejectedValueOnce(new StorageError('full', 'no space'))
+    const storage = beforeWrites(memoryDisk(), (_, changes) => changes.length > 1 && savePieces())
+    const receiver = join(network, bob, { storage })
+    const errors: string[] = []
+    receiver.on('storage-error', ({ reason }) => errors.push(reason))
     const id = await join(network, ann).files.share(testFile(12 * pieceBytes))
     await offerIn(receiver)
     await receiver.files.download(id)
     await eventually(() => savePieces.mock.calls.length).toBeGreaterThan(1)
+    expect(errors).toEqual(['full'])
   })
   it('a page that no longer uses files retracts its offers', async () => {
     const network = new InMemoryNetwork()
@@ -239,16 +253,17 @@ describe('after a reload', () => {
     await eventually(() => offers.get(ann)).toEqual([])
   })
   it('a page that could not load its stored files does not overwrite their readers', async () => {
-    const store = { ...noFileStore, load: () => Promise.reject(new Error('busy')), saveFile: vi.fn(async () => {}) }
-    const room = join(new InMemoryNetwork(), bob, { openFileStore: async () => store })
+    const write = vi.fn()
+    const storage = { ...memoryDisk(), tables: () => Promise.reject(new Error('busy')), write }
+    const room = join(new InMemoryNetwork(), bob, { storage })
     await room.files.share(testFile(1000))
     await offerIn(room)
-    expect(store.saveFile).not.toHaveBeenCalled()
+    expect(write).not.toHaveBeenCalled()
   })
   it('a removed file is gone', async () => {
-    const store = browserFileStore('room ann')
     const network = new InMemoryNetwork()
-    const room = join(network, ann, { openFileStore: async () => store })
+    const room = join(network, ann, { storage: memoryDisk() })
+    const store = new FileStore(room)
     const id = await room.files.share(testFile(1000))
     await eventually(() => store.load().then(files => files[0]?.pieces.size)).toBe(1)
     await room.files.remove(id)

@@ -20,10 +20,10 @@ import { english } from '../../../../src/locales/translator.ts'
 import generals from '../../../../src/protocols/byzantine-generals/lab.ts'
 import gossip from '../../../../src/protocols/gossip/lab.ts'
 import termination from '../../../../src/protocols/termination/lab.ts'
-import * as stores from '../../../../src/services/cluster/hosting/durable-store.ts'
 import { LiveLabSession } from '../../../../src/services/live-lab/live-lab-session.ts'
 import { SameBrowserPeers } from '../../../../src/services/live-lab/same-browser-peers.ts'
 import { KnownNames } from '../../../../src/services/page/known-names.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
 import { drawSession } from '../../elements/lab/diagram/draw-session.ts'
 import { advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
 import { pagesWithFakeTimers } from '../cluster/in-memory-pages.ts'
@@ -39,8 +39,20 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-async function openTab(name: string, lab: Lab, { isPrivate = true, attributes = {} } = {}): Promise<LiveLabSession> {
-  const options = { lab, room: pages.join(name), attributes, isPrivate, nameOf, onChange() {}, onError: expect.fail }
+async function openTab(
+  name: string,
+  lab: Lab,
+  { isPrivate = true, attributes = {}, storage = memoryStorage() } = {},
+): Promise<LiveLabSession> {
+  const options = {
+    lab,
+    room: pages.join(name, storage),
+    attributes,
+    isPrivate,
+    nameOf,
+    onChange() {},
+    onError: expect.fail,
+  }
   const live = await settle(LiveLabSession.open(options))
   await wait(1500)
   return live
@@ -172,14 +184,12 @@ test.each([
 ])('$name still shows the data after the tab that wrote it reloads', async ({ name, shown }) => {
   const lab = await requireLab(name)
   await openTab('ann', lab)
-  const store = stores.memoryClusterStore()
-  vi.spyOn(stores, 'memoryClusterStore').mockReturnValue(store) // Bob's disk survives the reload.
   const bob = await openTab('bob', lab)
   expect(diagramOf(bob)).not.toMatch(shown)
   await performFirstAction(bob)
   expect(diagramOf(bob)).toMatch(shown)
   await settle(bob.close().then(() => bob.room.leave()))
-  const reloaded = await openTab('bob', lab)
+  const reloaded = await openTab('bob', lab, { storage: bob.room.storage })
   await wait(5000)
   expect(reloaded.cluster.manifest.id).toBe(bob.cluster.manifest.id)
   expect(diagramOf(reloaded)).toMatch(shown)

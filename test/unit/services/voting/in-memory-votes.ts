@@ -6,9 +6,10 @@ import { toHex } from '../../../../src/engine/core/bytes.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
 import type { VoteDraft } from '../../../../src/services/voting/roll-call.ts'
 import { VoteSession } from '../../../../src/services/voting/vote-session.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
+import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { eventually } from '../../network/eventually.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 
@@ -39,13 +40,9 @@ export function shareVerifications(): void {
   })
 }
 
-export function openPage(
-  network: InMemoryNetwork,
-  name: string,
-  store: ClusterStore = memoryClusterStore(),
-): VotingPage {
-  const room = join(network, peerId(name), { name })
-  const session = new VoteSession(room, { question: '', changed: () => {}, store })
+export function openPage(network: InMemoryNetwork, name: string, store: KeyValueStorage = memoryStorage()): VotingPage {
+  const room = join(network, peerId(name), { name, storage: store })
+  const session = new VoteSession(room, { question: '', changed: () => {} })
   sessions.push(session)
   return { room, session }
 }

@@ -3,16 +3,22 @@
 import { expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { sleep } from '../../../../src/network/async/sleep.ts'
-import { memoryClusterStore, type StoredCluster } from '../../../../src/services/cluster/hosting/durable-store.ts'
+import { SavedDisks } from '../../../../src/services/cluster/saved-disks.ts'
 import { SavedVote } from '../../../../src/services/voting/saved-vote.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { beforeWrites, memoryDisk } from '../../storage/test-storage.ts'
 import { zooOrSea } from './in-memory-votes.ts'
 
 it('saves only the latest of the votes that start during a write, followed by its state', async () => {
   vi.useFakeTimers()
-  const store = memoryClusterStore()
-  const reset = vi.fn((name: string, cluster: StoredCluster) => sleep(100).then(() => store.reset(name, cluster)))
-  const saved = new SavedVote({ ...store, reset }, 'vote')
+  const disks = new SavedDisks(
+    beforeWrites(memoryDisk(), () => sleep(100)),
+    { id: '', self: peerId('ann') },
+    'vote',
+    'vote',
+  )
+  const reset = vi.spyOn(disks, 'reset')
+  const saved = new SavedVote(disks, error => expect.unreachable(`${error}`))
   const votes = Array.from({ length: 50 }, (_, startedMs) => ({
     election: { ...zooOrSea, chair: peerId('eve'), startedMs, voters: [] },
     acceptances: [],

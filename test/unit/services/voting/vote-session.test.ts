@@ -6,14 +6,15 @@
 import { setTimeout } from 'node:timers/promises'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
 import { committeeMax } from '../../../../src/services/voting/election.ts'
 import { voteChannelName } from '../../../../src/services/voting/messages.ts'
 import { optionBytesMax } from '../../../../src/services/voting/option-limits.ts'
 import { voteNews } from '../../../../src/services/voting/vote-records.ts'
 import { checkResultFile, resultFileText } from '../../../../src/services/voting/vote-result.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
 import { eventually } from '../../network/eventually.ts'
 import { advanceTimeUntilSettled, longSimulation } from '../../network/simulated-time.ts'
+import { beforeReads } from '../../storage/test-storage.ts'
 
 useVotingPages()
 
@@ -110,7 +111,7 @@ describe('a vote among four pages', () => {
   })
 
   it('continues on a page that was reloaded', async () => {
-    const store = memoryClusterStore()
+    const store = memoryStorage()
     const { network, pages } = await openPages('ann', 'ben', 'cleo')
     const dan = openPage(network, 'dan', store)
     await eventually(() => [...pages, dan].map(({ room }) => room.peers.size)).toEqual([3, 3, 3, 3])
@@ -119,7 +120,7 @@ describe('a vote among four pages', () => {
     dan.session.close()
     await dan.room.leave()
     await vote(pages[0]!, 1)
-    const slowStore = { ...store, load: async (name: string) => await setTimeout(1_500).then(() => store.load(name)) }
+    const slowStore = beforeReads(store, () => setTimeout(1_500))
     const reloaded = openPage(network, 'dan', slowStore) // the others tell it of the vote before
     await eventually(() => reloaded.session.vote?.ownChoice).toBe(1)
     await Promise.all(pages.slice(1).map(page => vote(page, 0)))
@@ -188,7 +189,7 @@ it('a vote starts even if an option is truncated after a space', async () => {
 })
 
 it('a page that has left a vote is free for the next one after a reload', async () => {
-  const store = memoryClusterStore()
+  const store = memoryStorage()
   const { network, pages } = await openPages('ann', 'ben')
   const [ann, ben] = pages as [VotingPage, VotingPage]
   const dan = openPage(network, 'dan', store)

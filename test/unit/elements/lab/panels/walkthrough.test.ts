@@ -1,9 +1,15 @@
 // An author's captions become the steps of a shared run, are validated as untrusted input, and survive as drafts.
 
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { captionOf, mentionedIn } from '../../../../../src/elements/lab/caption.ts'
 import { sharedPositionOf } from '../../../../../src/elements/lab/panels/embed-code.ts'
-import { draftsOf, openDraft, saveDraft } from '../../../../../src/elements/lab/panels/walkthrough-drafts.ts'
+import {
+  type Drafts,
+  newestFirst,
+  openDraft,
+  openDrafts,
+  saveDraft,
+} from '../../../../../src/elements/lab/panels/walkthrough-drafts.ts'
 import { stepToMoment } from '../../../../../src/elements/lab/playback/steps.ts'
 import { openFromShareLink } from '../../../../../src/elements/lab/session/open-from-share-link-or-trace.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'
@@ -14,12 +20,14 @@ import { englishLabTexts } from '../../../../../src/lab/texts.ts'
 import { walkthroughLimits, walkthroughOf, withCaption } from '../../../../../src/lab/walkthrough.ts'
 import { english } from '../../../../../src/locales/translator.ts'
 import raft from '../../../../../src/protocols/raft/lab.ts'
+import { StorageError } from '../../../../../src/storage/storage.ts'
+import { memoryDisk } from '../../../storage/test-storage.ts'
 
+let drafts: Drafts
 beforeEach(() => {
-  const items = new Map<string, string>()
-  vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) })
+  const disk = memoryDisk()
+  drafts = openDrafts('raft', async () => disk)
 })
-afterEach(() => void vi.unstubAllGlobals())
 
 const shownIn = (session: LabSession) =>
   captionOf(session, { labTexts: englishLabTexts(raft), t: english, runCaptions: null })
@@ -29,9 +37,9 @@ const crash = (session: LabSession, index: number) =>
     session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[index]!, disk: 'synced' } }),
   ).toBe(true)
 
-function write({ run, position }: LabSession, text: string | null): boolean {
+function write({ run, position }: LabSession, text: string | null): void {
   const content = text === null ? null : { title: 'Step', text }
-  return saveDraft(run as SimulatedRun, withCaption(walkthroughOf(run), position, content))
+  saveDraft(drafts, run as SimulatedRun, withCaption(walkthroughOf(run), position, content))
 }
 
 /** Captions a point before a crash, the crash itself and a later point. */
@@ -105,28 +113,29 @@ test.each([
 
 test('edits update one draft, also after it is reopened', async () => {
   authored()
-  expect(draftsOf('raft')).toHaveLength(1)
-  const { session } = await openDraft(draftsOf('raft')[0]!)
+  expect(newestFirst(drafts)).toHaveLength(1)
+  const { session } = await openDraft(newestFirst(drafts)[0]!)
   write(session, null)
-  expect(draftsOf('raft')).toHaveLength(1)
-  expect(textsIn((await openDraft(draftsOf('raft')[0]!)).session)).toEqual(['crash', 'after'])
+  expect(newestFirst(drafts)).toHaveLength(1)
+  expect(textsIn((await openDraft(newestFirst(drafts)[0]!)).session)).toEqual(['crash', 'after'])
 })
 
 test('an undone action, another run or an opened link never overwrites a draft', async () => {
   const author = authored()
-  const [original] = draftsOf('raft')
+  const [original] = newestFirst(drafts)
   write(await share(author), 'edited from the link')
   author.undo()
   expect(textsIn(author)).toEqual(['before'])
   write(author, 'edited after Undo')
   write(new LabSession(new SimulatedRun({ lab: raft, seed: 2 })), 'another run')
-  expect(draftsOf('raft')).toHaveLength(4)
-  expect(draftsOf('raft').at(-1)).toEqual(original)
+  expect(newestFirst(drafts)).toHaveLength(4)
+  expect(newestFirst(drafts).at(-1)).toEqual(original)
 })
 
-test('without storage, an edit applies and reports that it was not saved', () => {
-  vi.stubGlobal('localStorage', undefined)
+test('without storage, an edit applies and reports that it was not saved', async () => {
+  drafts = openDrafts('raft', () => Promise.reject(new StorageError('missing', 'no storage')))
   const session = authored()
-  expect(write(session, 'unsaved')).toBe(false)
+  write(session, 'unsaved')
+  expect(await drafts.flush()).toBe(false)
   expect(textsIn(session)).toEqual(['before', 'crash', 'unsaved'])
 })

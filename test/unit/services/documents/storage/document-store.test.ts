@@ -1,72 +1,57 @@
-// The acceptance tests of document stores, in memory and in IndexedDB, and the errors of IndexedDB.
+// Several tabs append to one document and compact it, without losing each other's updates.
 
-import 'fake-indexeddb/auto'
-import { IDBDatabase, IDBObjectStore } from 'fake-indexeddb'
-import { afterEach, describe, expect, it, vi } from 'vitest'
-import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
-import { openIndexedDbStore } from '../../../../../src/services/documents/storage/indexeddb-store.ts'
-import { documentStoreAcceptance, updatesOfTyping } from './document-store.acceptance.ts'
+import { expect, it } from 'vitest'
+import { mergeUpdates } from 'yjs'
+import { beforeWrites, memoryDisk } from '../../../storage/test-storage.ts'
+import { notesIn, notesTable, updatesOfTyping } from './stored-updates.ts'
 
-let count = 0
-const newName = () => `document ${count++}`
+const merge = (updates: readonly (Uint8Array | null)[]) => mergeUpdates(updates as Uint8Array[])
+const updates = updatesOfTyping('hello')
 
-documentStoreAcceptance('MemoryDatabase', () => {
-  const database = new MemoryDatabase()
-  return async () => database.open()
+async function diskWith(count: number) {
+  const disk = memoryDisk()
+  const store = notesIn(disk)
+  for (const update of updates.slice(0, count)) await store.append(update)
+  return disk
+}
+
+it('loads updates oldest first', async () => {
+  expect(await notesIn(await diskWith(5)).load()).toEqual(updates)
 })
-documentStoreAcceptance('IndexedDB', () => {
-  const name = newName()
-  return () => openIndexedDbStore(name)
+
+it('keeps what another tab appends and compacts during a compaction', async () => {
+  const disk = await diskWith(3)
+  const other = notesIn(disk)
+  const interrupted = beforeWrites(disk, async () => {
+    await other.append(updates[3]!)
+    await other.compact(merge)
+    await other.append(updates[4]!)
+  })
+  await notesIn(interrupted).compact(merge)
+  expect(merge(await other.load())).toEqual(merge(updates))
+  await other.compact(merge)
+  expect(await other.load()).toEqual([merge(updates)])
 })
 
-describe('[S6] the IndexedDB store', () => {
-  afterEach(() => {
-    vi.restoreAllMocks()
-    vi.unstubAllGlobals()
-  })
-  const [update] = updatesOfTyping('a')
-  it('is missing if the browser has none', async () => {
-    vi.stubGlobal('indexedDB', undefined)
-    await expect(openIndexedDbStore(newName())).rejects.toMatchObject({ name: 'StoreError', reason: 'missing' })
-  })
-  it('is missing if the page has no access', async () => {
-    vi.stubGlobal('indexedDB', {
-      open: () => {
-        throw new DOMException('denied', 'SecurityError')
-      },
-    })
-    await expect(openIndexedDbStore(newName())).rejects.toMatchObject({ reason: 'missing', message: 'denied' })
-  })
-  it('is full if the quota is exceeded', async () => {
-    const store = await openIndexedDbStore(newName())
-    vi.spyOn(IDBObjectStore.prototype, 'add').mockImplementation(() => {
-      throw new DOMException('quota', 'QuotaExceededError')
-    })
-    await expect(store.append(update!)).rejects.toMatchObject({ reason: 'full' })
-  })
-  it('fails if its connection was closed', async () => {
-    const store = await openIndexedDbStore(newName())
-    store.close()
-    await expect(store.append(update!)).rejects.toMatchObject({ reason: 'failed' })
-    await expect(store.load()).rejects.toMatchObject({ reason: 'failed' })
-  })
-  it('requests strict durability for each write', async () => {
-    const begin = vi.spyOn(IDBDatabase.prototype, 'transaction')
-    const store = await openIndexedDbStore(newName())
-    await store.append(update!)
-    await store.compact(() => update!)
-    const options = begin.mock.calls.filter(([, mode]) => mode === 'readwrite').map(([, , options]) => options)
-    expect(options).toEqual([{ durability: 'strict' }, { durability: 'strict' }])
-    store.close()
-  })
-  it('closes its connection when another tab deletes the database', async () => {
-    const name = newName()
-    const store = await openIndexedDbStore(name)
-    await new Promise((resolve, reject) => {
-      const deleting = indexedDB.deleteDatabase(name)
-      deleting.onsuccess = resolve
-      deleting.onblocked = reject
-    })
-    await expect(store.append(update!)).rejects.toMatchObject({ reason: 'failed' })
-  })
+it.each([
+  ['damaged', Uint8Array.of(1, 9)],
+  ['newer', Uint8Array.of(2, 0)],
+])('never compacts a %s update away', async (reason, value) => {
+  const disk = await diskWith(3)
+  await disk.write(notesTable('classroom'), [{ key: 'x', value }])
+  await expect(notesIn(disk).compact(merge)).rejects.toMatchObject({ reason })
+  expect(await disk.read(notesTable('classroom'))).toHaveLength(4)
+})
+
+it('stores versions separately, oldest first', async () => {
+  const disk = memoryDisk()
+  const [store, versions] = [notesIn(disk), [] as { id: number }[]]
+  for (const [savedMs, update] of updates.entries())
+    versions.push(await store.addVersion({ name: `v${savedMs}`, kind: 'saved', savedMs }, update))
+  await store.removeVersion(versions[0]!.id)
+  const again = notesIn(disk)
+  expect(await again.listVersions()).toEqual(versions.slice(1))
+  expect(await again.loadVersion(versions[2]!.id)).toEqual(updates[2])
+  expect(await again.loadVersion(versions[0]!.id)).toBeUndefined()
+  expect(await again.load()).toEqual([])
 })

@@ -2,19 +2,13 @@
 // tests inject errors into in-memory stores.
 
 import 'fake-indexeddb/auto'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate } from 'yjs'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
 import { Room } from '../../../../../src/network/room/room.ts'
 import { openDocument } from '../../../../../src/services/documents/open-document.ts'
-import type {
-  DocumentWarning,
-  SharedDocument,
-  StorageErrorReason,
-} from '../../../../../src/services/documents/public-types.ts'
-import { type DocumentStore, StoreError } from '../../../../../src/services/documents/storage/document-store.ts'
-import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
+import type { DocumentWarning, SharedDocument } from '../../../../../src/services/documents/public-types.ts'
 import {
   incomingUpdatesSaveDelayMs,
   storeOpenTimeoutMs,
@@ -22,20 +16,22 @@ import {
   updatesBeforeCompactionMax,
 } from '../../../../../src/services/documents/storage/persistence.ts'
 import { MalformedUpdate } from '../../../../../src/services/documents/sync/update-scanner.ts'
+import { type KeyValueStorage, StorageError, type StorageErrorReason } from '../../../../../src/storage/storage.ts'
 import { eventually } from '../../../network/eventually.ts'
+import { beforeReads, beforeWrites, memoryDisk } from '../../../storage/test-storage.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
-import { updatesOfTyping } from './document-store.acceptance.ts'
+import { notesIn, updatesOfTyping } from './stored-updates.ts'
 
 /** Opens the document in a new page. All pages of a browser share its database. */
-function openPage(database: MemoryDatabase, faults: Partial<DocumentStore> = {}) {
-  const document = openDocument(null, 'notes', { storage: async () => ({ ...database.open(), ...faults }) })
+function openPage(database: KeyValueStorage) {
+  const document = openDocument(null, 'notes', { storage: database })
   const warnings: DocumentWarning[] = []
   document.on('warning', warning => warnings.push(warning))
   const text = document.doc.getText('text')
   return { document, text, warnings, storage: () => document.status.storage }
 }
 
-const storedText = async (database: MemoryDatabase): Promise<string> => {
+const storedText = async (database: KeyValueStorage): Promise<string> => {
   const { document, text } = openPage(database)
   await document.loaded
   return text.toString()
@@ -43,7 +39,7 @@ const storedText = async (database: MemoryDatabase): Promise<string> => {
 
 describe('an edit', () => {
   it('that was flushed survives a crash', async () => {
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     const { document, text } = openPage(database)
     text.insert(0, 'saved')
     expect(await document.flush()).toBe(true)
@@ -51,10 +47,10 @@ describe('an edit', () => {
     expect(await storedText(database)).toMatch(/^saved/)
   })
   it('is reported as saved when it is on disk, and not before', async () => {
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     let finish = () => {}
-    const slow = () => new Promise<number>(resolve => (finish = () => resolve(1)))
-    const { document, text, storage } = openPage(database, { append: slow })
+    const slow = () => new Promise<void>(resolve => (finish = resolve))
+    const { document, text, storage } = openPage(beforeWrites(database, slow))
     expect(storage()).toBe('opening')
     await document.loaded
     expect(storage()).toBe('saved')
@@ -72,7 +68,7 @@ describe('an edit', () => {
     await eventually(storage).toBe('saved')
   })
   it('made before the document is loaded is merged with the stored ones', async () => {
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     const before = openPage(database)
     before.text.insert(0, 'before')
     await before.document.flush()
@@ -83,7 +79,7 @@ describe('an edit', () => {
     expect(await storedText(database)).toBe(text.toString())
   })
   it('is not lost if several tabs save at the same time', async () => {
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     const tabs = [openPage(database), openPage(database), openPage(database)]
     for (const [index, { text }] of tabs.entries()) text.insert(0, `tab ${index}. `)
     await Promise.all(tabs.map(({ document }) => document.flush()))
@@ -92,19 +88,12 @@ describe('an edit', () => {
   })
   it('from a peer is also saved, in a batch with others', async () => {
     vi.useFakeTimers()
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     let appended = 0
     const rooms = new InMemoryRooms()
     const ann = rooms.join('ann')
     const bob = rooms.join('bob', {
-      storage: async () => {
-        const store = database.open()
-        const append = (update: Uint8Array) => {
-          appended++
-          return store.append(update)
-        }
-        return { ...store, append }
-      },
+      storage: beforeWrites(database, () => appended++),
     })
     await vi.advanceTimersByTimeAsync(100)
     expect(bob.document.status.sync).toBe('synced')
@@ -115,26 +104,30 @@ describe('an edit', () => {
     await vi.advanceTimersByTimeAsync(4 * incomingUpdatesSaveDelayMs)
     expect([textOf(bob).length, bob.document.status.storage]).toEqual([20, 'saved'])
     expect(appended).toBeLessThan(4)
-    expect(await storedText(database)).toBe('x'.repeat(20))
+    const reloaded = new InMemoryRooms().join('bob', { storage: database })
+    await reloaded.document.loaded
+    expect(textOf(reloaded)).toBe('x'.repeat(20))
   })
   it('that was loaded from the store is sent to peers that lack it', async () => {
-    const database = new MemoryDatabase()
-    const previous = openPage(database)
-    previous.text.insert(0, 'from home')
+    const database = memoryDisk()
+    const previous = new InMemoryRooms().join('bob', { storage: database })
+    insertText(previous, 'from home')
     await previous.document.flush()
     const rooms = new InMemoryRooms()
     const ann = rooms.join('ann')
-    rooms.join('bob', { storage: async () => database.open() })
+    rooms.join('bob', { storage: database })
     await eventually(() => textOf(ann)).toBe('from home')
   })
 })
 
 describe('a store', () => {
   const failing = (reason: StorageErrorReason) => async (): Promise<never> => {
-    throw new StoreError(reason, 'injected')
+    throw new StorageError(reason, 'injected')
   }
   it('that is missing is reported once, and the document stays in memory', async () => {
-    const document = openDocument(null, 'notes', { storage: failing('missing') })
+    vi.stubGlobal('indexedDB', undefined)
+    onTestFinished(() => void vi.unstubAllGlobals())
+    const document = openDocument(null, 'notes')
     const warnings: DocumentWarning[] = []
     document.on('warning', warning => warnings.push(warning))
     document.doc.getText('text').insert(0, 'goes on')
@@ -143,7 +136,9 @@ describe('a store', () => {
     expect(await document.flush()).toBe(false)
     document.doc.getText('text').insert(0, 'it ')
     expect(document.doc.getText('text').toString()).toBe('it goes on')
-    expect(warnings).toEqual([{ is: 'storage', reason: 'missing', message: 'injected' }])
+    expect(warnings).toEqual([
+      { is: 'storage', reason: 'missing', message: 'IndexedDB is not available to this page.' },
+    ])
     await document.close()
   })
   it('that the page did not request is not reported', async () => {
@@ -153,9 +148,9 @@ describe('a store', () => {
     await document.loaded
     expect([document.status.storage, await document.flush(), warnings]).toEqual(['memory', false, []])
   })
-  it('that opens after the timeout is merged with the document', async () => {
+  it('that loads after the timeout is merged with the document', async () => {
     vi.useFakeTimers()
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     const previous = openPage(database)
     previous.text.insert(0, 'before')
     await previous.document.flush()
@@ -163,7 +158,7 @@ describe('a store', () => {
     const isOpen = new Promise<void>(resolve => {
       open = resolve
     })
-    const document = openDocument(null, 'notes', { storage: async () => isOpen.then(() => database.open()) })
+    const document = openDocument(null, 'notes', { storage: beforeReads(database, () => isOpen) })
     const warnings: DocumentWarning[] = []
     document.on('warning', warning => warnings.push(warning))
     document.doc.getText('text').insert(0, 'meanwhile ')
@@ -178,30 +173,14 @@ describe('a store', () => {
     expect(text).toHaveLength(16)
     expect(await storedText(database)).toBe(text)
   })
-  it('that opens after the document was closed is closed at once', async () => {
-    vi.useFakeTimers()
-    let open = (_store: DocumentStore) => {}
-    const isOpen = new Promise<DocumentStore>(resolve => {
-      open = resolve
-    })
-    const document = openDocument(null, 'notes', { storage: () => isOpen })
-    await vi.advanceTimersByTimeAsync(storeOpenTimeoutMs)
-    await document.close()
-    const close = vi.fn()
-    open({ ...new MemoryDatabase().open(), close })
-    await vi.advanceTimersByTimeAsync(0)
-    expect(close).toHaveBeenCalledOnce()
-  })
   it('that is full is reported, and contains all edits after a later attempt succeeds', async () => {
     vi.useFakeTimers()
-    const database = new MemoryDatabase()
-    const store = database.open()
+    const database = memoryDisk()
     let isFull = true
-    const append = async (update: Uint8Array) => {
-      if (isFull) throw new StoreError('full', 'no room')
-      return await store.append(update)
+    const append = async () => {
+      if (isFull) throw new StorageError('full', 'no room')
     }
-    const { document, text, warnings, storage } = openPage(database, { append })
+    const { document, text, warnings, storage } = openPage(beforeWrites(database, append))
     text.insert(0, 'one ')
     expect(await document.flush()).toBe(false)
     text.insert(4, 'two ')
@@ -217,16 +196,14 @@ describe('a store', () => {
   })
   it('also saves edits made during a successful retry', async () => {
     vi.useFakeTimers()
-    const database = new MemoryDatabase()
-    const store = database.open()
+    const database = memoryDisk()
     let isFailing = true
     const slowMs = 100
-    const append = async (update: Uint8Array) => {
+    const append = async () => {
       await new Promise(resolve => setTimeout(resolve, slowMs))
-      if (isFailing) throw new StoreError('failed', 'not now')
-      return await store.append(update)
+      if (isFailing) throw new StorageError('failed', 'not now')
     }
-    const { text, storage } = openPage(database, { append })
+    const { text, storage } = openPage(beforeWrites(database, append))
     text.insert(0, 'one ')
     await vi.advanceTimersByTimeAsync(2 * slowMs)
     expect(storage()).toBe('memory')
@@ -238,13 +215,12 @@ describe('a store', () => {
     expect(await storedText(database)).toBe('one two')
   })
   it('that is full is compacted to make room', async () => {
-    const database = new MemoryDatabase()
-    const store = database.open()
-    const append = async (update: Uint8Array) => {
-      if ((await store.load()).length >= 3) throw new StoreError('full', 'no room')
-      return await store.append(update)
+    const database = memoryDisk()
+    const append = async (_: string, changes: readonly unknown[]) => {
+      if (changes.length === 1 && (await notesIn(database, '').load()).length >= 3)
+        throw new StorageError('full', 'no room')
     }
-    const { document, text, warnings } = openPage(database, { append })
+    const { document, text, warnings } = openPage(beforeWrites(database, append))
     for (const letter of 'abcdefgh') {
       text.insert(text.length, letter)
       expect(await document.flush()).toBe(true)
@@ -253,11 +229,11 @@ describe('a store', () => {
     expect(await storedText(database)).toBe('abcdefgh')
   })
   it('that fails to load is loaded at the next attempt, before edits are reported as saved', async () => {
-    const database = new MemoryDatabase()
-    await database.open().append(updatesOfTyping('o')[0]!)
+    const database = memoryDisk()
+    await notesIn(database, '').append(updatesOfTyping('o')[0]!)
     let failures = 2
-    const load = () => (failures-- > 0 ? failing('failed')() : database.open().load())
-    const { document, text, warnings, storage } = openPage(database, { load })
+    const failTwice = () => failures-- > 0 && failing('failed')()
+    const { document, text, warnings, storage } = openPage(beforeReads(database, failTwice))
     await document.loaded
     expect(warnings).toMatchObject([{ is: 'storage', reason: 'failed' }])
     text.insert(0, 'new')
@@ -269,8 +245,8 @@ describe('a store', () => {
     expect(await storedText(database)).toBe(text.toString())
   })
   it('with a damaged update loads the others, reports it, and does not delete it', async () => {
-    const database = new MemoryDatabase()
-    const store = database.open()
+    const database = memoryDisk()
+    const store = notesIn(database, '')
     const [first, ...rest] = updatesOfTyping('abc')
     await store.append(first!)
     await store.append(Uint8Array.of(1, 2, 3))
@@ -285,14 +261,14 @@ describe('a store', () => {
     expect(await store.load()).toHaveLength(505)
   })
   it('is compacted after a few hundred updates', async () => {
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     const { document, text } = openPage(database)
     await document.loaded
     for (let count = 0; count <= updatesBeforeCompactionMax; count++) {
       text.insert(0, 'x')
       await document.flush()
     }
-    const updates = await database.open().load()
+    const updates = await notesIn(database, '').load()
     expect(updates.length).toBe(1)
     expect(updates[0]).toEqual(encodeStateAsUpdate(document.doc))
   })
@@ -303,7 +279,7 @@ describe('IndexedDB', () => {
     roomId => new Room({ adapter: new InMemoryNetwork().adapter(peerId('ann')), id: roomId }),
   ) as [Room, Room]
   const textIn = async (room: Room | null, name: string) => {
-    const document = openDocument(room, name)
+    const document = openDocument(room, name, { storage: 'browser' })
     await document.loaded
     const text = document.doc.getText('text').toString()
     await document.close()
@@ -316,7 +292,7 @@ describe('IndexedDB', () => {
       [rooms[0], 'drawing', 'physics drawing'],
       [null, 'notes', 'my own notes'],
     ] as const) {
-      const document: SharedDocument = openDocument(room, name)
+      const document: SharedDocument = openDocument(room, name, { storage: 'browser' })
       await document.loaded
       expect(document.doc.getText('text').toString()).toBe('')
       document.doc.getText('text').insert(0, text)

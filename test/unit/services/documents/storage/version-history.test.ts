@@ -3,18 +3,16 @@
 import { describe, expect, it } from 'vitest'
 import { Map as YMap } from 'yjs'
 import { openDocument } from '../../../../../src/services/documents/open-document.ts'
-import type { DocumentStore } from '../../../../../src/services/documents/storage/document-store.ts'
-import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
 import { versionNameLengthMax, versionsMax } from '../../../../../src/services/documents/storage/version-history.ts'
 import { eventually } from '../../../network/eventually.ts'
+import { beforeWrites, memoryDisk } from '../../../storage/test-storage.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
 
-const openUnshared = (database = new MemoryDatabase()) =>
-  openDocument(null, 'notes', { storage: async () => database.open() })
+const openUnshared = (database = memoryDisk()) => openDocument(null, 'notes', { storage: database })
 
 describe('a version', () => {
   it('can be read after a reload, without changing the document', async () => {
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     const document = openUnshared(database)
     document.doc.getText('text').insert(0, 'first')
     const { id } = await document.versions.save('before lunch')
@@ -82,19 +80,16 @@ describe('restoring a version', () => {
   })
   it('is an edit that peers receive, and preserves their concurrent edits', async () => {
     const rooms = new InMemoryRooms()
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     let hasStarted = false
     const hasArrived = () => eventually(() => textOf(ann)).toContain('BOB ')
-    const openSlowStore = async (): Promise<DocumentStore> => {
-      const store = database.open()
-      const addVersion: DocumentStore['addVersion'] = async (fields, update) => {
-        hasStarted = fields.kind === 'replaced'
-        if (hasStarted) await hasArrived()
-        return await store.addVersion(fields, update)
-      }
-      return { ...store, addVersion }
-    }
-    const [ann, bob] = [rooms.join('ann', { storage: openSlowStore }), rooms.join('bob')]
+    let versionCount = 0
+    const slowDisk = beforeWrites(database, async table => {
+      if (!table.endsWith('/versions') || ++versionCount === 1) return
+      hasStarted = true
+      await hasArrived()
+    })
+    const [ann, bob] = [rooms.join('ann', { storage: slowDisk }), rooms.join('bob')]
     insertText(ann, 'old')
     const { id } = await ann.document.versions.save('old')
     insertText(ann, ' and new', 3)
@@ -107,7 +102,7 @@ describe('restoring a version', () => {
     expect(encodedStateOf(ann.document.doc)).toBe(encodedStateOf(bob.document.doc))
   })
   it('saved by another tab adds the edits that this tab lacks', async () => {
-    const database = new MemoryDatabase()
+    const database = memoryDisk()
     const [one, other] = [openUnshared(database), openUnshared(database)]
     await Promise.all([one.loaded, other.loaded])
     one.doc.getText('text').insert(0, 'essay')

@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest'
 import { Doc, Map as SharedMap, Text, UndoManager } from 'yjs'
-import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
 import { encodeWholeDocument } from '../../../../../src/services/documents/sync/document-encoding.ts'
 import { eventually } from '../../../network/eventually.ts'
+import { memoryDisk } from '../../../storage/test-storage.ts'
 import { InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
 
 const asText = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
@@ -44,8 +44,8 @@ it('deleted text, cards and keys in the undo history are not shared until the de
 
 it('text that was stored together with its deletion is not shared', async () => {
   const { rooms, sent } = recordedRooms()
-  const database = new MemoryDatabase()
-  const storage = async () => database.open()
+  const database = memoryDisk()
+  const storage = database
   const ann = rooms.join('ann', { storage })
   insertText(ann, 'Exam secret')
   ann.document.doc.getText('text').delete(4, 7)

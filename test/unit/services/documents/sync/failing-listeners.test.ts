@@ -1,14 +1,15 @@
 // A bug in one of the page's listeners must not stop the document from being saved and shared.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
+import { memoryDisk } from '../../../storage/test-storage.ts'
 import { InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
 import { bytesOf } from '../raw-updates.ts'
+import { notesIn } from '../storage/stored-updates.ts'
 
-async function joinPair(database = new MemoryDatabase()) {
+async function joinPair(database = memoryDisk()) {
   vi.useFakeTimers()
   const rooms = new InMemoryRooms()
-  const options = { storage: async () => database.open() }
+  const options = { storage: database }
   const [ann, bob] = [rooms.join('ann', options), rooms.join('bob')]
   insertText(ann, 'precious')
   await vi.advanceTimersByTimeAsync(100)
@@ -51,8 +52,8 @@ it('a presence listener that throws disconnects nobody, and does not keep the do
 })
 
 it('a stored document that cannot be encoded is reported once, and disconnects nobody', async () => {
-  const database = new MemoryDatabase()
-  await database.open().append(bytesOf(1, 1, 7, 0, 8, 1, 'x', 1, 118, 1, '__proto__', 116, 0, 0))
+  const database = memoryDisk()
+  await notesIn(database).append(bytesOf(1, 1, 7, 0, 8, 1, 'x', 1, 118, 1, '__proto__', 116, 0, 0))
   const { ann, bob } = await joinPair(database)
   await vi.advanceTimersByTimeAsync(15_000)
   expect(ann.warnings).toMatchObject([{ is: 'storage', reason: 'damaged' }])

@@ -7,9 +7,9 @@ import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
 import { decodeOrNull } from '../../../../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
 import { documentHeartbeatIntervalMs } from '../../../../../src/services/documents/limits.ts'
-import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
 import { repetitions } from '../../../../support/tiers.ts'
 import { advanceTimeUntilSettled } from '../../../network/simulated-time.ts'
+import { memoryDisk } from '../../../storage/test-storage.ts'
 import { encodedStateOf, InMemoryRooms, insertText } from '../in-memory-rooms.ts'
 
 /** The room relies on its adapter to deliver this one. */
@@ -24,8 +24,8 @@ it.each(Array.from({ length: repetitions(20) }, (_, index) => index + 1))('seed 
     send: (to, bytes) => (random.chance(lossRate) && !isHello(bytes) ? undefined : adapter.send(to, bytes)),
   }))
   const pages = ['ann', 'bob', 'cyd', 'dan'].map(name => {
-    const database = new MemoryDatabase()
-    const options = { storage: async () => database.open() }
+    const database = memoryDisk()
+    const options = { storage: database }
     return { options, member: rooms.join(name, options) }
   })
   let editCount = 0

@@ -18,12 +18,13 @@ import {
   muxedMessage,
 } from '../../../../../src/services/documents/network/messages.ts'
 import { openDocument } from '../../../../../src/services/documents/open-document.ts'
-import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
 import { storeOpenTimeoutMs } from '../../../../../src/services/documents/storage/persistence.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { delayed } from '../../../network/network-adapters/delayed-adapter.ts'
+import { beforeReads, memoryDisk } from '../../../storage/test-storage.ts'
 import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from '../in-memory-rooms.ts'
 import { bytesOf } from '../raw-updates.ts'
+import { notesIn } from '../storage/stored-updates.ts'
 
 /** The room's default for a reachable peer that does not respond. */
 const diffTimeoutMs = 10_000
@@ -197,9 +198,9 @@ describe('a peer that joins later', () => {
     for (const [at, letter] of [...'kpt'].entries()) past.getText('text').insert(at, letter)
     const stored = mergeUpdates(typed) // has an item for each letter
     expect(stored.length).toBeGreaterThan(encodedStateOf(past).length / 2)
-    const database = new MemoryDatabase()
-    await database.open().append(stored)
-    const ann = rooms.join('ann', { storage: async () => database.open() })
+    const database = memoryDisk()
+    await notesIn(database).append(stored)
+    const ann = rooms.join('ann', { storage: database })
     await ann.document.loaded
     const responses = () => sent.flatMap(({ message }) => (isResponse(message) ? [message.bytes] : []))
     await allSynced(rooms.join('bob')).toEqual(['synced'])
@@ -213,8 +214,8 @@ describe('a peer that joins later', () => {
   it('does not request what it has stored', async () => {
     const { wrap, sent } = recordMessages()
     const rooms = new InMemoryRooms(wrap)
-    const database = new MemoryDatabase()
-    const storage = async () => database.open()
+    const database = memoryDisk()
+    const storage = database
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob', { storage })]
     insertText(ann, 'x'.repeat(10_000))
     await eventually(() => textOf(bob).length).toBe(10_000)
@@ -257,16 +258,16 @@ describe('a peer that joins later', () => {
     vi.useFakeTimers()
     const rooms = new InMemoryRooms()
     insertText(rooms.join('ann'), 'text')
-    const store = { ...new MemoryDatabase().open(), load: () => new Promise<never>(() => {}) }
-    const { doc } = openDocument(rooms.room('bob'), 'notes', { storage: async () => store })
+    const storage = beforeReads(memoryDisk(), () => new Promise(() => {}))
+    const { doc } = openDocument(rooms.room('bob'), 'notes', { storage })
     await vi.advanceTimersByTimeAsync(storeOpenTimeoutMs + 100)
     expect(doc.getText('text').toString()).toBe('text')
   })
   it('gets the document from a store that has an edit whose dependencies were lost', async () => {
-    const database = new MemoryDatabase()
-    await database.open().append(bytesOf(1, 1, 7, 5, 4, 1, 'x', 'later', 0))
+    const database = memoryDisk()
+    await notesIn(database).append(bytesOf(1, 1, 7, 5, 4, 1, 'x', 'later', 0))
     const rooms = new InMemoryRooms()
-    insertText(rooms.join('ann', { storage: async () => database.open() }), 'text')
+    insertText(rooms.join('ann', { storage: database }), 'text')
     const bob = rooms.join('bob')
     await eventually(() => [textOf(bob), bob.document.status.sync]).toEqual(['text', 'synced'])
   })
@@ -481,7 +482,7 @@ it('refuses oversized presence and keeps the previous value', () => {
 })
 
 it('an edit after closing is not reported as saved', async () => {
-  const member = new InMemoryRooms().join('ann', { storage: async () => new MemoryDatabase().open() })
+  const member = new InMemoryRooms().join('ann', { storage: memoryDisk() })
   expect(await member.document.flush()).toBe(true)
   await member.document.close()
   insertText(member, 'late')

@@ -19,7 +19,7 @@ import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
 import { MalformedUpdate } from '../../../../../src/services/documents/sync/update-scanner.ts'
 import { validateUpdate } from '../../../../../src/services/documents/sync/update-validator.ts'
 import { repetitions } from '../../../../support/tiers.ts'
-import { updatesOfTyping } from '../storage/document-store.acceptance.ts'
+import { updatesOfTyping } from '../storage/stored-updates.ts'
 
 describe('the validator', () => {
   it('accepts updates by yjs with every kind of content', () => {
