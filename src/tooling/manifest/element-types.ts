@@ -6,7 +6,7 @@ import { analyzeElements, type ElementDeclaration } from './custom-elements-mani
 /** Where the types of properties are declared that no attribute can hold. Paths start in `src/elements`. */
 const propertyTypes = {
   Lab: '../lab/define-lab.ts',
-  LabAttributes: './lab/session/experiment-from-attributes.ts',
+  LabAttributes: '../lab/experiment-from-attributes.ts',
   LabSession: '../lab/interactive/session.ts',
   PeerId: '../engine/core/ids.ts',
   Room: '../network/room/room.ts',
