@@ -14,7 +14,7 @@ const received = uint
 /** How often the sender wants an idle link to be pinged. The longer of the two sides' intervals applies. */
 const intervalMs = intBetween(pingIntervalsMs.few, pingIntervalsMs.crowd)
 
-export const sessionFrame = variantOf({
+const sessionFrame = variantOf({
   /** The first frame on a link. Each side has a random ID for the session, and repeats the other's once it knows it. */
   resume: { received, id: uint, peerSessionId: nullable(uint) },
   ack: { received },

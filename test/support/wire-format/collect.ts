@@ -155,7 +155,8 @@ function declarationsIn(file: string, source: string): string[] {
   }
   for (const statement of tree.statements.filter(ts.isVariableStatement))
     for (const { name } of statement.declarationList.declarations)
-      if (ts.isIdentifier(name)) add('constant', name.text, [['value', name.text]])
+      if (ts.isIdentifier(name))
+        add(/^(saved|stored)[A-Z]/.test(name.text) ? 'saved' : 'constant', name.text, [['value', name.text]])
   if (!file.startsWith('protocols/')) visit(tree)
   return declarations
 }
