@@ -21,8 +21,8 @@ export function setLabFromUrl(lab: HTMLElement): void {
   if (fields.has('room') && !fields.has('lab'))
     replacePageUrl(withLinkFields(location.href, new URLSearchParams([...fields, ['lab', protocol]])))
   const runOn = searchParams.get('run-on')
-  if (runOn === 'off' || (!fields.has('room') && (runOn === 'tabs' || runOn === 'devices')))
-    lab.setAttribute('run-on', runOn)
+  const isLinked = fields.has('room') || fields.has('swarm-lab') // Such a link decides where the lab runs.
+  if (runOn === 'off' || (!isLinked && (runOn === 'tabs' || runOn === 'devices'))) lab.setAttribute('run-on', runOn)
   const moment = searchParams.get('moment')
   if (moment !== null)
     lab.addEventListener('swarm-run', ({ detail }) => void detail.session.goToKeyMoment(moment), { once: true })

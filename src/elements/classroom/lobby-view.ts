@@ -22,7 +22,7 @@ export function renderLobby(keyHash: string, pageRoom: PageRoom, t: Translator):
       <p class="lead">${t('and type the class code:')}</p>
       <p class="class-code">${formatCode(shortIdOf(keyHash))}</p>
       ${isLocalUrl(link) ? html`<p class="error">${t('This link works only on this computer. To let students join, open this page at the network address that the relay printed.')}</p>` : nothing}
-      ${pageRoom.servers === 'none' ? html`<p>${t('This site has no relay, so only tabs of this browser can join for now.')}</p>${renderPublicServerConsent(pageRoom, t)}` : nothing}
+      ${pageRoom.servers === 'none' ? html`<p class="no-relay">${t('This site has no relay, so only tabs of this browser can join for now.')}</p>${renderPublicServerConsent(pageRoom, t)}` : nothing}
     </div>
   </section>`
 }

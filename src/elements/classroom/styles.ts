@@ -47,6 +47,8 @@ export const classroomStyles = css`
   .lobby { grid-template-columns: minmax(0, 1fr); align-items: center; gap: var(--space-4); padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
   .lobby svg { display: block; inline-size: min(100%, 80svh - 8rem, 34rem); min-inline-size: min(100%, 12rem); border-radius: var(--radius-cell); }
   .lobby p { overflow-wrap: anywhere; }
+  .lobby .no-relay { margin-block: var(--space-3) var(--space-1); font-weight: 600; }
+  .lobby .invitation { max-inline-size: none; }
   .address { font-size: clamp(var(--large), 2.4cqi, var(--display)); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
   .class-code { font: 700 clamp(2rem, 9cqi, 6rem) / 1.2 var(--mono); letter-spacing: 0.02em; white-space: nowrap; }
 

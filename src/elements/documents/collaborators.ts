@@ -112,7 +112,8 @@ export const avatarTextOf = ({ name, clientId }: Collaborator): string =>
   name === '' ? `${clientId}`.slice(-2) : initialsOf(name)
 
 export function initialsOf(name: string): string {
-  const words = name.split(/[\s._-]+/u).filter(word => word !== '')
+  // The number in a generated name, such as "Owl 42", is not an initial.
+  const words = name.split(/[\s._-]+/u).filter((word, index) => word !== '' && (index === 0 || !/^\d+$/.test(word)))
   const first = (word: string | undefined) => [...(word ?? '')].slice(0, 1).join('')
   return `${first(words[0])}${words.length > 1 ? first(words.at(-1)) : ''}`.toUpperCase() || '?'
 }

@@ -14,7 +14,7 @@ export function convertOldLink(link: string | URL): URL {
   const { fields } = splitFragment(url)
   const [owner, runOn] = [query.get('class'), query.get('run-on')]
   const room = owner ? 'class' : query.get('swarm') || query.get('room')
-  const meet = meetByRunOn.get(runOn ?? '') ?? query.get('meet')
+  const meet = meetByRunOn.get(runOn ?? '') ?? (query.get('meet') === 'anywhere' ? 'anywhere' : null)
   // A share link opens a simulation, whatever room its page was in.
   if ((!room && meet !== 'anywhere') || fields.has('swarm-lab')) return url
   const lab = runOn === null ? null : (query.get('protocol') ?? query.get('lab'))

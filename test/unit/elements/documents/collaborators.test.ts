@@ -64,6 +64,7 @@ test('collaborators beyond the limit are ignored', () => {
 
 test('initials come from the first and the last word', () => {
   expect(['Ann', 'ann lee', 'María José Díaz', '  ', '👩 x'].map(initialsOf)).toEqual(['A', 'AL', 'MD', '?', '👩X'])
+  expect(initialsOf('Owl 42')).toBe('O')
 })
 
 test('readers with low client ids do not displace a writer, whose permission may be proven later', () => {

@@ -13,6 +13,7 @@ it.each([
   ['?lab=raft&run-on=devices&room=5f3a', '?lab=raft#room=5f3a&lab=raft'],
   ['?protocol=raft&run-on=anywhere&room=5f3a', '?protocol=raft#room=5f3a&meet=anywhere&lab=raft'],
   ['?meet=anywhere&lang=es&class=CODE', '?lang=es#room=class&meet=anywhere&owner=CODE'],
+  ['?room=team&meet=evil.example', '#room=team'],
   ['?meet=anywhere', '#meet=anywhere'],
   ['?room=notice&owner=KEY#secret=s&grant=g', '?owner=KEY#room=notice&secret=s&grant=g'],
   ['?room=team#room=team&site=s&relay=%2Frelay', '#room=team&site=s&relay=%2Frelay'],
