@@ -11,7 +11,7 @@ import { Room } from '../../network/room/room.ts'
 export async function joinBrowserRoom(): Promise<Room> {
   const [tabIndex, release] = await claimTabIndex()
   const tabs = broadcastChannelAdapter({ channel: 'tabswarm private documents', self: peerId(randomId()) })
-  // The room ID is part of each database name. An empty one selects the same databases as `openDocument(null, name)`.
+  // The room ID is part of each document's table name. An empty one selects the same tables as `openDocument(null, name)`.
   const room = new Room({ adapter: reopenOnPageShow(tabs), id: '', tabIndex })
   room.onLeave(release)
   return room
