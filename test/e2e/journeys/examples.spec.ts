@@ -65,7 +65,7 @@ test('cursors: two tabs on a static host see each other, and public servers need
     await button(ann, 'Cancel').click()
     await expect(ann.getByRole('status')).toHaveText('2 peers')
 
-    await ann.goto(ann.url().replace(/room=/, 'rom='))
+    await ann.goto(ann.url().replace(/#.*/, '#roo'))
     await expect(ann.getByRole('alert')).toContainText('This link does not work')
   } finally {
     await site.close()
