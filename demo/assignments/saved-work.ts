@@ -7,6 +7,7 @@ import { anyText, asJson, SavedValues } from '../../src/storage/saved-values.ts'
 import type { KeyValueStorage } from '../../src/storage/storage.ts'
 
 const version = record({ code: anyText, isImported: bool })
+/** @public */
 export const codeFormat = new SavedFormat('solution', 1, asJson(version))
 
 /** `isImported` means that the code came from a file and has not been edited since, so someone else may have written it. */

@@ -6,6 +6,7 @@ import { asJson, SavedValues } from '../../src/storage/saved-values.ts'
 
 /** The chosen answer, or `true` for a solved exercise. */
 const result: Schema<number | true> = { ...uint, check: (value, path) => value === true || uint.check(value, path) }
+/** @public */
 export const resultFormat = new SavedFormat('answer', 1, asJson(result))
 
 /** The keys are the positions of the tasks that the reader has done. */

@@ -8,6 +8,7 @@ import { asJson, SavedValues } from '../../src/storage/saved-values.ts'
 import type { KeyValueStorage } from '../../src/storage/storage.ts'
 import { type Files, parseEdits, starterFile } from './edits.ts'
 
+/** @public */
 export const editsFormat = new SavedFormat<Files>(
   'playground project',
   1,

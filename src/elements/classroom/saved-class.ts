@@ -14,6 +14,7 @@ const lockWaitMs = 500
 
 const savedClass = record({ recoveryCode: text, records: anyText, path: text, savedMs: uint })
 type SavedClass = Infer<typeof savedClass>
+/** @public */
 export const classFormat = new SavedFormat('class', 1, asJson(savedClass))
 
 let opened: SavedValues<SavedClass> | undefined

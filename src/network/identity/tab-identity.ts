@@ -12,6 +12,7 @@ const identitySlotsMax = 64
 /** How long a reloaded page waits for its predecessor to release the slot. */
 const reloadTimeoutMs = 500
 
+/** @public */
 export const seedFormat = new SavedFormat('identity', 1, bytesOf(seedBytes))
 
 /** Storage of one tab that survives a reload; a duplicated tab gets a copy. */

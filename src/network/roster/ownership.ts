@@ -21,6 +21,7 @@ import { BackupCipher } from './roster-backup.ts'
 import { RosterRecord } from './roster-record.ts'
 import { ownerTabTopic } from './roster-state.ts'
 
+/** @public */
 export const rosterFormat = new SavedFormat('roster', 1, listOf(signedRecord))
 
 interface OwnershipOptions {

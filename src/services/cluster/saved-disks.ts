@@ -13,6 +13,7 @@ export const storedClustersMax = 16
 const kind = enumOf('cluster', 'lab', 'class', 'vote')
 type Kind = Infer<typeof kind>
 
+/** @public */
 export const headerFormat = new SavedFormat('cluster', 1, record({ runId: text, kind, createdMs: uint }))
 
 export function diskFormatOf<V extends ProtocolSchema>({ durable, earlierDurables = [] }: V): SavedFormat<Durable<V>> {

@@ -23,8 +23,11 @@ export interface SavedRun extends RunHeader {
   readonly disks: ReadonlyMap<PeerId, StorageEntry['value'] | null>
 }
 
+/** @public */
 export const runFormat = new SavedFormat('run', 1, runHeader)
+/** @public */
 export const reservationsFormat = new SavedFormat('list of reservations', 1, reservations)
+/** @public */
 export const conditionsFormat = new SavedFormat('list of faults', 1, runConditions)
 
 export class RunStore {

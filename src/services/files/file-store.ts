@@ -24,8 +24,9 @@ const description = record({
 })
 export type FileDescription = Infer<typeof description>
 
+/** @public */
 export const fileFormat = new SavedFormat('shared file', 1, record({ file: description, savedMs: uint }))
-/** The piece's bytes are in a separate entry, so that they can stay a Blob. */
+/** The piece's bytes are in a separate entry, so that they can stay a Blob. @public */
 export const pieceFormat = new SavedFormat('file piece', 1, record({ content: textOf(512), proof: list(bytesOf(32)) }))
 
 export interface StoredPiece extends Piece {

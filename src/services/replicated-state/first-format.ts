@@ -11,6 +11,7 @@ import type { MachineCommand, MachineState } from './machine.ts'
 
 const machine = record({ version: uint, digest: text, json: bytes })
 const known = record({ epoch: uint, term: uint, index: uint, machine })
+/** @public */
 export const firstReplicaFormat = new SavedFormat(
   'whole replica',
   1,

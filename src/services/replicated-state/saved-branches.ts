@@ -39,7 +39,7 @@ const head = record({
 /** Enough to choose a disk without loading it. */
 export type BranchHead = Infer<typeof head> & { readonly node: PeerId }
 
-/** Entries and snapshots hold commands and states as wire values, so a change to their schemas needs new versions too. */
+/** Entries and snapshots hold commands and states as wire values, so a change to their schemas needs new versions too. @public */
 export const replicaFormats = {
   head: new SavedFormat('replica', 2, head),
   snapshot: new SavedFormat('replica snapshot', 1, raftSnapshot),

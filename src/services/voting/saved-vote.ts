@@ -16,11 +16,13 @@ const lifetimeMs = 12 * 3_600_000
 const epochId = 'votes'
 
 const votePart = record({ signed: signedElection, own: nullable(ownVoter) })
+/** @public */
 export const votesFormat = new SavedFormat(
   'vote',
   1,
   record({ current: nullable(votePart), previous: nullable(votePart) }),
 )
+/** @public */
 export const acceptedFormat = new SavedFormat('vote result', 1, acceptedState)
 const replicaFormat = diskFormatOf(schema)
 

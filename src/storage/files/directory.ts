@@ -10,6 +10,7 @@ import { AppendLog } from './append-log.ts'
 
 const key = textOf(2 ** 16)
 const change = variantOf({ put: { key, value: bytesOf(2 ** 31) }, delete: { range: record({ from: key, to: key }) } })
+/** @public */
 export const batchFormat = new SavedFormat('table', 1, list(change, 2 ** 31))
 
 const extension = '.table'

@@ -17,7 +17,7 @@ export interface Draft {
   readonly savedAtMs: number
 }
 
-/** A link is validated when it is opened. */
+/** A link is validated when it is opened. @public */
 export const draftFormat = new SavedFormat(
   'walkthrough',
   1,

@@ -8,6 +8,7 @@ import { type KeyValueStorage, keysWithPrefix, numberKey, onlyKey, StorageError 
 import type { DocumentVersion } from '../public-types.ts'
 
 export const updateFormat = new SavedFormat('document update', 1, bytesOf(2 ** 31))
+/** @public */
 export const versionFormat = new SavedFormat(
   'document version',
   1,
