@@ -2,11 +2,11 @@
 
 import { createHash } from 'node:crypto'
 import { readdir, readFile, rm, rmdir } from 'node:fs/promises'
-import { dirname, join, sep } from 'node:path'
+import { basename, dirname, join, sep } from 'node:path'
 import { ByteReader } from '../../engine/core/byte-reader-writer.ts'
 import { syncDirectory } from '../files/durable-files.ts'
 import type { KeyValueStorage } from '../storage.ts'
-import { identitiesCopy, replicaCopy, rosterCopy, updatesCopy, versionCopy } from './first-formats.ts'
+import { digestOf, identitiesCopy, replicaCopy, rosterCopy, updatesCopy, versionCopy } from './first-formats.ts'
 import { type Copy, changesFor, moveAll, type Original, verify } from './move.ts'
 import type { Failure } from './pending.ts'
 
@@ -26,11 +26,17 @@ const layouts: readonly [RegExp, string, (content: Buffer, table: string, path: 
   ],
   [
     /^replicas\/(.+)\/replicated-state-(.+)\.log$/,
-    'replicas/$1/$2/migrated',
-    (content, table) =>
-      recordsIn(content)
-        .slice(-1)
-        .map(bytes => replicaCopy(table, bytes)),
+    'replicas/$1/$2/',
+    // After a rollback, the earlier release starts another replica, which must not take the place of the first.
+    (content, prefix) => lastRecordIn(content).map(bytes => replicaCopy(prefix + digestOf(bytes), bytes)),
+  ],
+  // Apps could save their own values next to the replicas, such as the ID of their state.
+  [
+    /^replicas\/.+\/([^/]+)\.log$/,
+    'app',
+    (content, table, path) => [
+      { table, entries: lastRecordIn(content).map(value => ({ key: basename(path, '.log'), value })) },
+    ],
   ],
 ]
 
@@ -77,6 +83,8 @@ function oldVersionCopy(documentTable: string, record: Uint8Array): Copy {
   const version = { id, name, kind: kind === 0 ? 'saved' : 'replaced', savedMs } as const
   return versionCopy(documentTable, version, from.bytes(2 ** 30))
 }
+
+const lastRecordIn = (log: Buffer) => recordsIn(log).slice(-1)
 
 /** Each record follows its length, the complement of its length, and a checksum. A crash can tear the last one, unless it is the first. */
 function recordsIn(log: Buffer): Uint8Array[] {

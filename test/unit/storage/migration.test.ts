@@ -10,7 +10,7 @@ import { openDataDirectory } from '../../../src/server/peer/data-directory.ts'
 import { directoryStorage } from '../../../src/storage/files/directory.ts'
 import { migrateDirectory } from '../../../src/storage/migration/directory.ts'
 import { blockedTimeoutMs } from '../../../src/storage/migration/pending.ts'
-import { type KeyValueStorage, StorageError } from '../../../src/storage/storage.ts'
+import { type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from '../../../src/storage/storage.ts'
 import { temporaryFolder } from '../cli/run-command.ts'
 import { migrationAcceptance } from './migration.acceptance.ts'
 import { areas, contentsOf, openTab, remainingOldData, restoreOldBrowser } from './old-browser.ts'
@@ -95,6 +95,21 @@ describe('in a directory', () => {
       expect(await migrated(path), `step ${step}`).toEqual(expected)
       if (!life.isOver()) return expect(step).toBeGreaterThan(10)
     }
+  })
+
+  it("keeps an app's own values, and a second replica that was started after a rollback", async () => {
+    const path = oldDirectory()
+    const [first, second] = [/^documents.*\.log$/, /^replicas.*\.log$/].map(pattern =>
+      readFileSync(join(path, filesIn(path).find(name => pattern.test(name))!)),
+    )
+    for (const log of [first!, second!]) {
+      mkdirSync(join(path, 'replicas/room'), { recursive: true })
+      for (const key of ['replicated-state-1', 'counter-id']) writeFileSync(join(path, `replicas/room/${key}.log`), log)
+      expect(await migrateDirectory(path, tablesIn(path))).toEqual([])
+    }
+    expect(await tablesIn(path).tables('replicas/room/1/')).toHaveLength(2)
+    const [{ value }] = (await tablesIn(path).read('app', onlyKey('counter-id'))) as [StorageEntry]
+    expect(Buffer.from(value as Uint8Array)).toEqual(second!.subarray(-(value as Uint8Array).length))
   })
 
   it('keeps every file on a full disk', async () => {

@@ -1,13 +1,15 @@
-// How replicas are saved, and how the tabs of one browser share their disks.
+// How replicas are saved, and how the tabs of one browser share their disks. Never regenerate the fixtures.
 
 // @module-tag ci
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
+import { fromHex } from '../../../../src/engine/core/bytes.ts'
 import { segmentsMax } from '../../../../src/services/replicated-state/history/lineage.ts'
 import { jsonBytesMax } from '../../../../src/services/replicated-state/machine.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import { append, failureOf, type Peers, peersWithFakeTimers, range, slowStorage, until } from './in-memory-peers.ts'
+import secondFormat from './second-format.json' with { type: 'json' }
 
 let peers: Peers
 peersWithFakeTimers(fresh => (peers = fresh))
@@ -71,6 +73,20 @@ it('opens a replica in the first format, which an only voter saved after 70 comm
   await peers.close('ann')
   await settled(peers.open('ann', { storage }))
   expect((await settled(peers.open('bob'))).state).toEqual(range(71))
+})
+
+it('opens a replica in the second format, whose log holds commands and an upgrade', async () => {
+  const storage = slowStorage(5)
+  peers.id = '0123456789abcdef'
+  const entries = Object.entries(secondFormat).map(([key, hex]) => ({ key, value: fromHex(hex) }))
+  await settled(storage.write(`replicas/${peers.roomOf('bob').id}/${peers.id}/disk`, entries))
+  const bob = peers.open('bob', {
+    storage,
+    reducer: (state, command, { sender }) => append(state, `${sender} ${command}`),
+    version: 2,
+    migrations: [{ from: 1, migrate: state => [...state, 'upgraded'] }],
+  })
+  expect((await settled(bob)).state).toEqual(['ann 1', 'upgraded', 'ann 2'])
 })
 
 describe('tabs that share a storage', () => {
