@@ -1,7 +1,7 @@
 // In a live run, the diagram and the captions name the participant behind each node.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { LabSession, NodeHost } from '../../lab/interactive/session.ts'
+import type { LabSession, NodeOwner } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
 
 /** The label of each node at the session's position: "You", "Bob", "Bot" or "Bob's tab closed". */
@@ -44,13 +44,13 @@ export const ownNodeOf = ({ run, members, hostOf }: LabSession): PeerId | undefi
   run.backend === 'simulated' ? run.playedNode : members.find(node => hostOf(node)?.isYou && !hostOf(node)?.isBot)
 
 /** A bot stays "Bot" when its tab closes, so that one closed tab is reported once. */
-export const ownerLabel = (host: NodeHost, t: Translator): string =>
+export const ownerLabel = (host: NodeOwner, t: Translator): string =>
   host.isBot ? t('Bot') : (absenceText(host, t) ?? (host.isYou ? t('You') : hostName(host, t)))
 
-export const hostName = ({ name }: Pick<NodeHost, 'name'>, t: Translator): string => name || t('Instructor')
+export const hostName = ({ name }: Pick<NodeOwner, 'name'>, t: Translator): string => name || t('Instructor')
 
 /** Returns null while the participant is present. */
-export function absenceText(host: Pick<NodeHost, 'name' | 'presence'>, t: Translator): string | null {
+export function absenceText(host: Pick<NodeOwner, 'name' | 'presence'>, t: Translator): string | null {
   if (host.presence === 'present') return null
   const name = hostName(host, t)
   if (host.presence === 'reconnecting') return t('{name} is reconnecting', { name })

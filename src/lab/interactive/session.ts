@@ -27,7 +27,7 @@ export interface RunBranch {
 }
 
 /** The participant whose tab runs a node of a live run. */
-export interface NodeHost {
+export interface NodeOwner {
   /** Empty for the instructor of a class. */
   readonly name: string
   readonly isYou: boolean
@@ -54,7 +54,7 @@ export class LabSession {
   /** Returns the reader's own node in a live cluster, or null. */
   readonly ownNode: () => PeerId | null
   /** Returns null in a simulation, and wherever the participants are anonymous. */
-  readonly hostOf: (node: PeerId) => NodeHost | null
+  readonly hostOf: (node: PeerId) => NodeOwner | null
 
   constructor(run: Run, ownNode: LabSession['ownNode'] = () => null, hostOf: LabSession['hostOf'] = () => null) {
     this.ownNode = ownNode

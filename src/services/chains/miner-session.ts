@@ -20,7 +20,7 @@ import type { ProofOfWork, StoredBlock } from '../../protocols/proof-of-work/sch
 import { wallet } from '../../protocols/proof-of-work/wallet.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
 import { runIdSchema } from '../cluster/manifest.ts'
-import { minerOptions } from '../node/configurations.ts'
+import { minerOptions } from '../node/protocol-options.ts'
 import { type BlockSummary, ChainSession, type ChainSessionOptions, openChainCluster } from './chain-session.ts'
 
 const protocol = proofOfWork(minerOptions)

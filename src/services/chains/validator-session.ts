@@ -18,7 +18,7 @@ import { proofOfStake } from '../../protocols/proof-of-stake/protocol.ts'
 import type { ProofOfStake } from '../../protocols/proof-of-stake/schemas.ts'
 import { wallet } from '../../protocols/proof-of-stake/wallet.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
-import { validatorOptions } from '../node/configurations.ts'
+import { validatorOptions } from '../node/protocol-options.ts'
 import { type BlockSummary, ChainSession, type ChainSessionOptions, openChainCluster } from './chain-session.ts'
 
 const protocol = proofOfStake(validatorOptions)

@@ -20,7 +20,7 @@ const manifestNode = record({
 export type ManifestNode = Infer<typeof manifestNode>
 
 /** A peer that offers to run nodes. */
-export type NodeHost = Pick<ManifestNode, 'peer' | 'diskId'>
+export type NodePlacement = Pick<ManifestNode, 'peer' | 'diskId'>
 
 export const runManifest = record({
   id: runIdSchema,
@@ -61,11 +61,11 @@ export const nodesOn = ({ nodes }: RunManifest, host: PeerId): PeerId[] =>
   nodes.filter(({ peer }) => peer === host).map(({ id }) => id)
 
 /** Gives each participant one node, in order, and deals out the remaining nodes as bots. */
-export const assignNodes = (ids: readonly PeerId[], hosts: readonly NodeHost[], fallback: NodeHost): ManifestNode[] =>
+export const assignNodes = (ids: readonly PeerId[], hosts: readonly NodePlacement[], fallback: NodePlacement): ManifestNode[] =>
   ids.map((id, index) => ({ id, ...(hosts[index % hosts.length] ?? fallback), isBot: index >= hosts.length }))
 
 /** Adds a latecomer's own node, or a bot with the given name. */
-export function withNode(manifest: RunManifest, host: NodeHost, bot: PeerId | null): RunManifest {
+export function withNode(manifest: RunManifest, host: NodePlacement, bot: PeerId | null): RunManifest {
   const id = bot ?? memberIds(clusterNodesMax).find(id => hostOf(manifest, id) === undefined)!
   return { ...manifest, nodes: [...manifest.nodes, { id, ...host, isBot: bot !== null }] }
 }

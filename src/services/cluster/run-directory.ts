@@ -15,7 +15,7 @@ import {
   isConsistent,
   isExtensionOf,
   isRestartOf,
-  type NodeHost,
+  type NodePlacement,
   nodesOn,
   type RunManifest,
   runManifest,
@@ -162,11 +162,11 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   }
 
   /** Returns the peers that are ready and want a node. Named and expected ones are retried: they may still be loading. */
-  async #gather(peers: readonly PeerId[], request: PrepareRequest, settings: RunSettings): Promise<NodeHost[]> {
+  async #gather(peers: readonly PeerId[], request: PrepareRequest, settings: RunSettings): Promise<NodePlacement[]> {
     const { room, channel } = this.#options
     const { readyTimeoutMs = 5000, participants, isExpected = () => participants !== undefined } = settings
     const timeoutMs = readyTimeoutMs + prepareRoundTrips * slowestRoundTripMs(room)
-    const ready: NodeHost[] = []
+    const ready: NodePlacement[] = []
     let isOver = false
     const ask = async (peer: PeerId) => {
       while (!isOver) {

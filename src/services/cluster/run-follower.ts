@@ -18,7 +18,7 @@ import {
   clusterNodesMax,
   hostOf,
   isPlausibleCounter,
-  type NodeHost,
+  type NodePlacement,
   nodesOn,
   type RunManifest,
   runIdSchema,
@@ -85,7 +85,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
   }
 
   /** Adds a node on the peer, if this peer is the run's author and the rules allow it. */
-  admit(host: NodeHost, bot: PeerId | null): Promise<void> {
+  admit(host: NodePlacement, bot: PeerId | null): Promise<void> {
     return this.#enqueue(async () => {
       const { room, permissions } = this.#options
       if (this.run?.manifest.author !== room.self) return

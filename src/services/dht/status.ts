@@ -2,7 +2,7 @@
 // draw the whole table. Lookups never read it.
 
 import { bool, enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../engine/core/schema.ts'
-import { dhtWidgetOptions } from '../node/configurations.ts'
+import { dhtWidgetOptions } from '../node/protocol-options.ts'
 
 export const keyBytesMax = 64
 export const valueBytesMax = 256

@@ -5,7 +5,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Workload } from '../../engine/trace/workload.ts'
 import type { Lab } from '../../lab/define-lab.ts'
 import type { LabAttributes, OpenedSession } from '../../lab/experiment-from-attributes.ts'
-import { LabSession, type NodeHost } from '../../lab/interactive/session.ts'
+import { LabSession, type NodeOwner } from '../../lab/interactive/session.ts'
 import { LiveRun } from '../../lab/live-run.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { ClusterNode, RoomCluster } from '../cluster/cluster.ts'
@@ -209,7 +209,7 @@ export abstract class LabCluster {
     this.#options.onChange()
   }
 
-  #hostOf(node: ClusterNode | undefined): NodeHost | null {
+  #hostOf(node: ClusterNode | undefined): NodeOwner | null {
     const { nameOf, isPrivate } = this.#options
     if (node === undefined || nameOf === undefined) return null
     const { peer, isBot } = node
@@ -271,7 +271,7 @@ export function runSettingsOf(config: LabClusterConfig, options: LabClusterOptio
 export function presenceOf(
   node: Pick<ClusterNode, 'isReachable' | 'isReconnecting'>,
   hasClosed = false,
-): NodeHost['presence'] {
+): NodeOwner['presence'] {
   if (node.isReachable) return 'present'
   if (node.isReconnecting) return 'reconnecting'
   return hasClosed ? 'closed' : 'unreachable'

@@ -70,7 +70,7 @@ export interface NodeHostOptions<V extends ProtocolSchema, Node> {
 const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
 
 /** Node 20 lacks the global function. */
-export const reportError = (error: Error): void => globalThis.reportError?.(error)
+export const reportError = (error: Error): void => (globalThis.reportError ?? console.error)(error)
 
 export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment<V, Node, CancelTimeout> {
   readonly protocol: Protocol<V, Node>

@@ -5,8 +5,12 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message, Protocol, ProtocolSchema, Request } from '../../engine/core/protocol.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import type { StepTraceEvent } from '../../engine/trace/event.ts'
+import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { type Membership, reachablePeers, slowestRoundTripMs, watchReachability } from '../reachability.ts'
 import { NodeHost, reportError } from './node-host.ts'
+
+/** A node that fails whenever it starts must not freeze the page. */
+const restartDelayMs = 1000
 
 export interface NodeMembers {
   readonly self: PeerId
@@ -40,13 +44,12 @@ export interface NodeOptions<V extends ProtocolSchema, Node> {
   readonly members: NodeMembers
   /** The message may be lost. Pass the messages that arrive to `receive`, after validating them. */
   send(to: PeerId, message: Message<V>): void
-  /** A node with storage stays down after a failure. A node without has nothing to lose, so it restarts. */
   readonly storage?: NodeStorage<V>
   /** Called after the node has handled an input, and before its messages are sent. */
   onStep?(step: StepTraceEvent<V>, node: Node): void
   /** Called after each step, once its save is durable. Until then, a crash could undo what the node shows. */
   onDurableStep?(node: Node): void
-  /** A handler threw or a save failed. By default, the error is reported to the page. */
+  /** A handler threw or a save failed, and the node stays down. By default, the error is reported and the node restarts. */
   onFailure?(error: Error): void
 }
 
@@ -60,9 +63,10 @@ export interface RunningNode<V extends ProtocolSchema, Node> {
 
 /** The node starts synchronously, so the callbacks can run before this function returns. */
 export function runNode<V extends ProtocolSchema, Node>(options: NodeOptions<V, Node>): RunningNode<V, Node> {
-  const { protocol, members, storage, onStep, onDurableStep, onFailure = reportError } = options
+  const { protocol, members, storage, onStep, onDurableStep, onFailure } = options
   const { self } = members
   let memberList = new MemberList(members.all())
+  let cancelRestart = () => {}
   const state = () => host.hosts.get(self)?.node
   const host: NodeHost<V, Node> = new NodeHost({
     protocol,
@@ -78,12 +82,14 @@ export function runNode<V extends ProtocolSchema, Node>(options: NodeOptions<V, 
       if (event.type === 'synced' || (event.type === 'step' && !event.isSaving)) onDurableStep?.(state()!)
     },
     onFailure(_, error) {
-      onFailure(error)
-      if (storage === undefined) queueMicrotask(() => host.hosts.has(self) && start())
+      if (onFailure !== undefined) return onFailure(error)
+      reportError(error)
+      cancelRestart()
+      if (host.hosts.has(self)) cancelRestart = startTimeout(restartDelayMs, restart)
     },
   })
-  const start = () => host.startNode(self, storage?.durable, null)
-  start()
+  const restart = () => host.startNode(self, host.hosts.get(self)!.disk.durable, null)
+  host.startNode(self, storage?.durable, null)
   const stopWatching = members.watch?.(() => {
     memberList = new MemberList(members.all())
     host.sendPeersToNodes(null)
@@ -95,6 +101,7 @@ export function runNode<V extends ProtocolSchema, Node>(options: NodeOptions<V, 
     receive: (from, message) => host.deliverMessage(from, self, message, 0),
     request: request => new Promise(resolve => host.request(self, request, resolve, null)),
     close() {
+      cancelRestart()
       stopWatching?.()
       host.close()
     },

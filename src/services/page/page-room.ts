@@ -2,6 +2,7 @@
 // invitation link. The reach can change while the room runs, and the browser's other tabs in the room follow.
 
 import { bool, enumOf, type Infer, record, textOf } from '../../engine/core/schema.ts'
+import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import type { CommonJoinOptions } from '../../network/join-room.ts'
@@ -58,7 +59,7 @@ export class PageRoom {
   readonly #link: RoomAddress | null
   readonly #wantsPublicServers: boolean
   readonly #rooms = new Set<Room>()
-  readonly #listeners = new Set<() => void>()
+  readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #closed = new AbortController()
   #name: string
   #reach: Reach = 'browser'
@@ -177,14 +178,13 @@ export class PageRoom {
 
   /** Calls the listener when the reach changes. */
   subscribe(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
+    return this.#events.on('change', listener)
   }
 
   /** Ends this tab's visit. The members stay in the room until they leave. */
   close(): void {
     this.#closed.abort()
-    this.#listeners.clear()
+    this.#events.clear()
     this.#otherTabs?.close()
     this.#otherTabs = null
     this.#dropLock()
@@ -268,7 +268,7 @@ export class PageRoom {
     if (this.isOwn) save('localStorage', this.key, { room: this.#name, reach: next })
     if (this.#settings.publicServers !== 'use') save('sessionStorage', this.#consentKey, next === 'public')
     for (const room of this.#rooms) void this.#updateServers(room)
-    for (const listener of [...this.#listeners]) listener()
+    this.#events.emit('change', undefined)
   }
 
   async #updateServers(room: Room): Promise<void> {

@@ -2,6 +2,7 @@
 // person, and the others get distinct generated names. Without storage, all of this lasts as long as the page.
 
 import { type Infer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { randomElement, randomInteger } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { load, loadText, save, saveText } from './web-storage.ts'
@@ -20,7 +21,7 @@ const tabNameKey = 'tabswarm tab name'
 const generatedKey = 'tabswarm person'
 const generated = record({ name: textOf(64), number: uint })
 
-const listeners = new Set<() => void>()
+const events = new EventEmitter<{ change: undefined }>()
 const unsaved: { person?: Infer<typeof generated>; name?: string | undefined; tabName?: string | undefined } = {}
 let clientAlias: string | null = null
 
@@ -95,14 +96,14 @@ export function setClientAlias(alias: string | null): void {
 /** Also reports changes that another tab makes. Returns a function that unsubscribes. */
 export function onProfileChange(listener: () => void): () => void {
   const onStorage = ({ key }: StorageEvent) => (key === chosenNameKey || key === generatedKey) && listener()
-  listeners.add(listener)
+  const unsubscribe = events.on('change', listener)
   globalThis.addEventListener?.('storage', onStorage)
   return () => {
-    listeners.delete(listener)
+    unsubscribe()
     globalThis.removeEventListener?.('storage', onStorage)
   }
 }
 
 function notify(): void {
-  for (const listener of [...listeners]) listener()
+  events.emit('change', undefined)
 }

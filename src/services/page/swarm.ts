@@ -4,6 +4,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, record, textOf, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
+import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { randomId, randomInteger } from '../../network/identity/random-id.ts'
 import type { Records } from '../../network/records/records.ts'
 import type { RoomWithServices } from '../join-room.ts'
@@ -56,7 +57,7 @@ export class PageSwarm {
   readonly #peers = new Map<LocalPeer, Records<MemberRecord>>()
   readonly #widgets: string[] = []
   readonly #names = new Map<PeerId, string>()
-  readonly #listeners = new Set<() => void>()
+  readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #stopFollowingName = onProfileChange(() => this.#scheduleRefresh())
   #saved: readonly SavedPeer[] = []
   #peerCount = 0
@@ -104,8 +105,7 @@ export class PageSwarm {
   }
 
   subscribe(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
+    return this.#events.on('change', listener)
   }
 
   /** Tells the other members that this page has a widget open, until the returned function is called. */
@@ -228,6 +228,6 @@ export class PageSwarm {
   }
 
   #notify(): void {
-    for (const listener of [...this.#listeners]) listener()
+    this.#events.emit('change', undefined)
   }
 }

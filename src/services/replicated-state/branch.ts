@@ -9,7 +9,7 @@ import { createLog, entriesFrom, lastIndex, lastTerm, termAt } from '../../proto
 import { options as raftOptions } from '../../protocols/raft/options.ts'
 import { raftDecisions } from '../../protocols/raft/protocol.ts'
 import type { Raft } from '../../protocols/raft/schemas.ts'
-import { replicatedStateOptions } from '../node/configurations.ts'
+import { replicatedStateOptions } from '../node/protocol-options.ts'
 import type { History } from './history/epoch-rules.ts'
 import { contains, headOf } from './history/lineage.ts'
 import { commandCountOf, type MachineState, type Reducers, reducerMachine } from './machine.ts'

@@ -5,19 +5,19 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { Semaphore } from '../../network/async/semaphore.ts'
 import { browserLocks, type CrossTabLocks } from '../../network/identity/cross-tab-lock.ts'
 import { randomId } from '../../network/identity/random-id.ts'
-import { type KeyValueStorage, onlyKey, type StorageEntry } from '../../storage/storage.ts'
+import { type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from '../../storage/storage.ts'
 import { type Branch, hasKnownInLog } from './branch.ts'
 import { decodeFirstFormat, firstFormatKey } from './first-format.ts'
 import { epochRules, greatest } from './history/epoch-rules.ts'
 import type { Reducers } from './machine.ts'
 import {
-  type BranchHead,
+  type BranchSummary,
   changesBetween,
   decodeBranches,
-  decodeHeads,
-  headKeys,
-  headOfBranch,
+  decodeSummaries,
   recomputeKnown,
+  summaryKeys,
+  summaryOf,
 } from './saved-branches.ts'
 
 /** How long a reloaded page waits for its predecessor to release the disk. */
@@ -35,7 +35,7 @@ export interface ReplicaDisk {
 
 interface Disk {
   readonly table: string
-  readonly heads: readonly BranchHead[]
+  readonly summaries: readonly BranchSummary[]
 }
 
 /** Its methods reject if any disk is unreadable, because that disk may hold the only copy of some commands. */
@@ -54,7 +54,7 @@ export class DiskPool {
 
   /** A peer that may not vote leaves other peers' disks alone, or it could lock out a voter. */
   async open(mayVote: boolean): Promise<ReplicaDisk> {
-    const isOwn = ({ heads }: Disk) => heads.some(({ user }) => user === this.#self)
+    const isOwn = ({ summaries }: Disk) => summaries.some(({ user }) => user === this.#self)
     const disks = (await this.#list()).filter(disk => mayVote || isOwn(disk))
     disks.sort((left, right) => compareDisks(right, left) || Number(isOwn(right)) - Number(isOwn(left)))
     for (const disk of disks) {
@@ -67,22 +67,22 @@ export class DiskPool {
 
   /** Returns a free disk that holds one of these nodes, if there is one. */
   async openHolding(nodes: readonly PeerId[]): Promise<ReplicaDisk | null> {
-    for (const { table, heads } of await this.#list()) {
+    for (const { table, summaries } of await this.#list()) {
       const opened =
-        heads.some(({ node, isFenced }) => !isFenced && nodes.includes(node)) && (await this.#tryOpen(table, 0))
+        summaries.some(({ node, isFenced }) => !isFenced && nodes.includes(node)) && (await this.#tryOpen(table, 0))
       if (opened) return opened
     }
     return null
   }
 
   async #list(): Promise<Disk[]> {
-    const headsIn = (entries: readonly StorageEntry[]) => {
+    const summariesIn = (entries: readonly StorageEntry[]) => {
       const whole = entries.find(({ key }) => key === firstFormatKey)
-      return whole ? decodeFirstFormat(whole).map(branch => headOfBranch(branch, this.#self)) : decodeHeads(entries)
+      return whole ? decodeFirstFormat(whole).map(branch => summaryOf(branch, this.#self)) : decodeSummaries(entries)
     }
     const tables = await this.#storage.tables(this.#prefix)
     return await Promise.all(
-      tables.map(async table => ({ table, heads: headsIn(await this.#storage.read(table, headKeys)) })),
+      tables.map(async table => ({ table, summaries: summariesIn(await this.#storage.read(table, summaryKeys)) })),
     )
   }
 
@@ -93,6 +93,9 @@ export class DiskPool {
       const entries = await this.#storage.read(table) // Its last user may have saved since we listed it.
       const whole = entries.find(({ key }) => key === firstFormatKey)
       const loaded = whole ? decodeFirstFormat(whole).map(this.#checked) : decodeBranches(entries, this.#reducers)
+      // Loading only one of them would let the next save delete the other.
+      if (loaded.filter(({ last }) => last === null).length > 1 || (whole && entries.length > 1))
+        throw new StorageError('damaged', `${table} holds two replicas.`)
       const saves = new Semaphore(1)
       let saved = whole ? null : loaded
       const write = async (branches: readonly Branch[]) => {
@@ -121,13 +124,13 @@ export class DiskPool {
 }
 
 function compareDisks(left: Disk, right: Disk): number {
-  const compare = (one: BranchHead, other: BranchHead) =>
+  const compare = (one: BranchSummary, other: BranchSummary) =>
     epochRules.compare(one.history!, other.history!) ||
     epochRules.compareRecency(one.history!, other.history!) ||
     Number(one.isVoter) - Number(other.isVoter)
-  const [one, other] = [left, right].map(({ heads }) =>
+  const [one, other] = [left, right].map(({ summaries }) =>
     greatest(
-      heads.filter(({ history, isFenced }) => history !== null && !isFenced),
+      summaries.filter(({ history, isFenced }) => history !== null && !isFenced),
       compare,
     ),
   )

@@ -67,6 +67,7 @@ export type MachineState = Infer<typeof machineState>
 /** Commands from one peer, and the version of the reducer that they are meant for. */
 export const batch = { version: uint, commands: list(bytesOf(jsonBytesMax.command), commandsPerBatchMax) }
 
+/** The wire-format test records it. @public */
 export const machineCommand = variantOf({
   /** The leader adds the other fields. It knows the sender from the authenticated connection. */
   batch: { ...batch, segment: segmentId, sender: peer, role: nullable(textOf(32)) },

@@ -8,7 +8,7 @@ import { deepEqual } from '../../engine/core/state-value.ts'
 import type { RaftNode } from '../../protocols/raft/figure-2.ts'
 import { raft } from '../../protocols/raft/protocol.ts'
 import type { Raft } from '../../protocols/raft/schemas.ts'
-import { replicatedStateOptions } from '../node/configurations.ts'
+import { replicatedStateOptions } from '../node/protocol-options.ts'
 import { fixedMembers, type RunningNode, runNode } from '../node/run-node.ts'
 
 export interface RaftServerOptions {

@@ -37,7 +37,7 @@ const head = record({
   raft: nullable(record({ term: uint, votedFor: nullable(peer), compactedIndex: uint, compactedTerm: uint })),
 })
 /** Enough to choose a disk without loading it. */
-export type BranchHead = Infer<typeof head> & { readonly node: PeerId }
+export type BranchSummary = Infer<typeof head> & { readonly node: PeerId }
 
 /** Entries and snapshots hold commands and states as wire values, so a change to their schemas needs new versions too. @public */
 export const replicaFormats = {
@@ -50,11 +50,11 @@ export const replicaFormats = {
 
 const headPrefix = 'head/'
 /** Includes the key under which earlier releases saved the whole replica. */
-export const headKeys = { from: '', to: 'state/' }
+export const summaryKeys = { from: '', to: 'state/' }
 const stateKey = (node: PeerId, part: string) => `state/${node}/${part}`
 const entryKey = (node: PeerId, index: number) => stateKey(node, `log/${numberKey(index)}`)
 
-export function headOfBranch(branch: Branch, user: PeerId): BranchHead {
+export function summaryOf(branch: Branch, user: PeerId): BranchSummary {
   const { node, epoch, floor, isFenced, raft, known } = branch
   const { term = 0, votedFor = null, log } = raft ?? {}
   return {
@@ -71,7 +71,7 @@ export function headOfBranch(branch: Branch, user: PeerId): BranchHead {
   }
 }
 
-export const decodeHeads = (entries: readonly StorageEntry[]): BranchHead[] =>
+export const decodeSummaries = (entries: readonly StorageEntry[]): BranchSummary[] =>
   entries
     .filter(({ key }) => key.startsWith(headPrefix))
     .map(({ key, value }) => ({ ...replicaFormats.head.decode(value), node: peerId(key.slice(headPrefix.length)) }))
@@ -98,7 +98,7 @@ export function changesBetween(before: readonly Branch[], after: readonly Branch
       if (is !== was)
         changes.push(is === null ? { delete: onlyKey(stateKey(node, part)) } : format.entry(stateKey(node, part), is))
     }
-    changes.push(replicaFormats.head.entry(headPrefix + node, headOfBranch(branch, user)))
+    changes.push(replicaFormats.head.entry(headPrefix + node, summaryOf(branch, user)))
     set('snapshot', replicaFormats.snapshot, old?.raft?.snapshot, raft?.snapshot)
     set('known', replicaFormats.known, separateKnown(old), separateKnown(branch))
     set('last', replicaFormats.last, old?.last, branch.last)
@@ -123,7 +123,7 @@ function logChanges(node: PeerId, old: RaftLog | undefined, log: RaftLog): Stora
 }
 
 export function decodeBranches(entries: readonly StorageEntry[], reducers: Reducers): Branch[] {
-  return decodeHeads(entries).map(({ node, epoch, floor, isFenced, history, digest, raft: hardState }) => {
+  return decodeSummaries(entries).map(({ node, epoch, floor, isFenced, history, digest, raft: hardState }) => {
     const under = <Value>(part: string, format: SavedFormat<Value>) =>
       entries.filter(({ key }) => key.startsWith(stateKey(node, part))).map(({ value }) => format.decode(value))
     const [[snapshot], [saved], [last = null]] = [

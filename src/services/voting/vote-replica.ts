@@ -8,7 +8,8 @@ import { pbft } from '../../protocols/pbft/protocol.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
 import type { PbftNode } from '../../protocols/pbft/server/node-state.ts'
 import { createSigner } from '../../protocols/pbft/server/signatures.ts'
-import { voteOptions } from '../node/configurations.ts'
+import { voteOptions } from '../node/protocol-options.ts'
+import { reportError } from '../node/node-host.ts'
 import { fixedMembers, type RunningNode, runNode } from '../node/run-node.ts'
 import { BallotBox, type VoteCommand } from './ballot-box.ts'
 import type { SignedElection } from './election.ts'
@@ -55,6 +56,7 @@ export class VoteReplica implements Replica {
       members: fixedMembers(self, voters),
       send,
       storage: { durable, save: saved => save(saved).then(() => this.#reportCertifiedState(saved)) },
+      onFailure: reportError, // It stays down, because a disk that has failed once will probably fail again.
     })
     if (durable !== undefined) this.#reportCertifiedState(durable)
   }

@@ -1,5 +1,5 @@
 // The configurations that services run on real peers, each as a lab with one scenario, so that the simulator can check
-// the protocol's properties under random faults. To add one, export its options from src/services/node/configurations.ts
+// the protocol's properties under random faults. To add one, export its options from src/services/node/protocol-options.ts
 // and list it here.
 
 import { propertiesFor } from '../../../src/engine/checkers/properties/property.ts'
@@ -34,7 +34,7 @@ import {
   replicatedStateOptions,
   validatorOptions,
   voteOptions,
-} from '../../../src/services/node/configurations.ts'
+} from '../../../src/services/node/protocol-options.ts'
 
 interface Shipped extends Pick<Lab, 'variedOptions' | 'variedNodeCounts'> {
   /** Exactly what the service passes to the protocol. They replace the options of the lab's base scenario. */

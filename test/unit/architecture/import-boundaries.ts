@@ -100,7 +100,12 @@ const codeModules: readonly CodeModule[] = [
     path: /^src\/services\/(classroom|live-lab)\//,
     mayImport: ['core', 'faults', 'trace', 'storage', 'network', 'services', 'lab'],
   },
-  { name: 'configurations', path: 'src/services/node/configurations.ts', isPure: true, mayImport: ['state machine'] },
+  {
+    name: 'protocol options',
+    path: 'src/services/node/protocol-options.ts',
+    isPure: true,
+    mayImport: ['state machine'],
+  },
   { name: 'epoch rules', path: 'src/services/replicated-state/history', isPure: true, mayImport: ['core'] },
   {
     name: 'services',
@@ -115,7 +120,7 @@ const codeModules: readonly CodeModule[] = [
       'storage',
       'network',
       'state machine',
-      'configurations',
+      'protocol options',
     ],
     packages: ['platform', 'arithmetic'],
   },

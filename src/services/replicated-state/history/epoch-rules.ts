@@ -5,10 +5,6 @@ import { type Infer, record, uint } from '../../../engine/core/schema.ts'
 import { contains, type Head, head, type Lineage } from './lineage.ts'
 
 const position = record({ term: uint, index: uint })
-export type Position = Infer<typeof position>
-
-export const comparePositions = (left: Position, right: Position): number =>
-  left.term - right.term || left.index - right.index
 
 /** What one replica has of one epoch. */
 export const history = record({
@@ -44,7 +40,7 @@ export const epochRules = {
     left.head.count - right.head.count || left.reach - right.reach || left.epoch - right.epoch,
 
   /** Of an epoch's replicas, recovery continues from the one that Raft would elect, which has the most committed entries. */
-  compareRecency: (left: History, right: History): number => comparePositions(left.last, right.last),
+  compareRecency: (left: History, right: History): number => left.last.term - right.last.term || left.last.index - right.last.index,
 
   /**
    * A recovered group starts with its source's whole log as its committed state. Another replica's log can be longer, with

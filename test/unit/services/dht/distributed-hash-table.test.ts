@@ -21,7 +21,7 @@ import { idOf } from '../../../../src/protocols/shared/distributed-hash-tables/h
 import { DistributedHashTable } from '../../../../src/services/dht/distributed-hash-table.ts'
 import { dhtKeyBytesMax, dhtValueBytesMax } from '../../../../src/services/dht/kademlia.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
-import { dhtOptions } from '../../../../src/services/node/configurations.ts'
+import { dhtOptions } from '../../../../src/services/node/protocol-options.ts'
 import { eventually } from '../../network/eventually.ts'
 
 const replicationFactor = dhtOptions.bucketSize

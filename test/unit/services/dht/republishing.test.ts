@@ -7,7 +7,7 @@ import { decode, encode } from '../../../../src/engine/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { messageSchema, RoomKademlia } from '../../../../src/services/dht/kademlia.ts'
 import type { StoreMessage } from '../../../../src/services/dht/open-put.ts'
-import { dhtOptions } from '../../../../src/services/node/configurations.ts'
+import { dhtOptions } from '../../../../src/services/node/protocol-options.ts'
 
 const { bucketSize: replicationFactor, republishRate, lifetimeMs: valueLifetimeMs } = dhtOptions
 const large = 'A'.repeat(40_000)

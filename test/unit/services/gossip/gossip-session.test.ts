@@ -9,7 +9,7 @@ import { openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { GossipSession } from '../../../../src/services/gossip/gossip-session.ts'
-import { gossipOptions } from '../../../../src/services/node/configurations.ts'
+import { gossipOptions } from '../../../../src/services/node/protocol-options.ts'
 import { eventually } from '../../network/eventually.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 

@@ -1,6 +1,6 @@
 // What `runNode` adds to the host: following the members, and the policy after a failure.
 
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'
 import { defineProtocol, uint } from '../../../../src/protocol.ts'
 import { fixedMembers, runNode } from '../../../../src/services/node/run-node.ts'
@@ -41,12 +41,18 @@ test('a node starts from its storage, and sends and reports nothing until its sa
   expect([send.mock.calls, onDurableStep.mock.calls]).toEqual([[[n2, { type: 'add' }]], [[{ count: 5, peers: [n2] }]]])
 })
 
-test('after a failure, only a node without storage restarts, and only if it is still open', async () => {
-  const nodes = [runNode(base), runNode({ ...base, storage: { durable: 4, save: () => null } }), runNode(base)]
+test('a failed node is reported and restarts from its last save, unless it is closed or the service handles failures', async () => {
+  const logged = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => logged.mockRestore())
+  const { onFailure: _, ...unhandled } = base
+  const storage = { durable: 4, save: () => null }
+  const nodes = [runNode({ ...unhandled, storage }), runNode(unhandled), runNode({ ...base, onFailure: () => {} })]
+  nodes[0]!.receive(n2, { type: 'add' })
   for (const node of nodes) node.receive(n2, { type: 'fail' })
-  nodes[2]!.close()
-  await vi.advanceTimersByTimeAsync(0)
-  expect(nodes.map(({ state }) => state?.count)).toEqual([0, undefined, undefined])
+  nodes[1]!.close()
+  expect([nodes[0]!.state, logged.mock.calls.length]).toEqual([undefined, 2])
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(nodes.map(({ state }) => state?.count)).toEqual([5, undefined, undefined])
 })
 
 test('a node learns of each change of members, and stops watching when it is closed', () => {
