@@ -61,7 +61,11 @@ export const nodesOn = ({ nodes }: RunManifest, host: PeerId): PeerId[] =>
   nodes.filter(({ peer }) => peer === host).map(({ id }) => id)
 
 /** Gives each participant one node, in order, and deals out the remaining nodes as bots. */
-export const assignNodes = (ids: readonly PeerId[], hosts: readonly NodePlacement[], fallback: NodePlacement): ManifestNode[] =>
+export const assignNodes = (
+  ids: readonly PeerId[],
+  hosts: readonly NodePlacement[],
+  fallback: NodePlacement,
+): ManifestNode[] =>
   ids.map((id, index) => ({ id, ...(hosts[index % hosts.length] ?? fallback), isBot: index >= hosts.length }))
 
 /** Adds a latecomer's own node, or a bot with the given name. */

@@ -40,7 +40,8 @@ export const epochRules = {
     left.head.count - right.head.count || left.reach - right.reach || left.epoch - right.epoch,
 
   /** Of an epoch's replicas, recovery continues from the one that Raft would elect, which has the most committed entries. */
-  compareRecency: (left: History, right: History): number => left.last.term - right.last.term || left.last.index - right.last.index,
+  compareRecency: (left: History, right: History): number =>
+    left.last.term - right.last.term || left.last.index - right.last.index,
 
   /**
    * A recovered group starts with its source's whole log as its committed state. Another replica's log can be longer, with
