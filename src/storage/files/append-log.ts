@@ -8,6 +8,7 @@ import { StorageError } from '../storage.ts'
 import { readFileIfAny, syncDirectory, withFile, writeFileAtomically } from './durable-files.ts'
 
 const headerBytes = 12
+const sectorBytes = 512
 const fullDiskCodes = ['ENOSPC', 'EDQUOT', 'EFBIG']
 
 /** Run one operation at a time. They reject with a `StorageError`, and no file stays open between them. */
@@ -57,15 +58,7 @@ export class AppendLog {
 
   async #recover(): Promise<Uint8Array[]> {
     const content = (await readFileIfAny(this.#path)) ?? new Uint8Array()
-    const records: Uint8Array[] = []
-    let end = 0
-    for (let record = recordAt(content, 0); record !== null; record = recordAt(content, end)) {
-      records.push(record)
-      end += headerBytes + record.length
-    }
-    // The first record is always written atomically, so it cannot be torn.
-    if (end < content.length && (end === 0 || hasRecordAfter(content, end)))
-      throw new StorageError('damaged', `${this.#path} is damaged at byte ${end}.`)
+    const { records, end } = parseLog(content, this.#path)
     // A process that was killed may have written these records without syncing them, and we are about to vouch for them.
     if (this.#intactBytes === null && content.length > 0) {
       await withFile(this.#path, 'r+', file => file.truncate(end).then(() => file.sync()))
@@ -89,6 +82,28 @@ export class AppendLog {
   }
 }
 
+/** Returns the records, and where they end. It ignores a torn last record, and throws if the log is damaged in any other way. */
+export function parseLog(content: Uint8Array, name: string): { records: Uint8Array[]; end: number } {
+  const records: Uint8Array[] = []
+  let end = 0
+  for (let record = recordAt(content, 0); record !== null; record = recordAt(content, end)) {
+    records.push(record)
+    end += headerBytes + record.length
+  }
+  // The first record is always written atomically, so it cannot be torn.
+  if (end < content.length && (end === 0 || !isTorn(content, end) || hasRecordAfter(content, end)))
+    throw new StorageError('damaged', `${name} is damaged at byte ${end}.`)
+  return { records, end }
+}
+
+/** An interrupted write is cut short, or leaves zeros in the sectors that it did not reach. Anything else may have been confirmed. */
+function isTorn(content: Uint8Array, at: number): boolean {
+  if (at + headerBytes + (lengthAt(content, at) ?? 0) > content.length) return true
+  for (let sector = at - (at % sectorBytes); sector < content.length; sector += sectorBytes)
+    if (content.subarray(Math.max(at, sector), sector + sectorBytes).every(byte => byte === 0)) return true
+  return false
+}
+
 const checksumOf = (record: Uint8Array): number => createHash('sha256').update(record).digest().readInt32BE()
 
 function frame(record: Uint8Array): Uint8Array {
@@ -99,14 +114,19 @@ function frame(record: Uint8Array): Uint8Array {
   return Buffer.concat([header, record])
 }
 
+const int32At = (content: Uint8Array, at: number): number =>
+  (content[at]! << 24) | (content[at + 1]! << 16) | (content[at + 2]! << 8) | content[at + 3]!
+
+function lengthAt(content: Uint8Array, at: number): number | null {
+  const length = int32At(content, at)
+  return at + headerBytes <= content.length && length >= 0 && int32At(content, at + 4) === ~length ? length : null
+}
+
 function recordAt(content: Uint8Array, at: number): Uint8Array | null {
-  if (at + headerBytes > content.length) return null
-  const int32 = (from: number) =>
-    (content[from]! << 24) | (content[from + 1]! << 16) | (content[from + 2]! << 8) | content[from + 3]!
-  const [start, length] = [at + headerBytes, int32(at)]
-  if (length < 0 || int32(at + 4) !== ~length || start + length > content.length) return null
+  const [start, length] = [at + headerBytes, lengthAt(content, at)]
+  if (length === null || start + length > content.length) return null
   const record = content.subarray(start, start + length)
-  return checksumOf(record) === int32(at + 8) ? record : null
+  return checksumOf(record) === int32At(content, at + 8) ? record : null
 }
 
 function hasRecordAfter(content: Uint8Array, end: number): boolean {

@@ -1,9 +1,9 @@
 // Migrates the files that earlier releases of the always-on peer kept in its data directory.
 
-import { createHash } from 'node:crypto'
 import { readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { basename, dirname, join, sep } from 'node:path'
 import { ByteReader } from '../../engine/core/byte-reader-writer.ts'
+import { parseLog } from '../files/append-log.ts'
 import { syncDirectory } from '../files/durable-files.ts'
 import type { KeyValueStorage } from '../storage.ts'
 import { digestOf, identitiesCopy, replicaCopy, rosterCopy, updatesCopy, versionCopy } from './first-formats.ts'
@@ -84,24 +84,5 @@ function oldVersionCopy(documentTable: string, record: Uint8Array): Copy {
   return versionCopy(documentTable, version, from.bytes(2 ** 30))
 }
 
+const recordsIn = (log: Buffer) => parseLog(log, 'It').records
 const lastRecordIn = (log: Buffer) => recordsIn(log).slice(-1)
-
-/** Each record follows its length, the complement of its length, and a checksum. A crash can tear the last one, unless it is the first. */
-function recordsIn(log: Buffer): Uint8Array[] {
-  const recordAt = (at: number) => {
-    if (at + 12 > log.length) return null
-    const length = log.readInt32BE(at)
-    if (length < 0 || log.readInt32BE(at + 4) !== ~length || at + 12 + length > log.length) return null
-    const record = log.subarray(at + 12, at + 12 + length)
-    return createHash('sha256').update(record).digest().readInt32BE() === log.readInt32BE(at + 8) ? record : null
-  }
-  const records: Uint8Array[] = []
-  let end = 0
-  for (let record = recordAt(0); record !== null; record = recordAt(end)) {
-    records.push(record)
-    end += 12 + record.length
-  }
-  for (let at = end; at < log.length; at++)
-    if (end === 0 || recordAt(at) !== null) throw new Error(`damaged at byte ${end}.`)
-  return records
-}

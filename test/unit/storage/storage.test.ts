@@ -56,10 +56,15 @@ describe('a table in a directory', () => {
     expect(await reopen().read('t')).toEqual([a, b])
   })
 
-  it('is left untouched if any byte of an earlier batch is damaged', async () => {
-    const earlierBytes = (await write([a], [b])).content.length
+  it('drops a last batch of which a power failure lost one sector', async () => {
+    const { file, reopen, content } = await write([a], [{ key: 'b', value: new Uint8Array(2000).fill(1) }])
+    writeFileSync(file, content.fill(0, 512, 1024))
+    expect(await reopen().read('t')).toEqual([a])
+  })
+
+  it('is left untouched if any byte is damaged, even in its last batch', async () => {
     const { file, reopen, content } = await write([a], [b], [c])
-    for (let at = 0; at < earlierBytes; at++) {
+    for (let at = 0; at < content.length; at++) {
       const damaged = Buffer.from(content.map((byte, index) => (index === at ? byte ^ 1 : byte)))
       writeFileSync(file, damaged)
       await expect(reopen().write('t', [d])).rejects.toMatchObject({ reason: 'damaged' })
