@@ -116,7 +116,9 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
   if ('link' in options) {
     const { joinOptionsOfLink } = await import('./room/link.ts')
     const { link: _, ...own } = options
-    return await joinRoom({ ...joinOptionsOfLink(options), ...own })
+    // `password: undefined` must not drop the link's password, or we would join the unprotected room of the same name.
+    const defined = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined)) as typeof own
+    return await joinRoom({ ...joinOptionsOfLink(options), ...defined })
   }
   const { password, site = siteOfPage() } = options
   const room = await roomNameIn(options)

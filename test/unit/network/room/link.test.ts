@@ -33,6 +33,15 @@ it("a link leads to the same room, and never contains the owner's secret", async
   expect([guest.id, guest.roster?.isOwner]).toEqual([room.id, false])
 })
 
+it("keeps the link's values when an option is undefined", async () => {
+  const room = await joinRoom({ room: 'team', site: 'notes', password: 'secret', storage: 'memory' })
+  const link = roomLink({ address: { ...room.address!, relays: address.relays } }, { includePassword: true })
+  const unset = { password: undefined, site: undefined } as object
+  const guest = await joinRoom({ link, relays: [], storage: 'memory', ...unset })
+  await Promise.all([room.leave(), guest.leave()])
+  expect(guest.id).toBe(room.id)
+})
+
 it('leaves out the password by default, and then joining asks for it', () => {
   const link = roomLink({ address: { ...address, password: 'secret', hasPassword: true } })
   expect(link).not.toContain('secret')
