@@ -37,13 +37,10 @@ export function nextLeaderStep(
   const seniority = ({ node }: Candidate) => Number(node === leader) + Number(incoming.includes(node))
   const eligible = candidates
     .filter(candidate => wantsToVote(candidate) && (candidate.isReplicating || incoming.includes(candidate.node)))
-    .sort(
-      (left, right) =>
-        right.version - left.version || right.priority - left.priority || seniority(right) - seniority(left),
-    )
+    .sort((left, right) => right.priority - left.priority || seniority(right) - seniority(left))
   // Tabs often close together. If they voted next to an always-on peer, they would take its majority with them.
   // Otherwise the votes go to the newest version, because the state is upgraded only once all voters can follow.
-  const isNewest = ({ version }: Candidate) => version === eligible[0]!.version
+  const isNewest = ({ version }: Candidate) => eligible.every(other => other.version <= version)
   const ranked = eligible.filter(eligible.some(isPreferred) ? isPreferred : isNewest)
   // An even number of voters tolerates no more failures than one voter fewer.
   const wanted = ranked.slice(0, ranked.length >= 5 ? 5 : ranked.length >= 3 ? 3 : 1)
@@ -55,7 +52,9 @@ export function nextLeaderStep(
   const others = candidates.flatMap(({ node }) => (voters.includes(node) ? [] : [node])).slice(0, membersMax)
   if (!areSameVoters(voters, incoming) || !areSameVoters(others, learners))
     return { type: 'reconfigure', voters, learners: others }
-  const version = Math.min(...candidates.flatMap(({ node, version }) => (voters.includes(node) ? version : [])))
+  // An always-on peer cannot be asked to reload, so the upgrade waits for it even if it does not vote.
+  const awaited = candidates.filter(candidate => voters.includes(candidate.node) || isPreferred(candidate))
+  const version = Math.min(...awaited.map(({ version }) => version))
   return version > stateVersion ? { type: 'upgrade', version } : null
 }
 

@@ -54,6 +54,20 @@ it('waits for an always-on peer, which never sees a command that is too new for 
   expect([bob.state, bob.status.recoveryCount]).toEqual([['1', 'new kind'], 0])
 })
 
+it.each([2, 3])('waits for the last of %i always-on peers', async count => {
+  const names = range(count).map(index => `server${index}`)
+  for (const name of names) await open(name, { ...v1, voter: 'preferred' })
+  const ann = await open('ann', v1)
+  for (const name of names.toReversed()) {
+    await peers.settle()
+    await settled(ann.dispatch(1))
+    await peers.close(name)
+    await open(name, { ...v2, voter: 'preferred' })
+  }
+  await until(() => ann.status.reason === 'outdated')
+  expect(await settled(peers.states.get('server0')!.dispatch('new kind'))).toBe(count)
+})
+
 it.each([5, 100])('replays %i saved commands with their own reducer, across two versions', async count => {
   const ann = await open('ann', v1)
   for (const item of range(count)) await settled(ann.dispatch(item))
