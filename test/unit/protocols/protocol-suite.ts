@@ -17,7 +17,6 @@ import { baseScenarioOf, type Lab, worstFaultScheduleOf } from '../../../src/lab
 import { type Experiment, prepareExperiment, runExperiment } from '../../../src/lab/experiment.ts'
 import { withFaultSchedule } from '../../../src/lab/find-counterexample.ts'
 import { english } from '../../../src/locales/translator.ts'
-import { shippedLabs } from '../../support/sweep/shipped-labs.ts'
 import { repetitions } from '../../support/tiers.ts'
 import { requiredProtocolFiles } from '../architecture/protocol-folders.ts'
 import { fuzzNodes, withFuzzingPeers } from './message-fuzzer.ts'
@@ -156,10 +155,11 @@ export function describeContract(folder: string): void {
       expect(named.filter(id => !sweep().reached.has(id))).toEqual([])
     })
 
-    test('[10] uses every declared message, timer, request and event', () => {
+    test('[10] uses every declared message, timer, request and event', async () => {
       const unused = schemaNamesOf(protocolSchema).filter(word => !sweep().words.has(word))
-      // Some exist only for options that a service sets.
-      const shipped = Object.values(shippedLabs).filter(({ name }) => unused.length > 0 && name === lab.name)
+      // Some exist only for options that a service sets. Loading those takes several other labs.
+      const shippedLabs = unused.length === 0 ? {} : (await import('../../support/sweep/shipped-labs.ts')).shippedLabs
+      const shipped = Object.values(shippedLabs).filter(({ name }) => name === lab.name)
       const shippedWords = shipped.flatMap(lab => [...sweepSeeds(lab).words])
       expect(unused.filter(word => !shippedWords.includes(word))).toEqual([])
     })
