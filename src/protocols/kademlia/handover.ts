@@ -11,8 +11,10 @@ export interface Handover {
   readonly replicas: Map<string, Replicas>
   /** The STOREs that have not been answered yet. */
   inFlight: readonly { readonly key: string; readonly peer: PeerId; readonly length: number }[]
-  /** Members that let a STORE time out. They get only pings until they answer, so that they cannot hold up the others. */
-  readonly silent: Set<PeerId>
+  /** Members that let a STORE time out, and when. They get only pings until they answer, so that they cannot hold up the others. */
+  readonly silent: Map<PeerId, number>
+  /** A silent member has answered after all, so our copies were probably queued on a slow link. Lasts until all are sent. */
+  isCongested: boolean
   isLeaving: boolean
   leaveRequest: RequestId<'leave'> | null
 }
@@ -34,12 +36,15 @@ const settleMs = 200
 /** The closest holder goes first. Each of the others waits this much longer, so that it usually hears from a deputy in time. */
 const staggerMs = 1_000
 /** Replies pace the handover. Three of the largest values occupy a 1 Mbit/s uplink for a second, well within a timeout. */
-const inFlightMax = { count: 16, characters: 132_000 } as const
+const inFlightMax = { count: 16, characters: 132_000, charactersIfCongested: 44_000 } as const
+/** A leaving node waits this many timeouts for a silent member, whose pings may be queued behind the copies. */
+const silentTimeoutsMax = 4
 
 export const emptyHandover = (): Handover => ({
   replicas: new Map(),
   inFlight: [],
-  silent: new Set(),
+  silent: new Map(),
+  isCongested: false,
   isLeaving: false,
   leaveRequest: null,
 })
@@ -80,11 +85,21 @@ export function noteStoreReply(
   const { handover } = node
   if (handover === undefined || !ctx.peers.includes(peer)) return
   const [held, replicas] = [node.values.get(request.key), handover.replicas.get(request.key)]
-  if (response === null) handover.silent.add(peer)
-  else if (held && replicas && !ctx.decisions.isNewer(held, request.version))
+  if (response === null) {
+    handover.silent.set(peer, ctx.nowMs)
+    // The copy may only be late, so the values that have not been sent at all go first.
+    if (replicas?.dueAtMs != null) replicas.dueAtMs = Math.max(replicas.dueAtMs, ctx.nowMs)
+  } else if (held && replicas && !ctx.decisions.isNewer(held, request.version))
     replicas.served = including(replicas.served, [peer])
   if (operation === 'handover')
     handover.inFlight = handover.inFlight.filter(store => store.peer !== peer || store.key !== request.key)
+  handOver(node, ctx)
+}
+
+/** Call this for every call or reply that arrives. */
+export function noteHeardFrom(node: KademliaNode, peer: PeerId, ctx: KademliaContext): void {
+  if (!node.handover?.silent.delete(peer)) return
+  node.handover.isCongested = true
   handOver(node, ctx)
 }
 
@@ -93,7 +108,7 @@ export function noteMembers(node: KademliaNode, ctx: KademliaContext): void {
   const handover = node.handover!
   const isMember = (peer: PeerId) => peer === ctx.self || ctx.peers.includes(peer)
   handover.inFlight = handover.inFlight.filter(({ peer }) => isMember(peer))
-  for (const peer of handover.silent) if (!isMember(peer)) handover.silent.delete(peer)
+  for (const peer of handover.silent.keys()) if (!isMember(peer)) handover.silent.delete(peer)
   for (const [key, replicas] of handover.replicas) {
     const [before, now] = [replicas.closest, closestMembers(handover, key, ctx)]
     replicas.closest = now
@@ -140,7 +155,10 @@ export function handOver(node: KademliaNode, ctx: KademliaContext): void {
     else for (const peer of missing) if (!silent.has(peer) && !sendCopy(node, key, peer, ctx)) return
   }
   if (waitMs < Infinity) ctx.setTimer({ type: 'handOver' }, waitMs)
-  if (handover.leaveRequest === null || handover.inFlight.length > 0) return
+  if (handover.inFlight.length > 0) return
+  if (silent.size === 0) handover.isCongested = false
+  const mayAnswer = (sinceMs: number) => ctx.nowMs - sinceMs < silentTimeoutsMax * ctx.options.timeoutMs
+  if (handover.leaveRequest === null || [...silent.values()].some(mayAnswer)) return
   ctx.respond(handover.leaveRequest, undefined)
   handover.leaveRequest = null
 }
@@ -153,7 +171,8 @@ function sendCopy(node: KademliaNode, key: string, peer: PeerId, ctx: KademliaCo
   const held = node.values.get(key)!
   const { length } = held.value
   const characters = inFlight.reduce((sum, store) => sum + store.length, length)
-  if (inFlight.length >= inFlightMax.count || characters > inFlightMax.characters) return false
+  const charactersMax = handover.isCongested ? inFlightMax.charactersIfCongested : inFlightMax.characters
+  if (inFlight.length >= inFlightMax.count || (inFlight.length > 0 && characters > charactersMax)) return false
   handover.inFlight = [...inFlight, { key, peer, length }]
   const lifetimeMs = Math.max(1, ctx.decisions.lifetimeOfCopy(held.expiresAtMs - ctx.nowMs, ctx.options.lifetimeMs))
   ctx.call(peer, { type: 'store', key, version: versionOf(held), lifetimeMs }, 'handover')

@@ -17,7 +17,16 @@ import {
 import { idOf } from '../shared/distributed-hash-tables/hashed-id.ts'
 import { nextSequence } from '../shared/distributed-hash-tables/versioned-values.ts'
 import { type KademliaDecisions, kademliaDecisions } from './decision-functions.ts'
-import { emptyHandover, type Handover, handOver, leave, noteCopy, noteMembers, noteStoreReply } from './handover.ts'
+import {
+  emptyHandover,
+  type Handover,
+  handOver,
+  leave,
+  noteCopy,
+  noteHeardFrom,
+  noteMembers,
+  noteStoreReply,
+} from './handover.ts'
 import {
   addCandidates,
   candidatesOn,
@@ -137,7 +146,7 @@ export const kademlia = defineProtocol({
   },
 
   onReachability(node, peer, isReachable, ctx) {
-    if (isReachable) node.handover?.silent.delete(peer)
+    if (isReachable) noteHeardFrom(node, peer, ctx)
     if (isReachable) return recordSeen(node, peer, ctx.options.contactsPerBucket, ctx.decisions)
     const failures = recordTimeout(node, peer, ctx.decisions)
     if (failures > 0 && failures < staleAfterFailures) ping(peer, ctx)
@@ -199,7 +208,7 @@ export const kademlia = defineProtocol({
     },
 
     handOver(node, _timer, ctx) {
-      for (const peer of node.handover!.silent) ping(peer, ctx)
+      for (const peer of node.handover!.silent.keys()) ping(peer, ctx)
       handOver(node, ctx)
     },
   },

@@ -83,6 +83,31 @@ describe('50 values of 32 kB', longSimulation, () => {
   })
 })
 
+describe('ten values of 32 kB', longSimulation, () => {
+  it.each([256, 128])('survive if their only holder leaves over an uplink of %i kbit/s', async kilobits => {
+    const [first, some] = [join(), keys.slice(0, 10)]
+    for (const key of some) await settled(first.dht.put(key, new Uint8Array(32_000)))
+    links.bytesPerSecond = 125 * kilobits
+    const second = join()
+    await settled(new Promise(resolve => first.on('peer-join', resolve)))
+    await settled(first.leave())
+    const lost: string[] = []
+    for (const key of some) if ((await settled(second.dht.get(key))) === null) lost.push(key)
+    expect(lost).toEqual([])
+  })
+
+  it('do not hold up leaving until the limit if a reachable member ignores them', async () => {
+    const first = join()
+    for (const key of keys.slice(0, 10)) await settled(first.dht.put(key, new Uint8Array(32_000)))
+    const withoutTable = new Room({ adapter: links.adapter(peerId('without a table')) })
+    await settled(new Promise(resolve => first.on('peer-join', resolve)))
+    const startMs = performance.now()
+    await settled(first.leave())
+    expect(performance.now() - startMs).toBeLessThan(15_000)
+    await settled(withoutTable.leave())
+  })
+})
+
 describe('right after joining', () => {
   const value = Uint8Array.of(1)
 
