@@ -70,7 +70,7 @@ export class DistributedHashTable {
 
   /**
    * Stores a value of up to 32 KiB, replacing any earlier value for the key. Resolves with the other peers that stored it.
-   * Right after joining, it first waits up to three seconds to find one. The list is empty only if this peer is alone.
+   * Right after joining, it first waits up to three seconds to find one. The list is empty only if none is reachable.
    */
   async put(key: string, bytes: Uint8Array, options?: DhtOptions): Promise<readonly PeerId[]> {
     return await this.#runWithTimeout(options, async (kademlia, signal) => {

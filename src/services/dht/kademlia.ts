@@ -59,7 +59,7 @@ export class RoomKademlia {
     room.onLeave(() => this.#node.close())
   }
 
-  /** Resolves with the other members that confirmed their copy. If the room has none, this member must have stored it. */
+  /** Resolves with the other members that confirmed their copy. If none is reachable, this member must have stored it. */
   async put(key: string, bytes: Uint8Array): Promise<readonly PeerId[]> {
     if (bytes.length > dhtValueBytesMax)
       throw new Error(`value: expected at most ${dhtValueBytesMax} bytes, got ${bytes.length}`)
@@ -69,7 +69,7 @@ export class RoomKademlia {
     await this.#node.request({ type: 'put', ...copy })
     await put.repliesReceived(this.#options.timeoutMs + slowestRoundTripMs(this.#room))
     this.#openPuts.delete(put)
-    const isStoredAlone = this.#room.peers.size === 0 && this.#node.state?.values.has(key) === true
+    const isStoredAlone = reachablePeers(this.#room).length === 0 && this.#node.state?.values.has(key) === true
     if (put.holders.size === 0 && !isStoredAlone) throw new Error(`${key}: no peer stored the value`)
     return [...put.holders]
   }

@@ -11,7 +11,7 @@ import '../../../../src/services/dht/kademlia.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { SimulatedLinks } from '../../network/sessions/simulated-links.ts'
 import { longSimulation, advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
-import { wait } from '../impaired-rooms.ts'
+import { detectionMs, wait } from '../impaired-rooms.ts'
 
 let links: SimulatedLinks
 let rooms: RoomWithServices[]
@@ -150,4 +150,17 @@ describe('right after joining', () => {
     await expect(settled(room.dht.get('other key'))).rejects.toThrow('no other member is reachable')
     expect(await settled(room.dht.get('key'))).toEqual(value)
   })
+})
+
+it('a put succeeds while the only other member is unreachable, and that member gets the value when it returns', async () => {
+  const [first, second] = [join(), join()]
+  await wait(5000)
+  links.silent.add(second.self)
+  await wait(detectionMs)
+  expect(first.peers.get(second.self)?.isReachable).toBe(false)
+  expect(await settled(first.dht.put('key', Uint8Array.of(1)))).toEqual([])
+  links.silent.clear()
+  await wait(5000)
+  await settled(first.leaveAtOnce())
+  expect(await settled(second.dht.get('key'))).toEqual(Uint8Array.of(1))
 })
