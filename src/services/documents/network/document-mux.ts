@@ -77,6 +77,8 @@ class DocumentMux {
   readonly updates: Channel<never, never, CompactUpdate>
   readonly alwaysOn: Channel<AlwaysOnRequest, AlwaysOnResponse, never>
   readonly documents = new Map<string, DocumentChannel>()
+  /** Documents that were opened again while they were still delivering their edits. */
+  readonly replaced = new Set<DocumentChannel>()
   /** Called when a member announces a document that is not open here. Resolves once it has been opened, if it will be. */
   onUnknownDocument: ((from: PeerId, id: Uint8Array) => Promise<void>) | null = null
   /**
@@ -99,12 +101,11 @@ class DocumentMux {
       this.alwaysOn.onRequest(async ({ document, request }, { from }) => {
         if (request.type === 'save' && !this.documents.has(toHex(document)))
           await this.onUnknownDocument?.(from, document)
-        return (await this.documents.get(toHex(document))?.listener.onAlwaysOnRequest(from, request)) ?? null
+        return await this.#firstAnswer(document, listener => listener.onAlwaysOnRequest(from, request))
       }),
       this.messages.onMessage((from, muxed) => this.#receive(from, muxed)),
-      this.messages.onRequest(
-        ({ document, request }, { from }) =>
-          this.documents.get(toHex(document))?.listener.onRequest(from, request) ?? null,
+      this.messages.onRequest(({ document, request }, { from }) =>
+        this.#firstAnswer(document, listener => listener.onRequest(from, request)),
       ),
       this.updates.onMessage((from, { alias, bytes }) => {
         const document = [...this.documents.values()].find(({ peerAliases }) => peerAliases.get(from) === alias)
@@ -129,11 +130,22 @@ class DocumentMux {
     const previous = this.documents.get(toHex(id))
     if (previous?.isClosing === false) throw new Error('document: it is already open in this room')
     previous?.closeNow()
+    if (previous !== undefined) this.replaced.add(previous)
     if (this.documents.size === openDocumentsPerPeerMax)
       throw new RangeError(`document: ${openDocumentsPerPeerMax} are open in this room already`)
     const channel = new DocumentChannel(this, id, this.#nextAlias++ % 2 ** aliasBits, listener)
     this.documents.set(toHex(id), channel)
     return channel
+  }
+
+  /** Asks the newest instance of the document first. Until that one has loaded, only those that it replaced can answer. */
+  #firstAnswer<Answer>(document: Uint8Array, ask: (listener: DocumentChannelListener) => Answer): Answer | null {
+    const key = toHex(document)
+    for (const channel of [...this.replaced, this.documents.get(key)].reverse()) {
+      const answer = channel?.key === key ? ask(channel.listener) : null
+      if (answer !== null) return answer
+    }
+    return null
   }
 
   #receive(from: PeerId, { document, alias, message }: MuxedMessage): void {
@@ -150,6 +162,8 @@ class DocumentMux {
 
 /** One document's connection to the room. */
 export class DocumentChannel {
+  /** The document's ID in hexadecimal. */
+  readonly key: string
   readonly listener: DocumentChannelListener
   /** The alias that each peer uses for this document. */
   readonly peerAliases = new Map<PeerId, number>()
@@ -161,6 +175,7 @@ export class DocumentChannel {
   constructor(mux: DocumentMux, document: Uint8Array, alias: number, listener: DocumentChannelListener) {
     this.#mux = mux
     this.#address = { document, alias }
+    this.key = toHex(document)
     this.listener = listener
   }
 
@@ -232,17 +247,17 @@ export class DocumentChannel {
     await Promise.all([...new Set([...peers, ...linked])].map(ask))
   }
 
-  /** Keeps answering requests until `drained` resolves, unless the document is opened again first. */
+  /** Keeps answering requests until `drained` resolves, even if the document is opened again first. */
   async close(drained: Promise<void>): Promise<void> {
     this.isClosing = true
     await drained
+    this.#mux.replaced.delete(this)
     this.closeNow()
   }
 
   closeNow(): void {
-    const key = toHex(this.#address.document)
-    if (this.#mux.documents.get(key) !== this) return
-    this.#mux.documents.delete(key)
+    if (this.#mux.documents.get(this.key) !== this) return
+    this.#mux.documents.delete(this.key)
     this.#delayedReplies.clear()
     this.broadcast({ type: 'closed' })
   }

@@ -172,6 +172,9 @@ export class DocumentSynchronizer {
   start(): void {
     if (this.#isStarted || this.#closed.signal.aborted) return
     this.#isStarted = true
+    const { canWrite, isAlwaysOn } = this.#options
+    // The stored copy may hold edits that were made offline.
+    if (canWrite() && !isAlwaysOn && this.#encoded.digest !== emptyStateDigest) this.#saves.handleEdit()
     this.#unsubscribes.push(startInterval(documentHeartbeatIntervalMs, () => this.#onHeartbeatTimer()))
     this.broadcastHeartbeat(true)
   }

@@ -2,11 +2,13 @@
 
 import { expect, it, onTestFinished } from 'vitest'
 import { applyUpdate, Doc } from 'yjs'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 import { sleep } from '../../../../src/network/async/sleep.ts'
-import type { Room } from '../../../../src/network/room/room.ts'
+import { Room } from '../../../../src/network/room/room.ts'
 import { DocumentKeeper } from '../../../../src/services/documents/document-keeper.ts'
 import { drainTimeoutMs } from '../../../../src/services/documents/limits.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
+import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
 import { updateFormat } from '../../../../src/services/documents/storage/document-store.ts'
 import { newDocumentKeys, type WritePermit } from '../../../../src/services/documents/write-permission.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
@@ -74,6 +76,37 @@ it('closing waits for the last edit even while an earlier one is being saved', a
   await wait(350)
   text.insert(4, ' and eggs')
   expect(await settled(document.close().then(storedText))).toBe('milk and eggs')
+})
+
+it('closing delivers the edits that were made offline before the document was opened', async () => {
+  const { links, rooms } = await impairedRooms(['ann'])
+  const storage = memoryDisk()
+  const offline = open(rooms[0], { storage })
+  offline.text.insert(0, 'milk')
+  await settled(offline.document.close())
+  const keeper = new Room({ adapter: links.adapter(peerId('keeper')) })
+  onTestFinished(() => settled(keeper.leave()))
+  const { storedText } = startKeeper(keeper)
+  await wait(1000)
+  const { document } = open(rooms[0], { storage })
+  expect(await settled(document.loaded.then(() => document.close()).then(storedText))).toBe('milk')
+})
+
+it.each([
+  ['stays open', async () => {}],
+  ['is closed at once', (document: SharedDocument) => document.close()],
+  ['is closed once it has loaded', (document: SharedDocument) => document.loaded.then(() => document.close())],
+])('closing delivers the edits if the document is opened again meanwhile and %s', async (_, use) => {
+  const { rooms } = await impairedRooms(['ann', 'keeper'])
+  const { storedText } = startKeeper(rooms[1])
+  const storage = memoryDisk()
+  const { document, text } = open(rooms[0], { storage })
+  await settled(document.loaded)
+  text.insert(0, 'milk')
+  const closed = document.close()
+  const used = use(open(rooms[0], { storage }).document)
+  expect(await settled(closed.then(storedText))).toBe('milk')
+  await settled(used)
 })
 
 it('a document with an owner is delivered before any handshake, without the edits made after closing', async () => {
