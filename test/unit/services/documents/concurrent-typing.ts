@@ -51,8 +51,9 @@ export async function measureConvergence({
   const convergence = { differing: differing(), characters: documents[0]!.doc.getText('text').length }
   while (differing() > 1 && performance.now() < lastKeyMs + timeoutMs) await wait(batchIntervalMs)
   const tookMs = performance.now() - lastKeyMs
-  await Promise.all(documents.map(document => document.close()))
+  // The rooms leave first, or closing would wait for replies while the simulated clock stands still.
   await Promise.all(rooms.map(room => room.leave()))
+  await Promise.all(documents.map(document => document.close()))
   return { ...convergence, tookMs }
 }
 
