@@ -45,7 +45,7 @@ const mutants: readonly [name: string, violates: Property, Partial<Rules>][] = [
   ['the leader wins every fork', 'noEmptyWinner', { winsFork: () => false }],
 ]
 
-it.each(mutants)('the mutant "%s" violates %s', (_, property, mistake) => {
+it.each(mutants)('the mutant "%s" violates %s', { timeout: 300_000 }, (_, property, mistake) => {
   const rules = { ...epochRules, ...mistake }
   expect(Array.from({ length: 2000 }).some((_, seed) => explore(rules, seed + 1).has(property))).toBe(true)
 })

@@ -233,6 +233,10 @@ export function explore(rules: Rules, seed: number): Set<Property> {
         sideOf(replica).every(({ nodes }) => nodes[0]!.epoch === founder.epoch),
       )
     },
+    /** A restart or a membership change adds an entry without a command. */
+    restart(_, node) {
+      if (node.leaderTerm !== null) lead(node)
+    },
     backUp(replica, node) {
       if (node.leaderTerm !== null) backup = { replica, node: { ...node } }
     },
@@ -257,6 +261,8 @@ export function explore(rules: Rules, seed: number): Set<Property> {
     'commit',
     'recover',
     'recover',
+    'restart',
+    'backUp',
   ]
   for (let step = 0; step < 40; step++) {
     const replica = random.pick(replicas)
