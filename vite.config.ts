@@ -60,6 +60,8 @@ const codeSplitting = {
       name: 'elements',
       test: /node_modules\/@?lit|src\/elements\/shared\/(base-styles|lazy-loading|[\w-]+-controller)\.ts/,
     },
+    // Labs and editors both read the page's link, and an editor must not load the lab's chunk for that.
+    { name: 'page-link', test: /src\/services\/page\/(page-link|web-storage)\.ts/ },
     { name: 'lab', test: /src\/elements\/lab\/lab-chunk\.ts/ },
   ],
 }
