@@ -26,7 +26,6 @@ export {
 } from './engine/core/schema.ts'
 export type { Cluster } from './engine/trace/cluster-interface.ts'
 export type { TraceEvent } from './engine/trace/event.ts'
-export type { ServerOptions } from './network/connections/room-servers.ts'
 export { float, json } from './network/encoding/value-schemas.ts'
 export { TabIdentityError } from './network/identity/tab-identity.ts'
 export { InvitationError } from './network/invitations/invitation-error.ts'
@@ -43,6 +42,7 @@ export {
   RoomLinkError,
   type RoomLinkOptions,
   roomLink,
+  type ServerOptions,
 } from './network/room/link.ts'
 export type { RoomEvents, RoomPeer } from './network/room/room.ts'
 export { type OwnerKey, ownerKey } from './network/roster/owner-key.ts'

@@ -4,20 +4,10 @@ import { loadOnce } from '../async/load-once.ts'
 import type { Libp2pNode } from '../libp2p/node.ts'
 import type { MeetAnywhereOptions, MeetingAnywhere } from '../nostr/meet-anywhere.ts'
 import type { SignalingProtection } from '../password/signaling-protection.ts'
+import type { ServerOptions } from '../room/link.ts'
 import type { Room } from '../room/room.ts'
 import { baseUrlOfPage, relaysOfPage } from '../room/site.ts'
 import type { SignalingAdapter } from '../webrtc/dialer.ts'
-
-/** The ways in which a room can meet other devices. */
-export interface ServerOptions {
-  /** Relay addresses, such as `wss://school.example/relay`. Defaults to the relay that serves this page, if any. */
-  readonly relays?: readonly string[]
-  /**
-   * Set to `anywhere` to find peers on other networks through public Nostr relays and STUN servers. Those third parties
-   * can see the user's IP address. By default, none of them is contacted.
-   */
-  readonly meet?: 'anywhere'
-}
 
 interface RoomServersOptions extends Omit<MeetAnywhereOptions, 'relays' | 'protection'> {
   readonly node: Libp2pNode

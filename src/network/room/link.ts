@@ -24,6 +24,17 @@ export interface RoomAddress {
   readonly hasPassword: boolean
 }
 
+/** The ways in which a room can meet other devices. */
+export interface ServerOptions {
+  /** Relay addresses, such as `wss://school.example/relay`. Defaults to the relay that serves this page, if any. */
+  readonly relays?: readonly string[]
+  /**
+   * Set to `anywhere` to find peers on other networks through public Nostr relays and STUN servers. Those third parties
+   * can see the user's IP address. By default, none of them is contacted.
+   */
+  readonly meet?: 'anywhere'
+}
+
 export interface RoomLinkOptions {
   /** Lets anyone who has the link into a room with a password. Default: false. */
   readonly includePassword?: boolean

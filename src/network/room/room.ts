@@ -8,7 +8,6 @@ import { memoryStorage } from '../../storage/memory.ts'
 import { type KeyValueStorage, StorageError } from '../../storage/storage.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
-import type { RoomServers, ServerOptions } from '../connections/room-servers.ts'
 import { decodeIfValid, decodeOrNull } from '../encoding/schema-codec.ts'
 import { json } from '../encoding/value-schemas.ts'
 import type { OpenGossipNetwork } from '../gossip/broadcast.ts'
@@ -31,7 +30,7 @@ import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 import type { IceOptions } from '../webrtc/prepared-peer-connection.ts'
 import type { RoomEvents } from './events.ts'
 import { defaultLimits, type RoomLimits } from './limits.ts'
-import type { RoomAddress } from './link.ts'
+import type { RoomAddress, ServerOptions } from './link.ts'
 import type { MemberSession } from './member-session.ts'
 import { RoomMembership, type RoomMembershipOptions } from './membership.ts'
 import { libp2pRefusal, libp2pStreamPrefix, type RoomLibp2p } from './room-libp2p.ts'
@@ -46,6 +45,14 @@ const changeIntervalMs = 50
 const defaultChannelName = ''
 /** The channels of built-in features, which recover from losses by themselves. */
 const reservedChannelName = /^(tabswarm |cluster |vote |\p{Cc})/u
+
+/** What a room needs of `RoomServers`. Naming that class would make the published types depend on libp2p's. */
+interface Servers {
+  readonly inUse: ServerOptions & { readonly relays: readonly string[] }
+  readonly isAnyInUse: boolean
+  add(servers: ServerOptions): Promise<void>
+  removeAll(): void
+}
 
 export interface RoomOptions<Presence = unknown> {
   readonly adapter: RoomNetworkAdapter
@@ -70,7 +77,7 @@ export interface RoomOptions<Presence = unknown> {
   readonly roster?: Roster
   readonly libp2p?: RoomLibp2p<unknown> | undefined
   /** @internal */
-  readonly servers?: RoomServers
+  readonly servers?: Servers
   /** Whether the room finds other devices through relays, which report to `relayChanged`. @internal */
   readonly usesRelays?: boolean
   /** Where the room's adapters report other versions. Defaults to the adapter's own tracker. @internal */
@@ -114,7 +121,7 @@ export class Room<Presence = unknown> {
   /** Whether each relay that has reported is joined. Null if the room uses none. */
   #relays: Map<string, boolean> | null
   readonly #address: RoomAddress | null
-  readonly #servers: RoomServers | undefined
+  readonly #servers: Servers | undefined
   readonly #versions: VersionTracker
   #incompatibilities: readonly Incompatibility[] = []
   #leaving: Promise<void> | null = null
