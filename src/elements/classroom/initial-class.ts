@@ -2,8 +2,8 @@
 // in.
 
 import { ownerKey, parseOwnerId, shortIdOf } from '../../network/roster/owner-key.ts'
+import { remembered } from '../../services/classroom/tab-storage.ts'
 import { pageLinkFor } from '../../services/page/page-link.ts'
-import { remembered } from './tab-storage.ts'
 
 /** Includes the recovery code if this tab leads the class. Throws `RoomLinkError` if the page's link is damaged. */
 export function initialClass(code: string): { readonly keyHash: string; readonly recoveryCode: string | null } | null {

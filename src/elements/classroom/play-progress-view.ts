@@ -55,7 +55,7 @@ export function renderPlayStatus(
   const awaited = awaitedNodesOf(run, session)
   const countdown = () => {
     const formatter = new LocalizedFormatter(displayNamesOf(run.lab), labTexts.t)
-    return nextTimerText(run.session, run.session.members, run.uneventfulTimers, formatter, t)
+    return run.session && nextTimerText(run.session, run.session.members, run.uneventfulTimers, formatter, t)
   }
   const status = isBeforeFirstQuestion(run, session)
     ? html`<p class="news" role="timer">${t('No student has had a question yet.')} ${countdown()}</p>`

@@ -5,16 +5,27 @@ import { msg } from '../../engine/core/text.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import { ownerKey, parseOwnerId, shortIdOf } from '../../network/roster/owner-key.ts'
+import { type ClassRecords, emptyRecords, loadRecords } from '../../services/classroom/class-records.ts'
 import { classRoomName } from '../../services/classroom/class-session.ts'
 import type { SkippedGroups } from '../../services/classroom/group-faults.ts'
 import { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { mayUseLab } from '../../services/classroom/lesson.ts'
+import {
+  claimClass,
+  forgetClass,
+  hasSavedClass,
+  restoreSavedClass,
+  saveClass,
+} from '../../services/classroom/saved-class.ts'
 import { protocolOf } from '../../services/classroom/shown-run.ts'
 import { generatedNameOf } from '../../services/classroom/student-names.ts'
+import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
 import { onPageLinkChange, pageLinkFields } from '../../services/page/page-link.ts'
 import { pageRoomOf } from '../../services/page/page-room.ts'
 import { rename, setClientAlias } from '../../services/page/person.ts'
+import { isUnreadable } from '../../storage/saved-values.ts'
+import { StorageError } from '../../storage/storage.ts'
 import { loadElement } from '../element-loaders.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
 import { requireLab } from '../lab/session/open-from-attributes.ts'
@@ -38,17 +49,18 @@ import { classLink } from './join-link.ts'
 import { LabChoice } from './lab-choice.ts'
 import { LinkedRun } from './linked-run.ts'
 import { renderRunSummary } from './run-summary-view.ts'
-import { claimClass, forgetClass, hasSavedClass, restoreSavedClass, saveClass } from './saved-class.ts'
 import { SeatMap } from './seat-map.ts'
 import { renderEntrance, type WayIn } from './start-or-join-view.ts'
 import { renderStudentView } from './student-view.ts'
 import { classroomStyles } from './styles.ts'
-import { remember, remembered } from './tab-storage.ts'
 import { WakeLock } from './wake-lock.ts'
 
 const errorMessages = {
   badClassCode: msg('A class code has eight letters and digits.'),
   badRecoveryCode: msg('A recovery code has twenty letters and digits.'),
+  unreadableClass: msg(
+    'Your saved class could not be loaded. It has not been changed. Reload the page to try again, or start a new class.',
+  ),
   runNotFound: msg('Could not find the live run.'),
   runNotOpened: msg(
     'Could not open the run. Reload the page. If it fails again, the instructor can choose another scenario or node count. See the browser console for details.',
@@ -56,6 +68,8 @@ const errorMessages = {
   onlyInstructor: msg('Only the instructor can do this.'),
   runProblem: msg('Part of the run failed, so this view may be incomplete. See the browser console for details.'),
 }
+
+const tabStorage = { get: remembered, set: remember }
 
 /**
  * Hosts a live class. The instructor controls the students' labs, runs protocols on their devices and asks for
@@ -121,7 +135,7 @@ export class SwarmClassroom extends LitElement {
   declare private errorText: (() => string) | null
   readonly #language = new LocalizeController(this)
   readonly #labTexts = new LabTextsController(this, () => ({
-    lab: this.joined?.lab.liveLab,
+    lab: this.joined?.synchronizer.liveLab,
     language: this.#language.code,
   }))
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
@@ -169,7 +183,7 @@ export class SwarmClassroom extends LitElement {
     try {
       const initial = initialClass(this.code)
       if (initial !== null) void this.#join(initial.keyHash, initial.recoveryCode)
-      else void this.#resume()
+      else this.#resume().catch(error => this.#showJoinError(error))
     } catch (error) {
       this.#showJoinError(error)
     }
@@ -178,7 +192,9 @@ export class SwarmClassroom extends LitElement {
   #showJoinError(error: unknown): void {
     console.warn(error)
     this.errorText = () =>
-      this.#language.t('Could not join: {reason}', { reason: joinErrorText(error, this.#language.t) })
+      error instanceof StorageError && isUnreadable(error)
+        ? this.#language.t(errorMessages.unreadableClass)
+        : this.#language.t('Could not join: {reason}', { reason: joinErrorText(error, this.#language.t) })
   }
 
   override disconnectedCallback(): void {
@@ -202,6 +218,8 @@ export class SwarmClassroom extends LitElement {
   }
 
   #lead(recoveryCode: string): Promise<void> {
+    // Another class replaces the tab's records, so it does not matter whether they can be read.
+    if (![null, recoveryCode].includes(remembered('recovery code'))) remember('records', null)
     remember('recovery code', recoveryCode)
     return this.#join(ownerKey(recoveryCode).id, recoveryCode)
   }
@@ -213,6 +231,7 @@ export class SwarmClassroom extends LitElement {
     this.#hasClassEnded = false
     remember('class code', keyHash)
     try {
+      const records = recoveryCode === null ? emptyRecords() : loadRecords(tabStorage, classCode)
       await this.#language.loaded
       const { relays, meet } = this
       const owner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
@@ -229,7 +248,7 @@ export class SwarmClassroom extends LitElement {
       const release = recoveryCode === null ? null : await claimClass(recoveryCode)
       if (release !== null) room.onLeave(release)
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
-      this.joined = this.#openClass(room, keyHash, recoveryCode)
+      this.joined = this.#openClass(room, keyHash, recoveryCode, records)
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {
       this.#showJoinError(error)
@@ -237,14 +256,15 @@ export class SwarmClassroom extends LitElement {
     this.joining = null
   }
 
-  #openClass(room: Room, keyHash: string, recoveryCode: string | null): JoinedClass {
+  #openClass(room: Room, keyHash: string, recoveryCode: string | null, records: ClassRecords): JoinedClass {
     const onChange = () => this.requestUpdate()
     connectionStatusOf(room).addEventListener('change', onChange)
     return new JoinedClass({
       room,
       keyHash,
       recoveryCode,
-      storage: { get: remembered, set: remember },
+      records,
+      storage: tabStorage,
       loadLab: requireLab,
       words: () => classWordsIn(this.#language.t),
       summaryDrawer: () => this.#labTexts.texts && summaryDrawerFor(this.#labTexts.texts, this.#language.t),
@@ -313,8 +333,7 @@ export class SwarmClassroom extends LitElement {
       this.#leaveAndForget()
     }
     if (this.joined === null) return
-    this.joined.beforeRender()
-    const { classCode, session, room, lab, isHosting } = this.joined
+    const { classCode, session, room, synchronizer, isHosting } = this.joined
     const { shown } = session.lesson
     // Only admitted students receive the lesson.
     if (!session.isInstructor && session.lesson.revision > 0 && remembered('admitted class') !== classCode)
@@ -322,7 +341,7 @@ export class SwarmClassroom extends LitElement {
     const stems = session.lesson.generatedNameStems
     if (!session.isInstructor)
       setClientAlias(generatedNameOf(stems.length > 0 ? stems : animalsIn(this.#language.t), room.self))
-    if (lab.showsSummary) this.#firstLab = null
+    if (synchronizer.showsSummary) this.#firstLab = null
     else if (shown !== null && !this.#isAwaitingRun) this.#firstLab ??= { protocol: protocolOf(shown) }
     this.#wakeLock.set(isHosting)
   }
@@ -333,7 +352,7 @@ export class SwarmClassroom extends LitElement {
       'data-projecting',
       this.joined?.session.isInstructor === true && this.joined.records.isProjecting,
     )
-    this.joined?.afterRender(this.#lab && classLabOf(this.#lab))
+    this.joined?.synchronizer.update(this.#lab && classLabOf(this.#lab))
   }
 
   protected override render(): TemplateResult {
@@ -366,28 +385,32 @@ export class SwarmClassroom extends LitElement {
     })
   }
 
-  #renderSummary({ room, session: { summary }, lab: { liveLab: lab } }: JoinedClass): TemplateResult | typeof nothing {
+  #renderSummary({
+    room,
+    session: { summary },
+    synchronizer: { liveLab: lab },
+  }: JoinedClass): TemplateResult | typeof nothing {
     const labTexts = this.#labTexts.texts
     if (summary === null || lab === undefined || labTexts === null) return nothing
     return renderRunSummary({ summary, self: room.self, lab, labTexts, t: this.#language.t })
   }
 
   #renderStudent(joined: JoinedClass): TemplateResult {
-    const { classCode, room, session, lab } = joined
+    const { classCode, room, session, synchronizer } = joined
     return renderStudentView({
       classCode,
       room,
       session,
-      run: lab.run,
+      run: synchronizer.run,
       error: this.errorText?.() ?? null,
       wasAdmitted: remembered('admitted class') === classCode,
       isFull: connectionStatusOf(room).isRoomFull,
       labTexts: this.#labTexts.texts,
       shown: this.#lab?.session ?? null,
-      returnToClass: () => lab.returnToLesson(),
+      returnToClass: () => synchronizer.returnToLesson(),
       t: this.#language.t,
       lab: this.#renderLab(mayUseLab(session.lesson, room.self)),
-      summary: lab.showsSummary ? this.#renderSummary(joined) : nothing,
+      summary: synchronizer.showsSummary ? this.#renderSummary(joined) : nothing,
       setName: name => {
         this.name = ''
         rename(room, name)
@@ -397,7 +420,7 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderInstructor(joined: JoinedClass, recoveryCode: string): TemplateResult {
-    const { classCode, keyHash, session, lab, records } = joined
+    const { classCode, keyHash, session, synchronizer, records } = joined
     const linked = this.#linkedRun.protocol
     const { shown } = session.lesson
     const current = this.#lab?.protocol ?? (shown && protocolOf(shown))
@@ -411,7 +434,7 @@ export class SwarmClassroom extends LitElement {
       recoveryCode,
       connections: this.#connectionsOf(joined),
       session,
-      labSynchronizer: lab,
+      labSynchronizer: synchronizer,
       attendance: records.attendance,
       seatMap: this.#seatMap,
       labChoice: this.#labChoice,
@@ -450,7 +473,7 @@ export class SwarmClassroom extends LitElement {
 
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
     if (this.#firstLab === null) return nothing
-    const isHidden = this.joined?.lab.isJoiningRun === true
+    const isHidden = this.joined?.synchronizer.isJoiningRun === true
     const isInstructor = this.joined?.session.isInstructor === true
     return renderClassLab(this.#firstLab, {
       isInstructor,

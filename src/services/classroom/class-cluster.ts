@@ -17,7 +17,13 @@ import type { RoomCluster } from '../cluster/cluster.ts'
 import { nodesOn } from '../cluster/manifest.ts'
 import { createCluster, joinCluster } from '../cluster/open-cluster.ts'
 import { automaticNodesMax, LabClusterConfigReader, nodeCountFor } from '../live-lab/cluster-config.ts'
-import { LabCluster, type LabClusterOptions, type OpenedCluster, openLabCluster } from '../live-lab/lab-cluster.ts'
+import {
+  LabCluster,
+  type LabClusterOptions,
+  type OpenedCluster,
+  openLabCluster,
+  type RecordedSession,
+} from '../live-lab/lab-cluster.ts'
 import { pageMiner } from '../mining/page-miner.ts'
 import { rolesIn } from './available-roles.ts'
 import { ClassFaults } from './class-faults.ts'
@@ -103,7 +109,6 @@ export class ClassCluster extends LabCluster {
   readonly #faults: ClassFaults | null = null
   readonly #ownActivity = { sent: 0, received: 0, isPaused: false }
   readonly #onChange: () => void
-  #watchedSession: LabSession | null = null
   #mayMine = true
   #leaders: readonly PeerId[] = []
 
@@ -148,7 +153,6 @@ export class ClassCluster extends LabCluster {
       lab,
       room,
       attributes: exercises === null ? attributes : pacedForPeople(attributes, exercises),
-      recordsOnDemand: true,
       nameOf: rememberNames(options),
       onChange,
       onError,
@@ -168,18 +172,21 @@ export class ClassCluster extends LabCluster {
     this.placeWorkload(this.config.scenario.workload)
   }
 
-  /** Reading this starts a recording, which polls every node. A page does so only to show the lab or to summarize it. */
-  override get session(): LabSession {
-    const [session, faults] = [super.session, this.#faults]
-    if (faults === null || session === this.#watchedSession) return session
-    this.#watchedSession = session
-    session.watch(() => this.#updateLeaders(session))
-    this.recording.watch(event => {
+  /** Null unless this page is recording, which it does only to show the lab, summarize the run or turn a traitor. */
+  get session(): LabSession | null {
+    return this.recorded?.session ?? null
+  }
+
+  override startRecording(): RecordedSession {
+    if (this.recorded !== null || this.#faults === null) return super.startRecording()
+    const [recorded, faults] = [super.startRecording(), this.#faults]
+    recorded.session.watch(() => this.#updateLeaders(recorded.session))
+    recorded.recording.watch(event => {
       faults.observe(event)
       // The seat map must show paused nodes even while playback is paused.
       if (event.type === 'fault') this.#onChange()
     })
-    return session
+    return recorded
   }
 
   /** Whether a student has a node, or will get one on joining the run. Absent hosts count, so that they can return. */
@@ -245,9 +252,8 @@ export class ClassCluster extends LabCluster {
 
   /** Whether all of the participant's nodes are paused. */
   isAsleep(participant: PeerId): boolean {
-    const { history } = this.session
-    const nodes = this.nodesOf(participant)
-    return nodes.length > 0 && nodes.every(({ id }) => history.nodeAt(id, history.length).status === 'paused')
+    const [history, nodes] = [this.session?.history, this.nodesOf(participant)]
+    return nodes.length > 0 && nodes.every(({ id }) => history?.nodeAt(id, history.length).status === 'paused')
   }
 
   setAsleep(participant: PeerId, isAsleep: boolean): void {
@@ -260,9 +266,10 @@ export class ClassCluster extends LabCluster {
     if (this.#faults === null) return true
     const traitors = roles.flatMap(({ student, role }) => (role === 'traitor' ? [student] : []))
     // A group without a traitor does not need to be recorded.
+    const recordedSession = () => this.startRecording().session
     const hasTraitor =
-      traitors.some(student => this.nodesOf(student).length > 0) && rolesIn(this.session).includes('traitor')
-    this.#faults.assignTraitors(hasTraitor ? traitors : [], node => traitorFaults(this.session, node))
+      traitors.some(student => this.nodesOf(student).length > 0) && rolesIn(recordedSession()).includes('traitor')
+    this.#faults.assignTraitors(hasTraitor ? traitors : [], node => traitorFaults(recordedSession(), node))
     return this.#faults.keepSides(sides)
   }
 

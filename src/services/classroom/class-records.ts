@@ -3,6 +3,9 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bool, type Infer, list, nullable, peer, record, text, uint } from '../../engine/core/schema.ts'
+import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
+import { SavedFormat } from '../../storage/format.ts'
+import { StorageError } from '../../storage/storage.ts'
 import { Attendance, seatsMax } from './attendance.ts'
 import { type Prediction, prediction } from './class-session.ts'
 import { contentOf, emptyLesson, type Lesson, type LessonContent, lessonContent } from './lesson.ts'
@@ -32,6 +35,8 @@ const storedRecords = record({
   questions: list(record({ id: text, predictions: list(record({ student: peer, option: uint })) })),
 })
 type StoredRecords = Infer<typeof storedRecords>
+/** @public */
+export const recordsFormat = new SavedFormat('class record', 1, storedRecords)
 
 export function storeRecords(storage: ClassStorage, classCode: string, records: ClassRecords, latest: Lesson): void {
   const { attendance, predictions, isProjecting } = records
@@ -46,19 +51,22 @@ export function storeRecords(storage: ClassStorage, classCode: string, records: 
       predictions: [...options].map(([student, option]) => ({ student, option })),
     })),
   }
-  storage.set('records', JSON.stringify(stored))
+  storage.set('records', toBase64Url(recordsFormat.encode(stored)))
 }
 
-/** Returns empty records unless this tab led the same class before a reload. */
+export const emptyRecords = (): ClassRecords => ({
+  storedLesson: emptyLesson,
+  isProjecting: false,
+  attendance: new Attendance(),
+  predictions: new Map(),
+})
+
+/** Returns empty records unless this tab led the same class before a reload. Throws a `StorageError` if they are unreadable. */
 export function loadRecords(storage: ClassStorage, classCode: string): ClassRecords {
-  const stored = parseRecords(storage.get('records'))
-  const {
-    seats = [],
-    questions = [],
-    lesson = emptyLesson,
-    revision = 0,
-    isProjecting = false,
-  } = stored?.classCode === classCode ? stored : {}
+  const saved = storage.get('records')
+  const stored = saved ? decodeRecords(saved) : null
+  if (stored?.classCode !== classCode) return emptyRecords()
+  const { seats, questions, lesson, revision, isProjecting } = stored
   return {
     storedLesson: { ...lesson, revision },
     isProjecting,
@@ -72,11 +80,14 @@ export function loadRecords(storage: ClassStorage, classCode: string): ClassReco
   }
 }
 
-function parseRecords(json: string | null): StoredRecords | null {
+function decodeRecords(saved: string): StoredRecords {
   try {
-    return json === null ? null : storedRecords.check(JSON.parse(json), 'records')
-  } catch {
-    return null // written by another version
+    // Earlier releases saved version 1 as JSON.
+    if (saved.startsWith('{')) return storedRecords.check(JSON.parse(saved), 'records')
+    return recordsFormat.decode(fromBase64Url(saved))
+  } catch (cause) {
+    if (cause instanceof StorageError) throw cause
+    throw new StorageError('damaged', `The saved ${recordsFormat.name} is damaged.`, { cause })
   }
 }
 

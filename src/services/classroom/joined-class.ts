@@ -3,31 +3,30 @@
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Room, RoomPeer } from '../../network/room/room.ts'
 import { shortIdOf } from '../../network/roster/owner-key.ts'
-import { SameBrowserPeers } from '../live-lab/same-browser-peers.ts'
+import { SameBrowserPeers } from '../page/same-browser-peers.ts'
 import {
   type ClassRecords,
   type ClassStorage,
   loadOwnPrediction,
-  loadRecords,
   storeOwnPrediction,
   storeRecords,
 } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
 import { LabSynchronizer, type LabSynchronizerOptions } from './lab-synchronizer.ts'
 import { mayMine } from './lesson.ts'
-import type { ClassLab } from './shown-run.ts'
 
 export interface JoinedClassOptions extends Omit<LabSynchronizerOptions, 'session'> {
   /** Only a prefix of the hash if the student typed the class code. */
   readonly keyHash: string
   /** Null for students. */
   readonly recoveryCode: string | null
+  /** Empty unless the instructor is resuming the class. */
+  readonly records: ClassRecords
   readonly storage: ClassStorage
   /** The instructor's records have been written to `storage`. */
   readonly onSave: (recoveryCode: string) => void
 }
 
-/** The page calls `beforeRender` and `afterRender` around each redraw that `onChange` asks for. */
 export class JoinedClass {
   readonly classCode: string
   readonly keyHash: string
@@ -35,19 +34,21 @@ export class JoinedClass {
   readonly room: Room
   readonly records: ClassRecords
   readonly session: ClassSession
-  readonly lab: LabSynchronizer
+  readonly synchronizer: LabSynchronizer
   readonly #options: JoinedClassOptions
   readonly #sameBrowserPeers: SameBrowserPeers
   #isOpen = false
+  #isUpdateScheduled = false
 
   constructor(options: JoinedClassOptions) {
-    const { room, storage, onChange } = options
+    const { room, storage } = options
+    const onChange = () => this.#scheduleUpdate()
     this.#options = options
     this.classCode = shortIdOf(options.keyHash)
     this.keyHash = options.keyHash
     this.recoveryCode = options.recoveryCode
     this.room = room
-    this.records = loadRecords(storage, this.classCode)
+    this.records = options.records
     this.session = new ClassSession({
       room,
       predictions: this.records.predictions,
@@ -57,10 +58,11 @@ export class JoinedClass {
       savePrediction: own => storeOwnPrediction(storage, own),
       changed: onChange,
     })
-    this.lab = new LabSynchronizer({ ...options, session: this.session })
-    this.#sameBrowserPeers = new SameBrowserPeers(room.self, onChange)
+    this.synchronizer = new LabSynchronizer({ ...options, session: this.session, onChange })
+    this.#sameBrowserPeers = new SameBrowserPeers(onChange).add(room.self)
     room.onLeave(() => this.#sameBrowserPeers.close())
     this.#isOpen = true
+    this.#scheduleUpdate()
     this.save()
   }
 
@@ -71,7 +73,7 @@ export class JoinedClass {
 
   /** Whether any node of the current run is on this page. */
   get isHosting(): boolean {
-    return (this.lab.run?.nodesOf(this.room.self).length ?? 0) > 0
+    return (this.synchronizer.run?.nodesOf(this.room.self).length ?? 0) > 0
   }
 
   /** Does nothing on a student's page, or after `leave`, when the page may have forgotten the class. */
@@ -81,23 +83,25 @@ export class JoinedClass {
     this.#options.onSave(this.recoveryCode)
   }
 
-  beforeRender(): void {
-    const { session } = this
-    if (session.isInstructor) this.records.attendance.update(session.present, session.lesson, Date.now())
-    this.lab.run?.allowMining(mayMine(session.lesson, this.room))
-  }
-
-  /** `lab` is null while the page shows none. */
-  afterRender(lab: ClassLab | null): void {
-    this.lab.update(lab)
-    this.#replaceTakenNames()
-  }
-
   async leave(): Promise<void> {
     this.#isOpen = false
     this.session.close()
-    await this.lab.close()
+    await this.synchronizer.close()
     await this.room.leave()
+  }
+
+  #scheduleUpdate(): void {
+    if (this.#isUpdateScheduled) return
+    this.#isUpdateScheduled = true
+    queueMicrotask(() => {
+      this.#isUpdateScheduled = false
+      if (!this.#isOpen) return
+      const { session, records, room } = this
+      if (session.isInstructor) records.attendance.update(session.present, session.lesson, Date.now())
+      this.#replaceTakenNames()
+      this.synchronizer.run?.allowMining(mayMine(session.lesson, room))
+      this.#options.onChange()
+    })
   }
 
   /** Only the instructor's page sees every student's name. */

@@ -335,20 +335,21 @@ export class LabSynchronizer {
     if (run === null || draw === null || this.#isBusy) return
     const isRecorder = isSplit(session.lesson)
       ? !session.isInstructor && run.isFirstHost
-      : session.isLeading && lab?.session === run.session
+      : session.isLeading && isShownIn(lab, run)
     if (!isRecorder) {
       session.withdrawSummary()
       if (lab === null) run.stopRecording()
       return
     }
+    const recorded = run.startRecording().session
     // A page that has just taken over the recording must not publish the run's past as its current state.
-    if (run.session.history.length === 0 || run.session.run.catchUpProgress != null) return
-    const isPaused = lab?.session === run.session && !lab.isPlaying
+    if (recorded.history.length === 0 || recorded.run.catchUpProgress != null) return
+    const isPaused = lab?.session === recorded && !lab.isPlaying
     session.publishSummary(() => {
-      const { atMs } = run.session
+      const { atMs } = recorded
       const summary = summarizeRun(run, draw, isPaused && session.isInstructor)
       // A student who has rewound their own lab stays there, while the group sees the present.
-      if (isPaused && !session.isInstructor) run.session.goToTime(atMs)
+      if (isPaused && !session.isInstructor) recorded.goToTime(atMs)
       return summary
     })
   }
@@ -393,7 +394,7 @@ export class LabSynchronizer {
     if (run !== this.#run) this.#switchTo(run)
     const lab = this.#lab
     if (lab === null) return
-    const isShown = lab.session === run.session
+    const isShown = isShownIn(lab, run)
     if (!isShown) await showRun(lab, run)
     if (session.isInstructor || !isSplit({ shown })) followClassRun(lab, shown.atMs)
     else if (!isShown) followClassRun(lab, null)
@@ -405,7 +406,7 @@ export class LabSynchronizer {
     this.#options.onChange()
     if (!this.#options.session.isInstructor) return
     this.#previousRecording = this.#recording
-    this.#recording = run.session
+    this.#recording = run.startRecording().session
   }
 
   /** The run that this student takes part in. */
@@ -463,10 +464,12 @@ function warnUnlessAborted(error: Error): void {
   if (!isAbort(error)) console.warn(error.message.slice(0, errorLengthMax))
 }
 
-function showRun(
-  lab: ClassLab,
-  { session, attributes: { protocol: _, isPlayed: __, ...attributes } }: ClassCluster,
-): Promise<void> {
+const isShownIn = (lab: ClassLab | null, { session }: ClassCluster): boolean =>
+  session !== null && lab?.session === session
+
+function showRun(lab: ClassLab, run: ClassCluster): Promise<void> {
+  const { protocol: _, isPlayed: __, ...attributes } = run.attributes
+  const { session } = run.startRecording()
   lab.beside = null // only simulated runs can be compared
   return lab.openLive({ session, attributes: { ...attributes, seed: null, hasRandomFaults: false } })
 }

@@ -16,7 +16,7 @@ export type DrawSummary = (
 ) => Pick<RunSummary, 'diagram' | 'language'> & { readonly moment: ClusterMoment }
 
 export function summarizeRun(run: ClassCluster, draw: DrawSummary, isPaused: boolean): RunSummary {
-  const { session, cluster } = run
+  const [{ session }, { cluster }] = [run.startRecording(), run]
   // A lab that is scrolled out of view or in a hidden tab stops following its run.
   if (!isPaused) session.play(0)
   const { moment, diagram, language } = draw(session, isPaused)

@@ -11,8 +11,8 @@ import type { Room } from '../../network/room/room.ts'
 import type { ClusterNode, RoomCluster } from '../cluster/cluster.ts'
 import type { ClusterOptions, RunSettings } from '../cluster/options.ts'
 import type { Recording, RecordingOptions } from '../cluster/recording/recording.ts'
+import { SameBrowserPeers } from '../page/same-browser-peers.ts'
 import { type LabClusterConfig, LabClusterConfigReader, nodeCountFor } from './cluster-config.ts'
-import { SameBrowserPeers } from './same-browser-peers.ts'
 
 /** Limits redraws while playback is not following the run. */
 const redrawIntervalMs = 250
@@ -26,8 +26,6 @@ export interface LabClusterOptions {
   readonly attributes: LabAttributes
   /** Only this browser's tabs can be in the room. */
   readonly isPrivate?: boolean
-  /** By default the page records from the start. Otherwise it begins when `session`, `recording` or `current` is read. */
-  readonly recordsOnDemand?: boolean
   /** Names a participant, even one who has left. Without it, the diagram shows only node IDs. */
   readonly nameOf?: (peer: PeerId) => string
   /** The participants, their nodes or the quorum changed. */
@@ -36,7 +34,7 @@ export interface LabClusterOptions {
   readonly onError: (details: string) => void
 }
 
-interface RecordedSession extends OpenedSession {
+export interface RecordedSession extends OpenedSession {
   readonly run: LiveRun
   readonly recording: Recording<any, any>
 }
@@ -90,14 +88,7 @@ export abstract class LabCluster {
     this.cluster = cluster
     this.configReader = configReader
     this.#options = options
-    this.sameBrowserPeers = new SameBrowserPeers(cluster.self, () => this.update())
-    try {
-      if (!options.recordsOnDemand) this.#recorded = this.#record()
-    } catch (error) {
-      this.sameBrowserPeers.close()
-      void cluster.close() // Otherwise its nodes would keep running unseen.
-      throw error
-    }
+    this.sameBrowserPeers = new SameBrowserPeers(() => this.update()).add(cluster.self)
     cluster.on('run', () => this.#switchRun())
     cluster.on('change', () => this.update())
     cluster.on('warning', ({ subject, reason }) => options.onError(`${subject}: ${reason}`))
@@ -107,10 +98,6 @@ export abstract class LabCluster {
   /** `laptops` as soon as one participant is in another browser. */
   get backend(): 'tabs' | 'laptops' {
     return this.cluster.otherParticipants.every(peer => this.sameBrowserPeers.has(peer)) ? 'tabs' : 'laptops'
-  }
-
-  get session(): LabSession {
-    return this.#current.session
   }
 
   /**
@@ -123,15 +110,6 @@ export abstract class LabCluster {
     return this.#local.session
   }
 
-  get recording(): Recording<any, any> {
-    return this.#current.recording
-  }
-
-  /** The current run and its setup, which another participant may have chosen. */
-  get current(): OpenedSession {
-    return this.#current
-  }
-
   /** Whether this page runs the first reachable node. Work that needs a single page falls to it, and moves on if it leaves. */
   get isFirstHost(): boolean {
     return this.cluster.nodes.find(node => node.isReachable)?.peer === this.cluster.self
@@ -141,6 +119,12 @@ export abstract class LabCluster {
   async close(): Promise<void> {
     await this.cluster.close()
     this.#close()
+  }
+
+  /** Starts reading the log of every node, unless this page is doing so already. Returns the recording either way. */
+  startRecording(): RecordedSession {
+    this.#recorded ??= this.#record()
+    return this.#recorded
   }
 
   /** Discards the recording and stops reading the other peers' logs. This page's nodes keep running. */
@@ -155,6 +139,11 @@ export abstract class LabCluster {
 
   /** Called when another run has replaced the one in `previous`. */
   protected runReplaced?(previous: OpenedSession): void
+
+  /** Null unless this page is recording. */
+  protected get recorded(): RecordedSession | null {
+    return this.#recorded
+  }
 
   /** Aborts when this page leaves the cluster. */
   protected get closed(): AbortSignal {
@@ -179,23 +168,19 @@ export abstract class LabCluster {
     this.#stopWorkload = isHere ? this.cluster.startLoad(workload) : null
   }
 
-  /** Redraws the recorded session, without starting a recording. */
   protected notifySession(): void {
     this.#recorded?.session.notifyListeners()
   }
 
-  get #current(): RecordedSession {
-    this.#recorded ??= this.#record()
-    return this.#recorded
-  }
-
   #switchRun(): void {
-    void endRun(this.#current)
-    const { session, attributes } = this.#current
-    this.#recorded = this.#record()
+    const previous = this.#recorded
     this.#local = null
     this.#stopWorkload = null // The workload ended with its run.
-    this.runReplaced?.({ session, attributes })
+    if (previous !== null) {
+      void endRun(previous)
+      this.#recorded = this.#record()
+      this.runReplaced?.({ session: previous.session, attributes: previous.attributes })
+    }
     this.update()
   }
 

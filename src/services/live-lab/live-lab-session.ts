@@ -4,7 +4,9 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Workload } from '../../engine/trace/workload.ts'
 import type { OpenedSession } from '../../lab/experiment-from-attributes.ts'
 import { traitorFaults } from '../../lab/interactive/inject-faults.ts'
+import type { LabSession } from '../../lab/interactive/session.ts'
 import { joinOrCreateCluster } from '../cluster/open-cluster.ts'
+import type { Recording } from '../cluster/recording/recording.ts'
 import { reachablePeers } from '../reachability.ts'
 import { ActionFeed } from './action-feed.ts'
 import { nodeCountFor, type RunVariation } from './cluster-config.ts'
@@ -14,7 +16,7 @@ import { WorkloadSwitch } from './workload-switch.ts'
 /** Tabs that join at the same moment may need more than one attempt, but they must not restart the run forever. */
 const automaticRunsMax = 3
 
-export interface LiveLabSessionOptions extends Omit<LabClusterOptions, 'recordsOnDemand'> {
+export interface LiveLabSessionOptions extends LabClusterOptions {
   /** Another run has replaced the current one. */
   readonly onRun?: (opened: OpenedSession) => void
 }
@@ -41,6 +43,12 @@ export class LiveLabSession extends LabCluster {
       'abort',
       this.actionFeed.subscribe(() => this.notifySession()),
     )
+    try {
+      this.startRecording()
+    } catch (error) {
+      void this.close() // Otherwise its nodes would keep running unseen.
+      throw error
+    }
     cluster.watch(event => {
       if (event.type === 'step' && event.input.type === 'start') queueMicrotask(() => this.#turnTraitor(event.node))
     })
@@ -51,6 +59,19 @@ export class LiveLabSession extends LabCluster {
   static async open(options: LiveLabSessionOptions): Promise<LiveLabSession> {
     const opened = await openLabCluster(options, settings => joinOrCreateCluster(options.room, settings))
     return new LiveLabSession(options, opened)
+  }
+
+  /** The current run and its setup, which another participant may have chosen. */
+  get current(): OpenedSession {
+    return this.startRecording() // The constructor has started it.
+  }
+
+  get session(): LabSession {
+    return this.current.session
+  }
+
+  get recording(): Recording<any, any> {
+    return this.startRecording().recording
   }
 
   /** The recording of the run before the last restart. */

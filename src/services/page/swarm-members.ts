@@ -7,11 +7,10 @@ import type { Records } from '../../network/records/records.ts'
 import type { RoomWithServices } from '../join-room.ts'
 import { reachablePeers } from '../reachability.ts'
 import { colorCount } from './person.ts'
+import type { SameBrowserPeers } from './same-browser-peers.ts'
 
 /** Every member publishes this, because a peer cannot see the links between two others. */
 export const memberRecord = record({
-  /** Equal for the tabs of one browser. */
-  browser: textOf(32),
   /** The name of the visitor's peer on a page that runs several peers, and otherwise empty. */
   host: textOf(64),
   /** Orders the members. */
@@ -76,14 +75,15 @@ const steadyRoundTripMs = (measuredMs: number, shownMs: number | null): number =
 
 export function viewOfSwarm(
   localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
-  own: Pick<MemberRecord, 'browser' | 'widgets'>,
+  ownWidgets: MemberRecord['widgets'],
+  sameBrowserPeers: SameBrowserPeers,
   previous: SwarmView,
 ): SwarmView {
   const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
   for (const { id, name, color, number, isVisitor, isOnline, room } of localPeers.keys()) {
     const place = isVisitor ? 'you' : 'page'
     known.set(id, {
-      member: { id, name, color, place, host: '', isOnline, widgets: own.widgets },
+      member: { id, name, color, place, host: '', isOnline, widgets: ownWidgets },
       number,
       links: linksOf(room),
     })
@@ -92,8 +92,9 @@ export function viewOfSwarm(
   for (const [{ room }, records] of localPeers)
     for (const { id, name } of room.peers.values()) {
       if (known.has(id)) continue
-      const { browser, host = '', number = Infinity, color = 0, widgets = [], links = [] } = records.get(id) ?? {}
-      const place = browser === undefined ? 'unknown' : browser === own.browser ? 'tab' : 'device'
+      const published = records.get(id)
+      const { host = '', number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
+      const place = published === undefined ? 'unknown' : sameBrowserPeers.has(id) ? 'tab' : 'device'
       const isOnline = reachable.has(id)
       const member = { id, name, color: color % colorCount, place, host, isOnline, widgets } as const
       known.set(id, { member, number, links: isOnline ? links : [] })

@@ -5,12 +5,13 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, record, textOf, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
-import { randomId, randomInteger } from '../../network/identity/random-id.ts'
+import { randomInteger } from '../../network/identity/random-id.ts'
 import type { Records } from '../../network/records/records.ts'
 import type { RoomWithServices } from '../join-room.ts'
 import type { PageRoom } from './page-room.ts'
 import { generatedProfile, onProfileChange, type Profile, profileIn, showNameIn } from './person.ts'
 import { type CountedReference, ReferenceCountedMap } from './reference-counted.ts'
+import { SameBrowserPeers } from './same-browser-peers.ts'
 import {
   type LocalPeer,
   linksOf,
@@ -53,8 +54,8 @@ export class PageSwarm {
   /** Why the latest attempt to start a peer failed. */
   error: unknown = null
   readonly #animals: readonly string[]
-  readonly #browser = load('localStorage', 'tabswarm browser', textOf(32)) ?? randomId()
   readonly #peers = new Map<LocalPeer, Records<MemberRecord>>()
+  readonly #sameBrowserPeers = new SameBrowserPeers(() => this.#scheduleRefresh())
   readonly #widgets: string[] = []
   readonly #names = new Map<PeerId, string>()
   readonly #events = new EventEmitter<{ change: undefined }>()
@@ -67,7 +68,6 @@ export class PageSwarm {
   constructor(pageRoom: PageRoom | null, animals: readonly string[]) {
     this.pageRoom = pageRoom
     this.#animals = animals
-    save('localStorage', 'tabswarm browser', this.#browser)
     if (pageRoom === null) return
     pageRoom.subscribe(() => this.#notify())
     const saved = load('sessionStorage', `${pageRoom.key} peers`, savedPeers) ?? []
@@ -143,6 +143,7 @@ export class PageSwarm {
   close(): void {
     this.#isClosed = true
     this.#stopFollowingName()
+    this.#sameBrowserPeers.close()
     for (const { room } of this.#peers.keys())
       if (this.pageRoom !== null) void room.leave()
       else if (!room.isConnected && !room.signal.aborted) room.reconnect()
@@ -183,6 +184,7 @@ export class PageSwarm {
   }
 
   #addPeer(room: RoomWithServices, number: number, { color }: Profile, isVisitor: boolean): void {
+    this.#sameBrowserPeers.add(room.self)
     const records = room.records('swarm member', memberRecord)
     const peer: LocalPeer = {
       room,
@@ -214,13 +216,13 @@ export class PageSwarm {
 
   /** Every pong causes a refresh, so this publishes and notifies only if something visible has changed. */
   #refresh(): void {
-    const own = { browser: this.#browser, widgets: [...new Set(this.#widgets)] }
+    const widgets = [...new Set(this.#widgets)]
     const host = this.#saved.length > 1 ? (this.peers.find(({ isVisitor }) => isVisitor)?.name ?? '') : ''
     for (const [{ id, room, number, color }, records] of this.#peers) {
-      const current: MemberRecord = { ...own, host, number, color, links: linksOf(room) }
+      const current: MemberRecord = { widgets, host, number, color, links: linksOf(room) }
       if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
     }
-    const view = viewOfSwarm(this.#peers, own, this.view)
+    const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view)
     if (deepEqual(view, this.view)) return
     this.view = view
     for (const { id, name } of view.members) this.#names.set(id, name)

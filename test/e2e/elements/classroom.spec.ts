@@ -7,6 +7,8 @@ import type { AddressInfo } from 'node:net'
 import { type BrowserContext, expect as impatientExpect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { parseTraceHeader } from '../../../src/engine/trace/json-lines.ts'
+import { fromBase64Url, toBase64Url } from '../../../src/network/encoding/base64url.ts'
+import { recordsFormat } from '../../../src/services/classroom/class-records.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -210,11 +212,26 @@ test('a share link from a class opens its run for someone outside the class', as
   expect(await shownBy(reader)).toEqual(await shownBy(instructor))
 })
 
+test('reports a class that a newer release has saved, and leaves it untouched', async ({ context }) => {
+  const { instructor } = await startClass(context)
+  const newer = toBase64Url(Uint8Array.of(recordsFormat.version + 1))
+  // The page saves its class as it closes, so the records are replaced just before the next page starts.
+  await instructor.addInitScript(saved => sessionStorage.setItem('tabswarm records', saved), newer)
+  await instructor.reload()
+  await expect(instructor.getByRole('alert')).toContainText('Your saved class could not be loaded')
+  expect(await instructor.evaluate(() => sessionStorage.getItem('tabswarm records'))).toBe(newer)
+  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await expect(instructor.locator('.class-code')).toBeVisible()
+})
+
 test("an instructor's tab keeps its class and records after visiting another class @full", async ({ context }) => {
   const { instructor, student } = await startClass(context)
   const url = instructor.url()
   const code = (await instructor.locator('.class-code').textContent())!
-  const stored = () => instructor.evaluate(() => sessionStorage.getItem('tabswarm records'))
+  const stored = async () => {
+    const saved = await instructor.evaluate(() => sessionStorage.getItem('tabswarm records'))
+    return saved && JSON.stringify(recordsFormat.decode(fromBase64Url(saved)))
+  }
   const options = instructor.getByLabel('Options')
   await instructor.getByLabel('Question').fill('Who leads next?')
   for (const [typed, error] of [

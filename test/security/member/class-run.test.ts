@@ -42,7 +42,7 @@ const giveEve = (role: StudentRole) => (theClass.lesson = { ...theClass.lesson, 
 async function recordedFaults(): Promise<string[][]> {
   await vi.advanceTimersByTimeAsync(2000)
   return honest.map(({ session }) =>
-    session.history.events.flatMap(event => (event.type === 'fault' ? [event.fault.type] : [])),
+    session!.history.events.flatMap(event => (event.type === 'fault' ? [event.fault.type] : [])),
   )
 }
 
@@ -78,7 +78,7 @@ it('a student cannot replace the run or take a node by publishing a manifest, ev
 it("a student cannot send a message in the name of another student's node", async () => {
   const ofAnn = honest[1]!.cluster
   const { schema } = ofAnn.protocol
-  const [sent] = honest[0]!.session.history.messages.filter(({ body }) => 'term' in body)
+  const [sent] = honest[0]!.session!.history.messages.filter(({ body }) => 'term' in body)
   const bytes = encode(schemasOf(schema).message, { ...sent!.body, term: 999 })
   const channel = room.channel('cluster class', {
     request: clusterRequest,

@@ -2,6 +2,8 @@
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type ClassConnections, checkConnections } from '../../../../src/elements/classroom/connection-check.ts'
+import { WakeLock } from '../../../../src/elements/classroom/wake-lock.ts'
+import { english } from '../../../../src/locales/translator.ts'
 import {
   claimClass,
   forgetClass,
@@ -9,10 +11,8 @@ import {
   restoreSavedClass,
   saveClass,
   savedClassLifetimeMs,
-} from '../../../../src/elements/classroom/saved-class.ts'
-import { remember, remembered } from '../../../../src/elements/classroom/tab-storage.ts'
-import { WakeLock } from '../../../../src/elements/classroom/wake-lock.ts'
-import { english } from '../../../../src/locales/translator.ts'
+} from '../../../../src/services/classroom/saved-class.ts'
+import { remember, remembered } from '../../../../src/services/classroom/tab-storage.ts'
 import { browserStorage } from '../../../../src/storage/indexeddb.ts'
 import { stubBrowserProfile, stubWebStorage } from '../../storage/test-storage.ts'
 

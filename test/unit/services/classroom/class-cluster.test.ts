@@ -31,8 +31,10 @@ async function applyFor(durationMs: number, run: ClassCluster, change: Partial<L
   }
 }
 
-const groupsIn = ({ session: { history } }: ClassCluster) =>
-  history.activeFaultsAt(history.length).flatMap(({ fault }) => (fault.type === 'partition' ? fault.groups : []))
+const groupsIn = ({ session }: ClassCluster) =>
+  session!.history
+    .activeFaultsAt(session!.history.length)
+    .flatMap(({ fault }) => (fault.type === 'partition' ? fault.groups : []))
 
 it('gives each student a node and the instructor none, and makes a latecomer a client', async () => {
   const { ofInstructor } = await startClass('ping')
@@ -42,7 +44,7 @@ it('gives each student a node and the instructor none, and makes a latecomer a c
     const placement = cluster.nodes.map(({ id, peer, isBot }) => `${id} ${peer}${isBot ? ' bot' : ''}`)
     expect(placement).toEqual(['n1 ann', 'n2 bob', 'n3 ann bot', 'n4 bob bot'])
   }
-  expect(latecomer.session.history.length).toBeGreaterThan(4)
+  expect(latecomer.session!.history.length).toBeGreaterThan(4)
   expect(theClass.errors).toEqual([])
 })
 
@@ -58,7 +60,7 @@ it('proposes another run when a student has no node, or when the run has lost it
 
 it('names the students in the instructor’s diagram, even after they have left', async () => {
   const { ofInstructor, ofBob } = await startClass('ping')
-  const { session } = ofInstructor
+  const session = ofInstructor.session!
   const labelsLater = async () => {
     await vi.advanceTimersByTimeAsync(1000)
     session.goTo(session.history.length)
@@ -88,7 +90,7 @@ it('does not report a host ready before it has met the other hosts, whose messag
 
 it("makes a traitor's node honest again if the student loses the role while away", async () => {
   const { ofInstructor, ofAnn } = await startClass('pbft')
-  const { history } = ofAnn.session
+  const { history } = ofAnn.session!
   const honesty = () => ofAnn.nodesOf(ann).map(({ id }) => history.nodeAt(id, history.length).isHonest)
   const roles = [{ student: ann, role: 'traitor' }] as const
   await applyFor(1000, ofInstructor, { roles })

@@ -73,7 +73,7 @@ export class InMemoryClass {
       onError: details => void this.errors.push(details),
       signal: new AbortController().signal,
     })
-    void run.session
+    run.startRecording()
     return run
   }
 

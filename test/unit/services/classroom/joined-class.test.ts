@@ -1,6 +1,7 @@
 // A page takes part in a class without any element: it keeps names apart, and saves the instructor's records.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { emptyRecords } from '../../../../src/services/classroom/class-records.ts'
 import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
@@ -16,19 +17,16 @@ afterEach(leaveRooms)
 async function join(id: string, name = id) {
   const isInstructor = id === 'instructor'
   const stored = new Map<string, string>()
-  const joined: JoinedClass = new JoinedClass({
+  const joined = new JoinedClass({
     room: await place.join(id, isInstructor ? key : key.id, { name }),
     keyHash: key.id,
     recoveryCode: isInstructor ? key.recoveryCode : null,
+    records: emptyRecords(),
     storage: { get: key => stored.get(key) ?? null, set: (key, value) => stored.set(key, value) },
     loadLab: expect.unreachable,
     words: () => ({ removedStudent: 'Removed', reserved: ['Instructor'], nameStems: ['Elk'] }),
     summaryDrawer: () => null,
-    onChange: () =>
-      queueMicrotask(() => {
-        joined.beforeRender()
-        joined.afterRender(null)
-      }),
+    onChange() {},
     onSave() {},
     onError: error => expect(error).toBeNull(),
   })

@@ -170,11 +170,11 @@ it('counts down to the first question, and then tells the instructor who is aske
   const formatter = new LocalizedFormatter(displayNamesOf(raft.lab), english)
   expect(isBeforeFirstQuestion(run, instructor.session)).toBe(true)
   const countdown = (ignored: readonly string[]) =>
-    nextTimerText(run.session, run.session.members, ignored, formatter, english)
+    nextTimerText(run.session!, run.session!.members, ignored, formatter, english)
   expect(countdown([])).toMatch(/^Next timer: minimum election timeout in \d+ s\.$/)
   expect(countdown(run.uneventfulTimers)).toBeNull()
   const captions = createRunCaptions({ language: { t: english }, lab: { isFollowing: false } })
-  expect(captions.ofIdleLiveRun(run.session, englishLabTexts(raft.lab))).not.toContain('Sell a seat')
+  expect(captions.ofIdleLiveRun(run.session!, englishLabTexts(raft.lab))).not.toContain('Sell a seat')
 
   await wait(30_000)
   expect(progress()).toMatchObject({ isWaiting: true, answerCount: 0 })

@@ -118,7 +118,7 @@ it('names nodes after their students, and tells apart those who share a name', (
 
 it('paces a played election for people, and asks about a candidate by name', async () => {
   const { ofInstructor, ofAnn, ofBob } = await startClass('raft', { nodes: '2', isPlayed: true })
-  expect(ofInstructor.session.run.header.options).toMatchObject({ electionTimeoutMs: [10_000, 30_000] })
+  expect(ofInstructor.session!.run.header.options).toMatchObject({ electionTimeoutMs: [10_000, 30_000] })
   expect(ofInstructor.attributes.options).toBeNull()
   // Bob's node is down until Ann's timer has expired, so that she is the only candidate.
   ofInstructor.cluster.injectFault({ type: 'crash', node: n2, disk: 'synced' })
@@ -144,7 +144,7 @@ it('lets a wrong answer play out until the instructor sees a violation', async (
   answer(ofBob, 'Retreat')
   await wait(3000)
   expect(ofBob.player!.answers).toMatchObject([{ isCorrect: false }])
-  expect(violationsOf(ofInstructor.session.run).map(({ property }) => property)).toEqual(['agreement', 'validity'])
+  expect(violationsOf(ofInstructor.session!.run).map(({ property }) => property)).toEqual(['agreement', 'validity'])
   const draw = summaryDrawerFor(englishLabTexts(ofInstructor.lab), english)
   const { properties } = summarizeRun(ofInstructor, draw, false)
   expect(properties).toContainEqual({ id: 'validity', verdict: 'violated', node: n2 })

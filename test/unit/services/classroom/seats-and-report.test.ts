@@ -6,13 +6,18 @@ import { peerId } from '../../../../src/engine/core/ids.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import type { RoomPeer } from '../../../../src/network/room/room.ts'
 import { Attendance, seatsMax } from '../../../../src/services/classroom/attendance.ts'
-import { loadRecords, storeRecords } from '../../../../src/services/classroom/class-records.ts'
+import {
+  emptyRecords,
+  loadRecords,
+  recordsFormat,
+  storeRecords,
+} from '../../../../src/services/classroom/class-records.ts'
 import {
   type ClassReport,
   serializePredictions,
   serializeReport,
 } from '../../../../src/services/classroom/class-report.ts'
-import { emptyLesson, mayMine } from '../../../../src/services/classroom/lesson.ts'
+import { emptyLesson, mayMine, questionsMax } from '../../../../src/services/classroom/lesson.ts'
 
 const peerOf = (id: string, name = id): RoomPeer => ({
   id: peerId(id),
@@ -76,7 +81,7 @@ test('seat order, times, predictions and the lesson survive a reload, and no nam
   const lesson = { ...emptyLesson, revision: Date.now(), mayExplore: true }
   before.isProjecting = true
   storeRecords(storage, 'ABCDEFGH', before, lesson)
-  expect([...stored.values()].join()).not.toMatch(/Ann|Bob/)
+  expect(Buffer.from(stored.get('records')!, 'base64url').toString()).not.toMatch(/Ann|Bob/)
 
   const { attendance, predictions, storedLesson } = loadRecords(storage, 'ABCDEFGH')
   expect({ ...emptyLesson, ...storedLesson }).toEqual(lesson)
@@ -86,6 +91,37 @@ test('seat order, times, predictions and the lesson survive a reload, and no nam
   expect(loadRecords(storage, 'ANOTHER1').attendance.all).toEqual([])
   expect(loadRecords(storage, 'ABCDEFGH').predictions).toEqual(before.predictions)
   expect(['ABCDEFGH', 'ANOTHER1'].map(code => loadRecords(storage, code).isProjecting)).toEqual([true, false])
+})
+
+const storageWith = (saved: string) => ({ get: () => saved, set: expect.unreachable })
+
+test('opens the records that an earlier release saved as JSON', () => {
+  const saved = `{"classCode":"ABCDEFGH","revision":7,"isProjecting":true,
+    "lesson":{"shown":null,"questions":[],"sides":[],"mayExplore":true,"assignedNames":[],"replacedNames":[],
+      "handedBack":[],"generatedNameStems":[],"hasEnded":false},
+    "seats":[{"student":"p1","joinedMs":1,"leftMs":null}],"questions":[{"id":"q","predictions":[{"student":"p1","option":1}]}]}`
+  const { storedLesson, attendance, predictions } = loadRecords(storageWith(saved), 'ABCDEFGH')
+  expect(storedLesson).toMatchObject({ revision: 7, mayExplore: true })
+  expect(attendance.all).toMatchObject([{ student: 'p1', joinedMs: 1 }])
+  expect(predictions).toEqual(new Map([['q', new Map([['p1', 1]])]]))
+})
+
+test.each([
+  ['newer', Buffer.of(recordsFormat.version + 1).toString('base64url')],
+  ['damaged', Buffer.of(recordsFormat.version, 200).toString('base64url')],
+  ['damaged', '{"classCode":"ABCDEFGH"}'],
+])('reports %s records instead of starting without them: %s', (reason, saved) => {
+  expect(() => loadRecords(storageWith(saved), 'ABCDEFGH')).toThrow(expect.objectContaining({ reason }))
+})
+
+test('saves the predictions of a full class', () => {
+  const records = emptyRecords()
+  const students = Array.from({ length: seatsMax }, (_, index) => peerId(`${index}`.padStart(52, 'p')))
+  for (let question = 0; question < questionsMax; question++)
+    records.predictions.set(`${question}`, new Map(students.map(student => [student, 1])))
+  let saved = ''
+  storeRecords({ get: () => null, set: (_, text) => (saved = text) }, 'ABCDEFGH', records, emptyLesson)
+  expect(loadRecords(storageWith(saved), 'ABCDEFGH').predictions.get('0')).toEqual(records.predictions.get('0'))
 })
 
 test('students who come and go do not fill the class', () => {

@@ -8,7 +8,7 @@ import { mainActionsOf } from '../../../../src/lab/interactive/perform-main-acti
 import { statusOf } from '../../../../src/lab/interactive/send-request.ts'
 import { type ActionProgress, performLiveAction } from '../../../../src/services/live-lab/live-action.ts'
 import { LiveLabSession } from '../../../../src/services/live-lab/live-lab-session.ts'
-import { SameBrowserPeers } from '../../../../src/services/live-lab/same-browser-peers.ts'
+import { SameBrowserPeers } from '../../../../src/services/page/same-browser-peers.ts'
 import { advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
 import { pagesWithFakeTimers } from '../cluster/in-memory-pages.ts'
 

@@ -4,7 +4,7 @@ import { type Infer, record, text, uint } from '../../engine/core/schema.ts'
 import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
 import { parseCode, recoveryCodeLength } from '../../network/roster/owner-key.ts'
 import { SavedFormat } from '../../storage/format.ts'
-import { anyText, asJson, SavedValues } from '../../storage/saved-values.ts'
+import { anyText, asJson, isUnreadable, SavedValues } from '../../storage/saved-values.ts'
 import { remember, remembered, storageKeyOf } from './tab-storage.ts'
 
 /** Long enough for a teaching day. Next week's lesson should start with a new class. */
@@ -30,7 +30,8 @@ export function saveClass(recoveryCode: string): void {
 /** Removes the class from this tab and from the browser. */
 export async function forgetClass(recoveryCode: string): Promise<void> {
   for (const key of ['recovery code', 'records'] as const) remember(key, null)
-  if ((await loadSavedClass())?.recoveryCode === recoveryCode) savedClasses().delete(storageKeyOf('saved class'))
+  const saved = await loadSavedClass().catch(() => null)
+  if (saved?.recoveryCode === recoveryCode) savedClasses().delete(storageKeyOf('saved class'))
 }
 
 /**
@@ -43,6 +44,7 @@ export const claimClass = (recoveryCode: string): Promise<(() => void) | null> =
     .acquire(`tabswarm class ${recoveryCode.slice(0, 4)}`, lockWaitMs)
     .catch(() => null)
 
+/** Rejects with a `StorageError` if the saved class cannot be read. */
 export const hasSavedClass = async (): Promise<boolean> => (await loadSavedClass())?.path === location.pathname
 
 /** Moves the saved class into this tab and returns its recovery code, unless the class is still open in another tab. */
@@ -59,6 +61,7 @@ async function loadSavedClass(): Promise<SavedClass | null> {
   const [classes, key] = [savedClasses(), storageKeyOf('saved class')]
   await classes.loaded
   const saved = classes.get(key)
+  if (saved === undefined && isUnreadable(classes.loadError)) throw classes.loadError
   if (saved === undefined || parseCode(saved.recoveryCode, recoveryCodeLength) === null) return null
   if (Date.now() - saved.savedMs < savedClassLifetimeMs) return saved
   classes.delete(key)
