@@ -35,17 +35,17 @@ async function visit(browser: Browser, room: string, password?: string): Promise
 
 const leave = (tabs: readonly RoomTab[]) => Promise.all(tabs.map(({ page }) => page.context().close()))
 
-test('two computers connect directly, and meet again after a reload', async ({ browser }) => {
+test('two computers connect directly, and meet again after one has closed its tab', async ({ browser }) => {
   const [left, right] = [await visit(browser, 'cs101'), await visit(browser, 'cs101')]
   await expectPeers(left, [right], 'direct')
   await expectPeers(right, [left], 'direct')
   await left.page.evaluate(id => window.room.send(id, Uint8Array.of(1, 2, 3)), right.id)
   await expect.poll(() => eventsSeenBy(right)).toContain(`message ${left.id} 1,2,3`)
-  await leave([right])
+  await right.page.close({ runBeforeUnload: true }) // Closing the context may end the page before it has said goodbye.
   await expectPeers(left, [], 'direct')
   const again = await visit(browser, 'cs101')
   await expectPeers(left, [again], 'direct')
-  await leave([left, again])
+  await leave([left, right, again])
 })
 
 test('a password keeps out peers that know only the room name', async ({ browser }) => {

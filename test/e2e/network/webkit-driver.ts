@@ -14,6 +14,7 @@ export interface WebKitPage {
   goto(url: string): Promise<void>
   /** Presses Enter on a link or button. Unlike a click, that cannot miss while the layout is shifting. */
   activate(selector: string): Promise<void>
+  /** Replaces the text of a field. */
   type(selector: string, text: string): Promise<void>
   /** Returns the text of every matching element that is rendered. It does not wait, so use it with `expect.poll`. */
   texts(selector: string): Promise<string[]>
@@ -21,6 +22,8 @@ export interface WebKitPage {
 }
 
 const enterKey = '\uE007'
+/** Control, A, and the key that releases all modifiers. */
+const selectAllKeys = '\uE009a\uE000'
 
 const containerEnvironment = {
   // There is no GPU.
@@ -108,7 +111,7 @@ function pageOf(session: string): WebKitPage {
     })
 
   /** Retries, because the element may not exist yet, or may be replaced between the lookup and the command. */
-  const type = (selector: string, text: string) =>
+  const sendKeys = (selector: string, text: string) =>
     expect(async () => {
       const elements = await query<Record<string, string>>(selector, 'element')
       expect(elements, selector).toHaveLength(1)
@@ -117,8 +120,8 @@ function pageOf(session: string): WebKitPage {
 
   return {
     goto: url => post(`${session}/url`, { url }),
-    activate: selector => type(selector, enterKey),
-    type,
+    activate: selector => sendKeys(selector, enterKey),
+    type: (selector, text) => sendKeys(selector, selectAllKeys + text),
     texts: selector => query(selector, `element.textContent.replace(/\\s+/g, ' ').trim()`),
     style: async (selector, property) =>
       (await query<string>(selector, 'getComputedStyle(element).getPropertyValue(arguments[1])', property)).join(),
