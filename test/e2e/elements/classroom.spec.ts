@@ -335,7 +335,8 @@ test('a link in the URL changes the lesson only after the instructor confirms @f
   await expect(student.getByText('This device runs')).toBeVisible()
 
   // The site that has opened a tab can do both.
-  for (const navigate of [() => instructor.goto(`${instructor.url()}${hash}`), () => instructor.reload()]) {
+  const otherLink = new URL(hash.replace('step=9', 'step=8'), instructor.url()).href
+  for (const navigate of [() => instructor.goto(otherLink), () => instructor.reload()]) {
     await navigate()
     await expect(offer).toBeVisible()
     await expect.poll(async () => (await shownBy(instructor)).backend).toBe('tabs')

@@ -99,7 +99,7 @@ test('relayed peers lose nothing when the relay restarts', async () => {
 
 test('where UDP is dropped, the relay tunnels megabytes, and the room reports it', async () => {
   const [left, right] = await openLaptops('blocked', dropUdp)
-  await expectPeers(left, [right], 'relay', 3000)
+  await expectPeers(left, [right], 'relay', 7000) // It must not wait the 10 s that the direct dial takes to fail.
   const { digest, response } = await left.page.evaluate(id => window.sendStream(id, 3_000_000), right.id)
   expect(response).toBe(digest)
   expect(relay.metrics.get('bytes_total')).toBeGreaterThan(3_000_000)

@@ -22,8 +22,6 @@ export interface WebKitPage {
 }
 
 const enterKey = '\uE007'
-/** Control, A, and the key that releases all modifiers. */
-const selectAllKeys = '\uE009a\uE000'
 
 const containerEnvironment = {
   // There is no GPU.
@@ -111,17 +109,19 @@ function pageOf(session: string): WebKitPage {
     })
 
   /** Retries, because the element may not exist yet, or may be replaced between the lookup and the command. */
-  const sendKeys = (selector: string, text: string) =>
+  const sendKeys = (selector: string, text: string, { clearsField = false } = {}) =>
     expect(async () => {
       const elements = await query<Record<string, string>>(selector, 'element')
       expect(elements, selector).toHaveLength(1)
-      await post(`${session}/element/${Object.values(elements[0]!)[0]}/value`, { text })
+      const element = `${session}/element/${Object.values(elements[0]!)[0]}`
+      if (clearsField) await post(`${element}/clear`, {})
+      await post(`${element}/value`, { text })
     }).toPass({ timeout: 60_000 })
 
   return {
     goto: url => post(`${session}/url`, { url }),
     activate: selector => sendKeys(selector, enterKey),
-    type: (selector, text) => sendKeys(selector, selectAllKeys + text),
+    type: (selector, text) => sendKeys(selector, text, { clearsField: true }),
     texts: selector => query(selector, `element.textContent.replace(/\\s+/g, ' ').trim()`),
     style: async (selector, property) =>
       (await query<string>(selector, 'getComputedStyle(element).getPropertyValue(arguments[1])', property)).join(),
