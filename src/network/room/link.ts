@@ -8,6 +8,7 @@ import { relaysOfPage, siteOfPage } from './site.ts'
 
 const relaysMax = 8
 const linkLengthMax = 8192
+const addressFields = ['room', 'site', 'relay', 'meet', 'owner', 'password', 'protected']
 
 /** What a peer has to know to meet the members of a room. */
 export interface RoomAddress {
@@ -38,7 +39,7 @@ export interface ServerOptions {
 export interface RoomLinkOptions {
   /** Lets anyone who has the link into a room with a password. Default: false. */
   readonly includePassword?: boolean
-  /** Your app's own fields, which `linkFields` reads. */
+  /** Your app's own fields, which `linkFields` reads. The names of the link's other fields, such as `owner`, are reserved. */
   readonly fields?: Readonly<Record<string, string>>
 }
 
@@ -91,7 +92,11 @@ export function linkToPage(page: URL, address: RoomAddress, options: RoomLinkOpt
   if (owner !== undefined) fields.set('owner', owner)
   if (password !== undefined && options.includePassword) fields.set('password', password)
   else if (address.hasPassword) fields.set('protected', '1')
-  for (const [name, value] of Object.entries(options.fields ?? {})) fields.append(name, value)
+  for (const [name, value] of Object.entries(options.fields ?? {})) {
+    if (addressFields.includes(name))
+      throw new TypeError(`roomLink: the field name "${name}" is reserved. Choose another.`)
+    fields.append(name, value)
+  }
   return Object.assign(withLinkFields(page, fields), { username: '', password: '' }).href
 }
 
@@ -167,6 +172,11 @@ export function joinOptionsOfLink(options: LinkOverrides) {
     )
   }
   if (meet === 'tabs') return { ...named, relays: [] }
+  if (meet === 'anywhere' && relays.length === 0)
+    throw new RoomLinkError(
+      'noRelay',
+      "The room uses public servers. If the user agrees, pass `meet: 'anywhere'` to joinRoom.",
+    )
   if (relays.length === 0 || relaysOfPage().length > 0) return named
   throw new RoomLinkError('noRelay', 'The room uses a relay, but this page has none. Pass `relays` to joinRoom.')
 }

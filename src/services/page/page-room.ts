@@ -1,7 +1,8 @@
 // A room as a page sees it: which room it is, how far it reaches, whether the user has agreed to public servers, and its
 // invitation link. The reach can change while the room runs, and the browser's other tabs in the room follow.
 
-import { bool, enumOf, type Infer, record, textOf } from '../../engine/core/schema.ts'
+import { accepts } from '../../engine/core/codec.ts'
+import { bool, enumOf, type Infer, textOf } from '../../engine/core/schema.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
 import { randomId } from '../../network/identity/random-id.ts'
@@ -14,13 +15,21 @@ import type { RoomWithServices } from '../join-room.ts'
 import { watchReachability } from '../reachability.ts'
 import { connectionStatusOf, trackConnectionStatus } from './connection-status.ts'
 import { pageLinkFields, pageLinkFor, type RoomPurpose } from './page-link.ts'
-import { load, save } from './web-storage.ts'
+import { load, loadText, save } from './web-storage.ts'
 
 /** `browser` contacts no server, `relay` the page's relays if it has any, and `public` also Nostr relays and STUN servers. */
 const reach = enumOf('browser', 'relay', 'public')
 type Reach = Infer<typeof reach>
 
-const savedOwnRoom = record({ room: textOf(256), reach })
+/** The secret names everything that is saved in the room, so it is read on its own, whatever is stored next to it. */
+function loadOwnRoom(key: string): { readonly room: string; readonly reach: Reach | null } | null {
+  try {
+    const saved = JSON.parse(loadText('localStorage', key))
+    return { room: textOf(256).check(saved.room, key), reach: accepts(reach, saved.reach) ? saved.reach : null }
+  } catch {
+    return null
+  }
+}
 
 /** A closing tab may say goodbye just before it releases its lock. */
 const takeOverMs = 1000
@@ -74,7 +83,7 @@ export class PageRoom {
     this.#link = room === '' || link?.room === room ? link : null
     this.#name = room || (this.#link?.room ?? '')
     const ownKey = `tabswarm ${purpose} ${siteOfPage()} `
-    this.isOwn = room === '' && (link === null || link.room === load('localStorage', ownKey, savedOwnRoom)?.room)
+    this.isOwn = room === '' && (link === null || link.room === loadOwnRoom(ownKey)?.room)
     this.key = this.isOwn ? ownKey : ownKey + this.#name
     // An address that people type names no room, but can still ask for public servers.
     const isAskedByAddress = room !== '' && !ignoresLink && `${pageLinkFields()}` === 'meet=anywhere'
@@ -226,7 +235,7 @@ export class PageRoom {
     const isFirstTab = await this.#claimLock(0)
     this.isNewVisit = isFirstTab && load('sessionStorage', `${this.key} visit`, bool) !== true
     save('sessionStorage', `${this.key} visit`, true)
-    const saved = load('localStorage', this.key, savedOwnRoom)
+    const saved = loadOwnRoom(this.key)
     // A lab must not resume a run whose tabs are long gone, whereas the activities keep what they have saved.
     const needsNewSecret = saved === null || (this.isNewVisit && this.#settings.purpose.startsWith('lab '))
     this.#name ||= needsNewSecret ? randomId() + randomId() : saved.room

@@ -67,6 +67,13 @@ it('a link cannot make a page contact another relay, or public servers', () => {
   expect(() => joinOptionsOfLink({ link })).toThrow(reasonOf('noRelay'))
 })
 
+it('a link that only public servers can reach asks the app for consent', () => {
+  stubPage('https://app.example/')
+  const link = 'https://app.example/#room=team&meet=anywhere'
+  expect(() => joinOptionsOfLink({ link })).toThrow(reasonOf('noRelay'))
+  expect(joinOptionsOfLink({ link, meet: 'anywhere' })).toMatchObject({ room: 'team' })
+})
+
 it('a link between tabs keeps a page away from its own relay', () => {
   stubPage('https://app.example/', { relays: ['./relay'] })
   expect(joinOptionsOfLink({ link: 'https://app.example/#room=team&meet=tabs' })).toMatchObject({ relays: [] })
@@ -88,8 +95,9 @@ it.each([
 })
 
 it("carries an app's own fields, which cannot replace the room's", () => {
-  const link = roomLink({ address }, { fields: { board: 'a&b', room: 'other' } })
+  const link = roomLink({ address }, { fields: { board: 'a&b' } })
   expect([linkFields(link).get('board'), parseRoomLink(link)?.room]).toEqual(['a&b', address.room])
+  expect(() => roomLink({ address }, { fields: { owner: 'alice' } })).toThrow('"owner" is reserved')
 })
 
 it.each([
