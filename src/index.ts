@@ -105,4 +105,5 @@ export {
   type StorageEntry,
   StorageError,
   type StorageErrorReason,
+  type StorageWriteOptions,
 } from './storage/storage.ts'

@@ -2,7 +2,14 @@
 
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb'
 import { withBrowserMigration } from './migration/pending.ts'
-import { allKeys, type KeyValueStorage, type StorageChange, type StorageEntry, StorageError } from './storage.ts'
+import {
+  allKeys,
+  type KeyValueStorage,
+  type StorageChange,
+  type StorageEntry,
+  StorageError,
+  type StorageWriteOptions,
+} from './storage.ts'
 
 interface Stores extends DBSchema {
   entries: { key: [table: string, key: string]; value: StorageEntry['value'] }
@@ -43,7 +50,7 @@ export async function connectToIndexedDb(onClosed = () => {}): Promise<IndexedDb
     return storageIn(database)
   } catch (cause) {
     queueMicrotask(onClosed)
-    throw storageError(cause, 'missing')
+    throw storageError(cause, isStorageDenied(cause) ? 'missing' : 'failed')
   }
 }
 
@@ -84,10 +91,19 @@ function storageIn(database: IDBPDatabase<Stores>): IndexedDbStorage {
       .finally(() => database.removeEventListener('close', onClose))
   }
 
-  function write(table: string, changes: readonly StorageChange[], isRelaxed: boolean, receipt?: [string, string]) {
+  function write(
+    table: string,
+    changes: readonly StorageChange[],
+    { isRelaxed, unless }: StorageWriteOptions,
+    receipt?: [string, string],
+  ) {
     return transact('readwrite', isRelaxed ? 'relaxed' : 'strict', store => {
-      // If a request fails, so does the transaction.
+      // If a request fails, so does the transaction. This makes `add` a condition that needs no round trip to the tab.
       if (receipt !== undefined) store.add(new Uint8Array(), receipt).catch(() => {})
+      if (unless !== undefined) {
+        store.add(new Uint8Array(), [...unless]).catch(() => {})
+        store.delete([...unless]).catch(() => {})
+      }
       for (const change of changes) {
         const request =
           'key' in change ? store.put(change.value, [table, change.key]) : store.delete(rangeOf(table, change.delete))
@@ -105,9 +121,9 @@ function storageIn(database: IDBPDatabase<Stores>): IndexedDbStorage {
       )
       return keys.map(([, key], index) => ({ key, value: values[index]! }))
     },
-    write: (table, changes, { isRelaxed = false } = {}) => write(table, changes, isRelaxed),
+    write: (table, changes, options = {}) => write(table, changes, options),
     writeOnce: (receipt, table, changes) =>
-      write(table, changes, false, receipt).catch(error => {
+      write(table, changes, {}, receipt).catch(error => {
         if (error.cause?.name !== 'ConstraintError') throw error
       }),
     async tables(prefix) {
@@ -124,10 +140,21 @@ function storageIn(database: IDBPDatabase<Stores>): IndexedDbStorage {
   }
 }
 
+/** Any other failure may be hiding saved data. Chromium reports blocked site data with the same error as a corrupt database. */
+function isStorageDenied(cause: unknown): boolean {
+  try {
+    void globalThis.localStorage
+  } catch {
+    return true
+  }
+  return ['SecurityError', 'InvalidStateError'].includes((cause as Error).name) // The latter is an older Firefox's private window.
+}
+
 function storageError(cause: unknown, reason: 'missing' | 'failed'): StorageError {
   const { name, message } = cause as Error
   if (name === 'QuotaExceededError')
     return new StorageError('full', 'The browser has no storage space left for this site.', { cause })
+  if (name === 'ConstraintError') return new StorageError('blocked', 'Another tab has taken over this data.', { cause })
   if (name === 'VersionError')
     return new StorageError('newer', 'A newer version of Tabswarm saved this site’s data. Reload the page.', { cause })
   return new StorageError(reason, `IndexedDB failed: ${name}: ${message}`, { cause })

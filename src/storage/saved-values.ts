@@ -3,6 +3,7 @@
 
 import { compareBytes, fromHex, toHex } from '../engine/core/bytes.ts'
 import { type Schema, text } from '../engine/core/schema.ts'
+import { digest } from '../engine/core/state-digest.ts'
 import type { SavedFormat } from './format.ts'
 import { browserStorage } from './indexeddb.ts'
 import {
@@ -32,6 +33,8 @@ export class SavedValues<Value> {
   #stored = new Map<string, Uint8Array>()
   /** Null is a deletion. */
   readonly #unsaved = new Map<string, Uint8Array | null>()
+  /** The digests of the values that an earlier page's unsaved changes were based on. */
+  readonly #journalBases = new Map<string, string>()
   #queue: Promise<void> = Promise.resolve()
   #isClosing = false
 
@@ -109,7 +112,10 @@ export class SavedValues<Value> {
     return this.#inTurn('loadError', async () => {
       const stored = await this.#read(await this.#openStorage())
       // For a key with an unsaved change, `#save` must still notice that another tab has changed it too.
-      for (const key of this.#unsaved.keys()) setOrDelete(stored, key, this.#stored.get(key))
+      for (const key of this.#unsaved.keys())
+        if (this.#journalBases.get(key) !== digest(stored.get(key) ?? null))
+          setOrDelete(stored, key, this.#stored.get(key))
+      this.#journalBases.clear()
       this.#stored = stored
       for (const bytes of stored.values()) this.#format.decode(bytes)
     })
@@ -184,16 +190,20 @@ export class SavedValues<Value> {
 
   /** A closing page cannot wait for IndexedDB, but localStorage is synchronous. The next page finishes the save. */
   #writeJournal(): void {
-    for (const [key, bytes] of this.#unsaved)
-      journal(area => area.setItem(this.#journalKey(key), bytes ? toHex(bytes) : ''))
+    for (const [key, bytes] of this.#unsaved) {
+      const base = this.#journalBases.get(key) ?? digest(this.#stored.get(key) ?? null)
+      journal(area => area.setItem(this.#journalKey(key), `${bytes ? toHex(bytes) : ''} ${base}`))
+    }
   }
 
   #readJournal(): void {
     const prefix = this.#journalKey('')
     journal(area => {
       for (const key of Array.from({ length: area.length }, (_, index) => area.key(index)!)) {
-        const hex = key.startsWith(prefix) ? area.getItem(key) : null
-        if (hex !== null) this.#unsaved.set(key.slice(prefix.length), hex === '' ? null : fromHex(hex))
+        const [hex, base = ''] = (key.startsWith(prefix) ? area.getItem(key)?.split(' ') : null) ?? []
+        if (hex === undefined) continue
+        this.#unsaved.set(key.slice(prefix.length), hex === '' ? null : fromHex(hex))
+        this.#journalBases.set(key.slice(prefix.length), base)
       }
     })
   }

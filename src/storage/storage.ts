@@ -15,6 +15,13 @@ export interface StorageEntry {
 /** Puts an entry, or deletes a range of keys. */
 export type StorageChange = StorageEntry | { readonly delete: KeyRange }
 
+export interface StorageWriteOptions {
+  /** The changes need not have reached the disk when the write resolves. */
+  readonly isRelaxed?: boolean
+  /** The write rejects with the reason `blocked` if this entry exists. Only a storage that tabs share has to check it. */
+  readonly unless?: readonly [table: string, key: string]
+}
+
 /**
  * Where a peer saves its data. Tabswarm provides IndexedDB, a directory and memory, and you can implement your own.
  *
@@ -26,8 +33,8 @@ export interface KeyValueStorage {
   readonly isPersistent: boolean
   /** The entries in the range, or in the whole table, in the order of their keys. */
   read(table: string, range?: KeyRange): Promise<StorageEntry[]>
-  /** Applies all the changes in order, or none. Resolves once they would survive a power failure, unless `isRelaxed` is set. */
-  write(table: string, changes: readonly StorageChange[], options?: { readonly isRelaxed?: boolean }): Promise<void>
+  /** Applies all the changes in order, or none. By default, it resolves once they would survive a power failure. */
+  write(table: string, changes: readonly StorageChange[], options?: StorageWriteOptions): Promise<void>
   /** The names of the tables that start with the prefix, in order. */
   tables(prefix: string): Promise<string[]>
 }

@@ -111,7 +111,7 @@ export async function moveDatabase(
   if (area !== 'replicas') return await move(originalsOf(name, area, records))
   // A copy of a disk that an old tab is still using would be a second voter under the same name.
   const moveDisk = async ({ key }: OldRecord) =>
-    await unlessLocked(`tabswarm replica ${key}`, async () =>
+    await onceUnlocked(`tabswarm replica ${key}`, async () =>
       move(originalsOf(name, area, await readRecords(name, key))),
     )
   return (await Promise.all(records.map(moveDisk))).flat()
@@ -155,21 +155,35 @@ async function removeUnchanged(name: string, records: readonly OldRecord[]): Pro
 /** How long a tab that is reloading may take to release its lock, or a busy one to say that it holds it. */
 const lockWaitMs = 1000
 
-/** Respects the cross-tab locks of earlier releases: Web Locks or, without them, claims on a BroadcastChannel. */
-async function unlessLocked(name: string, move: () => Promise<Failure[]>): Promise<Failure[]> {
-  const locks = globalThis.navigator?.locks
-  if (locks !== undefined) {
-    const signal = AbortSignal.timeout(lockWaitMs)
-    return await locks
-      .request(name, { signal }, move)
-      .catch(error => (error === signal.reason ? [] : Promise.reject(error)))
+/**
+ * Respects the cross-tab locks of earlier releases: Web Locks or, without them, claims on a BroadcastChannel. If a tab holds the
+ * lock, this resolves without waiting for it, and the move happens in the background once that tab has closed.
+ */
+async function onceUnlocked(name: string, move: () => Promise<Failure[]>): Promise<Failure[]> {
+  const moveLater = (moving: Promise<Failure[]>): Failure[] => {
+    moving.then(failures => failures.map(({ error }) => console.warn(error.message)), console.warn)
+    return []
   }
+  const locks = globalThis.navigator?.locks
+  if (locks === undefined) {
+    const untilFree = async () => {
+      while (await isClaimed(name)) await new Promise(resolve => setTimeout(resolve, lockWaitMs))
+    }
+    return (await isClaimed(name)) ? moveLater(untilFree().then(move)) : await move()
+  }
+  const signal = AbortSignal.timeout(lockWaitMs)
+  return await locks
+    .request(name, { signal }, move)
+    .catch(error => (error === signal.reason ? moveLater(locks.request(name, move)) : Promise.reject(error)))
+}
+
+async function isClaimed(name: string): Promise<boolean> {
   const channel = new BroadcastChannel('tabswarm claims')
-  const isHeld = await new Promise(resolve => {
+  const isHeld = await new Promise<boolean>(resolve => {
     channel.onmessage = ({ data }) => data?.type === 'held' && data.name === name && resolve(true)
     channel.postMessage({ type: 'want', name, token: '~' })
     setTimeout(resolve, lockWaitMs, false)
   })
   channel.close()
-  return isHeld ? [] : await move()
+  return isHeld
 }

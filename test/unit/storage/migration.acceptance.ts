@@ -81,16 +81,19 @@ export function migrationAcceptance(holdLock: (name: string) => Promise<() => vo
     expect(await (await openTab()).read('identities', onlyKey(identity!.key))).toEqual([identity])
   })
 
-  it('does not copy a replica while an old tab is using it', async () => {
+  it('moves a replica only once an old tab has stopped using it', async () => {
     await restoreOldBrowser()
     const oldTab = await openDB('tabswarm replicated state')
     const [{ name, bytes }] = await oldTab.getAll('disks')
     oldTab.close()
     const release = await holdLock(`tabswarm replica ${name}`)
-    expect(await (await openTab()).tables('replicas/')).toEqual([])
+    const tab = await openTab()
+    expect(await tab.tables('replicas/')).toEqual([])
     release()
     const table = `replicas/${oldBrowser.roomId}/${oldBrowser.stateId}/${name.split(' ')[2]}`
-    expect(await (await openTab()).read(table)).toEqual([{ key: 'replica', value: Uint8Array.of(1, ...bytes) }])
+    const moved = [{ key: 'replica', value: Uint8Array.of(1, ...bytes) }]
+    await expect.poll(() => tab.read(table), { timeout: 10_000 }).toEqual(moved)
+    await expect.poll(remainingOldData).not.toContain('tabswarm replicated state')
   })
 
   it('keeps the originals on a full disk, says why, and tries again', async () => {

@@ -25,6 +25,25 @@ it('the next page saves the changes that a closing page had no time for', async 
   expect(Object.keys(localStorage).filter(key => key.includes(table))).toEqual([])
 })
 
+it.each([
+  ['nobody else has', null, []],
+  ['another tab has', 'theirs', ['theirs']],
+])(
+  'a closing page’s edit to a value that %s changed replaces only what it had not seen',
+  async (_, theirs, replaced) => {
+    const [table, storage] = [crypto.randomUUID(), await browserStorage()]
+    await storage.write(table, [format.entry('note', 'old')])
+    const closing = new SavedValues(table, format, async () => ({ ...storage, write: () => new Promise(() => {}) }))
+    await closing.loaded
+    closing.set('note', 'new')
+    dispatchEvent(new PageTransitionEvent('pagehide'))
+    if (theirs !== null) await storage.write(table, [format.entry('note', theirs)])
+    const next = new SavedValues(table, format)
+    await next.loaded
+    expect([next.get('note'), next.replacedValues('note').map(({ value }) => value)]).toEqual(['new', replaced])
+  },
+)
+
 it('a tab follows the changes of another', async () => {
   const table = crypto.randomUUID()
   const [one, other] = [new SavedValues(table, format), new SavedValues(table, format)]
