@@ -341,6 +341,7 @@ function leaveOnPageHide(room: Room, adapter: PeerSessionAdapter, identity: TabI
   }
   listenWhileJoined(room, 'pagehide', hide)
   listenWhileJoined(room, 'pageshow', show)
+  identity.lost.addEventListener('abort', () => room.signal.aborted || globalThis.location?.reload())
 }
 
 /** Skips retry delays when the network returns or changes. */

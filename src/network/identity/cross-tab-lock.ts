@@ -4,13 +4,18 @@
 import { randomId } from './random-id.ts'
 
 export interface CrossTabLocks {
-  /** Resolves with the release function, or with null when another tab still holds the lock after `waitMs`. */
-  acquire(name: string, waitMs: number): Promise<(() => void) | null>
+  /**
+   * Resolves with the release function, or with null when another tab still holds the lock after `waitMs`. Without Web Locks,
+   * a blocked tab looks like a crashed one and can lose its lock. `onLost` tells it so, but only once it is running again.
+   */
+  acquire(name: string, waitMs: number, onLost?: () => void): Promise<(() => void) | null>
 }
 
-/** `navigator.locks` is missing on insecure origins and in Node. */
+/** They are missing on insecure origins and in Node. */
+export const hasWebLocks = (): boolean => Boolean(globalThis.navigator?.locks)
+
 export const browserLocks = (): CrossTabLocks =>
-  typeof navigator !== 'undefined' && navigator.locks ? webLocks(navigator.locks) : broadcastChannelLocks(randomId())
+  hasWebLocks() ? webLocks(navigator.locks) : broadcastChannelLocks(randomId())
 
 function webLocks(locks: LockManager): CrossTabLocks {
   return {
@@ -39,15 +44,15 @@ const lockChannelName = 'tabswarm claims'
 /** The token of the holder of each lock, in a storage that all tabs share. */
 export type LockHolders = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
 
-type LockMessage = { readonly type: 'want' | 'held'; readonly name: string; readonly token: string }
+type LockMessage = { readonly type: 'want' | 'held' | 'taken'; readonly name: string; readonly token: string }
 
 /** Each tab requests the name, and its holder denies it; of two concurrent requests the lower token wins. */
 export function broadcastChannelLocks(token: string, holders: LockHolders | null = localStorageIfAny()): CrossTabLocks {
   return {
-    async acquire(name, waitMs) {
+    async acquire(name, waitMs, onLost = () => {}) {
       const giveUpMs = performance.now() + waitMs
       do {
-        const release = await requestLock(name, token, holders)
+        const release = await requestLock(name, token, holders, onLost)
         if (release !== null) return release
       } while (performance.now() < giveUpMs)
       return null
@@ -55,7 +60,12 @@ export function broadcastChannelLocks(token: string, holders: LockHolders | null
   }
 }
 
-function requestLock(name: string, tab: string, holders: LockHolders | null): Promise<(() => void) | null> {
+function requestLock(
+  name: string,
+  tab: string,
+  holders: LockHolders | null,
+  onLost: () => void,
+): Promise<(() => void) | null> {
   const token = `${tab} ${randomId()}`
   const channel = new BroadcastChannel(lockChannelName)
   let isHeld = false
@@ -63,6 +73,7 @@ function requestLock(name: string, tab: string, holders: LockHolders | null): Pr
   return new Promise(resolve => {
     const hold = () => {
       isHeld = true
+      post('taken')
       resolve(() => {
         channel.close()
         if (holders?.getItem(name) === token) holders.removeItem(name)
@@ -81,6 +92,10 @@ function requestLock(name: string, tab: string, holders: LockHolders | null): Pr
       if (!isLockMessage(data) || data.name !== name) return // another lock's message, or another script's
       if (data.type === 'want' && (isHeld || token < data.token)) post('held')
       else if (!isHeld) yieldName()
+      else if (data.type === 'taken') {
+        channel.close()
+        onLost()
+      }
     }
     post('want')
   })
@@ -97,7 +112,7 @@ function localStorageIfAny(): Storage | null {
 const isLockMessage = (data: unknown): data is LockMessage => {
   const message = data as Partial<LockMessage> | null
   return (
-    (message?.type === 'want' || message?.type === 'held') &&
+    (message?.type === 'want' || message?.type === 'held' || message?.type === 'taken') &&
     typeof message.name === 'string' &&
     typeof message.token === 'string'
   )

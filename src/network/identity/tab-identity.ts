@@ -29,6 +29,8 @@ export interface TabIdentity {
   readonly privateKey: PrivateKey
   /** 0 for the browser's first tab in the scope. */
   readonly slot: number
+  /** Aborts if another tab has taken the identity while this one was blocked. */
+  readonly lost: AbortSignal
   release(): void
   /** Claims the same identity again after its release. False when another tab uses it now. */
   reclaim(): Promise<boolean>
@@ -47,7 +49,8 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
   if (remembered >= 0 && remembered < identitySlotsMax) slots.unshift(remembered)
   for (const slot of slots) {
     const name = `${scope} ${slot}`
-    const lock = (waitMs: number) => locks.acquire(`tabswarm identity ${name}`, waitMs)
+    const lost = new AbortController()
+    const lock = (waitMs: number) => locks.acquire(`tabswarm identity ${name}`, waitMs, () => lost.abort())
     let release = await lock(slot === remembered ? reloadTimeoutMs : 0)
     if (release === null) continue // held by another tab
     tabStorage.setItem(storageKey, `${slot}`)
@@ -58,6 +61,7 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
     return {
       privateKey: await keyPairFromSeed(seed),
       slot,
+      lost: lost.signal,
       release: () => release?.(),
       async reclaim() {
         release = await lock(reloadTimeoutMs)
@@ -72,6 +76,7 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
 export const temporaryIdentity = async (seed = newSeed()): Promise<TabIdentity> => ({
   privateKey: await keyPairFromSeed(seed),
   slot: 0,
+  lost: new AbortController().signal,
   release: () => {},
   reclaim: async () => true,
 })

@@ -97,6 +97,13 @@ export class Branches {
     this.#current = { ...emptyBranch(epoch, floor), known }
   }
 
+  /** The copies are fenced, because a crash may leave the same nodes on both disks. */
+  adopt(archives: readonly Branch[]): void {
+    const added = archives.filter(({ node }) => !this.all.some(branch => branch.node === node))
+    this.#suspended = [...this.#suspended, ...added.map(branch => ({ ...branch, isFenced: true }))]
+    this.#prune()
+  }
+
   discard(node: PeerId): void {
     const archive = this.archives.find(branch => branch.node === node)
     this.#suspended = this.#suspended.filter(branch => branch !== archive)

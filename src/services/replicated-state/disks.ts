@@ -3,11 +3,18 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { Semaphore } from '../../network/async/semaphore.ts'
-import { browserLocks, type CrossTabLocks } from '../../network/identity/cross-tab-lock.ts'
+import { browserLocks, type CrossTabLocks, hasWebLocks } from '../../network/identity/cross-tab-lock.ts'
 import { randomId } from '../../network/identity/random-id.ts'
-import { type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from '../../storage/storage.ts'
+import {
+  type KeyValueStorage,
+  keysWithPrefix,
+  numberKey,
+  onlyKey,
+  type StorageEntry,
+  StorageError,
+  type StorageWriteOptions,
+} from '../../storage/storage.ts'
 import { type Branch, hasKnownInLog } from './branch.ts'
-import { decodeFirstFormat, firstFormatKey } from './first-format.ts'
 import { epochRules, greatest } from './history/epoch-rules.ts'
 import type { Reducers } from './machine.ts'
 import {
@@ -19,14 +26,19 @@ import {
   summaryKeys,
   summaryOf,
 } from './saved-branches.ts'
+import { decodeFirstFormat, firstFormatKey } from './whole-replica.ts'
 
 /** How long a reloaded page waits for its predecessor to release the disk. */
 const reloadTimeoutMs = 1000
+/** A blocked tab stays fenced until its disk has been opened this many more times. */
+const fencesMax = 64
 
 export interface ReplicaDisk {
   /** What it held when it was opened. */
   readonly loaded: readonly Branch[]
   readonly isPersistent: boolean
+  /** Aborts if another tab has taken the disk while this one was blocked. Saves fail from the moment of the takeover. */
+  readonly lost: AbortSignal
   /** Saves take effect in the order of the calls. */
   save(branches: readonly Branch[]): Promise<void>
   /** Waits for the saves, and unlocks the disk. */
@@ -44,6 +56,8 @@ export class DiskPool {
   readonly #prefix: string
   readonly #self: PeerId
   readonly #reducers: Reducers
+  /** The disks that `openOnce` has returned, with their nodes at that time. */
+  readonly #visited = new Set<string>()
 
   constructor(storage: KeyValueStorage, name: string, self: PeerId, reducers: Reducers) {
     this.#storage = storage
@@ -75,6 +89,19 @@ export class DiskPool {
     return null
   }
 
+  /** Returns a free disk whose branches pass the test, but does not keep returning the same one. */
+  async openOnce(isWanted: (summaries: readonly BranchSummary[]) => boolean): Promise<ReplicaDisk | null> {
+    for (const { table, summaries } of await this.#list()) {
+      const visit = `${table} ${summaries.map(({ node }) => node)}`
+      if (this.#visited.has(visit) || !isWanted(summaries)) continue
+      const opened = await this.#tryOpen(table, 0)
+      if (opened === null) continue
+      this.#visited.add(visit)
+      return opened
+    }
+    return null
+  }
+
   async #list(): Promise<Disk[]> {
     const summariesIn = (entries: readonly StorageEntry[]) => {
       const whole = entries.find(({ key }) => key === firstFormatKey)
@@ -87,9 +114,11 @@ export class DiskPool {
   }
 
   async #tryOpen(table: string, waitMs: number): Promise<ReplicaDisk | null> {
-    const release = await locksOf(this.#storage).acquire(`tabswarm ${table}`, waitMs)
+    const lost = new AbortController()
+    const release = await locksOf(this.#storage).acquire(`tabswarm ${table}`, waitMs, () => lost.abort())
     if (release === null) return null
     try {
+      const fence = isShared(this.#storage) && !hasWebLocks() ? await fenceEarlierTabs(this.#storage, table) : {}
       const entries = await this.#storage.read(table) // Its last user may have saved since we listed it.
       const whole = entries.find(({ key }) => key === firstFormatKey)
       const loaded = whole ? decodeFirstFormat(whole).map(this.#checked) : decodeBranches(entries, this.#reducers)
@@ -101,12 +130,13 @@ export class DiskPool {
       const write = async (branches: readonly Branch[]) => {
         const changes = changesBetween(saved ?? [], branches, this.#self)
         if (saved === null) changes.push({ delete: onlyKey(firstFormatKey) })
-        if (changes.length > 0) await this.#storage.write(table, changes)
+        if (changes.length > 0) await this.#storage.write(table, changes, fence)
         saved = [...branches]
       }
       return {
         loaded,
         isPersistent: this.#storage.isPersistent,
+        lost: lost.signal,
         save: branches => saves.run(() => write(branches)),
         close: () => saves.run(async () => release()),
       }
@@ -137,11 +167,27 @@ function compareDisks(left: Disk, right: Disk): number {
   return one && other ? compare(one, other) : Number(one !== undefined) - Number(other !== undefined)
 }
 
-const heldLocks = new WeakMap<KeyValueStorage, Set<string>>()
+/**
+ * Without Web Locks, a blocked tab can lose its lock and go on writing. So each tab that opens a disk adds the next number to a
+ * list, and writes only on the condition that the number after its own is absent. This is a fencing token.
+ */
+async function fenceEarlierTabs(storage: KeyValueStorage, table: string): Promise<StorageWriteOptions> {
+  const prefix = `${table} `
+  const last = (await storage.read('fences', keysWithPrefix(prefix))).at(-1)
+  const own = last === undefined ? 0 : Number(last.key.slice(prefix.length)) + 1
+  const keyOf = (number: number) => prefix + numberKey(number)
+  const changes = [{ key: keyOf(own), value: new Uint8Array() }, { delete: onlyKey(keyOf(own - fencesMax)) }]
+  await storage.write('fences', changes, { unless: ['fences', keyOf(own)] })
+  return { unless: ['fences', keyOf(own + 1)] }
+}
 
 /** Outside a browser, only this process can have the storage open. */
+const isShared = (storage: KeyValueStorage): boolean => storage.isPersistent && typeof location !== 'undefined'
+
+const heldLocks = new WeakMap<KeyValueStorage, Set<string>>()
+
 function locksOf(storage: KeyValueStorage): CrossTabLocks {
-  if (storage.isPersistent && typeof location !== 'undefined') return browserLocks()
+  if (isShared(storage)) return browserLocks()
   const held = heldLocks.get(storage) ?? new Set()
   heldLocks.set(storage, held)
   return { acquire: async name => (held.has(name) ? null : held.add(name) && (() => void held.delete(name))) }

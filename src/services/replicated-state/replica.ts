@@ -110,6 +110,9 @@ export class Replica {
     this.#stopTicking = startInterval(tickMs, () => this.#tick())
     this.#show()
     if (this.error === null) this.#startServer()
+    const yieldDisk = () => this.stop('storage', 'Another tab has taken over this replica. Reload the page.')
+    if (disk.lost.aborted) yieldDisk()
+    disk.lost.addEventListener('abort', yieldDisk)
   }
 
   get self(): PeerId {
@@ -197,6 +200,19 @@ export class Replica {
     this.#branches.discard(node)
     this.#scheduleUpdate()
     await this.#save().catch(() => Promise.reject(this.error))
+  }
+
+  /** Copies the archives of another replica. Call this only while `isLed`, so that there is a state to compare them with. */
+  async adoptArchives(archives: readonly Branch[]): Promise<void> {
+    this.#branches.adopt(archives)
+    this.#scheduleUpdate()
+    await this.#save()
+  }
+
+  /** Whether a history may have commands that this replica lacks. */
+  lacks({ head }: History): boolean {
+    const { known } = this.#branches.best
+    return known === null || contains(known.machine, head) !== true
   }
 
   /** Tells the others that this replica is leaving. Returns whether it can stop without weakening the group. */

@@ -3,7 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { expect, type Page, test } from '@playwright/test'
 import { RegisterHistory } from '../../unit/services/replicated-state/register-history.ts'
-import { serveTestPages, type TestPageServer } from './test-page-server.ts'
+import { insecureHost, serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer
 test.beforeAll(async () => {
@@ -13,8 +13,8 @@ test.afterAll(() => pages.close())
 
 const patiently = expect.configure({ timeout: 60_000 })
 
-async function load(page: Page): Promise<Page> {
-  await page.goto(`${pages.origin}/replicated-state.html`)
+async function load(page: Page, origin = pages.origin): Promise<Page> {
+  await page.goto(`${origin}/replicated-state.html`)
   await page.waitForFunction(() => window.registerPage !== undefined)
   return page
 }
@@ -100,10 +100,10 @@ test('stays linearizable until every tab has been replaced, and resumes after al
     newcomers.push(page)
     joins.push(open(page, id))
   }
+  expect(await Promise.all(newcomers.map(statusOf))).toEqual([undefined, undefined, undefined])
 
   for (const [round, original] of originals.entries()) {
     const newcomer = newcomers[round]!
-    expect(await statusOf(newcomer)).toBe(undefined)
     await setConnected(newcomer, true)
     await joins[round]
     clients.start(newcomer)
@@ -160,6 +160,58 @@ test('a tab resumes the voters of closed tabs and of its own earlier joins', asy
   await expectVoters(1)
   await write(3)
   expect(await second.evaluate(() => window.registerPage.register!.state.applied)).toEqual([1, 2, 3])
+})
+
+test('on plain HTTP, a tab that has lost its replica while showing a dialog commits nothing more', async ({
+  context,
+}) => {
+  const origin = pages.origin.replace('127.0.0.1', insecureHost)
+  const blocked = await load(await context.newPage(), origin)
+  const id = await open(blocked, null)
+  const [dialog, outcome] = [
+    blocked.waitForEvent('dialog'),
+    blocked.waitForEvent('console', message => message.text().startsWith('write')),
+  ]
+  await blocked.evaluate(() => {
+    // Without the message that tells the tab, only the fence can stop its write.
+    const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data')!
+    Object.defineProperty(MessageEvent.prototype, 'data', {
+      get() {
+        return get!.call(this)?.type === 'taken' ? null : get!.call(this)
+      },
+    })
+    setTimeout(async () => {
+      confirm('Write?')
+      const { perform, register } = window.registerPage
+      console.log('write', (await perform(register!, { id: 1, f: 'write', value: 1 })).type)
+    })
+  })
+  await dialog
+  const second = await load(await context.newPage(), origin)
+  await open(second, id)
+  await second.evaluate(() => window.registerPage.register!.dispatch({ id: 2, f: 'write', value: 2 }))
+  await (await dialog).accept()
+  expect((await outcome).text()).toMatch(/write (fail|info)/)
+  expect(await statusOf(blocked)).toMatchObject({ reason: 'storage' })
+  await blocked.close()
+  await open(await load(second, origin), id)
+  expect(await second.evaluate(() => window.registerPage.register!.read())).toMatchObject({ applied: [2] })
+})
+
+test('on plain HTTP, a tab that has lost its identity while showing a dialog returns as another peer', async ({
+  context,
+}) => {
+  const origin = pages.origin.replace('127.0.0.1', insecureHost)
+  const selfOf = (page: Page) => page.evaluate(() => window.registerPage.room.self)
+  const blocked = await load(await context.newPage(), origin)
+  const [self, dialog] = [await selfOf(blocked), blocked.waitForEvent('dialog')]
+  await blocked.evaluate(() => void setTimeout(() => confirm('Wait?')))
+  await dialog
+  const second = await load(await context.newPage(), origin)
+  expect(await selfOf(second)).toBe(self)
+  await Promise.all([blocked.waitForEvent('load'), (await dialog).accept()])
+  await patiently.poll(() => second.evaluate(() => window.registerPage.room.peers.size)).toBe(1)
+  expect(await selfOf(blocked)).not.toBe(self)
 })
 
 test('opens a state on a page that is too busy to answer within a second', async ({ page }) => {

@@ -20,7 +20,7 @@ export type Lineage = RecordOf<typeof lineage>
 export const head = record({ segment: segmentId, count: uint })
 export type Head = Infer<typeof head>
 
-export const rootSegment = 0
+const rootSegment = 0
 export const emptyLineage: Lineage = { count: 0, segmentIds: [rootSegment], segmentStarts: [0] }
 
 export const headOf = ({ segmentIds, count }: Lineage): Head => ({ segment: segmentIds.at(-1) ?? rootSegment, count })

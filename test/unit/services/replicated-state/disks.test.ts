@@ -5,10 +5,21 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { fromHex } from '../../../../src/engine/core/bytes.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 import { segmentsMax } from '../../../../src/services/replicated-state/history/lineage.ts'
-import { jsonBytesMax } from '../../../../src/services/replicated-state/machine.ts'
+import { encodeJson, jsonBytesMax } from '../../../../src/services/replicated-state/machine.ts'
+import { firstReplicaFormat } from '../../../../src/services/replicated-state/whole-replica.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
-import { append, failureOf, type Peers, peersWithFakeTimers, range, slowStorage, until } from './in-memory-peers.ts'
+import {
+  append,
+  failureOf,
+  type Peers,
+  peersWithFakeTimers,
+  range,
+  slowStorage,
+  until,
+  untilRecoverable,
+} from './in-memory-peers.ts'
 import secondFormat from './second-format.json' with { type: 'json' }
 
 let peers: Peers
@@ -75,6 +86,26 @@ it('opens a replica in the first format, which an only voter saved after 70 comm
   expect((await settled(peers.open('bob'))).state).toEqual(range(71))
 })
 
+it('archives the shorter of two histories that had forked in the first format', async () => {
+  peers.id = '0123456789abcdef'
+  const original = firstReplicaFormat.decode(new Uint8Array(readFileSync(new URL('first-format.bin', import.meta.url))))
+  const [epoch, machine] = [
+    original.epoch + 2 ** 32 + 1,
+    { version: 1, digest: 'other', json: encodeJson(['mine'], 'state') },
+  ]
+  const fork = { node: peerId('fork'), epoch, raft: null, known: { epoch, term: 2, index: 3, machine } }
+  for (const [name, saved] of [
+    ['ann', original],
+    ['bob', fork],
+  ] as const) {
+    peers.storages.set(name, slowStorage(5))
+    const table = `replicas/${peers.roomOf(name).id}/${peers.id}/migrated`
+    await settled(peers.storages.get(name)!.write(table, [firstReplicaFormat.entry('replica', saved)]))
+  }
+  const [, bob] = await peers.start('ann', 'bob')
+  expect([bob.state, bob.archives]).toMatchObject([range(70), [{ state: ['mine'] }]])
+})
+
 it('opens a replica in the second format, whose log holds commands and an upgrade', async () => {
   const storage = slowStorage(5)
   peers.id = '0123456789abcdef'
@@ -120,6 +151,43 @@ describe('tabs that share a storage', () => {
     await peers.start('another', 'tab0')
     expect(await peers.storages.get('tab0')!.tables('')).toHaveLength(3)
     expect(reopened.status).toMatchObject({ recoveryCount: 0, voters: ['another', 'reopened', 'tab0'] })
+  })
+
+  it('open the disk of a tab that closed before they had heard from it', async () => {
+    await openTabs(1)
+    peers.drops = () => true
+    const opening = peers.open('another')
+    await peers.settle()
+    await peers.close('tab0')
+    expect((await settled(opening)).state).toEqual(['first'])
+  })
+
+  it.each([
+    ['had met', true],
+    ['had never met', false],
+  ])('show the archive of a closed tab whose history %s the longer one', async (_, haveMet) => {
+    await openTabs(2)
+    const [longer, shorter] = [peers.states.get('tab0')!, peers.states.get('tab1')!]
+    peers.drops = () => true
+    await untilRecoverable(shorter)
+    await settled(shorter.recover())
+    await settled(Promise.all([shorter.dispatch('mine'), longer.dispatch('one'), longer.dispatch('two')]))
+    peers.drops = () => !haveMet
+    await peers.settle()
+    await peers.close('tab0', 'tab1')
+    peers.drops = () => false
+
+    const reopened = await settled(peers.open('reopened'))
+    await until(() => reopened.archives.length > 0, 15_000)
+    expect([reopened.state, reopened.archives]).toMatchObject([['first', 'one', 'two'], [{ state: ['first', 'mine'] }]])
+    await peers.settle()
+    await peers.close('reopened')
+    const again = await settled(peers.open('reopened'))
+    await until(() => again.archives.length > 0, 15_000)
+    await settled(again.discardArchive(again.archives[0]!.id))
+    await vi.advanceTimersByTimeAsync(25_000)
+    const [another] = await peers.start('another')
+    expect([again.archives, another.archives]).toEqual([[], []])
   })
 
   it('keep running a voter for a tab that never votes', async () => {
