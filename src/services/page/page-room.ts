@@ -247,7 +247,7 @@ export class PageRoom {
     this.#isClaimingLock = true
     // Browsers that block storage refuse locks as well, and then every tab has a room of its own.
     this.#releaseLock = await browserLocks()
-      .acquire(this.key, waitMs)
+      .acquire(`${this.key} lock`, waitMs) // On plain HTTP, a lock's name is also a key in localStorage.
       .catch(() => () => {})
     this.#isClaimingLock = false
     if (this.#closed.signal.aborted) this.#dropLock()
