@@ -2,6 +2,7 @@
 
 // @module-tag ci
 
+import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { PeerProcess } from '../../support/peer-process.ts'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
@@ -124,6 +125,36 @@ test('seats: a seat is sold once, failure differs from an unknown outcome, and a
   await bob.goto(bob.url().replace(/seats=\w+/, `seats=${'0'.repeat(16)}`))
   await expect(bob.getByText('Waiting for a peer that has the seat map')).toBeVisible()
   await expect(bob.getByRole('heading', { name: 'Replicas' })).toBeHidden()
+})
+
+test('seats: bookings that lose to a longer history can be downloaded and discarded @full', async ({ newDevice }) => {
+  test.slow()
+  const book = async (page: Page, seat: string) => {
+    await button(page, `${seat} Free`).click()
+    await expect(page.locator('#outcome')).toHaveText(`You booked ${seat}.`)
+  }
+  const [ann, bob] = [await openExample(await newDevice(), 'Seat booking'), await newDevice()]
+  await bob.goto(await invitationOn(ann))
+  await bob.getByLabel('Your name').fill('Bob')
+  await expect(bob.locator('#availability')).toContainText('Available')
+  await ann.getByLabel('Take this tab offline').check()
+  for (const seat of ['A1', 'A2']) await book(ann, seat)
+  await button(bob, 'Recover…').click()
+  await button(bob, 'Recover anyway').click()
+  await book(bob, 'C3')
+
+  await ann.getByLabel('Take this tab offline').uncheck()
+  const notice = bob.getByText('bookings that are missing from the current one')
+  await expect(notice).toBeVisible()
+  await expect(button(bob, 'C3 Free')).toBeVisible()
+  await expectAccessibleOnPhone(bob)
+  const [download] = await Promise.all([
+    bob.waitForEvent('download'),
+    bob.getByRole('link', { name: 'Download it' }).click(),
+  ])
+  expect(readFileSync(await download.path(), 'utf8')).toContain('Bob')
+  await button(bob, 'Discard it').click()
+  await expect(notice).toBeHidden()
 })
 
 test('notes: the command on the page keeps the text after the browser has closed', async ({ newDevice }, testInfo) => {
