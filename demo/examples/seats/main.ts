@@ -40,6 +40,7 @@ function showSeats(room: Room, seats: ReplicatedState<Seats, Command, boolean>):
   const attempts = new Map<number, Attempt>()
   let latest: Attempt | undefined
   const isMine = (seat: number) => seats.state[seat]?.id === room.self
+  const hasTakenEffect = ({ type, seat }: Command) => isMine(seat) === (type === 'book')
 
   async function toggle(seat: number): Promise<void> {
     const previous = attempts.get(seat)?.outcome
@@ -67,7 +68,7 @@ function showSeats(room: Room, seats: ReplicatedState<Seats, Command, boolean>):
     for (const [seat, button] of buttons.entries()) {
       const attempt = attempts.get(seat)
       // An unknown outcome is settled as soon as the committed state shows the command's effect.
-      if (attempt?.outcome === 'unknown' && isMine(seat) === (attempt.command.type === 'book')) attempt.outcome = 'done'
+      if (attempt?.outcome === 'unknown' && hasTakenEffect(attempt.command)) attempt.outcome = 'done'
       const guest = seats.state[seat]
       const holder = isMine(seat) ? text.yours : guest ? guest.name || text.taken : text.free
       const label = attempt?.outcome === 'unknown' && (!guest || isMine(seat)) ? text.unsure : holder
@@ -75,6 +76,8 @@ function showSeats(room: Room, seats: ReplicatedState<Seats, Command, boolean>):
       button.dataset.outcome = attempt?.outcome ?? ''
       button.replaceChildren(element('b', {}, seatName(seat)), ' ', element('small', {}, label))
     }
+    // A recovery can undo a confirmed booking, so the confirmation stays only as long as it is true.
+    if (latest?.outcome === 'done' && !hasTakenEffect(latest.command)) latest = undefined
     notice.className = `notice ${latest ? tones[latest.outcome] : ''}`
     const message = latest ? text[latest.command.type][latest.outcome](seatName(latest.command.seat)) : text.pickSeat
     if (notice.textContent !== message) notice.textContent = message

@@ -147,6 +147,7 @@ test('seats: bookings that lose to a longer history can be downloaded and discar
   const notice = bob.getByText('bookings that are missing from the current one')
   await expect(notice).toBeVisible()
   await expect(button(bob, 'C3 Free')).toBeVisible()
+  await expect(bob.locator('#outcome')).not.toContainText('You booked')
   await expectAccessibleOnPhone(bob)
   const [download] = await Promise.all([
     bob.waitForEvent('download'),
