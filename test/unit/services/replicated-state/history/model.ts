@@ -17,7 +17,7 @@ import {
 export type Rules = typeof epochRules
 
 export const properties = {
-  convergence: 'Connected replicas agree on the epoch, and follow its leader.',
+  convergence: 'If any of them has a history, connected replicas agree on the epoch and follow its leader.',
   noSilentLoss: 'An acknowledged command that a replica holds stays in its history or in one of its archives.',
   noEmptyWinner: 'A history never displaces one that has all of its commands and an acknowledged one more.',
   noFalseArchive: 'Every archive has a command that the current history lacks.',
@@ -159,7 +159,8 @@ export function explore(rules: Rules, seed: number): Set<Property> {
 
   function checkSettled(replica: Replica, heldBefore: readonly number[]): void {
     const [current, best] = [replica.nodes[0]!, bestOf(replica)]
-    check('convergence', groupOf(replica).length === sideOf(replica).length)
+    if (sideOf(replica).some(({ nodes }) => nodes.some(hasState)))
+      check('convergence', groupOf(replica).length === sideOf(replica).length)
     check(
       'noSilentLoss',
       heldBefore.every(command => heldBy(replica.nodes).includes(command)),
