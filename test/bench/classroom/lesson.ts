@@ -95,7 +95,7 @@ class Lesson {
   /** Everyone starts at the same moment. The clock stops when all have the lesson and the instructor sees them all. */
   async join(): Promise<{ readonly ms: number }> {
     const { instructor, tabs, awake, sleepers } = this.#hall
-    const link = new URL((await instructor.locator('a[href*="class="]').first().getAttribute('href'))!)
+    const link = new URL((await instructor.locator('.lobby > a').getAttribute('href'))!)
     const site = (await instructor.locator(`meta[name="${siteMetaName}"]`).getAttribute('content'))!
     const address = {
       site,
