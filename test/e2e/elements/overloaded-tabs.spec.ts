@@ -65,9 +65,16 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
   await tabs[0]!.waitForTimeout(loadMs)
   await Promise.all(stopFunctions.map(stop => stop()))
 
-  // A tab that stalled while a run was starting restarts it now, which resets the term and the log.
-  for (const tab of tabs)
-    await expect.poll(() => hostsOf(tab), patiently).toEqual(tabs.map(() => expect.stringMatching(/[\d)] n\d$/)))
+  // A tab that stalled while a run was starting was left out of it. The next run includes it, and resets the term and the log.
+  // A tab starts that run by itself three times at most, and then only offers to.
+  await expect(async () => {
+    for (const tab of tabs) {
+      const offer = tab.getByRole('button', { name: 'Start the next run with everyone' })
+      if (await offer.isVisible()) await offer.click({ timeout: 5000 })
+    }
+    for (const tab of tabs)
+      await expect.poll(() => hostsOf(tab)).toEqual(tabs.map(() => expect.stringMatching(/[\d)] n\d$/)))
+  }).toPass(patiently)
 
   const { nodes } = await raftRecordingOf(tabs[0]!)
   const [term, commitIndex] = [
