@@ -15,11 +15,12 @@ export async function openRoom<Presence>(options: CommonJoinOptions<Presence> = 
   // Pasting another invitation into the address bar changes only the fragment, which does not load the page again.
   addEventListener('hashchange', () => location.reload())
   const isNew = location.hash === ''
-  const meetsAnywhere = linkField('meet') === 'anywhere' && (await mayUsePublicServers())
+  const needsConsent = linkField('meet') === 'anywhere'
   const room = await joinRoom({
     ...options,
     ...(isNew ? { room: randomId() } : { link: location.href }), // A damaged link throws a RoomLinkError.
-    ...(meetsAnywhere && { meet: 'anywhere' }),
+    // Without consent, this tab still meets the browser's other tabs.
+    ...(needsConsent && ((await mayUsePublicServers()) ? { meet: 'anywhere' } : { relays: [] })),
     name: sessionStorage.getItem('example name') ?? randomName(),
   })
   if (isNew) history.replaceState(null, '', new URL(roomLink(room)).hash)
