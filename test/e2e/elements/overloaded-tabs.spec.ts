@@ -66,7 +66,7 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
   await Promise.all(stopFunctions.map(stop => stop()))
 
   // A tab that stalled while a run was starting was left out of it. The next run includes it, and resets the term and the log.
-  // A tab starts that run by itself three times at most, and then only offers to.
+  // A tab restarts the run automatically at most three times. After that, it shows a button instead.
   await expect(async () => {
     for (const tab of tabs) {
       const offer = tab.getByRole('button', { name: 'Start the next run with everyone' })
