@@ -1,4 +1,4 @@
-// Tabswarm's design tokens: light and dark colors, six font sizes, six spacing steps and three corner radii. The same
+// Tabswarm's design tokens: light and dark colors, six font sizes, six spacing steps and four corner radii. The same
 // sheet serves pages (`:root`) and elements (`:host`). A page can override any color through its `--swarm-` property,
 // and `--swarm-scale: 2` enlarges text, spacing and lines together for a lecture hall.
 //
@@ -24,6 +24,7 @@ export const tokens = css`
     --space-5: calc(2.5rem * var(--scale));
     --space-6: calc(4rem * var(--scale));
     --radius-cell: calc(4px * var(--scale));
+    --radius-control: calc(8px * var(--scale));
     --radius-surface: var(--swarm-radius, calc(12px * var(--scale)));
     --radius-round: 999px;
     --px: calc(1px * var(--scale));
@@ -40,6 +41,9 @@ export const tokens = css`
     --vermillion: var(--swarm-vermillion, #d55e00);
     --green: var(--swarm-green, #009e6b);
     --purple: var(--swarm-purple, #cc79a7);
+    --good-ground: color-mix(in oklab, var(--green) 15%, var(--ground));
+    --bad-ground: color-mix(in oklab, var(--vermillion) 16%, var(--ground));
+    --info-ground: color-mix(in oklab, var(--blue) 15%, var(--ground));
     --font: var(--swarm-font, -apple-system, 'Segoe UI Variable Text', 'Segoe UI', Inter, Roboto, 'Helvetica Neue', Arial, system-ui, sans-serif);
     --mono: var(--swarm-mono, ui-monospace, 'Cascadia Mono', Menlo, monospace);
     --hatching: repeating-linear-gradient(135deg, var(--line) 0 2px, transparent 2px 8px);

@@ -38,15 +38,15 @@ export const baseStyles = css`
     min-block-size: 2.25rem;
     padding: 0 var(--space-3);
     border: 1px solid var(--line);
-    border-radius: var(--radius-cell);
+    border-radius: var(--radius-control);
     background: var(--ground);
     color: var(--ink);
     cursor: pointer;
   }
   button:hover:not(:disabled) { border-color: var(--field); background: var(--raised); }
   button:disabled { opacity: 0.5; cursor: default; }
-  button.primary { border-color: transparent; background: var(--accent); color: var(--on-accent); font-weight: 600; }
-  button.primary:hover:not(:disabled) { background: color-mix(in oklab, var(--accent), var(--ink) 20%); }
+  button.primary { border-color: transparent; background: var(--ink); color: var(--ground); font-weight: 600; }
+  button.primary:hover:not(:disabled) { background: color-mix(in oklab, var(--ink), var(--ground) 20%); }
   @media (pointer: coarse) {
     button { min-block-size: 44px; min-inline-size: 44px; }
   }
