@@ -2,7 +2,7 @@
 // of the swarm, and keeps running afterward, because the other members depend on this page's peers.
 
 import { html, render } from 'lit'
-import { acquireSwarm } from '../../src/elements/activities/swarm/page-swarm-controller.ts'
+import { acquireSwarm } from '../../src/elements/activities/frame/page-swarm-controller.ts'
 import { msg } from '../../src/engine/core/text.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { splitFragment, withLinkFields } from '../../src/network/room/link.ts'

@@ -35,7 +35,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-wallet': () => import('./activities/wallet/swarm-wallet.ts').then(module => module.SwarmWallet),
   'swarm-gossip': () => import('./activities/gossip/swarm-gossip.ts').then(module => module.SwarmGossip),
   'swarm-dht': () => import('./activities/dht/swarm-dht.ts').then(module => module.SwarmDht),
-  'swarm-invite': () => import('./activities/swarm/swarm-invite.ts').then(module => module.SwarmInvite),
+  'swarm-invite': () => import('./activities/frame/swarm-invite.ts').then(module => module.SwarmInvite),
   'swarm-room': () => import('./room/swarm-room.ts').then(module => module.SwarmRoom),
   'swarm-files': () => import('./room/files/swarm-files.ts').then(module => module.SwarmFiles),
   'swarm-vote': () => import('./activities/vote/swarm-vote.ts').then(module => module.SwarmVote),

@@ -1,15 +1,10 @@
-// A lab links to the site that serves its code, which may not be the site of the page around it.
+// A lab's links to the site that serves its code.
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { labTopics } from '../../lab/catalog.ts'
 import type { LabTexts } from '../../lab/texts.ts'
 import type { Translator } from '../../locales/translator.ts'
-
-/** The site's root, relative to this module. Only the site's build defines it, because the npm library comes without pages. */
-declare const TABSWARM_SITE_ROOT: string | undefined
-
-export const siteUrl = (path: string): URL | null =>
-  typeof TABSWARM_SITE_ROOT === 'string' ? new URL(TABSWARM_SITE_ROOT + path, import.meta.url) : null
+import { siteUrl } from '../shared/site-url.ts'
 
 /** Falls back to plain text without a site. Only the lab's own page is replaced, so a link never ends a class or a lesson. */
 export function renderSiteLink(path: string, text: unknown): unknown {

@@ -3,20 +3,87 @@
 
 import { expect, type Locator, type Page } from '@playwright/test'
 
-/** Returns the widget that is showing. The others stay in the page, hidden. */
-export const widgetOn = (page: Page): Locator => page.getByRole('tabpanel')
+/** Returns the activity that is showing. The others stay in the page, hidden. */
+export const activityOn = (page: Page): Locator => page.locator('[part="frame"]:visible').first()
+export const overviewOn = (page: Page): Locator => activityOn(page).locator('[part="overview"]')
+export const captionOn = (page: Page): Locator => activityOn(page).locator('[part="caption"]')
+export const cardOn = (page: Page): Locator => activityOn(page).locator('[part="card"]')
+export const nextButtonOn = (page: Page): Locator => activityOn(page).locator('[part="next"]')
 
-export async function openWidget(page: Page, title: string): Promise<Locator> {
+export async function openActivity(page: Page, title: string): Promise<void> {
   await page.getByRole('tab', { name: title }).click()
-  return widgetOn(page)
+  await expect(activityOn(page).getByRole('heading', { name: title, level: 2 })).toBeVisible()
 }
 
-/** Returns the card of a peer on this page. "You" selects the visitor's, whatever its name. */
-export const cardOf = (page: Page, name: string): Locator =>
-  widgetOn(page).getByRole('group', { name: name === 'You' ? /\(you\)$/ : name, exact: true })
+/** Makes the card operate a peer on this page, such as "You" or "Fox". */
+export async function selectPeer(page: Page, name: string): Promise<Locator> {
+  const chips = activityOn(page).getByRole('group', { name: 'Peers on this page' })
+  await chips.getByRole('button', { name, exact: true }).click()
+  return cardOn(page)
+}
 
-/** Waits until the graph shows this many peers, and a link between every two of them. */
+export async function setOnline(page: Page, name: string, isOnline: boolean): Promise<void> {
+  await selectPeer(page, name)
+  await activityOn(page)
+    .getByRole('button', { name: isOnline ? 'Reconnect' : 'Go offline', exact: true })
+    .and(page.locator('.presence button'))
+    .click()
+}
+
+/** Waits until the button next to the caption offers this experiment, and presses it. */
+export async function runExperiment(page: Page, label: string | RegExp): Promise<void> {
+  await nextButtonOn(page).filter({ hasText: label }).click()
+}
+
+export async function openMenu(page: Page): Promise<Locator> {
+  await activityOn(page).getByRole('button', { name: 'More', exact: true }).click()
+  return activityOn(page).locator('[part="menu"]')
+}
+
+export async function inviteDevice(page: Page): Promise<void> {
+  await activityOn(page).getByRole('button', { name: 'Invite', exact: true }).click()
+  await page.getByRole('button', { name: 'Invite a device' }).click()
+}
+
+/** Waits until the status counts this many connected peers. */
+export async function expectPeers(page: Page, count: number): Promise<void> {
+  const status = activityOn(page).locator('[part="status"]')
+  await expect(status).toHaveText(new RegExp(`^\\s*${count} peer`), { timeout: 30_000 })
+}
+
+/** Waits until the graph of connections shows this many peers, and a link between every two of them. */
 export async function expectFullMesh(page: Page, count: number): Promise<void> {
-  await expect(widgetOn(page).locator('.graph .member')).toHaveCount(count, { timeout: 30_000 })
-  await expect(widgetOn(page).locator('.graph .link')).toHaveCount((count * (count - 1)) / 2, { timeout: 30_000 })
+  await activityOn(page).locator('[part="status"]').click()
+  const panel = activityOn(page).locator('[part="panel"]')
+  await expect(panel.locator('.member')).toHaveCount(count, { timeout: 30_000 })
+  await expect(panel.locator('.link')).toHaveCount((count * (count - 1)) / 2, { timeout: 30_000 })
+  await panel.getByRole('button', { name: 'Close' }).click()
+}
+
+/** Fails if the frame would need scrolling, or if a label of the overview is cut off or covers another. */
+export async function expectToFit(page: Page): Promise<void> {
+  const findProblems = (frame: Element): string[] => {
+    const scrolling = [frame.querySelector('.top')!, frame.querySelector('.caption')!, frame.querySelector('.details')!]
+      .filter(part => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1)
+      .map(part => `overflows: ${part.textContent.trim()}`)
+    const bounds = frame.querySelector('.overview')!.getBoundingClientRect()
+    const labels = [...frame.querySelectorAll('.overview text')]
+      .map(label => ({ text: label.textContent.trim(), box: label.getBoundingClientRect() }))
+      .filter(({ text, box }) => text !== '' && box.width > 0)
+    const overlap = (a: DOMRect, b: DOMRect) => ({
+      x: Math.min(a.right, b.right) - Math.max(a.left, b.left),
+      y: Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top),
+    })
+    const cutOff = labels.filter(
+      ({ box }) => overlap(box, bounds).x < box.width - 2 || overlap(box, bounds).y < box.height - 3,
+    )
+    const covered = labels.flatMap((label, index) =>
+      labels
+        .slice(index + 1)
+        .filter(({ box }) => overlap(box, label.box).x > 4 && overlap(box, label.box).y > 7)
+        .map(({ text }) => `“${text}” covers “${label.text}”`),
+    )
+    return [...scrolling, ...cutOff.map(({ text }) => `cut off: ${text}`), ...covered]
+  }
+  await expect.poll(() => activityOn(page).evaluate(findProblems)).toEqual([])
 }

@@ -13,9 +13,9 @@ import { joinErrorText } from '../../room/join-error.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
+import { PageSwarmController } from '../frame/page-swarm-controller.ts'
 import { type Annotation, type LinkStyle, renderGraph } from './graph.ts'
 import { MessageReplay, type MessageStep } from './message-replay.ts'
-import { PageSwarmController } from './page-swarm-controller.ts'
 import { widgetStyles } from './styles.ts'
 
 type Content = TemplateResult | string | typeof nothing

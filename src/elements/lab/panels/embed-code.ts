@@ -4,8 +4,8 @@ import type { LabSession } from '../../../lab/interactive/session.ts'
 import { serializeShareLink } from '../../../lab/interactive/share-link.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { walkthroughOf } from '../../../lab/walkthrough.ts'
+import { siteUrl } from '../../shared/site-url.ts'
 import { setupPositionOf } from '../playback/steps.ts'
-import { siteUrl } from '../site-links.ts'
 import { shareLinkPrefix } from '../url-hash-controller.ts'
 
 interface EmbeddedLab {

@@ -8,7 +8,8 @@ import type { LabSession } from '../../../lab/interactive/session.ts'
 import { labVariantOf } from '../../../lab/lab-variant.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { renderSiteLink, siteUrl, topicOf } from '../site-links.ts'
+import { siteUrl } from '../../shared/site-url.ts'
+import { renderSiteLink, topicOf } from '../site-links.ts'
 
 const courseOrder: readonly string[] = labTopics.flatMap(({ labs }) => labs)
 

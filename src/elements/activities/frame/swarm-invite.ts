@@ -13,6 +13,7 @@ import { PageSwarmController } from './page-swarm-controller.ts'
 const styles = css`
   :host { container-type: normal; }
   .buttons { display: flex; flex-wrap: wrap; gap: var(--space-2); }
+  div.buttons > button { flex: auto; }
   .connection-notice { max-inline-size: 26rem; }
   dialog { padding: var(--space-4); border: 1px solid var(--line); border-radius: var(--radius-surface); background: var(--ground); color: inherit; }
   dialog[open] { display: grid; gap: var(--space-3); }
@@ -22,7 +23,7 @@ const styles = css`
 
 /**
  * Buttons that grow the page's swarm: one opens another tab, and one shows a link and a QR code for another device.
- * Every swarm widget includes them unless it has `no-invite`.
+ * Every activity offers them unless it has `no-invite`.
  *
  * @tag swarm-invite
  * @csspart button
@@ -30,10 +31,16 @@ const styles = css`
  */
 export class SwarmInvite extends LitElement {
   static override readonly styles = [baseStyles, connectionNoticeStyles, styles]
-  static override readonly properties = { room: textAttribute, isOpen: { state: true } }
+  static override readonly properties = {
+    room: textAttribute,
+    tabOnly: { type: Boolean, attribute: 'tab-only' },
+    isOpen: { state: true },
+  }
 
-  /** The `room` of the widgets that these buttons belong to. */
+  /** The `room` of the activities that these buttons belong to. */
   declare room: string
+  /** Shows only the "Open another tab" button. */
+  declare tabOnly: boolean
   declare private isOpen: boolean
   readonly #language = new LocalizeController(this)
   readonly #connection = new PageSwarmController(this, this.#language)
@@ -42,16 +49,18 @@ export class SwarmInvite extends LitElement {
   constructor() {
     super()
     this.room = ''
-    this.isOpen = false
+    this.tabOnly = this.isOpen = false
   }
 
   protected override render(): TemplateResult {
     const { t } = this.#language
     const { swarm } = this.#connection
     const pageRoom = swarm?.pageRoom
+    const tabButton = html`<button type="button" class="primary" part="button" @click=${this.#openTab}>${t('Open another tab')}</button>`
+    if (this.tabOnly) return tabButton
     if (pageRoom?.needsConsent) return renderPublicServerConsent(pageRoom, t)
     return html`<div class="buttons">
-        <button type="button" class="primary" part="button" @click=${this.#openTab}>${t('Open another tab')}</button>
+        ${tabButton}
         <button type="button" part="button" ?disabled=${swarm === null} @click=${this.#invite}>${t('Invite a device')}</button>
       </div>
       <dialog aria-labelledby="title" @close=${() => (this.isOpen = false)}>

@@ -1,0 +1,128 @@
+// Runs an activity on a page's swarm: one model for each of the page's peers, and the reports of everyone else.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { PageSwarm } from '../page/swarm.ts'
+import type { LocalPeer } from '../page/swarm-members.ts'
+import { type ActivityModel, type ModelOptions, nameInGroup } from './activity-model.ts'
+import { ReportExchange } from './report-exchange.ts'
+
+/** A report usually describes messages that are still in flight, and should not compete with them. */
+const reportIntervalMs = 100
+/** The reports of peers that have left still explain past events, until this many newer authors have displaced them. */
+const authorsMax = 256
+
+export interface PageActivityOptions<Model> extends Pick<ModelOptions, 'group' | 'onChange'> {
+  readonly kind: string
+  openModel(options: ModelOptions, peer: LocalPeer): Promise<Model>
+}
+
+interface Slot<Model, Report> {
+  readonly closed: AbortController
+  model?: Model
+  exchange?: ReportExchange<Report>
+  error?: unknown
+}
+
+export class PageActivity<Model extends ActivityModel<Report>, Report> {
+  readonly swarm: PageSwarm
+  readonly #options: PageActivityOptions<Model>
+  readonly #slots = new Map<LocalPeer, Slot<Model, Report>>()
+  readonly #received = new Map<PeerId, Report>()
+  readonly #stops: readonly (() => void)[]
+  #showsOverview = false
+
+  constructor(swarm: PageSwarm, options: PageActivityOptions<Model>) {
+    this.swarm = swarm
+    this.#options = options
+    this.#stops = [swarm.announceWidget(options.kind), swarm.subscribe(() => this.#followPeers())]
+    this.#followPeers()
+  }
+
+  /** The models that have opened so far, the visitor's first. */
+  get models(): ReadonlyMap<LocalPeer, Model> {
+    return new Map(
+      this.swarm.peers.flatMap(peer => {
+        const model = this.#slots.get(peer)?.model
+        return model === undefined ? [] : [[peer, model]]
+      }),
+    )
+  }
+
+  /** The latest report of every peer, including those that are offline or have left. */
+  get reports(): ReadonlyMap<PeerId, Report> {
+    return new Map([...this.#received, ...[...this.models].map(([{ id }, { report }]) => [id, report] as const)])
+  }
+
+  /** Why the peer's model could not be opened. */
+  errorOf(peer: LocalPeer): unknown {
+    return this.#slots.get(peer)?.error
+  }
+
+  /** Peers elsewhere send their reports only while this is true. */
+  setShowsOverview(showsOverview: boolean): void {
+    this.#showsOverview = showsOverview
+    this.#chooseWatcher()
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop()
+    for (const { closed } of this.#slots.values()) closed.abort()
+    this.#slots.clear()
+  }
+
+  #followPeers(): void {
+    const { peers } = this.swarm
+    for (const [peer, { closed, model }] of this.#slots) {
+      if (peers.includes(peer)) continue
+      if (model !== undefined) this.#keep(peer.id, model.report)
+      this.#slots.delete(peer)
+      closed.abort()
+    }
+    for (const peer of peers) if (!this.#slots.has(peer)) void this.#open(peer)
+    this.#chooseWatcher()
+  }
+
+  /** One peer receives the reports for the whole page. Another takes over while it is offline. */
+  #chooseWatcher(): void {
+    const watcher = [...this.models.keys()].find(({ isOnline }) => isOnline)
+    for (const [peer, { exchange }] of this.#slots) exchange?.setWatching(this.#showsOverview && peer === watcher)
+  }
+
+  async #open(peer: LocalPeer): Promise<void> {
+    const { kind, group, openModel } = this.#options
+    const slot: Slot<Model, Report> = { closed: new AbortController() }
+    const { signal } = slot.closed
+    const onChange = () => {
+      slot.exchange?.reportChanged()
+      this.#options.onChange()
+    }
+    this.#slots.set(peer, slot)
+    try {
+      const model = await openModel({ room: peer.room, group, signal, onChange }, peer)
+      signal.throwIfAborted()
+      slot.exchange = new ReportExchange(peer.room, model, {
+        name: nameInGroup(kind, group),
+        signal,
+        intervalMs: reportIntervalMs,
+        isLocal: id => this.swarm.peers.some(local => local.id === id),
+        onReport: (author, report) => {
+          this.#keep(author, report)
+          this.#options.onChange()
+        },
+      })
+      slot.model = model
+      this.#chooseWatcher()
+    } catch (error) {
+      if (signal.aborted) return
+      console.error(error)
+      slot.error = error
+    }
+    this.#options.onChange()
+  }
+
+  #keep(author: PeerId, report: Report): void {
+    this.#received.delete(author)
+    this.#received.set(author, report)
+    if (this.#received.size > authorsMax) this.#received.delete(this.#received.keys().next().value!)
+  }
+}
