@@ -5,6 +5,7 @@ import { inlineMarkupStyles, renderInlineMarkup } from '../../src/diagrams/inlin
 import type { Diagram } from '../../src/diagrams/model/parts.ts'
 import { SwarmDiagram } from '../../src/diagrams/swarm-diagram.ts'
 import { tokens } from '../../src/diagrams/tokens.ts'
+import { asGuest } from '../../src/elements/shared/guest-element.ts'
 import { agreement } from './kit/agreement.ts'
 import { generals } from './kit/generals.ts'
 import { gossip } from './kit/gossip.ts'
@@ -118,7 +119,7 @@ const renderStory = ({ name, title, columns, moments }: Story): TemplateResult =
 </section>`
 
 document.adoptedStyleSheets.push(...[tokens, inlineMarkupStyles, pageStyles].map(({ styleSheet }) => styleSheet!))
-customElements.define('swarm-diagram', SwarmDiagram)
+customElements.define('swarm-diagram', asGuest(SwarmDiagram))
 
 const stories = [
   ...raft,

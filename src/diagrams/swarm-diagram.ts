@@ -8,6 +8,7 @@ import { isMotionReduced } from './message-layer.ts'
 import type { Diagram } from './model/parts.ts'
 import type { DiagramLabels } from './render-context.ts'
 import { diagramStyles, hasLazyPart, loadLazyParts, renderDiagram } from './render-diagram.ts'
+import { styleSheetOf } from './style-sheet.ts'
 import { tokens } from './tokens.ts'
 
 /** Fired when the reader selects a node with the pointer or keyboard. */
@@ -49,9 +50,6 @@ export class SwarmDiagram extends LitElement {
   /** The node to refocus after the diagram changes: the one that had focus, or a newly selected one. */
   #focused: string | null = null
   #hasLazyParts = false
-  /** A canvas must be redrawn when the color scheme changes. */
-  readonly #darkness = matchMedia('(prefers-color-scheme: dark)')
-  readonly #redraw = (): void => this.requestUpdate()
 
   constructor() {
     super()
@@ -77,16 +75,6 @@ export class SwarmDiagram extends LitElement {
       if (isOnSlider && (event as KeyboardEvent).key === 'Enter') void this.#select(signOf(event))
     })
     return root
-  }
-
-  override connectedCallback(): void {
-    super.connectedCallback()
-    this.#darkness.addEventListener('change', this.#redraw)
-  }
-
-  override disconnectedCallback(): void {
-    super.disconnectedCallback()
-    this.#darkness.removeEventListener('change', this.#redraw)
   }
 
   #point(id: string | null): void {
@@ -119,7 +107,7 @@ export class SwarmDiagram extends LitElement {
     const styles = await loadLazyParts()
     if (this.#hasLazyParts) return
     this.#hasLazyParts = true
-    this.shadowRoot!.adoptedStyleSheets.push(...styles.map(({ styleSheet }) => styleSheet!))
+    this.shadowRoot!.adoptedStyleSheets.push(...styles.map(styleSheetOf))
   }
 
   protected override willUpdate(changes: PropertyValues<this>): void {

@@ -1,5 +1,7 @@
 // Lazy loaders of all custom elements, by tag name. Importing this file defines nothing.
 
+import { asGuest } from './shared/guest-element.ts'
+
 const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstructor>>> = {
   'swarm-lab': () => import('./lab/lab-chunk.ts').then(module => module.SwarmLab),
   'swarm-network': () => import('./lab/network/swarm-network.ts').then(module => module.SwarmNetwork),
@@ -58,5 +60,5 @@ export const elementNames: readonly string[] = Object.keys(elementLoaders)
 export async function loadElement(name: string): Promise<void> {
   if (customElements.get(name) !== undefined) return // labs call this on every update
   const element = await (elementLoaders[name] ?? innerElementLoaders[name])!()
-  if (customElements.get(name) === undefined) customElements.define(name, element)
+  if (customElements.get(name) === undefined) customElements.define(name, asGuest(element))
 }

@@ -6,12 +6,27 @@ import { tokens } from '../../diagrams/tokens.ts'
 export const baseStyles = css`
   ${tokens}
   :host {
-    color-scheme: var(--tabswarm-theme, light dark);
+    color-scheme: var(--tabswarm-theme, inherit);
     container-type: inline-size;
     display: block;
     color: var(--ink);
     font: 400 var(--text) / 1.5 var(--font);
+    /* The page's other text styles would be inherited too. */
+    text-align: start;
+    text-align-last: auto;
+    text-indent: 0;
+    text-transform: none;
+    text-shadow: none;
+    letter-spacing: normal;
+    word-spacing: normal;
+    word-break: normal;
+    white-space: normal;
+    text-wrap: wrap;
+    hyphens: manual;
   }
+  /* See guest-element.ts. These states apply where the page's colors differ from the scheme that it declares. */
+  :host(:state(light)) { color-scheme: var(--tabswarm-theme, light); }
+  :host(:state(dark)) { color-scheme: var(--tabswarm-theme, dark); }
   :host([hidden]) { display: none; }
   /* A custom property, so that nested elements inherit the theme. */
   :host([theme='light']) { --tabswarm-theme: light; }

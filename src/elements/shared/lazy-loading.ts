@@ -1,6 +1,7 @@
 // Lazy loading of code that the first paint does not need.
 
 import type { CSSResult, LitElement } from 'lit'
+import { styleSheetOf } from '../../diagrams/style-sheet.ts'
 
 export class Lazy<T> {
   readonly #load: () => Promise<T>
@@ -38,7 +39,8 @@ export async function nextPaint(): Promise<void> {
 const nextFrame = () => new Promise(requestAnimationFrame)
 
 /** Adds a stylesheet to a rendered element. An inline style would violate a strict Content Security Policy. */
-export function adoptStyles({ shadowRoot }: LitElement, { styleSheet }: CSSResult): void {
-  if (shadowRoot !== null && styleSheet !== undefined && !shadowRoot.adoptedStyleSheets.includes(styleSheet))
+export function adoptStyles({ shadowRoot }: LitElement, styles: CSSResult): void {
+  const styleSheet = styleSheetOf(styles)
+  if (shadowRoot !== null && !shadowRoot.adoptedStyleSheets.includes(styleSheet))
     shadowRoot.adoptedStyleSheets.push(styleSheet)
 }

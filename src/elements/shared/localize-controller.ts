@@ -6,6 +6,7 @@ import { type Language, matchLanguage } from '../../locales/languages.ts'
 import { loadTranslator } from '../../locales/load-translator.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { english } from '../../locales/translator.ts'
+import { ancestorsOf } from './ancestors.ts'
 
 export class LocalizeController implements ReactiveController {
   readonly #host: LitElement
@@ -53,13 +54,3 @@ export class LocalizeController implements ReactiveController {
     this.#host.requestUpdate()
   }
 }
-
-/** The element and its ancestors, across shadow boundaries. */
-function ancestorsOf(element: HTMLElement): HTMLElement[] {
-  const ancestors: HTMLElement[] = []
-  for (let ancestor: Node | null = element; ancestor !== null; ancestor = ancestor.parentNode ?? shadowHostOf(ancestor))
-    if (ancestor instanceof HTMLElement) ancestors.push(ancestor)
-  return ancestors
-}
-
-const shadowHostOf = (node: Node): Element | null => (node instanceof ShadowRoot ? node.host : null)

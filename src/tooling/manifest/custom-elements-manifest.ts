@@ -58,7 +58,7 @@ const publicPropertiesOnly: analyzer.Plugin = {
 const themeAttribute = {
   name: 'theme',
   type: { text: themes.map(theme => `'${theme}'`).join(' | ') },
-  description: "Overrides the user's preferred color scheme.",
+  description: 'Overrides the theme of the surrounding page.',
 }
 
 function readCssProperties() {

@@ -49,7 +49,7 @@ export class SwarmTerm extends LitElement {
 
   #open(): void {
     this.isOpen = true
-    addEventListener('keydown', this.#closeOnEscape, true) // A lab's shortcuts stop the event from bubbling.
+    addEventListener('keydown', this.#closeOnEscape, true) // A key that a lab handles does not bubble this far.
     addEventListener('scroll', this.#place, true)
   }
 

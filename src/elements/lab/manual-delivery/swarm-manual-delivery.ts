@@ -160,7 +160,6 @@ export class SwarmManualDelivery extends LabViewElement {
     const pending = messagesInFlight(this.session!).find(({ id }) => `${id}` === row?.dataset.id)
     if (event.ctrlKey || event.altKey || event.metaKey || (action === undefined && next === undefined)) return
     event.preventDefault()
-    event.stopPropagation()
     if (action === undefined) next?.querySelector('button')?.focus()
     else if (pending !== undefined) void this.#applyAndKeepFocus(action, pending, row!)
   }

@@ -180,7 +180,6 @@ export class SwarmNetwork extends DiagramElement {
     else if (event.key === 'Enter' || event.key === ' ') this.#selectAndOpenMenu(items[here]!, element)
     else return
     event.preventDefault()
-    event.stopPropagation()
   }
 
   async #focusItem(item: PeerId | RecordedMessage): Promise<void> {

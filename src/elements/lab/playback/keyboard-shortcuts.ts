@@ -52,7 +52,6 @@ export function listenForShortcuts(
     const isInPopup = event.composedPath().some(one => one instanceof Element && one.matches('dialog, :popover-open'))
     if (command === null || session === null || isInPopup || (keys === 'off' && command !== 'leave')) return
     event.preventDefault()
-    event.stopPropagation()
     runCommand(command, session)
   })
 }

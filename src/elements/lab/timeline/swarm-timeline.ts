@@ -257,7 +257,6 @@ export class SwarmTimeline extends DiagramElement {
     else if (event.key === 'Escape' && selectionOf(session).eventIndex !== null) selectionOf(session).select({})
     else return
     event.preventDefault()
-    event.stopPropagation()
   }
 
   #selectAndReveal(session: LabSession, index: number): void {

@@ -1,0 +1,77 @@
+// Finds out whether the page around an element is light or dark. Many pages never declare a `color-scheme`, and a slide
+// or a banner can differ from the rest of its page, so the colors that the page really shows decide.
+
+import { ancestorsOf } from './ancestors.ts'
+
+type Theme = 'light' | 'dark'
+
+const darkSystemQuery = '(prefers-color-scheme: dark)'
+
+/** Returns null if the `color-scheme` that the element inherits already matches its surroundings. */
+export function themeToImpose(element: HTMLElement): Theme | null {
+  const styles = ancestorsOf(element)
+    .slice(1)
+    .map(ancestor => getComputedStyle(ancestor))
+  const shown = shownTheme(styles)
+  return shown === declaredTheme(styles[0]?.colorScheme ?? '') ? null : shown
+}
+
+function declaredTheme(colorScheme: string): Theme | null {
+  const [allowsLight, allowsDark] = [colorScheme.includes('light'), colorScheme.includes('dark')]
+  if (allowsDark && (!allowsLight || matchMedia(darkSystemQuery).matches)) return 'dark'
+  return allowsLight ? 'light' : null
+}
+
+/**
+ * The nearest ancestor that sets a background or a telling text color decides. The text color covers backgrounds that
+ * we cannot see, such as an image or a layer behind a slide. The root always has one, which follows its color scheme.
+ */
+function shownTheme(styles: readonly CSSStyleDeclaration[]): Theme | null {
+  for (const [index, { backgroundColor, color }] of styles.entries()) {
+    const background = parseColor(backgroundColor)
+    if (background.alpha > 0.5) return background.lightness < 0.5 ? 'dark' : 'light'
+    if (color === styles[index + 1]?.color) continue
+    const { lightness } = parseColor(color)
+    if (lightness > 0.7) return 'dark'
+    if (lightness < 0.3) return 'light'
+  }
+  return null
+}
+
+/** Parses a computed color, such as `rgb(0, 0, 0)`, `oklch(0.2 0 0 / 0.5)` or `color(srgb 0 0 0)`. Both results are 0 to 1. */
+function parseColor(color: string): { readonly lightness: number; readonly alpha: number } {
+  const numbers = color.match(/(?<=[( ])-?\d[\d.e-]*/g)?.map(Number) ?? []
+  const [first = Number.NaN, second = 0, third = 0, alpha = numbers.length === 0 ? 0 : 1] = numbers
+  if (color.startsWith('ok')) return { lightness: first, alpha }
+  if (color.startsWith('l')) return { lightness: first / 100, alpha }
+  const luma = 0.3 * first + 0.59 * second + 0.11 * third
+  return { lightness: color.startsWith('rgb') ? luma / 255 : luma, alpha }
+}
+
+/** Calls back before the next paint, and again whenever the colors around the element may have changed. */
+export function watchPageTheme(element: HTMLElement, onChange: () => void, signal: AbortSignal): void {
+  const ancestors = ancestorsOf(element).slice(1)
+  let frame = 0
+  const schedule = (): void => {
+    cancelAnimationFrame(frame)
+    frame = requestAnimationFrame(onChange)
+  }
+
+  // A theme switch sets an attribute on an ancestor, or swaps a style sheet.
+  const observer = new MutationObserver(schedule)
+  observer.observe(element, { attributeFilter: ['theme'] })
+  for (const ancestor of ancestors) observer.observe(ancestor, { attributes: true })
+  observer.observe(document.head, { attributes: true, childList: true, subtree: true })
+  // The new colors arrive later if the sheet has to load, or if the page fades to them.
+  const onSettled = ({ target }: Event): void => {
+    if (target instanceof HTMLLinkElement || ancestors.includes(target as HTMLElement)) schedule()
+  }
+  for (const type of ['load', 'transitionend']) document.addEventListener(type, onSettled, { capture: true, signal })
+  matchMedia(darkSystemQuery).addEventListener('change', schedule, { signal })
+
+  signal.addEventListener('abort', () => {
+    observer.disconnect()
+    cancelAnimationFrame(frame)
+  })
+  schedule()
+}
