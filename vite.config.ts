@@ -2,11 +2,11 @@
 
 import { join } from 'node:path'
 import { defineConfig, type Plugin } from 'vite'
-import { siteHeaderPlugin } from './demo/shared/site-header.ts'
 import { assignmentsPlugin } from './demo/tooling/assignment-pages.ts'
 import { coursePlugin } from './demo/tooling/course-pages.ts'
 import { docs } from './demo/tooling/docs-pages.ts'
 import { searchPlugin } from './demo/tooling/search-plugin.ts'
+import { siteChromePlugins } from './demo/tooling/site-chrome-plugin.ts'
 import { devServerPlugin } from './src/tooling/dev-server-plugin.ts'
 import { labCodePlugin } from './src/tooling/lab-code/plugin.ts'
 import { labSourcesPlugin } from './src/tooling/lab-sources-plugin.ts'
@@ -85,7 +85,7 @@ export default defineConfig({
     assignmentsPlugin,
     docs.plugin,
     searchPlugin(),
-    siteHeaderPlugin,
+    siteChromePlugins,
     devServerPlugin(),
     labSourcesPlugin,
     playgroundPlugin,

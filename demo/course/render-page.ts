@@ -83,7 +83,7 @@ function withOutline(html: string, t: Translator): string {
 
 const contentsOf = (page: CoursePage, sources: ReadonlyMap<string, string>, t: Translator): string =>
   `${listOf(chapterNames, sources, t)}<p><a href="./${glossaryName}.html">${titleOf(sources.get(glossaryName)!)}</a></p>
-  <button type="button" class="reset-progress" hidden data-question="${escapeHtml(t('Delete your saved answers and solved exercises from this browser?'))}">${escapeHtml(t('Reset progress'))}</button>
+  <button type="button" class="button reset-progress" hidden data-question="${escapeHtml(t('Delete your saved answers and solved exercises from this browser?'))}">${escapeHtml(t('Reset progress'))}</button>
   <h2>${escapeHtml(t('Programming assignments'))}</h2>
   <p>${escapeHtml(t('Implement a protocol in TypeScript or Python. The tests run in your browser, and every failure can be replayed.'))}</p>
   <ol>${Object.keys(assignmentChapters)
@@ -108,6 +108,6 @@ function neighborLinks(name: string, sources: ReadonlyMap<string, string>, t: Tr
     neighbor === undefined
       ? ''
       : `<a rel="${relation}" href="./${neighbor}.html">${titleOf(sources.get(neighbor)!)}</a>`
-  return `<button type="button" class="print" data-pagefind-ignore>${escapeHtml(t('Print with all diagrams'))}</button>
+  return `<button type="button" class="button print" data-pagefind-ignore>${escapeHtml(t('Print with all diagrams'))}</button>
     <nav class="neighbors" aria-label="${escapeHtml(isChapter(name) ? t('Chapters') : t('Lesson plans'))}">${link(names[at - 1], 'prev')}${link(names[at + 1], 'next')}</nav>`
 }

@@ -4,8 +4,8 @@ import { css, html, render, type TemplateResult } from 'lit'
 import { inlineMarkupStyles, renderInlineMarkup } from '../../src/diagrams/inline-markup.ts'
 import type { Diagram } from '../../src/diagrams/model/parts.ts'
 import { SwarmDiagram } from '../../src/diagrams/swarm-diagram.ts'
-import { tokens } from '../../src/diagrams/tokens.ts'
 import { asGuest } from '../../src/elements/shared/guest-element.ts'
+import { applyPageLanguage } from '../shared/page-language.ts'
 import { agreement } from './kit/agreement.ts'
 import { generals } from './kit/generals.ts'
 import { gossip } from './kit/gossip.ts'
@@ -18,19 +18,8 @@ import { storage } from './kit/storage.ts'
 import { time } from './kit/time.ts'
 
 const pageStyles = css`
-  *, ::before, ::after { box-sizing: border-box; }
-  body { margin: 0; background: var(--ground); color: var(--ink); font: 400 var(--text) / 1.5 var(--font); }
-  main {
-    display: grid;
-    gap: var(--space-6);
-    max-inline-size: calc(77rem * var(--scale));
-    margin-inline: auto;
-    padding: var(--space-6) var(--space-4);
-  }
-  h1, h2, p, figure { margin: 0; }
-  h1, h2 { line-height: 1.1; letter-spacing: -0.02em; text-wrap: balance; }
-  h1 { font-size: var(--display); }
-  h2 { font-size: var(--title); }
+  main { display: grid; gap: var(--space-6); line-height: 1.5; }
+  h1, h2, p, figure, main > section { margin: 0; }
   section { display: grid; gap: var(--space-5); min-inline-size: 0; }
   .moments { display: grid; gap: var(--space-5); }
   .moments.two { grid-template-columns: repeat(auto-fit, minmax(min(100%, calc(28rem * var(--scale))), 1fr)); }
@@ -59,8 +48,8 @@ const pageStyles = css`
     background: var(--blue);
     clip-path: polygon(14% 50%, 38% 74%, 86% 20%, 100% 34%, 38% 100%, 0 64%);
   }
-  .cards { display: flex; flex-wrap: wrap; gap: var(--space-4); margin: 0; padding: 0; list-style: none; }
-  .cards li {
+  .thumbnails { display: flex; flex-wrap: wrap; gap: var(--space-4); margin: 0; padding: 0; list-style: none; }
+  .thumbnails li {
     display: grid;
     gap: var(--space-2);
     align-content: start;
@@ -69,10 +58,9 @@ const pageStyles = css`
     font-weight: 600;
     line-height: 1.3;
   }
-  .cards div { display: grid; align-content: center; block-size: 104px; }
+  .thumbnails div { display: grid; align-content: center; block-size: 104px; }
   @media (max-width: 760px) {
-    main { padding: var(--space-5) var(--space-3); gap: var(--space-5); }
-    h1 { font-size: var(--title); }
+    main { gap: var(--space-5); }
   }
 `
 
@@ -110,7 +98,7 @@ function partOf(story: Story, moment: number, type?: Diagram['type']): Diagram {
 
 const renderCards = (): TemplateResult => html`<section id="cards">
   <h2>On a card</h2>
-  <ul class="cards">${cards.map(([title, diagram]) => html`<li><div><swarm-diagram size="card" .diagram=${diagram}></swarm-diagram></div>${title}</li>`)}</ul>
+  <ul class="thumbnails">${cards.map(([title, diagram]) => html`<li><div><swarm-diagram size="card" .diagram=${diagram}></swarm-diagram></div>${title}</li>`)}</ul>
 </section>`
 
 const renderStory = ({ name, title, columns, moments }: Story): TemplateResult => html`<section id=${name}>
@@ -118,7 +106,8 @@ const renderStory = ({ name, title, columns, moments }: Story): TemplateResult =
   <div class="moments ${wide[columns]}">${moments.map(renderMoment)}</div>
 </section>`
 
-document.adoptedStyleSheets.push(...[tokens, inlineMarkupStyles, pageStyles].map(({ styleSheet }) => styleSheet!))
+applyPageLanguage()
+document.adoptedStyleSheets.push(...[inlineMarkupStyles, pageStyles].map(({ styleSheet }) => styleSheet!))
 customElements.define('swarm-diagram', asGuest(SwarmDiagram))
 
 const stories = [

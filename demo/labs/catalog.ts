@@ -106,11 +106,9 @@ const miniatures = new IntersectionObserver(entries => {
 
 const renderCard = (card: Card, isShown: boolean) =>
   html`<li class="card" data-lab=${card.lab ?? nothing} ?hidden=${!isShown}>
-    <div class="words">
-      <h3><a href=${card.href}>${card.title}</a></h3>
-      <p>${card.description}</p>
-    </div>
-    ${card.lab ? html`<div class="miniature" aria-hidden="true" inert></div>` : html`<p class="kind">${t('Interactive figure')}</p>`}
+    ${card.lab ? html`<div class="picture miniature" aria-hidden="true" inert></div>` : html`<div class="picture kind">${t('Interactive figure')}</div>`}
+    <h3><a href=${card.href}>${card.title}</a></h3>
+    <p>${card.description}</p>
   </li>`
 
 function update(): void {
@@ -122,7 +120,7 @@ function update(): void {
   }
   render(
     html`<div class="finder">
-        <label>${t('Filter')} <input type="search" placeholder=${t('Quorum, Kafka, leader…')} @input=${filter} /></label>
+        <label>${t('Filter')} <input class="field" type="search" placeholder=${t('Quorum, Kafka, leader…')} @input=${filter} /></label>
         <p class="quiet" role="status">${query.trim() && t('{count, plural, =0 {Nothing matches.} one {# match} other {# matches}}', { count })}</p>
         <nav aria-label=${t('Topics')}>
           ${found.map(({ id, title, shown }) => html`<a href="#${id}" ?hidden=${shown.length === 0}>${title}</a>`)}

@@ -19,7 +19,8 @@ export const loadPageTranslator = (): Promise<Translator> =>
 /** Sets `lang` on the page, which all elements follow, and translates elements with a `data-translate` attribute. */
 export function applyPageLanguage(): void {
   document.documentElement.lang = language
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('.languages a')) {
+  document.querySelector('.site .language-code')?.replaceChildren(language)
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('#site-languages a')) {
     if (link.lang === language) link.setAttribute('aria-current', 'true')
     link.addEventListener('click', () => void (link.href = currentUrlIn(link.lang)))
   }

@@ -1,16 +1,16 @@
 // Renders the HTML document around a generated page.
 
 import { escapeHtml } from './escape-html.ts'
-import { renderSiteHeader, type SiteHeader } from './site-header.ts'
+import { renderSiteFooter, renderSiteHeader, type SiteChrome } from './site-chrome.ts'
 
-export interface SitePage extends SiteHeader {
+export interface SitePage extends SiteChrome {
   readonly title: string
   readonly description?: string
   /** These paths are relative to the site's root. */
   readonly styles: readonly string[]
   readonly scripts: readonly string[]
   readonly contentSecurityPolicy?: string
-  /** The HTML that follows the header. */
+  /** The HTML between the header and the footer. */
   readonly body: string
 }
 
@@ -37,6 +37,7 @@ export function renderSitePage(page: SitePage): string {
   <body>
     ${renderSiteHeader(page)}
     ${body}
+    ${renderSiteFooter(page)}
   </body>
 </html>
 `

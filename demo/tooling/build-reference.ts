@@ -19,6 +19,7 @@ import { escapeHtml } from '../shared/escape-html.ts'
 import { renderRedirect } from '../shared/site-page.ts'
 import { docsSidebar } from './docs-pages.ts'
 import { repositoryRoot } from './generated-pages.ts'
+import { designTokensPlugin, withThemeScript } from './site-chrome-plugin.ts'
 
 const site = resolve(process.argv[2] ?? join(repositoryRoot, 'dist/pages'))
 // A relay may already be serving the site, so build in a hidden folder and move the finished reference into place.
@@ -51,14 +52,16 @@ class SiteTheme extends DefaultTheme {
     const kind = module === undefined || module === model ? '' : ReflectionKind.singularString(model.kind)
     const origin = kind && `<p>${kind} in <a href="${context.urlTo(module!)}">${module!.name}</a></p>`
     const html = `<h1>${escapeHtml(title)}</h1>${origin}${withoutWidgets(JSX.renderElement(content))}`
-    return renderDocsLayout({
-      path: `reference/${url}`,
+    const path = `reference/${url}`
+    const layout = renderDocsLayout({
+      path,
       parentPath: module && referencePathOf(module.name),
       article: { title, summary: '', html, headings: outlineOf(page, html) },
       sidebar,
-      styles: ['reference/assets/reference.css'],
+      styles: ['reference/assets/pages.css', 'reference/assets/reference.css'],
       scripts: ['reference/assets/docs-page.js', 'reference/assets/search-button.js'],
     })
+    return withThemeScript(layout, `/${path}`)
   }
 }
 
@@ -126,14 +129,19 @@ await build({
   configFile: false,
   base: './',
   logLevel: 'error',
-  plugins: [localesPlugin(name => name === 'site')],
+  plugins: [localesPlugin(name => name === 'site'), designTokensPlugin],
   build: {
     outDir: join(staging, 'assets'),
     emptyOutDir: true,
     assetsDir: '',
     modulePreload: false,
     rolldownOptions: {
-      input: ['demo/docs/reference.css', 'demo/docs/docs-page.ts', 'demo/search/search-button.ts'],
+      input: [
+        'demo/shared/pages.css',
+        'demo/docs/reference.css',
+        'demo/docs/docs-page.ts',
+        'demo/search/search-button.ts',
+      ],
       output: { entryFileNames: '[name].js', assetFileNames: '[name][extname]' },
     },
   },

@@ -83,7 +83,7 @@ function keepOneOfEachPart(): void {
     if (types.every(type => seen.has(type))) figure.remove()
     for (const type of types) seen.add(type)
   }
-  for (const card of document.querySelectorAll('.cards li:nth-child(n + 3)')) card.remove()
+  for (const card of document.querySelectorAll('.thumbnails li:nth-child(n + 3)')) card.remove()
   for (const section of document.querySelectorAll('section'))
     if (!section.querySelector('swarm-diagram')) section.remove()
 }

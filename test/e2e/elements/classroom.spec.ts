@@ -51,7 +51,7 @@ test("students follow the instructor, make predictions and host a run that outli
 }) => {
   const instructor = await openWindow(context)
   await instructor.goto(`${pages.origin}demo/lab.html?protocol=raft&beside=split-vote`)
-  await instructor.getByRole('link', { name: 'Classroom' }).press('Enter')
+  await instructor.getByRole('banner').getByRole('link', { name: 'Classroom' }).press('Enter')
   await expect(instructor.getByText('A new class begins with “Raft')).toBeVisible()
   await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
   const code = (await instructor.locator('.class-code').textContent())!

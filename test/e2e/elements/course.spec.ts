@@ -4,6 +4,7 @@
 
 import { expect, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
+import { switchLanguage } from '../journeys/visitor.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -99,7 +100,7 @@ test("the course opens in the reader's language, and a chapter links to its tran
   await expect(page).toHaveURL(/\/demo\/course\/es\/index\.html$/)
   await page.getByRole('link', { name: 'Consenso' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Consenso')
-  await page.getByRole('link', { name: 'Português' }).click()
+  await switchLanguage(page, 'Português')
   await expect(page).toHaveURL(/\/pt\/consensus\.html$/)
   await expectAccessible(page)
 })

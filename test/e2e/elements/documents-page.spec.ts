@@ -47,7 +47,7 @@ for (const [host, serve] of Object.entries({ 'a static host': serveSite, 'a rela
       const page = await openWindow(context)
       await page.goto(site.origin)
       page.on('websocket', socket => sockets.push(socket.url()))
-      await page.getByRole('link', { name: 'Documents', exact: true }).click()
+      await page.getByRole('banner').getByRole('link', { name: 'Notes' }).click()
       await expect(textIn(page)).not.toBeEmpty()
       await expect(page.locator('swarm-editor .cm-placeholder')).toBeHidden()
       return page

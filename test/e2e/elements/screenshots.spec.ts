@@ -19,7 +19,8 @@ test.afterAll(() => pages.close())
 
 /** What decides how letters look: the browser, and how wide its fonts draw them. */
 const lettersOf = (page: Page): Promise<Record<string, string | number>> =>
-  page.evaluate(() => {
+  page.evaluate(async () => {
+    await document.fonts.ready
     const pen = document.createElement('canvas').getContext('2d')!
     const widthIn = (font: string): number => {
       pen.font = `14px ${font}` // small enough for hinting to change the width

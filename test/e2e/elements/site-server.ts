@@ -17,7 +17,7 @@ export interface ServedSite {
  * in a frame without an origin, have a policy of their own.
  */
 const strictContentSecurityPolicy = (scriptSources: string) =>
-  `default-src 'none'; script-src ${scriptSources}; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; frame-src 'self'; base-uri 'none'`
+  `default-src 'none'; script-src ${scriptSources}; style-src 'self'; font-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; frame-src 'self'; base-uri 'none'`
 
 export async function serveSite(folder = builtSiteFolder(), scriptSources = "'self'"): Promise<ServedSite> {
   const serveFile = sirv(folder)

@@ -12,7 +12,7 @@ const textOn = (page: Page) => editorOn(page).getByRole('textbox', { name: 'Text
 
 test('a document outlives the only browser that had it', async ({ newDevice }, testInfo) => {
   test.slow()
-  const ann = await newDevice('Documents')
+  const ann = await newDevice('Notes')
   await ann.getByRole('textbox', { name: 'Room', exact: true }).fill(`always on ${testInfo.repeatEachIndex}`)
   await ann.getByRole('button', { name: 'Open', exact: true }).click()
   await expect(ann).toHaveURL(/room=always/)

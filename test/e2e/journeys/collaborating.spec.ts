@@ -56,18 +56,18 @@ test('hold a vote among four tabs @ci', async ({ newTab }) => {
 
 test('write a document in two tabs and come back to it later', async ({ newTab }) => {
   const textOn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
-  const [first, second] = [await newTab('Documents'), await newTab('Documents')]
+  const [first, second] = [await newTab('Notes'), await newTab('Notes')]
   await textOn(first).pressSequentially('Quorums')
   await expect(textOn(second)).toContainText('Quorums')
   await textOn(second).press('ControlOrMeta+End')
   await textOn(second).pressSequentially('overlap')
   await expect(textOn(first)).toContainText('overlap')
   for (const page of [first, second]) await page.close()
-  await expect(textOn(await newTab('Documents'))).toContainText('Quorums')
+  await expect(textOn(await newTab('Notes'))).toContainText('Quorums')
 })
 
 test('share a board between two devices @ci', async ({ newDevice }) => {
-  const [ann, bob] = [await newDevice('Documents'), await newDevice('Documents')]
+  const [ann, bob] = [await newDevice('Notes'), await newDevice('Notes')]
   for (const page of [ann, bob]) {
     await page.getByRole('textbox', { name: 'Room', exact: true }).fill('project')
     await page.getByRole('button', { name: 'Open', exact: true }).click()

@@ -4,7 +4,7 @@
 
 import { expect, type Page } from '@playwright/test'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
-import { test } from './visitor.ts'
+import { switchLanguage, test } from './visitor.ts'
 
 async function openResult(page: Page, query: string, section: string, title: RegExp): Promise<void> {
   await page.getByRole('dialog').getByRole('combobox').fill(query)
@@ -12,7 +12,7 @@ async function openResult(page: Page, query: string, section: string, title: Reg
 }
 
 test('open the quick start, copy a snippet, and search for a guide, a lab and a chapter', async ({ newTab }) => {
-  const page = await newTab('Docs')
+  const page = await newTab('Developers')
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.getByRole('navigation', { name: 'Docs' }).getByRole('link', { name: 'Quick start' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quick start')
@@ -42,11 +42,11 @@ test('open the quick start, copy a snippet, and search for a guide, a lab and a 
 })
 
 test('on a phone, in Spanish, open a page from the drawer and search the English docs', async ({ newTab }) => {
-  const page = await newTab('Docs')
+  const page = await newTab('Developers')
   await page.setViewportSize({ width: 360, height: 740 })
   await page.emulateMedia({ colorScheme: 'dark' })
-  await page.getByRole('link', { name: 'Español' }).click()
-  await page.getByRole('button', { name: 'Menú' }).click()
+  await switchLanguage(page, 'Español')
+  await page.getByRole('button', { name: 'Menú', exact: true }).click()
   await page.getByRole('navigation', { name: 'Documentación' }).getByRole('link', { name: 'Quick start' }).click()
   await page.waitForURL(/quick-start\.html\?lang=es$/)
   await expect(page.getByRole('button', { name: 'Copiar' }).first()).toBeVisible()

@@ -89,7 +89,7 @@ test('a person has one name and one color on every page, and another tab has its
 
   await visit('Rooms')
   await expect(page.getByLabel('Your name')).toHaveValue(name)
-  await visit('Documents')
+  await visit('Notes')
   await expect(ownEntryOn(page)).toContainText(`${name} (you)`)
   expect(await colorOf(ownEntryOn(page).locator('.face'))).toBe(color)
   await ownEntryOn(page).click()
@@ -114,7 +114,7 @@ const linkOf: Record<string, (visit: Visit) => Promise<string>> = {
   },
   '<swarm-invite>': async visit => await inviteToSwarm(await visit()),
   '<swarm-editor>': async visit => {
-    const page = await visit('Documents')
+    const page = await visit('Notes')
     await page.getByLabel('Room', { exact: true }).fill('links')
     await page.getByRole('button', { name: 'Open', exact: true }).click()
     await page.locator('swarm-editor').getByRole('button', { name: 'Invite', exact: true }).click()

@@ -2,7 +2,7 @@
 
 import { expect, type Page } from '@playwright/test'
 import { openSection, openShareDialog } from '../elements/lab-sections.ts'
-import { test } from './visitor.ts'
+import { switchLanguage, test } from './visitor.ts'
 
 /** The lab on the home page is below the swarm, and loads when it scrolls into view. */
 async function showHomeLab(page: Page): Promise<Page> {
@@ -96,7 +96,8 @@ test('filter the catalog, open a lab and look up a term @ci', async ({ newTab })
 })
 
 test('switch to Spanish and stay in it from page to page @ci', async ({ newTab }) => {
-  const page = await newTab('Español')
+  const page = await newTab()
+  await switchLanguage(page, 'Español')
   await expect(page.locator('html')).toHaveAttribute('lang', 'es')
   await openFromCatalog(page, 'ping')
   await expect(page.getByRole('button', { name: 'Compartir' })).toBeVisible()
@@ -115,7 +116,7 @@ test('read a chapter of the course, answer a question, and find the progress sav
   await expect(question.locator('> p')).toBeVisible()
   await expect(page.locator('#trip .caption')).toContainText('are now chosen, which violates agreement.')
 
-  await page.getByRole('link', { name: 'Español' }).click()
+  await switchLanguage(page, 'Español')
   await page.waitForURL(/es\/consensus/)
   await expect(answer).toBeChecked()
   await page.getByRole('link', { name: 'Todos los capítulos' }).click()
@@ -126,7 +127,8 @@ test('read a chapter of the course, answer a question, and find the progress sav
 })
 
 test('introduce a bug in the playground and have the checker find it @ci', async ({ newTab }) => {
-  const page = await newTab('Playground')
+  const page = await newTab('Developers')
+  await page.getByRole('article').getByRole('link', { name: 'Playground' }).click()
   await expect(page.getByRole('status')).toContainText('The protocol is running')
   await page.locator('.cm-scroller').hover()
   await page.mouse.wheel(0, 800) // The editor only renders the lines in view.

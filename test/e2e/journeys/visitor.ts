@@ -33,6 +33,11 @@ export const fixGeneratedName = (context: BrowserContext) =>
       localStorage.setItem('tabswarm person', JSON.stringify({ name: 'Elk', number: 16 }))
   })
 
+export async function switchLanguage(page: Page, languageName: string): Promise<void> {
+  await page.locator('.site .language-button').click()
+  await page.getByRole('banner').getByRole('link', { name: languageName }).click()
+}
+
 async function provideVisit(
   homeUrl: string,
   getContext: () => Promise<BrowserContext>,
