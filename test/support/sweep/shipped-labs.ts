@@ -23,8 +23,8 @@ import proofOfWork from '../../../src/protocols/proof-of-work/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
 import type { Raft } from '../../../src/protocols/raft/schemas.ts'
 import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
+import { fanoutMax } from '../../../src/services/activities/gossip/report.ts'
 import { pieceBytesMax, pieceBytesOf } from '../../../src/services/files/pieces.ts'
-import { fanoutMax } from '../../../src/services/gossip/status.ts'
 import {
   dhtOptions,
   dhtWidgetOptions,

@@ -5,12 +5,13 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { memberIds, type PeerId } from '../../../src/engine/core/ids.ts'
 import type { Room } from '../../../src/network/room/room.ts'
+import { GossipModel } from '../../../src/services/activities/gossip/gossip-model.ts'
 import { MinerSession } from '../../../src/services/chains/miner-session.ts'
 import { createCluster, joinCluster } from '../../../src/services/cluster/open-cluster.ts'
 import { DhtSession } from '../../../src/services/dht/dht-session.ts'
-import { GossipSession } from '../../../src/services/gossip/gossip-session.ts'
 import { withServices } from '../../../src/services/join-room.ts'
 import { VoteSession } from '../../../src/services/voting/vote-session.ts'
+import { modelOptionsFor } from './activities/open-model.ts'
 // Loading this on first use would take real time, during which the virtual clock runs on.
 import '../../../src/services/files/file-sharing.ts'
 import { effectsProtocol } from '../engine/host/effects-on-request-protocol.ts'
@@ -108,7 +109,7 @@ describe('a DHT', () => {
 
 it('rumors go only to reachable peers, and the others catch up by anti-entropy', async () => {
   const { links, rooms } = await impairedRooms(names)
-  const [ann, bob, cyd] = rooms.map(room => new GossipSession(room))
+  const [ann, bob, cyd] = rooms.map(room => new GossipModel(modelOptionsFor(withServices(room))))
   ann!.configure({ fanout: 1 })
   await wait(1000)
   links.silent.add(rooms[2].self)
@@ -116,11 +117,11 @@ it('rumors go only to reachable peers, and the others catch up by anti-entropy',
   for (let count = 1; count <= 10; count++) {
     void ann!.send('rumor')
     await wait(100)
-    expect(bob!.messages).toHaveLength(count)
+    expect(bob!.rumors).toHaveLength(count)
   }
   links.silent.clear()
   await wait(2000)
-  expect(cyd!.messages.map(({ copies }) => copies[0]!.via)).toEqual(Array(10).fill('anti-entropy'))
+  expect(cyd!.rumors.map(({ copies }) => copies[0]!.via)).toEqual(Array(10).fill('anti-entropy'))
 })
 
 it('a file stays listed while its seeder is unreachable, and downloads when the seeder returns', async () => {

@@ -68,6 +68,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   #selected: LocalPeer | null = null
   #size: Size = { width: 0, height: 0 }
   #isNarrow = false
+  #hasSettled = false
   #redrawTimer: ReturnType<typeof setTimeout> | null = null
   #redrawnMs = 0
 
@@ -151,6 +152,16 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   /** Resolves once the condition holds. It is checked after every change. */
   protected waitFor(condition: () => boolean, signal: AbortSignal): Promise<void> {
     return this.#experiments.waitFor(condition, signal)
+  }
+
+  /** The experiment that takes one of this page's peers offline, or reconnects it. */
+  protected presenceExperiment(peer: LocalPeer, isOnline: boolean): Experiment {
+    const { t } = this
+    const { name, isVisitor } = peer
+    const labels = isVisitor
+      ? [t('Take yourself offline'), t('Go back online')]
+      : [t('Take {name} offline', { name }), t('Reconnect {name}', { name })]
+    return { label: labels[Number(isOnline)]!, run: () => this.swarm!.setOnline(peer, isOnline) }
   }
 
   /** Adds peers to this page until it runs `count` of them, if it can, and waits until they have joined the activity. */
@@ -245,7 +256,9 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
 
   #renderCaption(): unknown {
     const text = this.#experiments.failureText(this.t) ?? this.caption()
-    return withTerms({ terms: this.terms }, this.language.code, markTerms => markTerms(text))
+    // The glossary must not compete with the code that the swarm needs to start.
+    this.#hasSettled ||= this.isSettled
+    return withTerms({ terms: this.#hasSettled ? this.terms : [] }, this.language.code, markTerms => markTerms(text))
   }
 
   #renderSide(): Content {

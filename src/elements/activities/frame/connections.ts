@@ -10,19 +10,25 @@ import { namedPeersMax, PeerDirectory, type Size } from './scene.ts'
 /** More labels than this would cover each other. */
 const timedLinksMax = 5
 
-/** Counts the peers that are connected to another one, and names the route if all of them use WebRTC. */
-export function statusText({ links }: SwarmView, t: Translator, { isShort = false } = {}): string {
-  const count = Math.max(1, new Set(links.flatMap(({ a, b }) => [a, b])).size)
-  const isWebRtc = links.length > 0 && links.every(({ route }) => route === 'direct' || route === 'turn')
-  return isWebRtc && !isShort
-    ? t('{count} peers over WebRTC', { count })
-    : t('{count, plural, one {# peer} other {# peers}}', { count })
+/** Counts the peers that are connected to another one. */
+export const connectedCountOf = ({ links }: SwarmView): number =>
+  Math.max(1, new Set(links.flatMap(({ a, b }) => [a, b])).size)
+
+export function statusText({ view, pageRoom }: PageSwarm, t: Translator): string {
+  const count = connectedCountOf(view)
+  if (pageRoom?.hasStorage === false) return t('{count, plural, one {# peer} other {# peers}}, no storage', { count })
+  if (allUse(view, 'direct', 'turn')) return t('{count} peers over WebRTC', { count })
+  if (allUse(view, 'tabs')) return t('{count} peers without WebRTC', { count })
+  return t('{count, plural, one {# peer} other {# peers}}', { count })
 }
 
+const allUse = ({ links }: SwarmView, ...routes: readonly string[]): boolean =>
+  links.length > 0 && links.every(({ route }) => routes.includes(route))
+
 /** The ways in which this page falls short of a real swarm, if any. */
-export function limitationsText({ view: { links }, pageRoom }: PageSwarm, t: Translator): string {
+export function limitationsText({ view, pageRoom }: PageSwarm, t: Translator): string {
   const sentences = [
-    links.length > 0 && links.every(({ route }) => route === 'tabs')
+    allUse(view, 'tabs')
       ? t('WebRTC is not connecting, so the peers in this browser use a BroadcastChannel instead.')
       : '',
     pageRoom?.hasStorage === false
@@ -39,6 +45,7 @@ export function renderConnections(swarm: PageSwarm, { width, height }: Size, t: 
   const places = ringLayout(
     members.map(({ id }) => id),
     size,
+    members.length <= Math.min(namedPeersMax, size.width / 48),
   )
   const timed = links.filter(({ roundTripMs }) => roundTripMs !== null)
   const renderLabel = ({ a, b, route, roundTripMs }: SwarmLink) => {
@@ -50,7 +57,7 @@ export function renderConnections(swarm: PageSwarm, { width, height }: Size, t: 
   const graph = svg`
     ${links.map(({ a, b, route }) => svg`<line class="link" data-route=${route} x1=${places.get(a)!.x} y1=${places.get(a)!.y} x2=${places.get(b)!.x} y2=${places.get(b)!.y}></line>`)}
     ${timed.length <= timedLinksMax ? timed.map(renderLabel) : nothing}
-    ${[...places].map(([id, place]) => renderPeer(peers, id, members.length <= namedPeersMax ? place : { ...place, notesAt: 'none' }))}`
+    ${[...places].map(([id, place]) => renderPeer(peers, id, place))}`
   const discovery = {
     none: t('These peers found each other without a server.'),
     relay: t('Devices find each other through this site’s relay.'),

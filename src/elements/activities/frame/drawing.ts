@@ -113,17 +113,20 @@ export function renderArrow(from: Point, to: Point, options: ArrowOptions = {}):
   </g>`
 }
 
-/** Places peers on an ellipse, the first on the left, with room for two lines of notes around it. */
-export function ringLayout(ids: readonly PeerId[], { width, height }: Size): Map<PeerId, PeerOptions> {
+/** Places peers on an ellipse, the first on the left, with room for two lines of notes around it if it `hasNotes`. */
+export function ringLayout(ids: readonly PeerId[], { width, height }: Size, hasNotes = true): Map<PeerId, PeerOptions> {
   const radiusMax = Math.min(28, height / 12)
-  const radiusX = Math.min(width / 2 - 56, 270)
-  const radiusY = height / 2 - radiusMax - 36
+  const radiusX = Math.min(width / 2 - (hasNotes ? 56 : radiusMax + 8), 270)
+  const radiusY = height / 2 - radiusMax - (hasNotes ? 36 : 6)
   const radius = Math.max(3, Math.min(radiusMax, ((radiusX + radiusY) * 1.1) / ids.length))
   return new Map(
     ids.map((id, index) => {
       const angle = Math.PI + (2 * Math.PI * index) / ids.length
       const [x, y] = ids.length === 1 ? [0, 0] : [radiusX * Math.cos(angle), radiusY * Math.sin(angle)]
-      return [id, { x: width / 2 + x, y: height / 2 + y, radius, notesAt: y < -1 ? 'above' : 'below' }]
+      return [
+        id,
+        { x: width / 2 + x, y: height / 2 + y, radius, notesAt: !hasNotes ? 'none' : y < -1 ? 'above' : 'below' },
+      ]
     }),
   )
 }

@@ -104,8 +104,8 @@ export const frameStyles = css`
 
   .caption-bar { grid-area: caption; display: flex; gap: var(--space-3); align-items: center; min-block-size: 0; padding-inline: var(--space-3); border-block-start: 1px solid var(--line); }
   .caption { flex: 1; max-block-size: 100%; overflow: auto; line-height: 1.35; overflow-wrap: anywhere; }
-  .next { flex: none; max-inline-size: 15em; padding-block: var(--space-1); font-size: var(--control-text); }
-  .next::after { content: ' →' / ''; }
+  .next { flex: none; max-inline-size: 18em; padding-block: var(--space-1); font-size: var(--control-text); }
+  .next::after { content: '\\a0→' / ''; }
   .next[aria-busy='true'] { background: linear-gradient(90deg, transparent, var(--info-ground), transparent) -100% 0 / 50% 100% no-repeat; animation: working 1.2s linear infinite; }
   @keyframes working { to { background-position: 200% 0; } }
 

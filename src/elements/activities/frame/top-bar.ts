@@ -5,7 +5,7 @@ import { html, type LitElement, nothing, type ReactiveController, type TemplateR
 import type { Translator } from '../../../locales/translator.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { siteUrl } from '../../shared/site-url.ts'
-import { limitationsText, statusText } from './connections.ts'
+import { connectedCountOf, limitationsText, statusText } from './connections.ts'
 import type { Content } from './scene.ts'
 
 export interface Panel {
@@ -90,7 +90,7 @@ export class TopBar implements ReactiveController {
     const waiting = hasFailed ? t('Not connected') : t('Starting…')
     return html`<button type="button" class="status quiet-button ${isLive ? 'live' : ''} ${limitations ? 'limited' : ''}" part="status"
       title=${limitations || t('Show the connections')} ?disabled=${!isLive} @click=${() => this.showPanel(connections())}>
-      <i class="dot"></i>${isLive ? statusText(swarm.view, t, { isShort: isNarrow }) : waiting}
+      <i class="dot"></i>${!isLive ? waiting : isNarrow ? t('{count, plural, one {# peer} other {# peers}}', { count: connectedCountOf(swarm.view) }) : statusText(swarm, t)}
     </button>`
   }
 

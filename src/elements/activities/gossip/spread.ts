@@ -1,7 +1,8 @@
-// Reconstructs how one message spread, from the copies that each peer says it received.
+// Reconstructs how the newest rumor spread, from the copies that each peer says it received.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { GossipCopy, GossipStatus } from '../../../services/gossip/status.ts'
+import type { GossipCopy, GossipReport } from '../../../services/activities/gossip/report.ts'
+import type { Scene } from '../frame/scene.ts'
 
 export interface Arrival {
   readonly from: PeerId
@@ -13,28 +14,33 @@ export interface Arrival {
   readonly hop: number
   /** Zero for the initial spread. Each repair by anti-entropy starts a later wave, which is numbered by its time. */
   readonly wave: number
-  /** These two compare the clocks of different peers, so they only mean something on one device. */
-  readonly sinceSenderMs: number
+  /** This compares the clocks of different peers, so it only means something on one device. */
   readonly sinceAuthorMs: number
 }
 
 export interface Spread {
-  /** Null while the author's status is missing, and after the author has reloaded. */
+  readonly id: string
+  readonly text: string
+  /** Null while the author's report is missing, and after the author has reloaded. */
   readonly author: PeerId | null
   readonly holders: ReadonlySet<PeerId>
-  /** The copies whose path back to the author is known, ordered by wave and then by hop. */
-  readonly arrivals: readonly Arrival[]
+  /** The copies whose path back to the author is known, in the groups that are animated together: by wave, then by hop. */
+  readonly steps: readonly (readonly Arrival[])[]
 }
 
-export function traceSpread(id: string, statuses: ReadonlyMap<PeerId, Pick<GossipStatus, 'newest'>>): Spread {
+/** Null if no peer that is present has a rumor. */
+export function traceSpread({ peers, reports }: Pick<Scene<GossipReport>, 'peers' | 'reports'>): Spread | null {
+  const rumors = peers.members.flatMap(({ id }) => reports.get(id)?.newest ?? [])
+  if (rumors.length === 0) return null
+  const { id, text } = rumors.reduce((newest, rumor) => (rumor.id > newest.id ? rumor : newest))
   const copiesByPeer = new Map<PeerId, readonly GossipCopy[]>()
-  for (const [peer, { newest }] of statuses) if (newest?.id === id) copiesByPeer.set(peer, newest.copies)
+  for (const [peer, { newest }] of reports) if (newest?.id === id) copiesByPeer.set(peer, newest.copies)
   const holders = new Set(copiesByPeer.keys())
   const author = [...holders].find(peer => copiesByPeer.get(peer)![0]?.from === null) ?? null
-  if (author === null) return { author, holders, arrivals: [] }
+  if (author === null) return { id, text, author, holders, steps: [] }
 
   const startMs = copiesByPeer.get(author)![0]!.atMs
-  const reached = new Map([[author, { hop: 0, wave: 0, atMs: startMs }]])
+  const reached = new Map([[author, { hop: 0, wave: 0 }]])
   const arrivals: Arrival[] = []
   // A breadth-first search: the loop also visits the peers that it adds.
   for (const [from, sender] of reached)
@@ -43,15 +49,14 @@ export function traceSpread(id: string, statuses: ReadonlyMap<PeerId, Pick<Gossi
         if (source !== from) continue
         const hop = sender.hop + 1
         const wave = via === 'anti-entropy' ? Math.max(atMs, sender.wave + 1) : sender.wave
-        const times = { sinceSenderMs: atMs - sender.atMs, sinceAuthorMs: atMs - startMs }
-        arrivals.push({ from, to, via, index, hop, wave, ...times })
-        if (index === 0) reached.set(to, { hop, wave, atMs })
+        arrivals.push({ from, to, via, index, hop, wave, sinceAuthorMs: atMs - startMs })
+        if (index === 0) reached.set(to, { hop, wave })
       }
-  return { author, holders, arrivals: arrivals.sort((left, right) => left.wave - right.wave || left.hop - right.hop) }
+  arrivals.sort((left, right) => left.wave - right.wave || left.hop - right.hop)
+  return { id, text, author, holders, steps: groupByHop(arrivals) }
 }
 
-/** Splits ordered arrivals into the groups that are animated together. */
-export function groupByHop(arrivals: readonly Arrival[]): Arrival[][] {
+function groupByHop(arrivals: readonly Arrival[]): Arrival[][] {
   const groups: Arrival[][] = []
   for (const arrival of arrivals) {
     const previous = groups.at(-1)?.[0]

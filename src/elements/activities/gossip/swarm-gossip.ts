@@ -1,220 +1,197 @@
-// The <swarm-gossip> element. A message spreads within milliseconds, so the whole widget follows a slow-motion replay: a
-// peer's node and card show the message when the replayed copy arrives.
+// The <swarm-gossip> element. A rumor spreads within milliseconds, so the overview and the caption follow a slow-motion replay.
 
-import { css, html, nothing, type TemplateResult } from 'lit'
+import { html, nothing, type PropertyDeclarations, type TemplateResult } from 'lit'
 import { live } from 'lit/directives/live.js'
-import type { PeerId } from '../../../engine/core/ids.ts'
-import type { GossipSession } from '../../../services/gossip/gossip-session.ts'
-import { fanoutMax, type GossipCopy, type GossipSettings, type GossipStatus } from '../../../services/gossip/status.ts'
-import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
-import type { Annotation, LinkStyle } from '../swarm/graph.ts'
-import { statusesOf } from '../swarm/group-statuses.ts'
-import type { SwarmMessage } from '../swarm/message-replay.ts'
-import { SwarmWidget } from '../swarm/swarm-widget.ts'
-import { type CaptionContext, hopCaption, introCaption, resultCaption, shareClock } from './captions.ts'
-import { type Arrival, groupByHop, type Spread, traceSpread } from './spread.ts'
-
-/** Long enough for the other tabs' statuses to arrive, so that each hop is animated in one piece. */
-const collectMs = 250
-
-const styles = css`
-  fieldset.row { column-gap: var(--space-3); margin: 0; padding: 0; border: 0; }
-  label { display: flex; gap: var(--space-1); align-items: center; min-block-size: 1.75rem; white-space: nowrap; }
-  input[type='radio'] { margin: 0; }
-  input[type='range'] { inline-size: 6rem; }
-  .received { min-block-size: 1.5em; }
-  .caption { min-block-size: 4.5em; }
-`
+import type { ModelOptions } from '../../../services/activities/activity-model.ts'
+import type { GossipModel } from '../../../services/activities/gossip/gossip-model.ts'
+import { fanoutMax, type GossipReport, type GossipSettings } from '../../../services/activities/gossip/report.ts'
+import type { LocalPeer } from '../../../services/page/swarm-members.ts'
+import { ActivityElement } from '../frame/activity-element.ts'
+import type { Experiment } from '../frame/experiments.ts'
+import { Replay } from '../frame/replay.ts'
+import type { Card, CardContext, Size } from '../frame/scene.ts'
+import { introCaption, replayCaption, resultCaption } from './captions.ts'
+import { gossipCardStyles, renderGossipCard, suggestedRumor } from './card.ts'
+import { gossipOverviewStyles, renderGossipOverview } from './overview.ts'
+import { type Spread, traceSpread } from './spread.ts'
 
 /**
- * Spreads a message through the page's swarm and replays it hop by hop, by rumor mongering or over libp2p's gossipsub.
+ * Spreads a rumor through the page's swarm and replays it hop by hop, by rumor mongering or over libp2p's gossipsub.
  *
  * @tag swarm-gossip
- * @slot - Content to show at the bottom of the widget.
  * @csspart caption
- * @csspart graph
- * @csspart peer
+ * @csspart card
+ * @csspart frame
+ * @csspart menu
+ * @csspart next
+ * @csspart overview
+ * @csspart panel
  * @csspart status
- * @csspart widget
  */
-export class SwarmGossip extends SwarmWidget<GossipSession> {
-  static override readonly styles = [SwarmWidget.styles, styles]
+export class SwarmGossip extends ActivityElement<GossipModel, GossipReport> {
+  static override readonly styles = [ActivityElement.styles, gossipCardStyles, gossipOverviewStyles]
+  static override readonly properties: PropertyDeclarations = { autoplay: { type: Boolean } }
 
+  /** Spreads one rumor as soon as a new swarm has connected. */
+  declare autoplay: boolean
   protected readonly kind = 'gossip'
-  #statuses: ReadonlyMap<PeerId, GossipStatus> = new Map()
-  #newest: { readonly id: string; readonly text: string; readonly spread: Spread } | null = null
-  /** The copies of the newest message that have been handed to the replay. */
-  readonly #replayed = new Map<SwarmMessage, Arrival>()
+  protected readonly lab = 'gossip'
+  protected override readonly terms = ['anti-entropy']
+  readonly #replay = new Replay<null>(() => this.requestUpdate())
+  #spread: Spread | null = null
   #settingsVersion = 0
-  #showsIntro = true
-  #collectTimer: ReturnType<typeof setTimeout> | null = null
+  /** The newest rumor when the settings changed. Its picture no longer fits them. */
+  #outdatedId: string | null = null
+  /** The latest rumor that one of this page's peers was offline for. */
+  #missedId: string | null = null
 
-  protected async openSession({ room }: LocalPeer, signal: AbortSignal): Promise<GossipSession> {
-    const { GossipSession } = await import('../../../services/gossip/gossip-session.ts')
-    signal.throwIfAborted()
-    const session = new GossipSession(room)
-    signal.addEventListener('abort', () => void session.group.leave())
-    session.group.on('change', () => {
-      this.#collectTimer ??= setTimeout(() => {
-        this.#collectTimer = null
-        this.#collect()
-      }, collectMs)
-    })
-    return session
+  constructor() {
+    super()
+    this.autoplay = false
   }
 
-  protected override renderControls(): TemplateResult {
+  protected titleText(): string {
+    return this.t('Gossip')
+  }
+
+  protected async openModel(options: ModelOptions): Promise<GossipModel> {
+    const { GossipModel } = await import('../../../services/activities/gossip/gossip-model.ts')
+    options.signal.throwIfAborted()
+    return new GossipModel(options)
+  }
+
+  protected override sceneChanged(): void {
+    const spread = traceSpread(this.scene)
+    if (this.#settings.version !== this.#settingsVersion) {
+      this.#settingsVersion = this.#settings.version
+      this.#outdatedId = this.#spread?.id ?? this.#outdatedId
+    }
+    const shown = spread?.id === this.#outdatedId ? null : spread
+    const stepCount = shown === null ? 0 : shown.steps.length + 1
+    const added = (count: number) => Array.from({ length: count }, () => null)
+    if (shown?.id !== this.#spread?.id) this.#replay.show(added(stepCount))
+    else if (stepCount > this.#replay.steps.length) this.#replay.append(added(stepCount - this.#replay.steps.length))
+    this.#spread = shown
+    if (this.#offlinePeers.some(peer => this.#isOutOfStep(peer))) this.#missedId = spread!.id
+    if (this.autoplay && spread === null && this.swarm!.pageRoom?.isNewVisit && this.#isReady) this.#spreadRumor()
+  }
+
+  protected renderOverview(size: Size): TemplateResult {
+    return renderGossipOverview(this.scene, size, this.#spread, this.#replay)
+  }
+
+  protected renderCard(model: GossipModel, context: CardContext): Card {
+    return renderGossipCard(model, context)
+  }
+
+  protected override renderSetting(): TemplateResult {
     const { t } = this
     const { router, fanout } = this.#settings
+    const name = router === 'gossipsub' ? t('Mesh degree') : t('Fanout')
+    const step = (sign: string, label: string, next: number) => {
+      const isAllowed = next >= 1 && next <= fanoutMax
+      return html`<button type="button" class="quiet-button" aria-label=${label} aria-disabled=${!isAllowed}
+        @click=${() => isAllowed && this.#configure({ fanout: next })}>${sign}</button>`
+    }
+    return html`<span aria-hidden="true">${name}</span>
+      ${step('−', t('Decrease {setting}', { setting: name }), fanout - 1)}
+      <output class="number" aria-label=${name}><b>${fanout}</b></output>
+      ${step('+', t('Increase {setting}', { setting: name }), fanout + 1)}`
+  }
+
+  protected override renderMenu(): TemplateResult {
+    const { t } = this
     const routers = [
       ['rumors', t('Rumor mongering')],
       ['gossipsub', 'libp2p gossipsub'],
     ] as const
-    const setFanout = (event: Event) => this.#configure({ fanout: (event.target as HTMLInputElement).valueAsNumber })
-    return html`<fieldset class="row small" aria-label=${t('Protocol')}>
+    return html`<fieldset aria-label=${t('Protocol')}>
         ${routers.map(
-          ([value, name]) =>
-            html`<label><input type="radio" name="router" .checked=${live(router === value)} @change=${() => this.#configure({ router: value })}>${name}</label>`,
+          ([router, name]) =>
+            html`<label class="check"><input type="radio" name="router" .checked=${live(router === this.#settings.router)} @change=${() => this.#configure({ router })}>${name}</label>`,
         )}
       </fieldset>
-      <label class="small">
-        ${router === 'gossipsub' ? t('Mesh degree') : t('Fanout')}
-        <input type="range" min="1" max=${fanoutMax} .value=${live(String(fanout))} @input=${setFanout}>
-        <b class="number" aria-hidden="true">${fanout}</b>
-      </label>`
+      ${this.#spread === null ? nothing : html`<button type="button" @click=${this.#replay.restart}>${t('Replay')}</button>`}`
   }
 
-  protected renderPeer(session: GossipSession, { id, name, isVisitor }: LocalPeer): TemplateResult {
-    const { t } = this
-    const send = (event: SubmitEvent) => {
-      event.preventDefault()
-      void session.send((event.target as HTMLFormElement).querySelector('input')!.value)
-      this.#collect() // The message shows at its author without delay.
+  protected caption(): string {
+    const { t, peers } = this.scene
+    const context = { t, peers, settings: this.#settings }
+    if (this.#spread === null) return introCaption(context)
+    if (this.#replay.isPlaying) return replayCaption(this.#spread, this.#replay.position, context)
+    const offline = this.#offlinePeers
+    if (offline.length === 0 || offline.some(peer => this.#isOutOfStep(peer)))
+      return resultCaption(this.#spread, context)
+    return t('{names} {count, plural, one {is} other {are}} offline, and will not hear the next rumor.', {
+      names: peers.listOf(offline.map(({ id }) => id)),
+      count: offline.length,
+    })
+  }
+
+  protected nextExperiment(): Experiment {
+    const experiment = this.#chooseExperiment()
+    return this.isSettled && !this.#replay.isPlaying ? experiment : { label: experiment.label }
+  }
+
+  /** Spread a rumor, take a peer offline, spread another, reconnect the peer, and then compare with gossipsub. */
+  #chooseExperiment(): Experiment {
+    const { t, peers } = this.scene
+    const swarm = this.swarm!
+    if (peers.members.length < 2 && swarm.canAddPeer && !swarm.isStarting)
+      return { label: t('Add more peers'), run: signal => this.growTo(4, signal) }
+    const spread = async (signal: AbortSignal) => {
+      await this.waitFor(() => this.#isReady, signal)
+      this.#spreadRumor()
     }
-    // With the same text every time, a peer that missed a message would look as if it had received it.
-    const number = session.sentCount + 1
-    const suggestion =
-      number === 1 ? t('Hello from {name}!', { name }) : t('Message {number} from {name}', { number, name })
-    return html`<form class="row" @submit=${send}>
-        <input aria-label=${t('Message')} required maxlength="60" autocomplete="off" value=${suggestion}>
-        <button class=${isVisitor ? 'primary' : ''}>${t('Spread')}</button>
-      </form>
-      <p class="received small">${this.#renderReceived(session, id)}</p>
-      ${session.error === null ? nothing : html`<p class="problem small" role="alert">${t('Gossipsub failed: {reason}', { reason: session.error })}</p>`}`
-  }
-
-  #renderReceived({ messages }: GossipSession, peer: PeerId): TemplateResult {
-    const { t } = this
-    const newestId = this.#newest?.id ?? ''
-    const shown = messages
-      .map(message => (message.id === newestId ? { ...message, copies: this.#shownCopies(peer) } : message))
-      .filter(({ id, copies }) => id <= newestId && copies.length > 0)
-    const last = shown.at(-1)
-    if (last === undefined) return html`<span class="quiet">${t('No messages yet')}</span>`
-    const { from, via } = last.copies[0]!
-    const name = from === null ? '' : this.nameOf(from)
-    const source = via === 'anti-entropy' ? t('from {name}, by anti-entropy', { name }) : t('from {name}', { name })
-    const details = [
-      from === null ? t('started here') : source,
-      last.copies.length > 1 ? this.#duplicatesText(last.copies) : '',
-      shown.length > 1 ? t('{count} older', { count: shown.length - 1 }) : '',
-    ]
-    return html`<b>${last.text}</b> <span class="quiet">${details.filter(Boolean).join(' · ')}</span>`
-  }
-
-  protected renderCaption(): string {
-    const context: CaptionContext = {
-      t: this.t,
-      settings: this.#settings,
-      members: this.participants,
-      listOf: peers => this.namesOf(peers),
-      departuresText: peers => this.departuresText(peers),
+    if (this.#spread === null) return { label: t('Spread a rumor'), run: spread }
+    const behind = this.#offlinePeers.find(peer => this.#isOutOfStep(peer))
+    if (behind !== undefined) return this.presenceExperiment(behind, true)
+    if (this.#offlinePeers.length > 0) return { label: t('Spread another rumor'), run: spread }
+    const switchTo = (router: GossipSettings['router']) => (signal: AbortSignal) => {
+      this.#configure({ router })
+      return spread(signal)
     }
-    if (this.#newest === null || this.#showsIntro) return introCaption(context)
-    const { text, spread } = this.#newest
-    const playing = this.pendingSteps[0]?.map(message => this.#replayed.get(message)!)
-    if (playing !== undefined) return hopCaption(playing, context)
-    if (this.#collectTimer !== null && spread.holders.size === 1) return this.t('Sending…')
-    return resultCaption(text, spread, context)
-  }
-
-  protected override annotate({ id }: SwarmMember): Annotation {
-    const copies = this.#showsIntro ? [] : this.#shownCopies(id)
-    if (copies.length === 0) return {}
-    return { mark: 'done', lines: copies.length > 1 ? [this.#duplicatesText(copies)] : [] }
-  }
-
-  protected override showsLink(a: PeerId, b: PeerId): LinkStyle {
-    const isInMesh = this.#statuses.get(a)?.mesh.includes(b) || this.#statuses.get(b)?.mesh.includes(a)
-    return isInMesh && this.#settings.router === 'gossipsub' ? 'strong' : 'normal'
+    if (this.#settings.router === 'gossipsub') return { label: t('Back to rumor mongering'), run: switchTo('rumors') }
+    if (this.#missedId !== this.#spread.id) return this.presenceExperiment(swarm.peers[1] ?? swarm.peers[0]!, false)
+    const hasCaughtUp = swarm.peers.every(peer => !this.#isOutOfStep(peer))
+    return { label: t('Try gossipsub'), run: hasCaughtUp ? switchTo('gossipsub') : undefined }
   }
 
   get #settings(): GossipSettings {
-    const all = [...this.sessions.values()].map(({ settings }) => settings)
+    const all = [...this.models.values()].map(({ settings }) => settings)
     return all.reduce((newest, settings) => (settings.version > newest.version ? settings : newest))
   }
 
-  #duplicatesText({ length }: readonly GossipCopy[]): string {
-    return this.t('{count, plural, one {# duplicate} other {# duplicates}}', { count: length - 1 })
+  get #offlinePeers(): LocalPeer[] {
+    return [...this.models.keys()].filter(({ isOnline }) => !isOnline)
   }
 
-  /** A peer's copies of the newest message, without those that the replay has yet to deliver. */
-  #shownCopies(peer: PeerId): readonly GossipCopy[] {
-    const newest = this.#statuses.get(peer)?.newest
-    if (!newest || newest.id !== this.#newest?.id) return []
-    const pending = this.pendingSteps.flat().map(message => this.#replayed.get(message)!)
-    const indexes = pending.filter(({ to }) => to === peer).map(({ index }) => index)
-    return indexes.includes(0) ? [] : newest.copies.filter((_, index) => !indexes.includes(index))
+  /** Whether the peers that are online have found each other, and have a mesh if they need one. */
+  get #isReady(): boolean {
+    const online = [...this.models].filter(([{ isOnline }]) => isOnline).map(([, model]) => model)
+    const hasMesh = ({ report: { mesh }, neighbors, error }: GossipModel) =>
+      mesh === null || error !== null || mesh.length >= Math.min(neighbors.length, this.#settings.fanout - 1 || 1)
+    return this.isSettled && online.every(model => model.neighbors.length >= online.length - 1 && hasMesh(model))
   }
 
-  /** The controls belong to the page, so they also apply to local peers that are offline. */
-  #configure(changes: Partial<GossipSettings>): void {
-    const settings = { ...this.#settings, ...changes }
-    const [first, ...others] = this.sessions.values()
-    first!.configure(settings)
-    for (const session of others) session.adopt(first!.settings)
-    this.#collect()
+  /** Whether the peer has missed the newest rumor, or has one that it could not pass on. */
+  #isOutOfStep({ id }: LocalPeer): boolean {
+    const holders = this.#spread?.holders
+    return holders !== undefined && (!holders.has(id) || (holders.size === 1 && !this.scene.peers.get(id)?.isOnline))
   }
 
-  /** Takes a snapshot of what the peers have reported, and replays the copies that are new. */
-  #collect(): void {
+  #spreadRumor(): void {
+    const models = [...this.models]
+    const [, model] = models.find(([{ isOnline }]) => isOnline) ?? models[0]!
+    void model.send(suggestedRumor(model, this.t))
     this.requestUpdate()
-    const sessions = [...this.sessions.values()]
-    if (sessions.length === 0) return
-    this.#statuses = statusesOf(sessions.map(({ group }) => group))
-    const newest = sessions
-      .flatMap(({ messages }) => messages.slice(-1))
-      .sort((left, right) => (left.id < right.id ? -1 : 1))
-      .at(-1)
-    if (this.#settings.version !== this.#settingsVersion) {
-      this.#settingsVersion = this.#settings.version
-      this.#showsIntro = true
-      this.showMessages([])
-    }
-    if (newest?.id !== this.#newest?.id) {
-      this.#showsIntro = false
-      this.#replayed.clear()
-      this.showMessages([])
-    }
-    this.#newest = newest ? { ...newest, spread: traceSpread(newest.id, this.#statuses) } : null
-    const keyOf = ({ from, to, index, sinceAuthorMs }: Arrival) => `${from} ${to} ${index} ${sinceAuthorMs}`
-    const replayed = new Set([...this.#replayed.values()].map(keyOf))
-    const added = this.#newest?.spread.arrivals.filter(arrival => !replayed.has(keyOf(arrival))) ?? []
-    if (added.length === 0) return
-    this.#showsIntro = false
-    const steps = groupByHop(added).map(arrivals => arrivals.map(arrival => this.#messageOf(arrival)))
-    this.showMessages(steps, { append: true })
   }
 
-  #messageOf(arrival: Arrival): SwarmMessage {
-    const { t } = this
-    const { from, to, via, index, sinceSenderMs } = arrival
-    const labels = { push: 'push', gossipsub: 'publish', 'anti-entropy': t('anti-entropy') }
-    const isTimed = via !== 'anti-entropy' && shareClock([from, to], this.members)
-    const isDuplicate = index > 0
-    const label = isDuplicate ? t('duplicate') : labels[via]
-    const message = { from, to, label, isDuplicate, tookMs: isTimed ? sinceSenderMs : undefined }
-    this.#replayed.set(message, arrival)
-    return message
+  /** The controls belong to the page, so they also apply to its peers that are offline. */
+  #configure(changes: Partial<GossipSettings>): void {
+    const [first, ...others] = this.models.values()
+    first!.configure({ ...this.#settings, ...changes })
+    for (const model of others) model.adopt(first!.settings)
+    this.requestUpdate()
   }
 }

@@ -1,73 +1,97 @@
-// One peer's part in `<swarm-gossip>`. It spreads text messages by rumor mongering or by gossipsub, and records every copy
-// that arrives.
+// One peer's part in the gossip activity. It spreads rumors by rumor mongering or by gossipsub, and records every copy that
+// arrives.
 
-import { encode, schemasOf } from '../../engine/core/codec.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
-import type { Durable, Message } from '../../engine/core/protocol.ts'
-import { record, textOf, uintMax } from '../../engine/core/schema.ts'
-import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
-import { randomId } from '../../network/identity/random-id.ts'
-import { truncateText } from '../../network/messaging/messages.ts'
-import type { Room } from '../../network/room/room.ts'
-import { type GossipNode, gossip } from '../../protocols/gossip/protocol.ts'
-import { type Gossip, schema } from '../../protocols/gossip/schemas.ts'
-import { gossipOptions } from '../node/protocol-options.ts'
-import { type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
-import { RoomGroup } from '../room-group.ts'
+import { encode, schemasOf } from '../../../engine/core/codec.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { Durable, Message } from '../../../engine/core/protocol.ts'
+import { record, uintMax } from '../../../engine/core/schema.ts'
+import { decodeOrNull } from '../../../network/encoding/schema-codec.ts'
+import { randomId } from '../../../network/identity/random-id.ts'
+import { truncateText } from '../../../network/messaging/messages.ts'
+import type { Room } from '../../../network/room/room.ts'
+import { type GossipNode, gossip } from '../../../protocols/gossip/protocol.ts'
+import { type Gossip, schema } from '../../../protocols/gossip/schemas.ts'
+import { gossipOptions } from '../../node/protocol-options.ts'
+import { type RunningNode, reachableMembers, runNode } from '../../node/run-node.ts'
+import { reachablePeers } from '../../reachability.ts'
+import { RoomGroup } from '../../room-group.ts'
+import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
 import { openGossipsubTopic } from './gossipsub-topic.ts'
 import {
   copiesMax,
   type GossipCopy,
+  type GossipReport,
   type GossipSettings,
-  type GossipStatus,
-  gossipStatus,
+  gossipReport,
+  gossipSettings,
   meshPeersMax,
-  messageId,
+  rumorFields,
   textBytesMax,
-} from './status.ts'
+} from './report.ts'
 
-export interface GossipMessage {
-  /** IDs sort from oldest to newest. */
+export interface Rumor {
   readonly id: string
   readonly text: string
   readonly copies: readonly GossipCopy[]
+  /** The peers that this one has pushed it to. Gossipsub does not say. */
+  readonly told: readonly PeerId[]
 }
 
-const published = record({ id: messageId, text: textOf(textBytesMax) })
+const published = record(rumorFields)
 
-export class GossipSession {
-  readonly group: RoomGroup<GossipStatus>
+export class GossipModel implements ActivityModel<GossipReport> {
+  readonly reportSchema = gossipReport
   /** Why gossipsub is unavailable, for example because its code could not be downloaded. */
   error: string | null = null
-  sentCount = 0
   readonly #room: Room
+  readonly #group: RoomGroup<GossipSettings>
+  readonly #onChange: () => void
   readonly #channel
   #node: RunningNode<Gossip, GossipNode>
   #saved: Durable<Gossip> | undefined
-  #messages: readonly GossipMessage[] = []
+  #rumors: readonly Rumor[] = []
+  #mesh: readonly PeerId[] = []
   #topic: ReturnType<typeof openGossipsubTopic> | null = null
   #closeTopic = new AbortController()
 
-  constructor(room: Room) {
+  constructor({ room, group, signal, onChange }: ModelOptions) {
     this.#room = room
+    this.#onChange = onChange
     const settings = { version: 0, router: 'rumors', fanout: 2 } as const
-    this.group = new RoomGroup(room, 'tabswarm gossip', gossipStatus, { settings, newest: null, mesh: [] })
-    this.#channel = this.group.channel('rumors', { message: schemasOf(schema).message })
+    this.#group = new RoomGroup(room, nameInGroup('gossip', group), gossipSettings, settings)
+    signal.addEventListener('abort', () => void this.#group.leave())
+    this.#channel = this.#group.channel('rumors', { message: schemasOf(schema).message })
     this.#node = this.#startNode(settings.fanout)
-    this.group.onLeave(() => this.#node.close())
+    this.#group.onLeave(() => this.#node.close())
     this.#channel.onMessage((from, message) => this.#receive(from, message))
-    this.group.on('change', () => this.#adoptNewestSettings())
-    this.group.onLeave(() => this.#closeTopic.abort())
+    this.#group.on('change', () => {
+      this.#adoptNewestSettings()
+      onChange()
+    })
+    this.#group.onLeave(() => this.#closeTopic.abort())
     this.#adoptNewestSettings()
   }
 
   get settings(): GossipSettings {
-    return this.group.status.settings
+    return this.#group.status
   }
 
-  /** The newest message is last. */
-  get messages(): readonly GossipMessage[] {
-    return this.#messages
+  get report(): GossipReport {
+    const newest = this.#rumors.at(-1)
+    return {
+      newest: newest === undefined ? null : { id: newest.id, text: newest.text, copies: newest.copies },
+      mesh: this.settings.router === 'gossipsub' ? this.#mesh : null,
+    }
+  }
+
+  /** The other participants that this peer can reach. */
+  get neighbors(): readonly PeerId[] {
+    return reachablePeers(this.#group)
+  }
+
+  /** The newest rumor is last. */
+  get rumors(): readonly Rumor[] {
+    return this.#rumors
   }
 
   /** Changes the settings of the whole group. */
@@ -82,21 +106,23 @@ export class GossipSession {
 
   async send(fullText: string): Promise<void> {
     const text = truncateText(fullText, textBytesMax)
-    const timestamp = timestampAfter(Number.parseInt(this.#messages.at(-1)?.id ?? '', 10) || 0)
+    const timestamp = timestampAfter(Number.parseInt(this.#rumors.at(-1)?.id ?? '', 10) || 0)
     const id = `${String(timestamp).padStart(16, '0')} ${randomId()}`
     const topic = this.#topic
-    this.sentCount++
     this.#recordCopy({ id, text }, null, topic === null ? 'push' : 'gossipsub')
     if (topic === null) await this.#node.request({ type: 'write', key: id, value: text })
     else await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
   }
 
-  /** The node saves only to memory, so that it keeps its messages when it restarts with another fanout. */
+  /** The node saves only to memory, so that it keeps its rumors when it restarts with another fanout. */
   #startNode(fanout: number): RunningNode<Gossip, GossipNode> {
     return runNode({
       protocol: gossip({ ...gossipOptions, fanout }),
-      members: reachableMembers(this.group),
-      send: (to, message) => void this.#channel.send(to, message),
+      members: reachableMembers(this.#group),
+      send: (to, message) => {
+        if (message.type === 'rumors') for (const { key } of message.updates) this.#recordPush(key, to)
+        void this.#channel.send(to, message)
+      },
       storage: {
         durable: this.#saved,
         save: durable => {
@@ -114,19 +140,30 @@ export class GossipSession {
     this.#node.receive(from, message)
   }
 
-  #recordCopy({ id, text }: Omit<GossipMessage, 'copies'>, from: PeerId | null, via: GossipCopy['via']): void {
-    const known = this.#messages.find(message => message.id === id) ?? { id, text, copies: [] }
+  #recordCopy({ id, text }: Pick<Rumor, 'id' | 'text'>, from: PeerId | null, via: GossipCopy['via']): void {
+    const known = this.#rumors.find(rumor => rumor.id === id) ?? { id, text, copies: [], told: [] }
     if (known.copies.length === copiesMax) return
     const updated = { ...known, copies: [...known.copies, { from, via, atMs: Date.now() }] }
-    this.#messages = [...this.#messages.filter(message => message !== known), updated]
+    this.#rumors = [...this.#rumors.filter(rumor => rumor !== known), updated]
       .sort((left, right) => (left.id < right.id ? -1 : 1))
       .slice(-gossipOptions.keptKeysMax)
-    const newest = this.#messages.at(-1)!
-    this.group.updateStatus({ newest: { id: newest.id, copies: newest.copies } })
+    this.#onChange()
+  }
+
+  #recordPush(id: string, to: PeerId): void {
+    this.#rumors = this.#rumors.map(rumor =>
+      rumor.id === id && !rumor.told.includes(to) ? { ...rumor, told: [...rumor.told, to] } : rumor,
+    )
+    this.#onChange()
+  }
+
+  #setMesh(mesh: readonly PeerId[]): void {
+    this.#mesh = mesh.slice(0, meshPeersMax)
+    this.#onChange()
   }
 
   #adoptNewestSettings(): void {
-    const all = [...this.group.statuses.values()].map(({ settings }) => settings)
+    const all = [...this.#group.statuses.values()]
     this.adopt(all.reduce((newest, settings) => (isNewer(settings, newest) ? settings : newest)))
   }
 
@@ -141,11 +178,11 @@ export class GossipSession {
     this.#topic = null
     this.error = null
     if (settings.router === 'gossipsub') {
-      this.#topic = openGossipsubTopic(this.#room, this.group, {
+      this.#topic = openGossipsubTopic(this.#room, this.#group, {
         name: `${settings.version} ${settings.fanout}`,
         meshDegree: settings.fanout,
         signal: this.#closeTopic.signal,
-        meshChanged: mesh => this.group.updateStatus({ mesh: mesh.slice(0, meshPeersMax) }),
+        meshChanged: mesh => this.#setMesh(mesh),
         received: (bytes, from) => {
           const message = decodeOrNull(published, bytes, 'message')
           if (message !== null) this.#recordCopy(message, from, 'gossipsub')
@@ -153,12 +190,13 @@ export class GossipSession {
       })
       this.#topic.catch(this.#fail)
     }
-    this.group.updateStatus({ settings, mesh: [] })
+    this.#mesh = []
+    this.#group.updateStatus(settings)
   }
 
   readonly #fail = (error: Error): void => {
     this.error = error.message
-    this.group.updateStatus({ mesh: [] })
+    this.#setMesh([])
   }
 }
 

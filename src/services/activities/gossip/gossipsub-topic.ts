@@ -1,13 +1,13 @@
 // A gossipsub topic among the members of a group. It is a separate instance from the one that carries a large room's
 // broadcasts, so it works in a room of any size and can use a mesh small enough to see.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { bool, bytesOf, list, record } from '../../engine/core/schema.ts'
-import type { BroadcastCopies, GossipNetwork } from '../../network/gossip/gossipsub.ts'
-import { gossipRpcBytesMax, gossipRpcsMax } from '../../network/messaging/messages.ts'
-import type { Room } from '../../network/room/room.ts'
-import { reachablePeers, watchReachability } from '../reachability.ts'
-import type { RoomGroup } from '../room-group.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { bool, bytesOf, list, record } from '../../../engine/core/schema.ts'
+import type { BroadcastCopies, GossipNetwork } from '../../../network/gossip/gossipsub.ts'
+import { gossipRpcBytesMax, gossipRpcsMax } from '../../../network/messaging/messages.ts'
+import type { Room } from '../../../network/room/room.ts'
+import { reachablePeers, watchReachability } from '../../reachability.ts'
+import type { RoomGroup } from '../../room-group.ts'
 
 const batch = record({ isFirst: bool, rpcs: list(bytesOf(gossipRpcBytesMax), gossipRpcsMax) })
 /** Duplicates are reported for this many of the latest messages. */
