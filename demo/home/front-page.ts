@@ -1,9 +1,8 @@
-// Starts the home page: the live swarm and the links to the labs.
+// Starts the home page. Only the live swarm loads at once, so that nothing below it competes for the network.
 
-import '../../src/elements/autoloader.ts'
-import { labTopics } from '../../src/lab/catalog.ts'
-import { loadTranslator } from '../../src/locales/load-translator.ts'
-import { applyPageLanguage, language, loadPageTranslator } from '../shared/page-language.ts'
+import { loadElement } from '../../src/elements/element-loaders.ts'
+import { splitFragment } from '../../src/network/room/link.ts'
+import { applyPageLanguage, loadPageTranslator } from '../shared/page-language.ts'
 import { upgradePageUrl } from '../shared/page-url.ts'
 import { showWidgetTabs } from './widget-tabs.ts'
 
@@ -13,13 +12,33 @@ if (searchParams.has('room') && !searchParams.has('run-on')) location.replace(`.
 else upgradePageUrl()
 
 applyPageLanguage()
-const t = await loadPageTranslator()
+loadElement('swarm-invite').catch(reportError)
+
+const uses = document.getElementById('uses')!
+whenVisible(uses, async () => uses.classList.add('seen'))
+whenVisible(document.getElementById('labs')!, () => loadElement('swarm-lab'))
+for (const frame of document.querySelectorAll<HTMLElement>('.miniature'))
+  whenVisible(frame, async () => (await import('../labs/miniature.ts')).drawMiniature(frame.dataset.protocol!, frame))
+
+revealLinkedLab()
+addEventListener('hashchange', revealLinkedLab)
+
 // The widget shows why a swarm could not start, so the error only needs to be logged here.
-showWidgetTabs(document.getElementById('swarm')!, t).catch(console.error)
-const translateTopic = await loadTranslator(language, 'labs/shared')
-for (const { chapter, title } of labTopics) {
-  const link = document.createElement('a')
-  link.href = `./demo/labs.html${language === 'en' ? '' : `?lang=${language}`}#${chapter}`
-  link.textContent = translateTopic(title)
-  document.getElementById('topics')!.append(link)
+showWidgetTabs(await loadPageTranslator()).catch(console.error)
+
+/** A sliver at the bottom of the first screen does not count. */
+function whenVisible(element: Element, load: () => Promise<void>): void {
+  const onChange: IntersectionObserverCallback = entries => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return
+    observer.disconnect()
+    load().catch(reportError)
+  }
+  const observer = new IntersectionObserver(onChange, { rootMargin: '0px 0px -40px' })
+  observer.observe(element)
+}
+
+/** The lab follows a share link or an invitation to its live run, but only once it has loaded. */
+function revealLinkedLab(): void {
+  const { fields } = splitFragment(location.href)
+  if (fields.has('swarm-lab') || fields.has('lab')) document.querySelector('swarm-lab')!.scrollIntoView()
 }

@@ -1,33 +1,31 @@
 // The tabs that switch between the swarm widgets. A widget starts when it is first selected, here or in any other tab
-// of the swarm, and keeps running afterward, because the other members depend on this page's peers.
+// of the swarm, and keeps running afterward, because the other members depend on this page's peers. A narrow screen
+// shows a select instead of the tabs.
 
-import { html, render } from 'lit'
+import { html, nothing, render } from 'lit'
 import { acquireSwarm } from '../../src/elements/activities/frame/page-swarm-controller.ts'
+import { loadElement } from '../../src/elements/element-loaders.ts'
 import { msg } from '../../src/engine/core/text.ts'
+import { loadTranslator } from '../../src/locales/load-translator.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { splitFragment, withLinkFields } from '../../src/network/room/link.ts'
 import { onPageLinkChange } from '../../src/services/page/page-link.ts'
 import { language } from '../shared/page-language.ts'
 
-interface Widget {
-  readonly title: ReturnType<typeof msg>
-  /** The lab that explains the widget's protocol. */
-  readonly lab: string
-}
-
 /** The key is the widget's `kind`, and its tag is `swarm-KIND`. */
-const widgets: Readonly<Record<string, Widget>> = {
-  gossip: { title: msg('Gossip'), lab: 'gossip' },
-  dht: { title: msg('DHT lookup'), lab: 'kademlia' },
-  document: { title: msg('Shared document'), lab: 'crdt' },
-  'proof-of-work': { title: msg('Proof of work'), lab: 'proof-of-work' },
-  'proof-of-stake': { title: msg('Proof of stake'), lab: 'proof-of-stake' },
-  vote: { title: msg('Byzantine vote'), lab: 'pbft' },
+const titles: Readonly<Record<string, ReturnType<typeof msg>>> = {
+  gossip: msg('Gossip'),
+  dht: msg('DHT lookup'),
+  document: msg('Shared document'),
+  'proof-of-work': msg('Proof of work'),
+  'proof-of-stake': msg('Proof of stake'),
+  vote: msg('Byzantine vote'),
 }
 
-const kinds = Object.keys(widgets)
+const kinds = Object.keys(titles)
 
-export async function showWidgetTabs(container: HTMLElement, t: Translator): Promise<void> {
+export async function showWidgetTabs(t: Translator): Promise<void> {
+  const container = document.getElementById('swarm')!
   const started = new Set<string>()
   let selected = kinds[0]!
   let voteNotice = ''
@@ -43,39 +41,46 @@ export async function showWidgetTabs(container: HTMLElement, t: Translator): Pro
     const { route } = splitFragment(location.href)
     if (kinds.includes(route)) selected = route
     start(selected)
-    render(kinds.map(renderTab), tabList)
+    renderSwitch()
     for (const panel of container.querySelectorAll<HTMLElement>('[role="tabpanel"]'))
       panel.hidden = panel.id !== `panel-${selected}`
   }
   const start = (kind: string) => {
     if (started.has(kind) || !kinds.includes(kind)) return
     started.add(kind)
-    container.append(Object.assign(createPanel(kind, t), { hidden: kind !== selected }))
+    container.append(Object.assign(createPanel(kind), { hidden: kind !== selected }))
   }
-  const renderTab = (kind: string) =>
-    html`<button type="button" role="tab" id="tab-${kind}" aria-selected=${kind === selected} tabindex=${kind === selected ? 0 : -1}
-      @click=${() => select(kind)}>${t(widgets[kind]!.title)}${kind === 'vote' && voteNotice !== '' ? html` <span class="badge">${voteNotice}</span>` : ''}</button>`
-
-  const tabList = container.querySelector<HTMLElement>('[role="tablist"]')!
-  tabList.addEventListener('keydown', event => {
+  const onTabKey = (event: KeyboardEvent) => {
     const index = kinds.indexOf(selected)
     const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key]
     if (next === undefined) return
     event.preventDefault()
     select(kinds.at(next % kinds.length)!)
     document.getElementById(`tab-${selected}`)!.focus()
-  })
+  }
+  const renderTab = (kind: string) =>
+    html`<button type="button" role="tab" id="tab-${kind}" aria-selected=${kind === selected} tabindex=${kind === selected ? 0 : -1}
+      @click=${() => select(kind)}>${t(titles[kind]!)}${kind === 'vote' && voteNotice !== '' ? html` <span class="badge">${voteNotice}</span>` : ''}</button>`
+  const renderSwitch = () =>
+    render(
+      html`<div role="tablist" aria-label=${t('Live demos')} @keydown=${onTabKey}>${kinds.map(renderTab)}</div>
+        <select class="field" aria-label=${t('Live demos')} @change=${({ target }: Event) => select((target as HTMLSelectElement).value)}>
+          ${kinds.map(kind => html`<option value=${kind} .selected=${kind === selected}>${t(titles[kind]!)}</option>`)}
+        </select>
+        ${voteNotice === '' || selected === 'vote' ? nothing : html`<button type="button" class="button primary" @click=${() => select('vote')}>${voteNotice}</button>`}`,
+      document.getElementById('swarm-switch')!,
+    )
+
   // The vote's panel, or this whole tab, may be hidden when another peer starts a vote.
   container.addEventListener('swarm-ballot-request', ({ detail: { chair } }) => {
     if (voteNotice === '') title = document.title
     voteNotice = chair === null ? '' : t('{chair} started a vote', { chair })
     document.title = voteNotice === '' ? title : `${voteNotice} · ${title}`
-    render(kinds.map(renderTab), tabList)
+    renderSwitch()
   })
   addEventListener('hashchange', followHash)
   followHash()
 
-  const { loadTranslator } = await import('../../src/locales/load-translator.ts')
   const uiTranslator = await loadTranslator(language, 'ui')
   const followSwarm = async () => {
     const { value: swarm, release } = await acquireSwarm('', uiTranslator)
@@ -92,21 +97,13 @@ export async function showWidgetTabs(container: HTMLElement, t: Translator): Pro
   await following
 }
 
-function createPanel(kind: string, t: Translator): HTMLElement {
+function createPanel(kind: string): HTMLElement {
   const panel = document.createElement('div')
   panel.id = `panel-${kind}`
   panel.setAttribute('role', 'tabpanel')
   panel.setAttribute('aria-labelledby', `tab-${kind}`)
   const widget = panel.appendChild(document.createElement(`swarm-${kind}`))
-  widget.toggleAttribute('no-invite', true)
-  const labUrl = `./demo/lab.html?protocol=${widgets[kind]!.lab}${language === 'en' ? '' : `&lang=${language}`}`
-  const snippet = `<script type="module" src="${new URL('elements.js', location.href)}"></script>\n<swarm-${kind}></swarm-${kind}>`
-  render(
-    html`<div class="widget-links">
-      <a href=${labUrl}>${t('Study it in the lab')}</a>
-      <details><summary>${t('Embed this')}</summary><pre><code>${snippet}</code></pre></details>
-    </div>`,
-    widget,
-  )
+  widget.toggleAttribute('autoplay', kind === 'gossip')
+  loadElement(widget.localName).catch(reportError)
   return panel
 }

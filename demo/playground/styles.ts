@@ -51,7 +51,7 @@ export const playgroundStyles = css`
   .status p { max-inline-size: 42rem; margin-block-end: var(--space-1); }
   .status .quiet { font-size: var(--small); }
   .failure { padding-inline-start: var(--space-3); border-inline-start: 4px solid var(--vermillion); overflow-wrap: anywhere; }
-  iframe { display: block; inline-size: 100%; block-size: 0; border: 0; color-scheme: light dark; }
+  iframe { display: block; inline-size: 100%; block-size: 0; border: 0; }
 
   @container (min-width: 60rem) {
     .work { grid-template: 'code status' auto 'code lab' 1fr / minmax(0, 1fr) minmax(0, 1.15fr); }

@@ -62,7 +62,7 @@ test('a student finds a counterexample, solves the assignment in TypeScript and 
   page,
 }) => {
   await page.goto(site.origin)
-  await page.getByRole('link', { name: 'Solve an assignment' }).click()
+  await page.getByRole('contentinfo').getByRole('link', { name: 'Assignments' }).click()
   await expect(page.locator('.contents > li')).toHaveCount(6)
   const { requests, errors } = recordTraffic(page)
   await page.getByRole('link', { name: assignment.title }).click()

@@ -134,12 +134,12 @@ test('every widget can be reached by keyboard, fits a phone, and passes axe', as
   test.slow()
   await page.setViewportSize({ width: 360, height: 740 })
   await page.goto(site.origin)
-  await page.getByRole('tab').first().focus()
+  await page.getByRole('combobox', { name: 'Live demos' }).focus()
   for (const [index, tag] of tags.entries()) {
     await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' })
     await expect(widgetOn(page).locator(`${tag} .caption`)).not.toBeEmpty()
     expect(await page.evaluate(() => document.documentElement.scrollWidth), tag).toBeLessThanOrEqual(360)
     expect(await findAccessibilityViolations(page, '#swarm'), tag).toEqual([])
-    await page.keyboard.press('ArrowRight')
+    await page.keyboard.press('ArrowDown')
   }
 })

@@ -12,7 +12,8 @@ import { test } from './visitor.ts'
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
 async function openExample(page: Page, name: string): Promise<Page> {
-  await page.getByRole('link', { name }).click()
+  await page.getByRole('link', { name: 'Examples', exact: true }).click()
+  await page.getByRole('article').getByRole('link', { name, exact: true }).first().click()
   return page
 }
 
@@ -160,7 +161,7 @@ test('seats: bookings that lose to a longer history can be downloaded and discar
 
 test('notes: the command on the page keeps the text after the browser has closed', async ({ newDevice }, testInfo) => {
   test.slow()
-  const ann = await openExample(await newDevice(), 'Notes with an always-on peer')
+  const ann = await openExample(await newDevice(), 'Shared notes')
   const notesOn = (page: Page) => page.getByRole('textbox', { name: 'Notes' })
   await notesOn(ann).fill('Milk 😀')
   await expect(ann.getByText('Saved in this browser.')).toBeVisible()

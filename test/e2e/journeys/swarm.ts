@@ -11,7 +11,10 @@ export const cardOn = (page: Page): Locator => activityOn(page).locator('[part="
 export const nextButtonOn = (page: Page): Locator => activityOn(page).locator('[part="next"]')
 
 export async function openActivity(page: Page, title: string): Promise<void> {
-  await page.getByRole('tab', { name: title }).click()
+  const tab = page.getByRole('tab', { name: title })
+  const select = page.getByRole('combobox', { name: 'Live demos' }) // It replaces the tabs on a narrow screen.
+  await expect(tab.or(select)).toBeVisible()
+  await ((await tab.isVisible()) ? tab.click() : select.selectOption({ label: title }))
   await expect(activityOn(page).getByRole('heading', { name: title, level: 2 })).toBeVisible()
 }
 

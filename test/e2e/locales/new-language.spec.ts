@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { languageNames } from '../../../src/locales/languages.ts'
 import { type ServedSite, serveSite } from '../elements/site-server.ts'
+import { switchLanguage } from '../journeys/visitor.ts'
 import { buildPseudoLocalizedSite, pseudo, pseudoLanguage } from './pseudo-locale.ts'
 
 let folder: string
@@ -36,6 +37,7 @@ const untranslatable = new Set([
   'gossipsub',
   'BroadcastChannel',
   ...Object.values(languageNames),
+  pseudoLanguage,
   'ms',
   'SVG',
   'PNG',
@@ -73,7 +75,7 @@ test('the home page offers the new language and switches to it', async ({ page }
   // This also proves that the check sees English, both in the page and in a shadow root.
   await expect.poll(() => untranslatedText(page)).toEqual(expect.arrayContaining(['Labs', 'More faults']))
 
-  await page.getByRole('link', { name: pseudo('Pseudo') }).click()
+  await switchLanguage(page, pseudo('Pseudo'))
   await page.waitForURL(new RegExp(`lang=${pseudoLanguage}`))
   await expect(page.locator('.graph .link')).toHaveCount(6)
   await page.locator('swarm-lab').scrollIntoViewIfNeeded()
