@@ -9,6 +9,8 @@ export interface ActivityModel<Report> {
   readonly reportSchema: Schema<Report>
   /** What an overview needs to know about this peer. A peer can lie about itself, but not on behalf of another. */
   readonly report: Report
+  /** Tells instances of one activity apart, such as votes on different questions. By default, it is the activity's kind. */
+  readonly instance?: string
 }
 
 export interface ModelOptions {

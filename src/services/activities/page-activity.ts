@@ -101,7 +101,7 @@ export class PageActivity<Model extends ActivityModel<Report>, Report> {
       const model = await openModel({ room: peer.room, group, signal, onChange }, peer)
       signal.throwIfAborted()
       slot.exchange = new ReportExchange(peer.room, model, {
-        name: nameInGroup(kind, group),
+        name: nameInGroup(model.instance ?? kind, group),
         signal,
         intervalMs: reportIntervalMs,
         isLocal: id => this.swarm.peers.some(local => local.id === id),

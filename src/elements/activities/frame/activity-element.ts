@@ -149,6 +149,10 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     this.#topBar.showPanel(panel)
   }
 
+  protected closePanel(): void {
+    this.#topBar.closePanel()
+  }
+
   /** Resolves once the condition holds. It is checked after every change. */
   protected waitFor(condition: () => boolean, signal: AbortSignal): Promise<void> {
     return this.#experiments.waitFor(condition, signal)

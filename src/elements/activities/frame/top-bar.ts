@@ -58,6 +58,13 @@ export class TopBar implements ReactiveController {
     void this.#host.updateComplete.then(() => this.#find('.panel .close')?.focus())
   }
 
+  closePanel(): void {
+    const opener = this.#panel?.opener
+    this.#panel = null
+    this.#host.requestUpdate()
+    void this.#host.updateComplete.then(() => (opener as HTMLElement | undefined)?.focus())
+  }
+
   render(options: TopBarOptions): TemplateResult {
     const { t, title, setting, isNarrow, invitationRoom, embedding } = options
     const popupButton = (popup: Popup, content: string, label?: string) =>
@@ -79,7 +86,7 @@ export class TopBar implements ReactiveController {
     if (this.#panel === null) return nothing
     const { title, render } = this.#panel.content
     return html`<section class="panel stack" part="panel" aria-label=${title}>
-      <div class="row"><h3>${title}</h3><button type="button" class="close" aria-label=${t('Close')} @click=${() => this.#closePanel()}>✕</button></div>
+      <div class="row"><h3>${title}</h3><button type="button" class="close" aria-label=${t('Close')} @click=${() => this.closePanel()}>✕</button></div>
       ${render()}
     </section>`
   }
@@ -123,13 +130,6 @@ export class TopBar implements ReactiveController {
     this.#find(`.top > .${popup}`)?.focus()
   }
 
-  #closePanel(): void {
-    const { opener } = this.#panel!
-    this.#panel = null
-    this.#host.requestUpdate()
-    void this.#host.updateComplete.then(() => (opener as HTMLElement | null)?.focus())
-  }
-
   readonly #closeIfOutside = (event: Event): void => {
     if (this.#popup === null) return
     const parts: unknown[] = [this.#find('.popup'), this.#find(`.top > .${this.#popup}`)]
@@ -140,7 +140,7 @@ export class TopBar implements ReactiveController {
     if ((event as KeyboardEvent).key !== 'Escape' || (this.#popup === null && this.#panel === null)) return
     event.preventDefault()
     if (this.#popup !== null) this.#closePopup()
-    else this.#closePanel()
+    else this.closePanel()
   }
 }
 
