@@ -133,6 +133,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       this.#statuses.subscribe(() => this.#reportChanges()),
       watchReachability(room, (peer, isReachable) => {
         this.#reachablePeers[isReachable ? 'add' : 'delete'](peer)
+        if (options.isOpen) void this.#follower.refresh()
         this.#reportChanges()
       }),
       room.onLeave(() => this.#stop()),
@@ -172,11 +173,16 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return this.#run.isClosed && this.#cleanups.length > 0
   }
 
+  /** Whether this peer gave up an unrelated throwaway run, and its data, for the current one. @internal */
+  get hasYielded(): boolean {
+    return this.#follower.hasYielded
+  }
+
   /** The members, with the peer that runs each. */
   get nodes(): readonly ClusterNode[] {
-    const { manifest, members } = this.#run
+    const { manifest, nodes, members } = this.#run
     const { peers } = this.#options.room
-    return manifest.nodes
+    return nodes
       .filter(({ id }) => members.indexOf(id) >= 0)
       .map(({ id, peer, isBot }) => {
         const status = this.#statuses.get(peer)
@@ -188,7 +194,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
 
   /** The node that stands for this peer, or null if it is a client. */
   get ownNode(): PeerId | null {
-    return this.nodes.find(({ peer, isBot }) => peer === this.self && !isBot)?.id ?? null
+    return this.nodes.findLast(({ peer, isBot }) => peer === this.self && !isBot)?.id ?? null
   }
 
   /** The other peers in this run that are reachable, including clients. */
@@ -201,7 +207,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   get waitingPeers(): readonly PeerId[] {
     const others = this.otherParticipants.filter(peer => this.#statuses.get(peer)!.wantsNode)
     const candidates = this.#options.isClient ? others : [this.self, ...others]
-    return candidates.filter(peer => nodesOn(this.manifest, peer).length === 0)
+    return candidates.filter(peer => nodesOn(this.#run, peer).length === 0)
   }
 
   /** Whether enough nodes are reachable. Injected faults do not count, since they can be undone without a restart. */
@@ -263,7 +269,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   /** Adding a node changes the manifest, so it needs the run's author to be present. */
   mayInject(fault: Fault): boolean {
     const { manifest } = this
-    const isKnown = !('node' in fault) || hostOf(manifest, fault.node) !== undefined
+    const isKnown = !('node' in fault) || hostOf(this.#run, fault.node) !== undefined
     const isPossible = isKnown || (fault.type === 'join' && this.#isReachable(manifest.author))
     return isPossible && (this.#options.permissions?.mayInject?.(this.self, fault) ?? true)
   }
@@ -274,9 +280,9 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     try {
       faultSchema.check(fault, 'fault')
       if (run.isClosed || !this.mayInject(fault)) throw new ClusterError('this peer may not inject it')
-      if (fault.type === 'join' && hostOf(run.manifest, fault.node) === undefined) return this.#askForNode(fault.node)
+      if (fault.type === 'join' && hostOf(run, fault.node) === undefined) return this.#askForNode(fault.node)
       if (!('node' in fault) || isShared(fault)) return this.#follower.injectSharedFault(run, fault)
-      const peer = hostOf(run.manifest, fault.node)!
+      const peer = hostOf(run, fault.node)!
       if (peer === this.self) return run.injectFault(fault)
       if (!this.#isReachable(peer)) throw new ClusterError(`${fault.node} is unreachable`)
       this.#channel
@@ -352,7 +358,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       await this.#follower.admit({ peer: from, diskId: request.diskId }, request.bot)
       return { type: 'ok' }
     }
-    if (nodesOn(run.manifest, from).length === 0 && this.#options.permissions?.mayRequest?.(from) === false)
+    if (nodesOn(run, from).length === 0 && this.#options.permissions?.mayRequest?.(from) === false)
       throw new RequestError('refused', 'this peer may not send requests')
     return await answerRequest(run, request.node, request.bytes, signal)
   }
@@ -360,7 +366,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   #askForOwnNode(): void {
     const { run } = this.#follower
     if (run === null || run.isClosed || this.#options.isClient) return
-    if (run.manifest.acceptsJoins && nodesOn(run.manifest, this.self).length === 0) this.#askForNode(null)
+    if (run.manifest.acceptsJoins && nodesOn(run, this.self).length === 0) this.#askForNode(null)
   }
 
   #askForNode(bot: PeerId | null): void {

@@ -1,8 +1,9 @@
-// A run's manifest: its identity, its configuration, and the peer that runs each node. Nothing else decides who runs a node.
+// A run's manifest: its identity, its configuration, and the peer that runs each node. Only an open run has other nodes too.
 
-import { memberIds, type PeerId } from '../../engine/core/ids.ts'
+import { memberIds, type PeerId, peerId } from '../../engine/core/ids.ts'
 import { bool, type Infer, intBetween, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
+import { randomId } from '../../network/identity/random-id.ts'
 
 export const clusterNodesMax = 128
 export const runIdSchema = textOf(32)
@@ -28,7 +29,7 @@ export const runManifest = record({
   firstRunId: runIdSchema,
   /** How many restarts came before this run. */
   generation: uint,
-  /** The peer that started the run. It also admits latecomers. */
+  /** The peer that started the run. It also admits latecomers, unless the run is open. */
   author: peer,
   /** When all initial nodes start, by the run's clock. */
   startMs: intBetween(0, wallTimeMsMax),
@@ -54,10 +55,15 @@ export const isConsistent = ({ nodes, initialCount, generation }: RunManifest): 
   initialCount <= nodes.length &&
   new Set(nodes.map(({ id }) => id)).size === nodes.length
 
-export const hostOf = ({ nodes }: RunManifest, node: PeerId): PeerId | undefined =>
-  nodes.find(({ id }) => id === node)?.peer
+/** Run IDs sort by age. */
+export const newRunId = (): string => `${Date.now().toString(36).padStart(9, '0')}${randomId()}`
 
-export const nodesOn = ({ nodes }: RunManifest, host: PeerId): PeerId[] =>
+/** A manifest, or a run with its guests. */
+type Roster = Pick<RunManifest, 'nodes'>
+
+export const hostOf = ({ nodes }: Roster, node: PeerId): PeerId | undefined => nodes.find(({ id }) => id === node)?.peer
+
+export const nodesOn = ({ nodes }: Roster, host: PeerId): PeerId[] =>
   nodes.filter(({ peer }) => peer === host).map(({ id }) => id)
 
 /** Gives each participant one node, in order, and deals out the remaining nodes as bots. */
@@ -74,6 +80,21 @@ export function withNode(manifest: RunManifest, host: NodePlacement, bot: PeerId
   return { ...manifest, nodes: [...manifest.nodes, { id, ...host, isBot: bot !== null }] }
 }
 
+/**
+ * A latecomer's node in an open run. Its ID names its peer and its disk, so no two guests can claim the same node, and nobody
+ * has to assign one. A peer that has lost its disk becomes a different node.
+ */
+export const guestNode = ({ peer, diskId }: NodePlacement): ManifestNode => ({
+  id: peerId(`${peer}/${diskId.toString(36)}`),
+  peer,
+  diskId,
+  isBot: false,
+})
+
+/** The peer that runs a node, or ran it: a guest is forgotten when it leaves, but its ID still tells. */
+export const ownerOf = (manifest: RunManifest, node: string): PeerId | undefined =>
+  hostOf(manifest, node as PeerId) ?? (/^(.+)\/[0-9a-z]+$/.exec(node)?.[1] as PeerId | undefined)
+
 /** The only way a manifest can change is by gaining nodes at its end. */
 export const isExtensionOf = (next: RunManifest, current: RunManifest): boolean =>
   next.nodes.length > current.nodes.length &&
@@ -84,6 +105,10 @@ export const compareRuns = (left: RunManifest, right: RunManifest): number =>
   right.generation - left.generation ||
   left.startMs - right.startMs ||
   (left.id === right.id ? right.nodes.length - left.nodes.length : left.id < right.id ? -1 : 1)
+
+/** Of two unrelated open runs, the one whose series began first takes precedence, however often either was restarted. */
+export const compareOpenRuns = (left: RunManifest, right: RunManifest): number =>
+  left.firstRunId === right.firstRunId ? compareRuns(left, right) : left.firstRunId < right.firstRunId ? -1 : 1
 
 export const isRestartOf = (next: RunManifest, current: RunManifest): boolean =>
   next.firstRunId === current.firstRunId && next.generation > current.generation

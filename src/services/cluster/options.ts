@@ -18,6 +18,12 @@ export interface ClusterOptions<V extends ProtocolSchema = any, Node = any> {
   readonly runId?: string
   /** A client sends requests and can record the run, but does not get a node. */
   readonly isClient?: boolean
+  /**
+   * Every latecomer runs a node without asking anybody, and is a member only while it is in the room. Peers may briefly
+   * disagree about the members, so the protocol must not count them. Pass the same value on every peer.
+   * @internal
+   */
+  readonly isOpen?: boolean
   /** How many nodes must be reachable for `hasQuorum`. Default: a majority. */
   readonly quorum?: (memberCount: number) => number
   readonly permissions?: ClusterPermissions

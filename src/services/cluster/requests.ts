@@ -42,8 +42,7 @@ export function requestOutcome<V extends ProtocolSchema>(
 /** Handles a request from another peer. */
 export async function answerRequest(run: Run, node: PeerId, bytes: Uint8Array, signal: AbortSignal) {
   const { schema } = run.options.protocol
-  if (hostOf(run.manifest, node) !== run.options.self)
-    throw new RequestError('refused', `this peer does not run ${node}`)
+  if (hostOf(run, node) !== run.options.self) throw new RequestError('refused', `this peer does not run ${node}`)
   let request: Request<any>
   try {
     request = decode(schemasOf(schema).request, bytes, 'request')
@@ -114,7 +113,7 @@ function sendRequest<V extends ProtocolSchema>(
 
 async function askHost<V extends ProtocolSchema>(run: Run<V>, node: PeerId, request: Request<V>): Promise<Outcome> {
   const { channel, protocol, self, room } = run.options
-  const peer = hostOf(run.manifest, node)
+  const peer = hostOf(run, node)
   if (run.isClosed) return refused('the cluster is closed')
   if (run.nodesKeptDown.has(node)) return refused(`${node} has lost its disk`)
   if (peer === undefined || peer === self) return refused(`${node} is not a member`)

@@ -3,7 +3,6 @@
 import { memberIds, type PeerId } from '../../engine/core/ids.ts'
 import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import { sleep, waitAtMost } from '../../network/async/sleep.ts'
-import { randomId } from '../../network/identity/random-id.ts'
 import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { reachablePeers, slowestRoundTripMs } from '../reachability.ts'
@@ -11,11 +10,13 @@ import { SynchronizedClock, synchronizeClock } from './clock.ts'
 import {
   assignNodes,
   clusterNodesMax,
+  compareOpenRuns,
   compareRuns,
   isConsistent,
   isExtensionOf,
   isRestartOf,
   type NodePlacement,
+  newRunId,
   nodesOn,
   type RunManifest,
   runManifest,
@@ -47,12 +48,14 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   readonly records
   readonly #options: RunDirectoryOptions<V, Node>
   readonly #store: RunStore
+  readonly #compare: typeof compareRuns
   /** Runs whose protocol or configuration this peer does not support. */
   readonly #unsupported = new Set<string>()
 
   constructor(options: RunDirectoryOptions<V, Node>, store: RunStore) {
     this.#options = options
     this.#store = store
+    this.#compare = options.isOpen ? compareOpenRuns : compareRuns
     this.records = options.room.records(`tabswarm run ${options.name}`, runManifest)
   }
 
@@ -61,7 +64,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     return [...this.records.all]
       .filter(([publisher, manifest]) => this.mayStart(publisher) && this.isEligible(manifest))
       .map(([, manifest]) => manifest)
-      .sort(compareRuns)
+      .sort(this.#compare)
   }
 
   mayStart(peer: PeerId): boolean {
@@ -81,7 +84,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
       return (isThrowaway ? undefined : manifests.find(run => nodesOn(run, room.self).length > 0)) ?? manifests[0]
     return manifests.find(next => {
       if (next.id === current.id) return isExtensionOf(next, current)
-      return isThrowaway ? compareRuns(next, current) < 0 : isRestartOf(next, current)
+      return isThrowaway ? this.#compare(next, current) < 0 : isRestartOf(next, current)
     })
   }
 
@@ -129,7 +132,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
 
   /** Gets the participants ready, and returns an unpublished manifest for those that were ready in time. */
   async propose(settings: RunSettings, previous: RunManifest | null): Promise<RunManifest> {
-    const { room, runId = randomId(), isClient } = this.#options
+    const { room, runId = newRunId(), isClient } = this.#options
     const { config = '', acceptsJoins = false, participants = [room.self, ...reachablePeers(room)] } = settings
     if (!this.mayStart(room.self)) throw new ClusterError('This peer does not have permission to start a run.')
     // Each run gets a new clock, because the previous one may have been synchronized with a dishonest peer.

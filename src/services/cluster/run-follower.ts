@@ -2,7 +2,8 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { ProtocolSchema } from '../../engine/core/protocol.ts'
-import { record } from '../../engine/core/schema.ts'
+import { record, uint } from '../../engine/core/schema.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import { sleep } from '../../network/async/sleep.ts'
 import { SynchronizedClock } from './clock.ts'
@@ -16,8 +17,10 @@ import {
 } from './conditions.ts'
 import {
   clusterNodesMax,
+  guestNode,
   hostOf,
   isPlausibleCounter,
+  type ManifestNode,
   type NodePlacement,
   nodesOn,
   type RunManifest,
@@ -36,6 +39,7 @@ const earlyMessagesMax = 1000
 const earlyBytesMax = 4 * 2 ** 20
 
 const conditionsRecord = record({ runId: runIdSchema, conditions: runConditions })
+const guestRecord = record({ runId: runIdSchema, diskId: uint })
 
 export interface RunFollowerOptions<V extends ProtocolSchema, Node>
   extends RunDirectoryOptions<V, Node>,
@@ -50,9 +54,13 @@ export interface RunFollowerOptions<V extends ProtocolSchema, Node>
 export class RunFollower<V extends ProtocolSchema, Node> {
   readonly directory: RunDirectory<V, Node>
   run: Run<V, Node> | null = null
+  /** Whether this peer gave up an unrelated run for the current one. */
+  hasYielded = false
   readonly #options: RunFollowerOptions<V, Node>
   readonly #store: RunStore
   readonly #conditions
+  /** Null unless the cluster is open. */
+  readonly #guests
   readonly #unsubscribe: (() => void)[]
   #earlyMessages: { readonly peer: PeerId; readonly message: NodeMessage; readonly untilMs: number }[] = []
   /** Changes of the run involve the disk, so they take turns. */
@@ -64,10 +72,10 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#store = new RunStore(options.disks)
     this.directory = new RunDirectory(options, this.#store)
     this.#conditions = options.room.records(`tabswarm faults ${options.name}`, conditionsRecord)
-    this.#unsubscribe = [
-      this.directory.records.subscribe(() => void this.refresh()),
-      this.#conditions.subscribe(() => void this.refresh()),
-    ]
+    this.#guests = options.isOpen ? options.room.records(`tabswarm guest ${options.name}`, guestRecord) : null
+    this.#unsubscribe = [this.directory.records, this.#conditions, this.#guests].flatMap(
+      records => records?.subscribe(() => void this.refresh()) ?? [],
+    )
     void this.#enqueue(() => this.#resume())
   }
 
@@ -78,9 +86,11 @@ export class RunFollower<V extends ProtocolSchema, Node> {
       for (let manifest = next(); manifest !== undefined && !this.#isClosed; manifest = next())
         await (manifest.id === this.run?.manifest.id ? this.#extend(this.run, manifest) : this.#switchTo(manifest))
       if (this.run === null || this.#isClosed) return
+      if (this.#options.isOpen && hasUnreadableDisk(this.run)) await this.#switchTo(this.run.manifest)
       this.directory.keepPublished(this.run.manifest)
       this.#update(this.run, this.run.manifest)
       this.#keepConditionsPublished(this.run)
+      this.#keepGuestPublished(this.run)
     })
   }
 
@@ -130,7 +140,8 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     const saved = await this.#store.load()
     if (saved === null || !this.directory.isEligible(saved.manifest)) return
     const successor = this.directory.successorOf(saved.manifest)
-    if (successor !== undefined && successor.id !== saved.manifest.id) return await this.#switchTo(successor)
+    if (successor !== undefined && successor.id !== saved.manifest.id)
+      return await this.#switchTo(successor, saved.manifest)
     try {
       this.directory.protocolOf(saved.manifest)
     } catch (error) {
@@ -139,7 +150,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#start(saved.manifest, new SynchronizedClock(Date.now() + saved.clockOffsetMs), saved.diskId, saved)
   }
 
-  async #switchTo(manifest: RunManifest): Promise<void> {
+  async #switchTo(manifest: RunManifest, previous = this.run?.manifest): Promise<void> {
     this.directory.checkSupported(manifest)
     const clock = await this.directory.clockOf(manifest)
     if (this.#isClosed) return
@@ -147,6 +158,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     const diskId = await this.#store.begin(manifest, clock.offsetMs)
     const waitMs = manifest.startMs - clock.nowUs / 1000
     if (waitMs > 0) await sleep(Math.min(waitMs, startDelayMs))
+    this.hasYielded = previous !== undefined && previous.firstRunId !== manifest.firstRunId
     this.#start(manifest, clock, diskId)
   }
 
@@ -171,11 +183,32 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     if (run.isClosed) return
     const conditions = this.#latestConditions(manifest, known)
     if (conditions !== known) this.#store.saveConditions(manifest.id, conditions).catch(this.#options.failed)
-    if (manifest !== run.manifest || conditions !== run.conditions || !run.hasStarted) run.update(manifest, conditions)
+    const guests = this.#guestsOf(run)
+    const isCurrent = manifest === run.manifest && conditions === run.conditions && deepEqual(guests, run.guests)
+    if (!isCurrent || !run.hasStarted) run.update(manifest, guests, conditions)
     this.#earlyMessages = this.#earlyMessages.filter(
       ({ peer, message, untilMs }) => performance.now() < untilMs && !run.receive(peer, message),
     )
     this.#options.changed()
+  }
+
+  /** Every peer works this out for itself, from what each of the others says about its own disk. */
+  #guestsOf({ manifest, options: { diskId } }: Run<V, Node>): ManifestNode[] {
+    if (this.#guests === null) return []
+    const { room, isClient, permissions } = this.#options
+    const others = [...this.#guests.all]
+      .filter(([peer, { runId }]) => runId === manifest.id && room.peers.has(peer))
+      .map(([peer, guest]) => ({ peer, diskId: guest.diskId }))
+    return [...others, ...(isClient ? [] : [{ peer: room.self, diskId }])]
+      .filter(host => !manifest.nodes.some(({ peer, diskId }) => peer === host.peer && diskId === host.diskId))
+      .filter(({ peer }) => permissions?.mayJoin?.(peer) !== false)
+      .map(guestNode)
+      .sort((left, right) => (left.id < right.id ? -1 : 1))
+  }
+
+  #keepGuestPublished({ manifest, guests, options: { self, diskId } }: Run<V, Node>): void {
+    const own = { runId: manifest.id, diskId }
+    if (guests.some(({ peer }) => peer === self) && !deepEqual(this.#guests!.get(self), own)) this.#guests!.publish(own)
   }
 
   /** The faults in effect must stay published when their record is gone, or when its author has lost permission. */
@@ -206,3 +239,6 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     )
   }
 }
+
+const hasUnreadableDisk = ({ nodes, nodesKeptDown, options }: Run): boolean =>
+  nodes.some(({ id, diskId }) => diskId === options.diskId && nodesKeptDown.has(id))

@@ -19,7 +19,7 @@ import { type ForwardingResult, NodeHost } from '../node/node-host.ts'
 import { type Membership, slowestRoundTripMs } from '../reachability.ts'
 import type { SynchronizedClock } from './clock.ts'
 import { faultsBetween, initialConditions, liveNetwork, type RunConditions } from './conditions.ts'
-import { hostOf, nodesOn, type RunManifest } from './manifest.ts'
+import { hostOf, type ManifestNode, nodesOn, type RunManifest } from './manifest.ts'
 import type { ClusterChannel, NodeMessage } from './messages.ts'
 import type { Warn } from './options.ts'
 import { Outbox } from './outbox.ts'
@@ -48,13 +48,15 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   readonly environment: NodeHost<V, Node>
   readonly log: EventLog
   manifest: RunManifest
+  /** The latecomers of an open run that are in the room. The manifest does not list them. */
+  guests: readonly ManifestNode[] = []
   conditions = initialConditions
   members: MemberList
   hasStarted = false
   isClosed = false
   readonly #outboxes = new Map<PeerId, Outbox>()
   /** What the nodes saved before a reload, until they have started from it. */
-  readonly #unreadDisks: Map<PeerId, StorageEntry['value'] | null>
+  readonly #unreadDisks: Map<PeerId, StorageEntry['value']>
   /** Nodes whose disk is lost or unreadable. With an empty one, they would break the promises that they have made. */
   readonly nodesKeptDown = new Set<PeerId>()
 
@@ -89,19 +91,24 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     return this.environment.nowUs / 1000
   }
 
-  /** Brings the hosted nodes and the network in line with the manifest and the conditions. */
-  update(manifest: RunManifest, conditions: RunConditions): void {
+  get nodes(): RunManifest['nodes'] {
+    return this.guests.length === 0 ? this.manifest.nodes : [...this.manifest.nodes, ...this.guests]
+  }
+
+  /** Brings the hosted nodes and the network in line with the manifest, the guests and the conditions. */
+  update(manifest: RunManifest, guests: readonly ManifestNode[], conditions: RunConditions): void {
     const { environment, options } = this
     const faults = faultsBetween(this.conditions, conditions)
     const [formerMembers, formerlyRemoved] = [this.members.all, this.conditions.removed]
-    const members = manifest.nodes.map(({ id }) => id).filter(node => !conditions.removed.includes(node))
     this.manifest = manifest
+    this.guests = guests
+    const members = this.nodes.map(({ id }) => id).filter(node => !conditions.removed.includes(node))
     this.conditions = conditions
     this.hasStarted = true
     this.members = new MemberList(members, this.initialMembers)
     if (faults.length > 0) this.log.append(this.#conditionsEntry())
     for (const fault of faults) if (!('node' in fault)) environment.applyFault(fault, environment.latestLogIndex)
-    const ownNodes = nodesOn(manifest, options.self)
+    const ownNodes = nodesOn(this, options.self)
     for (const node of ownNodes) if (!members.includes(node)) environment.removeNode(node)
     if (members.join() !== formerMembers.join()) environment.sendPeersToNodes(null)
     for (const node of ownNodes) {
@@ -119,9 +126,9 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     this.environment.injectFault(fault, index => this.environment.applyFault(fault, index))
   }
 
-  /** Returns false unless the manifest says that `peer` runs the sending node. */
+  /** Returns false unless `peer` runs the sending node. */
   receive(peer: PeerId, { runId, from, to, bytes, cause }: NodeMessage): boolean {
-    if (runId !== this.manifest.id || hostOf(this.manifest, from) !== peer) return false
+    if (runId !== this.manifest.id || hostOf(this, from) !== peer) return false
     if (!this.environment.hosts.has(to)) return true
     try {
       this.environment.deliverMessage(from, to, decodeMessage(this.options.protocol.schema, bytes), cause)
@@ -145,7 +152,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
 
   #startNode(node: PeerId): void {
     const { protocol, diskId, warn } = this.options
-    if (this.manifest.nodes.find(({ id }) => id === node)!.diskId !== diskId) return this.#keepDown(node)
+    if (this.nodes.find(({ id }) => id === node)!.diskId !== diskId) return this.#keepDown(node)
     const disk = this.#unreadDisks.get(node) ?? null
     try {
       const durable = disk === null ? undefined : diskFormatOf(protocol.schema).decode(disk)
@@ -184,7 +191,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
 
   #forward(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult {
     const { channel, protocol, isReachable } = this.options
-    const peer = hostOf(this.manifest, to)
+    const peer = hostOf(this, to)
     if (peer === undefined || this.members.indexOf(to) < 0 || !isReachable(peer)) return 'gone'
     const outbox = this.#outboxes.get(peer) ?? new Outbox(channel, peer)
     this.#outboxes.set(peer, outbox)

@@ -14,13 +14,15 @@ import type { SavedDisks } from './saved-disks.ts'
 const runHeader = record({ manifest: runManifest, clockOffsetMs: int, diskId: uint })
 type RunHeader = Infer<typeof runHeader>
 
+const diskPrefix = 'node '
+
 export const reservationsMax = 8
 /** The disk IDs that this peer has offered for runs that it has not begun. */
 const reservations = list(record({ runId: runIdSchema, diskId: uint }), reservationsMax)
 
 export interface SavedRun extends RunHeader {
   readonly conditions: RunConditions
-  readonly disks: ReadonlyMap<PeerId, StorageEntry['value'] | null>
+  readonly disks: ReadonlyMap<PeerId, StorageEntry['value']>
 }
 
 /** @public */
@@ -52,7 +54,9 @@ export class RunStore {
       this.#reservations = read(reservationsFormat, 'reservations') ?? []
       this.#header = read(runFormat, 'header')
       if (this.#header === null) return null
-      const disks = this.#header.manifest.nodes.map(({ id }) => [id, values!.get(`node ${id}`) ?? null] as const)
+      const disks = [...values!].flatMap(([key, disk]) =>
+        key.startsWith(diskPrefix) ? [[key.slice(diskPrefix.length) as PeerId, disk] as const] : [],
+      )
       return { ...this.#header, conditions, disks: new Map(disks) }
     })
   }
@@ -96,7 +100,7 @@ export class RunStore {
   }
 
   saveDisk(runId: string, node: PeerId, disk: Uint8Array | null): Promise<void> | null {
-    return this.#disks.save(runId, `node ${node}`, disk)
+    return this.#disks.save(runId, `${diskPrefix}${node}`, disk)
   }
 
   #reservationFor(runId: string) {

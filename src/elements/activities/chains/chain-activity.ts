@@ -10,9 +10,13 @@ import { payFormStyles } from './pay-form.ts'
 
 /** Of two competing chains, one is discarded. So only the first visitor's peer starts one, unless that takes too long. */
 const startTimeoutMs = 5000
+const noticeMs = 12_000
 
 export abstract class ChainActivity<Model extends ChainModel, Report> extends ActivityElement<Model, Report> {
   static override readonly styles = [ActivityElement.styles, payFormStyles]
+
+  #noticeTimer: ReturnType<typeof setTimeout> | null = null
+  #explainedRunId = ''
 
   protected abstract openChain(options: ChainOptions): Promise<Model>
 
@@ -33,6 +37,20 @@ export abstract class ChainActivity<Model extends ChainModel, Report> extends Ac
   protected get viewer(): Model {
     const models = [...this.models]
     return (models.find(([{ isOnline }]) => isOnline) ?? models[0]!)[1]
+  }
+
+  /** Explains why the page's blocks and coins are gone, for a while after its chain has met an older one. */
+  protected get yieldedCaption(): string | null {
+    const { hasYielded, manifest } = this.viewer.cluster
+    if (!hasYielded || this.#explainedRunId === manifest.id) return null
+    this.#noticeTimer ??= setTimeout(() => {
+      this.#noticeTimer = null
+      this.#explainedRunId = manifest.id
+      this.requestUpdate()
+    }, noticeMs)
+    return this.t(
+      'Two chains that started separately have met. This page’s chain was younger, so its peers gave it up and joined the older one.',
+    )
   }
 
   protected override renderMenu(): TemplateResult {

@@ -8,11 +8,12 @@ import type { Outcome } from '../../../engine/core/request-outcome.ts'
 import type { Schema } from '../../../engine/core/schema.ts'
 import type { TraceEvent } from '../../../engine/trace/event.ts'
 import type { RoomCluster } from '../../cluster/cluster.ts'
+import { ownerOf } from '../../cluster/manifest.ts'
 import { joinOrCreateCluster } from '../../cluster/open-cluster.ts'
 import type { ClusterOptions, ClusterRoom } from '../../cluster/options.ts'
 import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
 
-/** Proof of stake supports no more validators. */
+/** Proof of stake supports no more validators. Further peers join like latecomers, whose number is not limited. */
 const genesisNodesMax = 64
 
 export interface ChainOptions extends Omit<ModelOptions, 'room'>, Pick<ClusterOptions, 'storage'> {
@@ -50,7 +51,7 @@ export function openChainCluster<V extends ProtocolSchema, Node>(
   const name = nameInGroup(`widget ${protocol.name}`, group)
   const nodes = (participantCount: number) => Math.min(participantCount, genesisNodesMax)
   const options = { ...(storage && { storage }), signal, discoveryMs, isExpected }
-  return joinOrCreateCluster(room, { ...options, name, protocol, acceptsJoins: true, nodes })
+  return joinOrCreateCluster(room, { ...options, name, protocol, isOpen: true, nodes })
 }
 
 /**
@@ -109,7 +110,7 @@ export abstract class ChainModel<V extends ProtocolSchema = any, Node = any, Rep
   }
 
   peerOf(node: string): PeerId | undefined {
-    return this.cluster.manifest.nodes.find(({ id }) => id === node)?.peer
+    return ownerOf(this.cluster.manifest, node)
   }
 
   nodeOf(peer: PeerId): PeerId | undefined {
