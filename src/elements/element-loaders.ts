@@ -31,7 +31,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-live-cluster': () =>
     import('./lab/live-cluster/swarm-live-cluster.ts').then(module => module.SwarmLiveCluster),
   'swarm-proof-of-work': () =>
-    import('./activities/chains/swarm-proof-of-work.ts').then(module => module.SwarmProofOfWork),
+    import('./activities/proof-of-work/swarm-proof-of-work.ts').then(module => module.SwarmProofOfWork),
   'swarm-proof-of-stake': () =>
     import('./activities/chains/swarm-proof-of-stake.ts').then(module => module.SwarmProofOfStake),
   'swarm-wallet': () => import('./activities/wallet/swarm-wallet.ts').then(module => module.SwarmWallet),

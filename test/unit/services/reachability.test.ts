@@ -5,8 +5,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { memberIds, type PeerId } from '../../../src/engine/core/ids.ts'
 import type { Room } from '../../../src/network/room/room.ts'
+import { MinerModel } from '../../../src/services/activities/chains/miner-model.ts'
 import { GossipModel } from '../../../src/services/activities/gossip/gossip-model.ts'
-import { MinerSession } from '../../../src/services/chains/miner-session.ts'
 import { createCluster, joinCluster } from '../../../src/services/cluster/open-cluster.ts'
 import { DhtSession } from '../../../src/services/dht/dht-session.ts'
 import { withServices } from '../../../src/services/join-room.ts'
@@ -16,7 +16,7 @@ import { modelOptionsFor } from './activities/open-model.ts'
 import '../../../src/services/files/file-sharing.ts'
 import { effectsProtocol } from '../engine/host/effects-on-request-protocol.ts'
 import { longSimulation, advanceTimeUntilSettled as settle } from '../network/simulated-time.ts'
-import { until } from './chains/chain-peers.ts'
+import { until } from './activities/chains/chain-peers.ts'
 import { bytesIn, testFile, watchFiles } from './files/file-fixtures.ts'
 import { detectionMs, impairedRooms, wait } from './impaired-rooms.ts'
 import { shareVerifications, zooOrSea } from './voting/in-memory-votes.ts'
@@ -141,9 +141,9 @@ it('a file stays listed while its seeder is unreachable, and downloads when the 
 
 it('a miner fetches the blocks that it missed at a round trip of 2 s', async () => {
   const { links, rooms } = await impairedRooms(['ann', 'bob'], 2000)
-  const callbacks = { isExpected: () => true, isLocal: () => false, onChange() {}, onBlockMessage() {} }
+  const callbacks = { group: '', isExpected: () => true, onChange() {} }
   const open = (room: Room, discoveryMs: number) =>
-    MinerSession.open({ ...callbacks, room, signal: room.signal, discoveryMs })
+    MinerModel.open({ ...callbacks, room, signal: room.signal, discoveryMs })
   const [ann, bob] = await settle(Promise.all([open(rooms[0], 0), open(rooms[1], 30_000)]))
   links.silent.add(rooms[1].self)
   await until(() => !ann.cluster.hasQuorum, 15_000)
