@@ -1,36 +1,92 @@
-// A visitor stores a value in the home page's DHT, closes a peer that holds it, and still finds it from another tab.
+// A visitor follows the DHT activity's experiments with a second tab open, and then leaves that path.
 
 // @module-tag ci
 
 import { expect, type Page } from '@playwright/test'
-import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
-import { test } from './visitor.ts'
+import {
+  activityOn,
+  captionOn,
+  cardOn,
+  expectToFit,
+  nextButtonOn,
+  openActivity,
+  overviewOn,
+  runExperiment,
+  selectPeer,
+} from './swarm.ts'
+import { test, type Visit } from './visitor.ts'
 
-const distancesOn = (page: Page) => widgetOn(page).getByRole('table', { name: /^Distance to/ })
+const holdersOn = (page: Page) => overviewOn(page).getByRole('img', { name: /stores “/ })
 
-test('put a value in one tab, close a holder, and get the value in another tab', async ({ newTab }) => {
+async function openTwoTabs(newTab: Visit): Promise<[Page, Page]> {
   const first = await newTab()
-  await openWidget(first, 'DHT lookup')
-  await expectFullMesh(first, 4)
+  await openActivity(first, 'DHT lookup')
+  await expect(overviewOn(first).getByRole('img')).toHaveCount(4)
   const second = await newTab()
-  await openWidget(second, 'DHT lookup')
-  for (const page of [first, second]) await expect(distancesOn(page).getByRole('rowheader')).toHaveCount(5)
+  await openActivity(second, 'DHT lookup')
+  for (const tab of [first, second]) await expect(overviewOn(tab).getByRole('img')).toHaveCount(5)
+  return [first, second]
+}
 
-  await cardOf(first, 'You').getByRole('textbox', { name: 'Value' }).fill('Room 101')
-  await cardOf(first, 'You').getByRole('button', { name: 'Put' }).click()
-  const replicas = [/XOR distance/, /yes/, /yes/]
-  const closestRows = distancesOn(second).locator('tr:nth-of-type(-n + 3)')
-  await expect(closestRows).toHaveText(replicas)
+test('the suggested experiments find a value in two hops, and again without one of its replicas', async ({
+  newTab,
+}) => {
+  const tabs = await openTwoTabs(newTab)
+  const [first, second] = tabs
+  await expectToFit(first)
+
+  await runExperiment(first, 'Store a value')
+  for (const tab of tabs) await expect(holdersOn(tab)).toHaveCount(2, { timeout: 30_000 })
+
+  await runExperiment(first, 'Look it up')
+  await expect(cardOn(first)).toContainText(/Friday 10:00\s*From .*, in 2 hops/)
+  for (const tab of tabs) {
+    await expect(captionOn(tab)).toContainText(/in 2 hops.*XOR distance: \d+ → \d+ → \d+/)
+    await expect(overviewOn(tab).locator('.step')).toContainText([/refers the lookup/, /returns the value/])
+    await expectToFit(tab)
+  }
+
+  await runExperiment(first, /^Take .* offline/)
+  for (const tab of tabs) await expect(overviewOn(tab)).toContainText('got a copy from')
+  await runExperiment(first, 'Look it up again')
+  for (const tab of tabs) await expect(captionOn(tab)).toContainText(/Even without .*, the lookup found/)
+  await expect(cardOn(first)).toContainText('Friday 10:00')
+  await expectToFit(second)
+
+  await runExperiment(first, /^(Reconnect|Go back online)/)
+  for (const tab of tabs) {
+    await expect(captionOn(tab)).toContainText(/back online.*keeps an old copy/, { timeout: 30_000 })
+    await expect(nextButtonOn(tab)).toHaveText('Store another value')
+  }
+  await expectToFit(first)
+})
+
+test('a value that a visitor stores outlives a closed peer, and its holders see the lookup', async ({ newTab }) => {
+  const [first, second] = await openTwoTabs(newTab)
+  await cardOn(second).getByRole('textbox', { name: 'Key' }).fill('<b>room</b>')
+  await cardOn(second).getByRole('textbox', { name: 'Value' }).fill('Room 101')
+  await second.keyboard.press('Enter')
+  await expect(nextButtonOn(first)).toHaveText(/^Look it up/)
+  await expect(holdersOn(first)).toHaveCount(2)
 
   // IDs are random. If both holders are the tabs' own peers, which cannot be closed, one goes offline instead.
-  const names = await distancesOn(second).getByRole('rowheader').allInnerTexts()
-  const holder = names.slice(0, 2).find(name => !['Elk', 'Bee'].includes(name))
-  if (holder === undefined) await cardOf(first, 'You').getByRole('button', { name: 'Go offline' }).click()
-  else await first.getByRole('button', { name: `Close ${holder}` }).click()
-  await expect(distancesOn(second).getByRole('rowheader')).toHaveCount(4)
+  const namesOfHolders = () =>
+    holdersOn(first).evaluateAll(discs => discs.map(disc => disc.getAttribute('aria-label')!.split(',')[0]!))
+  const holder = (await namesOfHolders()).find(name => !['You', 'Bee'].includes(name))
+  await selectPeer(first, holder ?? 'You')
+  await activityOn(first)
+    .getByRole('button', { name: holder ? `Close ${holder}` : 'Go offline' })
+    .click()
+  await expect(overviewOn(second)).toContainText('got a copy from')
 
-  await cardOf(second, 'You').getByRole('textbox', { name: 'Key' }).press('Enter')
-  await expect(cardOf(second, 'You')).toContainText('Found “Room 101”')
-  await expect(widgetOn(second).getByRole('table', { name: /^Lookup path from/ })).toContainText('FIND_VALUE')
-  await expect(closestRows).toHaveText(replicas)
+  await cardOn(second).getByRole('group', { name: 'Operation' }).getByRole('button', { name: 'Look up' }).click()
+  await cardOn(second).getByRole('textbox', { name: 'Key' }).press('Enter')
+  await expect(cardOn(second)).toContainText('Room 101')
+  await expect(captionOn(first)).toContainText(/Even without .*, the lookup found “<b>room<\/b>”/)
+
+  const card = await selectPeer(first, (await namesOfHolders()).find(name => name !== 'Bee')!)
+  await expect(card).toContainText('Bee asked this peer for “<b>room</b>”, and got the value.')
+  await card.getByRole('button', { name: 'K-buckets and stored keys' }).click()
+  await expect(activityOn(first).getByRole('table', { name: 'Stored keys' })).toContainText('Room 101')
+  await expect(activityOn(first).getByRole('table', { name: 'K-buckets' })).toContainText(/[01]+…/)
 })

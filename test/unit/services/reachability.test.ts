@@ -6,9 +6,9 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { memberIds, type PeerId } from '../../../src/engine/core/ids.ts'
 import type { Room } from '../../../src/network/room/room.ts'
 import { MinerModel } from '../../../src/services/activities/chains/miner-model.ts'
+import { DhtModel } from '../../../src/services/activities/dht/dht-model.ts'
 import { GossipModel } from '../../../src/services/activities/gossip/gossip-model.ts'
 import { createCluster, joinCluster } from '../../../src/services/cluster/open-cluster.ts'
-import { DhtSession } from '../../../src/services/dht/dht-session.ts'
 import { withServices } from '../../../src/services/join-room.ts'
 import { VoteSession } from '../../../src/services/voting/vote-session.ts'
 import { modelOptionsFor } from './activities/open-model.ts'
@@ -86,9 +86,11 @@ describe('a cluster', () => {
 })
 
 describe('a DHT', () => {
+  const openDht = (room: Room) => new DhtModel(modelOptionsFor(withServices(room)))
+
   it('skips an unreachable member, and hands it the value when it returns', async () => {
     const { links, rooms } = await impairedRooms(['ann', 'bob'])
-    const [ann, bob] = [new DhtSession(rooms[0]), new DhtSession(rooms[1])]
+    const [ann, bob] = [openDht(rooms[0]), openDht(rooms[1])]
     await wait(1000)
     links.silent.add(rooms[1].self)
     await wait(detectionMs)
@@ -100,10 +102,10 @@ describe('a DHT', () => {
 
   it('stores a value at a round trip of 3 s', async () => {
     const { rooms } = await impairedRooms(names, 3000)
-    const [ann] = rooms.map(room => new DhtSession(room))
+    const [ann] = rooms.map(room => openDht(room))
     await wait(10_000)
     await settle(ann!.put('key', 'value'))
-    expect(ann!.group.status.operation).toMatchObject({ hasFailed: false })
+    expect(ann!.report.operation).toMatchObject({ hasFailed: false })
   })
 })
 

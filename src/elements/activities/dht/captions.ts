@@ -1,45 +1,133 @@
-// The sentences of `<swarm-dht>` that describe a lookup and its calls.
+// The sentences of the DHT activity that describe the swarm: its caption, and one line for each step of the replay.
 
-import type { PeerId } from '../../../engine/core/ids.ts'
-import type { Translator } from '../../../locales/translator.ts'
-import { type DhtCall, type DhtOperation, replicaCount } from '../../../services/dht/status.ts'
+import { fitText } from '../frame/drawing.ts'
+import type { CardContext } from '../frame/scene.ts'
+import type { Focus, Step, Story } from './story.ts'
 
-export interface Wording {
-  readonly t: Translator
-  listOf(peers: readonly PeerId[]): string
+const keyWidthMax = 150
+
+export function captionOf(story: Story, isReplaying: boolean, context: CardContext): string {
+  const { t, peers } = context
+  const { focus, change, closest } = story
+  const key = fitText(story.key, keyWidthMax)
+  if (focus === null && closest.length === 0) return t('All peers are offline, so none of them can store a replica.')
+  if (focus === null)
+    return t(
+      'In a DHT, the peers whose IDs are closest to a key’s hash store its value. By XOR distance, “{key}” belongs on {names}.',
+      { key, names: peers.listOf(closest) },
+    )
+  if (change !== null) return changeText(story, key, context)
+  return isReplaying ? progressText(focus, key, context) : outcomeText(story, focus, key, context)
 }
 
-/** The first 16 of an ID's 32 bits are enough to tell a few peers apart. */
-export const shortHex = (id: number): string => (id >>> 16).toString(16).padStart(4, '0')
-
-export function replyText({ type, tookMs, hasValue, referrals }: DhtCall, { t, listOf }: Wording): string {
-  if (tookMs === null) return t('no reply')
-  if (type === 'STORE') return hasValue ? t('stored the value') : t('refused the value')
-  if (hasValue) return t('returned its value')
-  return referrals.length === 0 ? t('knew no other peers') : t('referred to {names}', { names: listOf(referrals) })
+function progressText({ caller, operation }: Focus, key: string, { t, peers }: CardContext): string {
+  const values = { key, name: peers.nameOf(caller) }
+  if (operation.type === 'put')
+    return t('Before “{key}” can be stored, a lookup has to find the two peers that are closest to its hash.', values)
+  return peers.isYou(caller)
+    ? t(
+        'You look up “{key}”. Your k-buckets hold only a few peers, so you ask the one that is closest to the key.',
+        values,
+      )
+    : t(
+        '{name} looks up “{key}”. Its k-buckets hold only a few peers, so it asks the one that is closest to the key.',
+        values,
+      )
 }
 
-/** The outcome of an operation that `caller` ran. */
-export function outcomeText(operation: DhtOperation, caller: PeerId, { t, listOf }: Wording): string {
-  const { type, key, value, hasFailed, calls } = operation
-  const duration = Math.max(1, operation.tookMs)
-  if (hasFailed) return t('The request for “{key}” failed, because the closest peers did not reply.', { key })
-  if (type === 'put') {
-    const holders = calls.filter(call => call.type === 'STORE' && call.hasValue).map(({ to }) => to)
-    const isHolder = calls.filter(call => call.type === 'STORE').length < replicaCount
-    const names = listOf(isHolder ? [caller, ...holders] : holders)
-    return t('Stored “{key}” on {names} in {duration} ms.', { key, names, duration })
-  }
-  if (value === null)
+function outcomeText(story: Story, { caller, operation }: Focus, key: string, { t, peers }: CardContext): string {
+  const { type, calls, source, closest } = operation
+  if (operation.hasFailed) return t('The request for “{key}” failed, because the closest peers did not reply.', { key })
+  if (type === 'put' && calls.length === 0)
+    return t('“{key}” is stored only on {name}, which cannot reach any other peer.', {
+      key,
+      name: peers.nameOf(caller),
+    })
+  if (type === 'put')
+    return t(
+      '“{key}” is stored on {names}, whose IDs are closest to its hash by XOR distance. Any peer can now look it up.',
+      {
+        key,
+        names: peers.listOf(closest),
+      },
+    )
+  if (source === null)
     return calls.length === 0
       ? t('“{key}” is not stored here, and there is no other peer to ask.', { key })
-      : t('“{key}” was not found on the closest peers.', { key })
-  // A lookup asks all of the closest peers, and not just the first holder, because one may have a newer version.
-  const sources = calls.filter(({ hasValue }) => hasValue).map(({ to }) => to)
-  if (sources.length === 0) return t('Found “{value}” in the local replica.', { value })
-  const hops = Math.max(...calls.map(({ hop }) => hop))
-  return t(
-    'Found “{value}” on {names} in {duration} ms, with {requests, plural, one {# request} other {# requests}} over {hops, plural, one {# hop} other {# hops}}.',
-    { value, names: listOf(sources), duration, requests: calls.length, hops },
+      : t(
+          '“{key}” was not found. The peers closest to its hash have no replica, so the lookup need not ask any others.',
+          { key },
+        )
+  if (story.missed.length > 0) {
+    const holders = calls.filter(({ hasValue }) => hasValue).map(({ to }) => to)
+    return t(
+      'Even without {away}, the lookup found “{key}” on {names}. A value survives as long as one replica does.',
+      {
+        key,
+        away: peers.listOf(story.missed),
+        names: peers.listOf(source.hops === 0 ? [caller, ...holders] : holders),
+      },
+    )
+  }
+  const values = { key, name: peers.nameOf(source.peer), hops: source.hops }
+  if (source.hops === 0) return t('The lookup needed no hops, because {name} has its own replica of “{key}”.', values)
+  if (source.hops === 1)
+    return t('The lookup found “{key}” in one hop, because {name} has a replica and was already in a k-bucket.', values)
+  const path = story.steps.flatMap(step => (step.type === 'hop' && step.call.tookMs !== null ? step.to : []))
+  const distances = [caller, ...path].map(peer => story.ids.distance(peer, story.key))
+  return distances.every((distance, index) => index === 0 || distance < distances[index - 1]!)
+    ? t(
+        'The lookup found “{key}” on {name} in {hops} hops. Each hop got closer to the key by XOR distance: {distances}.',
+        {
+          ...values,
+          distances: distances.join(' → '),
+        },
+      )
+    : t('The lookup followed referrals, and found “{key}” on {name} in {hops} hops.', values)
+}
+
+function changeText({ change, closest, holders }: Story, key: string, { t, peers }: CardContext): string {
+  const names = peers.listOf(change!.peers)
+  if (holders.length === 0)
+    return t('No online peer has a replica of “{key}” now, so a lookup cannot find it.', { key })
+  if (change!.type === 'lost')
+    return t('“{key}” has lost its replica on {names}. The remaining replica is copied to the next closest peer.', {
+      key,
+      names,
+    })
+  const old = holders.filter(peer => !closest.includes(peer))
+  const oldCopies = t(
+    '{count, plural, one {{names} keeps an old copy until it expires.} other {{names} keep old copies until they expire.}}',
+    {
+      count: old.length,
+      names: peers.listOf(old),
+    },
   )
+  const values = { key, names, closest: peers.listOf(closest) }
+  const placement =
+    change!.type === 'returned'
+      ? t('With {names} back online, “{key}” belongs on {closest} again.', values)
+      : t('The closest peers have changed, so “{key}” now belongs on {closest}.', values)
+  return old.length === 0 ? placement : `${placement} ${oldCopies}`
+}
+
+export function stepText(step: Step, { t, peers }: CardContext): string {
+  const names = peers.listOf(step.to)
+  switch (step.type) {
+    case 'search':
+      return t('First, a lookup asks {names}', { names })
+    case 'store':
+      return t('STORE sends the value to {names}', { names })
+    case 'check':
+      return t('It also checks {names} for a newer value', { names })
+    case 'copy':
+      return t('{names} got a copy from {name}', { names, name: peers.nameOf(step.from) })
+    case 'hop': {
+      const { tookMs, hasValue, referrals } = step.call
+      if (tookMs === null) return t('{name} does not reply', { name: names })
+      if (hasValue) return t('{name} returns the value', { name: names })
+      if (referrals.length === 0) return t('{name} knows no other peer', { name: names })
+      return t('{name} refers the lookup to {next}', { name: names, next: peers.nameOf(referrals[0]!) })
+    }
+  }
 }

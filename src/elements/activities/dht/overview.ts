@@ -1,0 +1,327 @@
+// Draws the ID tree with the key's path down to its closest peer, each peer's distance, the replicas, and a lookup's hops.
+
+import { nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { DhtReport } from '../../../services/activities/dht/report.ts'
+import { fitText, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
+import type { Replay } from '../frame/replay.ts'
+import type { Scene, Size } from '../frame/scene.ts'
+import { stepText } from './captions.ts'
+import { bitsOf, heightOf, type IdTree, idTreeOf } from './id-tree.ts'
+import {
+  bitWidth,
+  type ColumnLayout,
+  type LabelWidths,
+  type Layout,
+  layOut,
+  legendLineHeight,
+  lineHeight,
+  type RowLayout,
+} from './layout.ts'
+import { hasReplica, type Step, type Story } from './story.ts'
+
+type Progress = Pick<Replay<Step>, 'position' | 'frame'>
+
+interface View extends Scene<DhtReport>, Progress {
+  readonly story: Story
+  readonly size: Size
+}
+
+export function renderDhtOverview(
+  scene: Scene<DhtReport>,
+  size: Size,
+  story: Story,
+  progress: Progress,
+): TemplateResult {
+  const view: View = { ...scene, story, size, position: progress.position, frame: progress.frame }
+  const { t, peers } = scene
+  const tree = idTreeOf([...new Set([...peers.members.map(({ id }) => id), ...story.named])])
+  const layout = layOut(tree.peers, story.named, labelWidthsOf(view), size)
+  const renderLeaf = (peer: PeerId) => {
+    if (story.named.includes(peer))
+      return layout.type === 'columns' ? renderColumn(peer, layout, view) : renderRow(peer, layout, view)
+    const place = layout.point(layout.positions.get(peer)!, layout.along.leaves)
+    return svg`<g aria-hidden="true">${renderPeer(peers, peer, { ...place, radius: layout.dotRadius, notesAt: 'none' })}</g>`
+  }
+  const label = t('The tree of peer IDs, and the path to the key “{key}”', { key: story.key })
+  return renderDrawing(size, label, [
+    renderTree(tree, layout, view),
+    renderHeading(tree, layout, view),
+    tree.peers.map(renderLeaf),
+    renderArcs(layout, view),
+    story.focus === null || story.change?.type === 'returned' ? renderSum(layout, view) : renderLegend(layout, view),
+  ])
+}
+
+function labelWidthsOf(view: View): LabelWidths {
+  const { t, peers, story } = view
+  const longest = (textOf: (peer: PeerId) => string) =>
+    Math.max(0, ...story.named.map(peer => [...textOf(peer)].length))
+  const bitCount = story.ids.of(story.key).length
+  const farthest = String(2 ** bitCount - 1)
+  return {
+    name:
+      7.5 *
+      Math.min(
+        12,
+        longest(peer => peers.labelOf(peer)),
+      ),
+    note: 5.6 * longest(peer => noteOf(peer, view)),
+    bits: bitWidth * bitCount,
+    distance: bitWidth * farthest.length,
+    distanceText: 6.2 * t('distance {distance}', { distance: farthest }).length,
+  }
+}
+
+/** A replica appears once the replay has delivered it. It is idle while its peer is away or no longer among the closest. */
+function replicaOf(peer: PeerId, view: View): 'current' | 'idle' | null {
+  const { key, steps, closest, focus, change } = view.story
+  const pending = steps.slice(view.position)
+  const isPutPending = change === null && focus?.operation.type === 'put' && pending.length > 0
+  const isInFlight = isPutPending || pending.some(({ type, to }) => type === 'copy' && to.includes(peer))
+  if (isInFlight || !hasReplica(view, peer, key)) return null
+  return closest.includes(peer) ? 'current' : 'idle'
+}
+
+function noteOf(peer: PeerId, view: View): string {
+  const { holders, closest } = view.story
+  return holders.includes(peer) && !closest.includes(peer) ? view.t('old copy') : view.peers.noteOf(peer)
+}
+
+interface Edge {
+  readonly from: Point
+  readonly to: Point
+  readonly bits: string
+  readonly isOnPath: boolean
+}
+
+/** Diagonal edges would be too flat in a deep tree. */
+const hasElbows = (root: IdTree, { type }: Layout): boolean => type === 'rows' || heightOf(root) > 4
+
+/** Diagonal edges start between the two subtrees, so that they never cross. */
+function edgesOf(root: IdTree, layout: Layout, { story }: View): Edge[] {
+  const { positions, along, point, type, radius } = layout
+  const levelLength = (along.leaves - along.root - (type === 'columns' ? radius + 8 : 4)) / Math.max(1, heightOf(root))
+  const isCentered = hasElbows(root, layout)
+  const acrossOf = ({ peers, children: [zero, one] }: IdTree): number => {
+    if (zero === undefined || one === undefined) return positions.get(peers[0]!)!
+    if (isCentered) return (acrossOf(zero) + acrossOf(one)) / 2
+    return (positions.get(zero.peers.at(-1)!)! + positions.get(one.peers[0]!)!) / 2
+  }
+  const placeOf = (tree: IdTree, depth: number): Point =>
+    point(acrossOf(tree), tree.children.length === 0 ? along.leaves : along.root + depth * levelLength)
+  const below = (tree: IdTree, depth: number): Edge[] =>
+    tree.children.flatMap(child => {
+      // The labels from the root down spell an ID's leading bits.
+      const end = child.children.length > 0 ? child.sharedBits : tree.sharedBits + 1
+      const bits = bitsOf(child.peers[0]!).slice(depth === 0 ? 0 : tree.sharedBits, end)
+      const edge = {
+        from: placeOf(tree, depth),
+        to: placeOf(child, depth + 1),
+        bits: bits.length > 5 ? `${bits.slice(0, 4)}…` : bits,
+        isOnPath: child.peers.includes(story.closest[0]!),
+      }
+      return [edge, ...below(child, depth + 1)]
+    })
+  return below(root, 0)
+}
+
+/** Null if the edge is too short for its label. */
+function labelPlaceOf({ from, to, bits }: Edge, layout: Layout, isElbow: boolean): Point | null {
+  const halfWidth = (bits.length * bitWidth) / 2
+  if (layout.type === 'rows') {
+    const length = Math.min(to.x, layout.along.leaves - layout.radius) - from.x
+    return length > 2 * halfWidth + 12 ? { x: from.x + Math.min(length / 2, halfWidth + 12), y: to.y + 4 } : null
+  }
+  const aside = Math.sign(to.x - from.x) * (halfWidth + 7)
+  if (isElbow) return { x: to.x + aside, y: from.y + 9 }
+  const drop = (Math.min(to.y, layout.along.leaves - layout.radius - 20) - from.y) / 2
+  return { x: from.x + (drop / (to.y - from.y)) * (to.x - from.x) + aside, y: from.y + drop - 2 }
+}
+
+function renderTree(tree: IdTree, layout: Layout, view: View): SVGTemplateResult {
+  const edges = edgesOf(tree, layout, view)
+  const onPath = edges.filter(({ isOnPath }) => isOnPath)
+  const isElbow = hasElbows(tree, layout)
+  const lineTo = ({ x, y }: Point) => (layout.type === 'rows' ? `V${y}H${x}` : isElbow ? `H${x}V${y}` : `L${x} ${y}`)
+  const pathOf = (edges: readonly Edge[]) => edges.map(({ from, to }) => `M${from.x} ${from.y}${lineTo(to)}`).join('')
+  const labels: (Point & Edge)[] = []
+  const isCrowded = tree.peers.length > view.story.named.length
+  for (const edge of isCrowded ? onPath : [...onPath, ...edges.filter(({ isOnPath }) => !isOnPath)]) {
+    const place = labelPlaceOf(edge, layout, isElbow)
+    if (place === null) continue
+    const covers = ({ x, y, bits }: Point & Edge) =>
+      Math.abs(x - place.x) < ((bits.length + edge.bits.length) * bitWidth) / 2 + 2 && Math.abs(y - place.y) < 13
+    if (!labels.some(covers)) labels.push({ ...edge, ...place })
+  }
+  const root = edges[0]?.from
+  return svg`<g aria-hidden="true">
+    <path class="branches" d=${pathOf(edges)}></path>
+    <path class="key-path" d=${pathOf(onPath)}></path>
+    ${root ? svg`<circle class="root" cx=${root.x} cy=${root.y} r="5"></circle>` : nothing}
+    ${labels.map(({ x, y, bits, isOnPath }) => svg`<text class="mono halo ${isOnPath ? 'strong' : 'quiet'}" x=${x} y=${y}>${bits}</text>`)}
+  </g>`
+}
+
+/** In rows, the key's hash lines up with the IDs below it. */
+function renderHeading(tree: IdTree, layout: Layout, view: View): SVGTemplateResult {
+  const { t, story, size, peers } = view
+  const bits = story.ids.of(story.key)
+  const hashOf = (width: number) => `hash(“${fitText(story.key, width)}”) =`
+  if (layout.type === 'rows') {
+    const { cells } = layout
+    return svg`<g class="hash"><text class="end mono strong" x=${cells.bits - 7} y="19">${hashOf((cells.bits - 96) * 0.92)}</text>
+      <text class="start mono strong" x=${cells.bits} y="19">${bits}</text></g>
+      <text class="start quiet" x=${cells.distance} y="19" aria-hidden="true">${size.width < 600 ? t('distance') : t('XOR distance')}</text>`
+  }
+  const text = `${hashOf(120)} ${bits}…`
+  const rootX = edgesOf(tree, layout, view)[0]?.from.x ?? size.width / 2
+  const halfWidth = text.length * 4.6 + 14
+  const count = peers.members.length
+  return svg`<text class="hash mono heading" x=${Math.max(halfWidth, Math.min(size.width - halfWidth, rootX))} y="30">${text}</text>
+    ${count > story.named.length ? svg`<text class="end quiet" x=${size.width - 12} y=${size.height - 12}>${t('{count, plural, one {# peer} other {# peers}}', { count })}</text>` : nothing}`
+}
+
+/** The disc carries all of a peer's facts for screen readers. */
+function renderDisc(peer: PeerId, layout: Layout, view: View): SVGTemplateResult {
+  const { t, story } = view
+  const replica = replicaOf(peer, view)
+  const notes = [
+    `ID ${story.ids.of(peer)}`,
+    t('distance {distance}', { distance: story.ids.distance(peer, story.key) }),
+    replica === 'current' ? t('stores “{key}”', { key: story.key }) : replica === 'idle' ? t('old copy') : '',
+  ]
+  const place = layout.point(layout.positions.get(peer)!, layout.along.leaves)
+  return renderPeer(view.peers, peer, { ...place, radius: layout.radius, notes, notesAt: 'none' })
+}
+
+/** The bits that the ID shares with the key's hash are bold. */
+function renderBits(peer: PeerId, { ids, key }: Story): SVGTemplateResult {
+  const [bits, hash] = [ids.of(peer), ids.of(key)]
+  const shared = [...`${bits}.`].findIndex((bit, index) => bit !== hash[index])
+  return svg`<tspan class="strong">${bits.slice(0, shared)}</tspan><tspan class="quiet">${bits.slice(shared)}</tspan>`
+}
+
+function renderTag(peer: PeerId, { x, y }: Point, widthMax: number, view: View): SVGTemplateResult | typeof nothing {
+  const replica = replicaOf(peer, view)
+  if (replica === null) return nothing
+  const text = widthMax < 30 ? '✓' : fitText(view.story.key, widthMax - 2)
+  const width = Math.min(widthMax, [...text].length * 7 + 14)
+  return svg`<g class="replica ${replica}" transform="translate(${x} ${y})">
+    <rect x=${-width / 2} y="-8" width=${width} height="16" rx="6"></rect><text y="4">${text}</text></g>`
+}
+
+function renderColumn(peer: PeerId, layout: ColumnLayout, view: View): SVGTemplateResult {
+  const { t, peers, story } = view
+  const { positions, along, radius, pitch, hasNameLine } = layout
+  const x = positions.get(peer)!
+  const lineY = (index: number) => along.leaves + radius + lineHeight * (index + Number(hasNameLine) + 1)
+  const distance = story.ids.distance(peer, story.key)
+  return svg`${renderDisc(peer, layout, view)}<g aria-hidden="true">
+    ${renderTag(peer, { x, y: along.leaves - radius - 7 }, Math.min(90, pitch - 6), view)}
+    ${hasNameLine ? svg`<text class="strong" x=${x} y=${lineY(-1)}>${fitText(peers.labelOf(peer), pitch)}</text>` : nothing}
+    <text class="mono" x=${x} y=${lineY(0)}>${renderBits(peer, story)}</text>
+    <text class=${story.closest.includes(peer) ? 'strong' : 'quiet'} x=${x} y=${lineY(1)}>${t('distance {distance}', { distance })}</text>
+    <text class="note quiet" x=${x} y=${lineY(2) - 2}>${noteOf(peer, view)}</text>
+  </g>`
+}
+
+function renderRow(peer: PeerId, layout: RowLayout, view: View): SVGTemplateResult {
+  const { peers, story } = view
+  const { positions, along, pitch, cells } = layout
+  const y = positions.get(peer)!
+  const note = pitch >= 26 ? noteOf(peer, view) : ''
+  const isElsewhere = ['tab', 'device'].includes(peers.get(peer)?.place ?? '')
+  const name = fitText(`${isElsewhere && note === '' ? '↗' : ''}${peers.labelOf(peer)}`, cells.bits - cells.name)
+  const bandHeight = Math.min(pitch - 2, 32)
+  const tagWidth = along.arcs - cells.tag - 4
+  return svg`${replicaOf(peer, view) === 'current' ? svg`<rect class="good" x=${cells.name - 4} y=${y - bandHeight / 2} width=${along.arcs - cells.name + 2} height=${bandHeight} rx="6"></rect>` : nothing}
+    ${renderDisc(peer, layout, view)}<g aria-hidden="true">
+    <text class="start ${pitch >= 26 ? 'strong' : ''} ${peers.get(peer)?.isOnline ? '' : 'away'}" x=${cells.name} y=${y + (note === '' ? 4.5 : -1)}>${name}</text>
+    <text class="start note quiet" x=${cells.name} y=${y + 11}>${note}</text>
+    <text class="start mono" x=${cells.bits} y=${y + 4.5}>${renderBits(peer, story)}</text>
+    <text class="start ${story.closest.includes(peer) ? 'strong' : 'quiet'}" x=${cells.distance} y=${y + 4.5}>${story.ids.distance(peer, story.key)}</text>
+    ${renderTag(peer, { x: cells.tag + tagWidth / 2 - 1, y }, tagWidth, view)}
+  </g>`
+}
+
+const isMuted = (step: Step): boolean =>
+  step.type === 'search' || step.type === 'check' || (step.type === 'hop' && step.call.tookMs === null)
+
+const styleOf = (step: Step, { peers }: View): string => `${peers.hueOf(step.from)} ${isMuted(step) ? 'muted' : ''}`
+
+const renderHopNumber = (hop: number, { x, y }: Point): SVGTemplateResult =>
+  svg`<g class="hop" transform="translate(${x} ${y})"><circle r="8.5"></circle><text y="4.2">${Math.min(hop, 99)}</text></g>`
+
+/** Longer arcs reach farther out, so that those of one caller nest. A put's search makes way for its STOREs. */
+function renderArcs(layout: Layout, view: View): SVGTemplateResult[] {
+  const { positions, along, point } = layout
+  const { story, position, frame } = view
+  const arcs = story.steps.flatMap((step, index) =>
+    step.to.flatMap(peer => {
+      const [from, to] = [positions.get(step.from), positions.get(peer)]
+      const isGone = step.type === 'search' && index < position
+      const isPending = step.type === 'store' && index > position
+      return from === undefined || to === undefined || isGone || isPending ? [] : [{ step, index, peer, from, to }]
+    }),
+  )
+  arcs.sort((left, right) => Math.abs(left.to - left.from) - Math.abs(right.to - right.from))
+  const startOf = (peer: PeerId) =>
+    along.arcs - (layout.type === 'columns' && noteOf(peer, view) === '' ? lineHeight - 2 : 0)
+  const text = (across: number, along: number) => Object.values(point(across, along)).join(' ')
+  return arcs.flatMap(({ step, index, peer, from, to }, rank) => {
+    if (index > position) return []
+    const [start, tip] = [startOf(step.from), startOf(peer)]
+    const apex = along.arcs + (along.end - along.arcs) * (0.2 + (0.8 * (rank + 1)) / Math.max(2, arcs.length))
+    const bend = Math.sign(to - from) * Math.min(Math.abs(to - from) / 2, 36)
+    const path = `M${text(from, start)}Q${text(from, apex)} ${text(from + bend, apex)}L${text(to - bend, apex)}Q${text(to, apex)} ${text(to, tip + 7)}`
+    const dot = svg`<circle class="message ${step.type === 'copy' || step.type === 'store' ? '' : 'round-trip'}" r="5.5" .style=${`offset-path: path('${path}')`}></circle>`
+    return svg`<g class="arc ${styleOf(step, view)}" aria-hidden="true">
+      <path class="line" d=${path}></path>
+      <path d="M${text(to, tip)}L${text(to - 5, tip + 9)}L${text(to + 5, tip + 9)}z"></path>
+      ${index === position ? keyed(frame, dot) : nothing}
+      ${step.type === 'hop' ? renderHopNumber(step.call.hop, point((from + to) / 2, apex)) : nothing}
+    </g>`
+  })
+}
+
+/** If the steps need more lines than there are, the latest ones are shown, and the final check is the first to go. */
+function renderLegend({ legend }: Layout, view: View): SVGTemplateResult[] {
+  const { story, position, size } = view
+  const played = story.steps.slice(0, position + 1)
+  const isShort = position >= story.steps.length && played.length > legend.lineCount
+  const shown = played.filter(({ type }) => !isShort || type !== 'check').slice(-legend.lineCount)
+  return shown.map((step, index) => {
+    const y = legend.y + (index + 0.5) * legendLineHeight
+    const marker =
+      step.type === 'hop'
+        ? renderHopNumber(step.call.hop, { x: legend.x + 9, y })
+        : svg`<path class="line" d="M${legend.x} ${y}h18"></path>`
+    return svg`<g class="arc step ${styleOf(step, view)}">${marker}
+      <text class="start ${isMuted(step) ? 'quiet' : ''}" x=${legend.x + 26} y=${y + 4.5}>${fitText(stepText(step, view), 1.12 * (size.width - legend.x - 30))}</text></g>`
+  })
+}
+
+/** While there are no messages to show, this works out the closest peer's distance. */
+function renderSum(layout: Layout, { t, peers, story, size }: View): SVGTemplateResult | typeof nothing {
+  const { ids, key, closest } = story
+  const [peer] = closest
+  if (peer === undefined || layout.legend.lineCount < 3) return nothing
+  const [hash, id] = [ids.of(key), ids.of(peer)]
+  const xor = [...hash].map((bit, index) => (bit === '…' ? bit : Number(bit !== id[index]))).join('')
+  const width = hash.length * bitWidth
+  const [x, y] =
+    layout.type === 'rows'
+      ? [layout.cells.bits, layout.legend.y + 14]
+      : [(size.width - width) / 2, layout.legend.y - 14]
+  const lines = [
+    [`“${fitText(key, 100)}”`, hash],
+    [fitText(peers.labelOf(peer), 100), id],
+    [t('XOR distance'), `${xor} = ${ids.distance(peer, key)}`],
+  ]
+  return svg`${lines.map(
+    ([name, bits], index) => svg`<text class="end quiet" x=${x - 10} y=${y + 19 * index}>${name}</text>
+      <text class="start mono ${index === 2 ? 'strong' : ''}" x=${x} y=${y + 19 * index}>${bits}</text>`,
+  )}<path class="sum" d="M${x} ${y + 24}h${width}"></path>`
+}
