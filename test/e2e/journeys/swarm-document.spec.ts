@@ -1,43 +1,79 @@
-// This journey edits the home page's shared document in two tabs, with one peer offline for a while.
+// This journey follows the shared document's experiments with a second tab open, and then edits by hand.
 
 // @module-tag ci
 
 import { expect, type Page } from '@playwright/test'
-import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
+import {
+  captionOn,
+  cardOn,
+  expectToFit,
+  nextButtonOn,
+  openActivity,
+  overviewOn,
+  runExperiment,
+  setOnline,
+} from './swarm.ts'
 import { test } from './visitor.ts'
 
-const editorOf = (page: Page, name: string) => cardOf(page, name).getByRole('textbox')
-const linesOf = (page: Page, name: string) => editorOf(page, name).locator('.cm-line')
+const editorOn = (page: Page) => cardOn(page).getByRole('textbox')
+const mergedOn = (page: Page) => overviewOn(page).locator('.merged .excerpt')
 
-test('edit offline and in another tab, reconnect, and reload', async ({ newTab }) => {
+test('fork the text, merge concurrent edits in two tabs, and reload', async ({ newTab }) => {
   test.slow()
   const first = await newTab()
-  await openWidget(first, 'Shared document')
-  await expectFullMesh(first, 4)
+  await openActivity(first, 'Shared document')
+  await expect(cardOn(first)).toContainText('In sync with 3 peers', { timeout: 30_000 })
   const second = await newTab()
-  await openWidget(second, 'Shared document')
-  await expect(cardOf(first, 'Fox')).toContainText('In sync with 4 peers', { timeout: 30_000 })
+  await openActivity(second, 'Shared document')
+  await expect(cardOn(second)).toContainText('In sync with 4 peers', { timeout: 30_000 })
 
-  await cardOf(first, 'Fox').getByRole('button', { name: 'Go offline' }).click()
-  await expect(cardOf(first, 'Fox')).toContainText('No peers')
-  await editorOf(first, 'Fox').press('ControlOrMeta+End')
-  await editorOf(first, 'Fox').pressSequentially(' by Fox')
-  await editorOf(second, 'You').press('ControlOrMeta+Home')
-  await editorOf(second, 'You').press('End')
-  await editorOf(second, 'You').pressSequentially(' to read')
-  const middle = ['- Lamport, 1978', '- Paxos, 1998']
-  await expect(linesOf(first, 'Owl')).toHaveText(['# Papers to read', ...middle, '- Raft, 2014'])
-  await expect(linesOf(first, 'Fox')).toHaveText(['# Papers', ...middle, '- Raft, 2014 by Fox'])
-  await expect(cardOf(first, 'Owl').locator('.peer-caret', { hasText: 'Bee' })).toHaveCount(1)
-  await expect(widgetOn(first).locator('.legend')).toContainText('message')
+  await runExperiment(first, 'Type a word')
+  await expect(editorOn(second)).toHaveText('pizza kiwi sushi')
+  await expect(editorOn(second).getByTitle('Elk')).toHaveText('kiwi')
+  await expect(overviewOn(first).locator('.excerpt').last()).toHaveText('pizza kiwi sushi')
+  await expectToFit(first)
 
-  await cardOf(first, 'Fox').getByRole('button', { name: 'Reconnect' }).click()
-  const merged = ['# Papers to read', ...middle, '- Raft, 2014 by Fox']
-  await expect(linesOf(second, 'You')).toHaveText(merged, { timeout: 30_000 })
-  await expect(linesOf(first, 'Fox')).toHaveText(merged)
-  await expect(widgetOn(first)).toContainText('Merged.')
+  await runExperiment(first, 'Take Fox offline')
+  await runExperiment(first, 'Edit your replica')
+  await runExperiment(first, 'Edit Fox’s replica')
+  await expect(editorOn(first)).toHaveText('pizza curry sushi')
+  await expect(editorOn(second)).toHaveText('pizza taco kiwi sushi')
+  await expectToFit(first)
+
+  await runExperiment(first, 'Reconnect Fox')
+  await expect(mergedOn(first)).toBeVisible({ timeout: 30_000 })
+  const clientOf = async (word: string) => {
+    const id = await overviewOn(first).locator('.item', { hasText: word }).locator('.id').getAttribute('title')
+    return Number.parseInt(id!, 10)
+  }
+  const merged =
+    (await clientOf('taco')) < (await clientOf('curry')) ? 'pizza taco curry sushi' : 'pizza curry taco sushi'
+  for (const page of [first, second]) {
+    await expect(mergedOn(page)).toHaveText(merged, { timeout: 30_000 })
+    await expect(editorOn(page)).toHaveText(merged)
+    await expect(overviewOn(page).locator('.columns .excerpt')).toHaveText([
+      'pizza taco kiwi sushi',
+      'pizza curry sushi',
+    ])
+    await expect(overviewOn(page).locator('.tombstone')).toHaveCount(1)
+    await expect(captionOn(page)).toContainText('inserted at the same position')
+    await expect(nextButtonOn(page)).toHaveText('Try another conflict')
+  }
+  await expectToFit(first)
+
+  // The visitor leaves the suggested path, and the button picks up from there.
+  await setOnline(first, 'Owl', false)
+  await editorOn(first).press('ControlOrMeta+Home')
+  await editorOn(first).pressSequentially('hot ')
+  await editorOn(second).press('ControlOrMeta+End')
+  await editorOn(second).pressSequentially(' tea')
+  await runExperiment(first, 'Reconnect Owl')
+  for (const page of [first, second]) await expect(editorOn(page)).toHaveText(`hot ${merged} tea`, { timeout: 30_000 })
+  await expect(captionOn(first)).toContainText('merged the edits of both sides')
+  await expect(cardOn(first).locator('.peer-caret', { hasText: 'Bee' })).toHaveCount(1)
 
   await second.close()
   await first.reload()
-  await expect(linesOf(first, 'You')).toHaveText(merged, { timeout: 30_000 })
+  await expect(editorOn(first)).toHaveText(`hot ${merged} tea`, { timeout: 30_000 })
+  await expect(editorOn(first).getByTitle('Owl')).toHaveText('hot')
 })

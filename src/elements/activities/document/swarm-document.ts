@@ -1,137 +1,152 @@
-// The <swarm-document> widget shows one editor per local peer, all on the same shared text.
+// The <swarm-document> element. Its experiments fork the text, edit both sides at the same position, and merge them.
 
-import { css, html, type PropertyValues, type TemplateResult } from 'lit'
-import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
-import { Collaborators } from '../../documents/collaborators.ts'
-import type { CodeMirrorEditor } from '../../documents/editor/codemirror-editor.ts'
-import { codeMirrorStyles } from '../../documents/editor/codemirror-styles.ts'
-import type { Annotation } from '../swarm/graph.ts'
-import { SwarmWidget } from '../swarm/swarm-widget.ts'
-import type { DocumentReplica } from './document-replica.ts'
-import { type RecordedTransfer, TransferRecorder } from './transfer-recorder.ts'
+import { html } from 'lit'
+import type { ModelOptions } from '../../../services/activities/activity-model.ts'
+import type { DocumentModel } from '../../../services/activities/document/document-model.ts'
+import type { DocumentReport } from '../../../services/activities/document/report.ts'
+import type { LocalPeer } from '../../../services/page/swarm-members.ts'
+import { ActivityElement } from '../frame/activity-element.ts'
+import type { Experiment } from '../frame/experiments.ts'
+import { Replay } from '../frame/replay.ts'
+import type { Card, CardContext, Content, Size } from '../frame/scene.ts'
+import { captionOf } from './captions.ts'
+import { cardStyles, renderCard, renderInternals } from './card.ts'
+import { baseOf, type History, historyOf, replayed, type Step, stepsBetween } from './history.ts'
+import { overviewStyles, renderOverview } from './overview.ts'
 
-interface DocumentSession {
-  readonly replica: DocumentReplica
-  readonly editor: CodeMirrorEditor
-}
-
-const styles = css`
-  @container (width > 52rem) { .columns { grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); } }
-  .peers { grid-template-columns: repeat(auto-fit, minmax(min(100%, 17rem), 1fr)); }
-  .add { grid-column: 1 / -1; }
-  .peer .body:has(.text) { padding: 0; gap: 0; }
-  .text { block-size: var(--swarm-editor-height, 10.5rem); }
-  /* The flag of a cursor fits between two lines, so it never covers text. */
-  .text .cm-editor .cm-scroller { font-size: inherit; line-height: 2; }
-  .text .peer-name { font-size: 0.75em; line-height: 1.05; }
-  .text .cm-editor .cm-content { padding-block: var(--space-3) 0; }
-  .text .md-1 { font-size: 1.15em; }
-  .sync { padding: 0 var(--space-3) var(--space-1); }
-`
+/** Like the starter text, these are the same in every language, and they make a list in any order. */
+const words = ['kiwi', 'taco', 'curry', 'tofu', 'pesto', 'bacon', 'nachos', 'banana', 'muffin', 'quinoa']
 
 /**
- * A text that every peer in the swarm can edit, even while it is offline.
+ * A text that every peer in the swarm can edit, even while it is offline. It shows how the replicas diverge and merge.
  *
  * @tag swarm-document
  * @csspart caption
- * @csspart graph
- * @csspart peer
+ * @csspart card
+ * @csspart frame
+ * @csspart menu
+ * @csspart next
+ * @csspart overview
+ * @csspart panel
  * @csspart status
  * @csspart text
- * @csspart widget
  */
-export class SwarmDocument extends SwarmWidget<DocumentSession> {
-  static override readonly styles = [SwarmWidget.styles, codeMirrorStyles, styles]
+export class SwarmDocument extends ActivityElement<DocumentModel, DocumentReport> {
+  static override readonly styles = [ActivityElement.styles, overviewStyles, cardStyles]
 
   protected readonly kind = 'document'
-  readonly #recorder = new TransferRecorder(
-    id => [...this.sessions.keys()].some(peer => peer.id === id),
-    step => this.#showTransfers(step),
-  )
-  #latestTransfer: RecordedTransfer['kind'] | null = null
+  protected readonly lab = 'crdt'
+  protected override readonly terms = ['replica', 'crdt', 'concurrent', 'tombstone', 'converge']
+  readonly #replay = new Replay<Step>(() => this.requestUpdate())
+  #history: History | null = null
 
-  protected async openSession({ room, id, name, color }: LocalPeer, signal: AbortSignal): Promise<DocumentSession> {
-    const [{ DocumentReplica }, { CodeMirrorEditor }] = await Promise.all([
-      import('./document-replica.ts'),
-      import('../../documents/editor/codemirror-editor.ts'),
-    ])
-    signal.throwIfAborted()
-    const replica = new DocumentReplica(room)
-    const { document } = replica
-    const changed = () => this.requestUpdate()
-    const collaborators = new Collaborators(document, () => {})
-    collaborators.publishProfile({ name, color })
-    const colorOf = (name: string) => this.members.find(member => member.name === name)?.color
-    const inMemberColors = {
-      get list() {
-        return collaborators.list.map(other => ({ ...other, colourIndex: colorOf(other.name) ?? other.colourIndex }))
-      },
+  protected titleText(): string {
+    return this.t('Shared document')
+  }
+
+  protected async openModel(options: ModelOptions): Promise<DocumentModel> {
+    const { DocumentModel } = await import('../../../services/activities/document/document-model.ts')
+    options.signal.throwIfAborted()
+    return new DocumentModel(options)
+  }
+
+  protected override sceneChanged(): void {
+    const before = this.#history
+    this.#history = historyOf(this.scene)
+    if (before === null || this.#history === null) return
+    const steps = stepsBetween(before, this.#history)
+    // Keystrokes that follow each other quickly share one step.
+    const isTyping = this.#replay.isPlaying && before.phase === 'line' && this.#history.phase === 'line'
+    if (steps.length > 0 && !isTyping) this.#replay.show(steps)
+  }
+
+  protected renderOverview(size: Size): Content {
+    return renderOverview(this.scene, size, this.#replay)
+  }
+
+  protected renderCard(model: DocumentModel, context: CardContext): Card {
+    return renderCard(model, context)
+  }
+
+  protected override renderMenu(): Content {
+    const { t } = this
+    const selectedModel = () => this.selected && this.models.get(this.selected)
+    const title = t('Inside this replica')
+    const render = () => {
+      const model = selectedModel()
+      return model === undefined ? '' : renderInternals(model, this.scene)
     }
-    const editor = new CodeMirrorEditor({
-      handle: { document, collaborators: inMemberColors },
-      root: this.renderRoot as ShadowRoot,
-      t: this.t,
-      isReadOnly: false,
-      doesTabIndent: false,
-      changed,
-    })
-    document.on('status-change', changed)
-    document.on('transfer', transfer => this.#recorder.add(id, transfer))
-    signal.addEventListener('abort', () => {
-      editor.close()
-      void document.close()
-    })
-    return { replica, editor }
+    return html`<button type="button" @click=${() => this.showPanel({ title, render })}>${title}</button>
+      <button type="button" @click=${() => selectedModel()?.restoreStarterText()}>${t('Restore the starter text')}</button>`
   }
 
-  protected renderPeer(session: DocumentSession): TemplateResult {
-    return html`<div class="text" part="text">${session.editor.element}</div>
-      <p class="sync small quiet">${this.#syncText(session)}</p>`
+  protected caption(): string {
+    return this.#history === null ? '' : captionOf(replayed(this.#history, this.#replay), this.scene)
   }
 
-  protected renderCaption(): string {
+  protected nextExperiment(): Experiment {
+    const { label, run } = this.#suggestion()
+    return { label, run: this.isSettled && !this.#replay.isPlaying ? run : undefined }
+  }
+
+  #suggestion(): Experiment {
     const { t } = this
-    const replicas = [...this.sessions.values()].map(({ replica }) => replica)
-    const offline = [...this.sessions].filter(([peer]) => !peer.isOnline)
-    if (offline.some(([, { replica }]) => replica.hasOfflineEdits))
-      return t('The replicas have diverged. Edit on the other side too, then reconnect and watch them merge.')
-    if (offline.length > 0)
-      return t('An offline peer can still edit its own replica. Type in its editor and in another one.')
-    if (this.#latestTransfer === null)
-      return t('Each peer has its own replica of this text. Type in any editor, or take a peer offline first.')
-    if (this.#latestTransfer === 'update')
-      return t('Each edit is applied locally, then sent to the other peers as an update. Now take a peer offline.')
-    return new Set(replicas.map(({ text }) => text)).size > 1
-      ? t('The peers are exchanging state vectors to find out which edits they missed.')
-      : t(
-          'Merged. The peers exchanged state vectors and fetched the edits they had missed. The text is a CRDT, so concurrent edits never conflict.',
-        )
+    const local = [...this.models.keys()]
+    if (local.some(({ isOnline }) => !isOnline)) return this.#suggestionWhileForked(local)
+    const [visitor, other] = local as [LocalPeer, ...LocalPeer[]]
+    const { edit, stored } = this.models.get(visitor)!.report
+    if (edit === null && stored.count === 1) return { label: t('Type a word'), run: () => this.#edit(visitor) }
+    const run = (signal: AbortSignal) => this.#fork(signal)
+    const phase = this.#history?.phase
+    if (phase === 'merging' || phase === 'merged') return { label: t('Try another conflict'), run }
+    if (other === undefined && this.swarm!.canAddPeer) return { label: t('Take a new peer offline'), run }
+    return { label: this.presenceExperiment(other ?? visitor, false).label, run }
   }
 
-  protected override annotate({ id }: SwarmMember): Annotation {
-    const hasOfflineEdits = [...this.sessions].some(([peer, { replica }]) => peer.id === id && replica.hasOfflineEdits)
-    return hasOfflineEdits ? { lines: [this.t('unsent edits')], mark: 'active' } : {}
-  }
-
-  protected override updated(changed: PropertyValues): void {
-    super.updated(changed)
-    for (const { editor } of this.sessions.values()) editor.configure(this.t, false)
-  }
-
-  #syncText({ replica }: DocumentSession): string {
+  #suggestionWhileForked(local: readonly LocalPeer[]): Experiment {
     const { t } = this
-    const { sync, peerCount } = replica.document.status
-    if (sync === 'alone') return replica.hasOfflineEdits ? t('No peers, edits not sent yet') : t('No peers')
-    if (sync === 'reconnecting') return t('Reconnecting')
-    if (sync === 'syncing') return t('Syncing…')
-    return t('{count, plural, one {In sync with # peer} other {In sync with # peers}}', { count: peerCount })
+    const online = local.find(({ isOnline }) => isOnline)
+    const away = local.filter(({ isOnline }) => !isOnline)
+    const offline = away[0]!
+    const labelFor = ({ name, isVisitor }: LocalPeer) =>
+      isVisitor ? t('Edit your replica') : t('Edit {name}’s replica', { name })
+    const base = baseOf(this.models.get(offline)!.report)
+    const trunk = online && this.models.get(online)!.report
+    // Right after a conflict between two inserts, both sides replace the same word instead.
+    if (trunk?.current.digest === base.digest)
+      return { label: labelFor(online!), run: () => this.#edit(online!, offline, trunk.tie.length > 0) }
+    if (!away.some(peer => this.models.get(peer)!.hasOfflineEdits))
+      return { label: labelFor(offline), run: () => this.#edit(offline, online, true) }
+    const label = away.length > 1 ? t('Reconnect all peers') : this.presenceExperiment(offline, true).label
+    return { label, run: signal => this.#merge(away, signal) }
   }
 
-  #showTransfers(step: readonly RecordedTransfer[]): void {
-    const { t } = this
-    this.#latestTransfer = step.some(({ kind }) => kind === 'diff') ? 'diff' : 'update'
-    const labelOf = ({ kind, bytes }: RecordedTransfer) =>
-      kind === 'diff' ? t('diff, {bytes} B', { bytes }) : t('update, {bytes} B', { bytes })
-    this.showMessages([step.map(transfer => ({ ...transfer, label: labelOf(transfer) }))])
+  /** Editing both sides takes two peers. If the page cannot run a second one, the visitor goes offline. */
+  async #fork(signal: AbortSignal): Promise<void> {
+    await this.growTo(2, signal)
+    const [visitor, other = visitor] = this.models.keys()
+    await this.#waitUntilInSync(signal)
+    this.swarm!.setOnline(other!, false)
+  }
+
+  /** Inserts a new word as `peer`, where `rival` has made an insert that `peer` has not seen. */
+  #edit(peer: LocalPeer, rival?: LocalPeer, replaces = false): void {
+    const model = this.models.get(peer)!
+    const texts = [...this.models.values()].map(({ text }) => text)
+    const unused = words.find(word => !texts.some(text => text.includes(word)))
+    const place = (rival && this.models.get(rival)?.placeOfInsertMissingFrom(model.stateVector)) ?? null
+    model.insertWord(unused ?? words[model.report.current.editCount % words.length]!, { place, replaces })
+    this.select(peer)
+  }
+
+  async #merge(away: readonly LocalPeer[], signal: AbortSignal): Promise<void> {
+    for (const peer of away) this.swarm!.setOnline(peer, true)
+    await this.#waitUntilInSync(signal)
+    this.select(this.swarm!.peers[0]!)
+  }
+
+  #waitUntilInSync(signal: AbortSignal): Promise<void> {
+    const digests = () => new Set([...this.models.values()].map(({ report }) => report.current.digest))
+    return this.waitFor(() => this.isSettled && digests().size === 1, signal)
   }
 }

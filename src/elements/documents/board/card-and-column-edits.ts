@@ -13,7 +13,7 @@ import {
   UndoManager,
 } from 'yjs'
 import { toHex } from '../../../engine/core/bytes.ts'
-import { deletePlainText, plainTextOf } from '../plain-text.ts'
+import { deletePlainText, plainTextOf } from '../../../services/documents/plain-text.ts'
 import {
   type Card,
   type Column,

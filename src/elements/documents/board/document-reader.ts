@@ -1,7 +1,7 @@
 // Reads a board from a yjs document, validating everything because any peer can write arbitrary data to it.
 
 import { type Doc, Map as SharedMap, Text } from 'yjs'
-import { plainTextOf } from '../plain-text.ts'
+import { plainTextOf } from '../../../services/documents/plain-text.ts'
 import { isFractionalIndex } from './fractional-index.ts'
 import { cardLengthMax, cardsMax, columnsMax, columnTitleLengthMax, defaultColumns } from './limits.ts'
 

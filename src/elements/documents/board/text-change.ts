@@ -1,6 +1,6 @@
 // The change between two versions of a short text, and a three-way merge for texts that are stored as plain strings.
 
-import type { PlainTextChange } from '../plain-text.ts'
+import type { PlainTextChange } from '../../../services/documents/plain-text.ts'
 
 /** The smallest single replacement, so that concurrent edits merge well. */
 export function changeBetween(before: string, after: string): PlainTextChange {

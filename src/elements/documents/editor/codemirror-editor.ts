@@ -6,9 +6,9 @@ import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder
 import { yUndoManagerKeymap } from 'y-codemirror.next'
 import { type Text, UndoManager } from 'yjs'
 import type { Translator } from '../../../locales/translator.ts'
+import { plainTextOf, yjsTextName } from '../../../services/documents/plain-text.ts'
 import type { SharedDocument } from '../../../services/documents/public-types.ts'
 import type { Collaborators } from '../collaborators.ts'
-import { plainTextOf, yjsTextName } from '../plain-text.ts'
 import { type MarkdownFormat, toggleMarkdownFormat } from './markdown-formatting-commands.ts'
 import { markdownHighlighting } from './markdown-highlighting.ts'
 import { markdownSupport } from './markdown-support.ts'
@@ -24,6 +24,7 @@ interface CodeMirrorEditorOptions {
   readonly doesTabIndent: boolean
   /** Called when the text or the undo stack changes. */
   readonly changed: () => void
+  readonly extension?: Extension
 }
 
 export class CodeMirrorEditor {
@@ -35,7 +36,7 @@ export class CodeMirrorEditor {
   readonly #doesTabIndent: boolean
   #t: Translator
 
-  constructor({ handle, root, t, isReadOnly, doesTabIndent, changed }: CodeMirrorEditorOptions) {
+  constructor({ handle, root, t, isReadOnly, doesTabIndent, changed, extension = [] }: CodeMirrorEditorOptions) {
     const { document, collaborators } = handle
     this.text = document.doc.getText(yjsTextName)
     this.undoManager = new UndoManager(this.text)
@@ -68,6 +69,7 @@ export class CodeMirrorEditor {
             unnamed: () => this.#t('Guest'),
           }),
           this.#accessCompartment.of(accessExtensions(t, isReadOnly, doesTabIndent)),
+          extension,
         ],
       }),
     })

@@ -5,7 +5,7 @@ import type { Extension } from '@codemirror/state'
 import { type EditorView, type PluginValue, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { type YSyncConfig, yCollab, ySync, ySyncAnnotation, ySyncFacet } from 'y-codemirror.next'
 import type { Text, Transaction, UndoManager, YTextEvent } from 'yjs'
-import { deletePlainText, plainTextChangesOf } from '../plain-text.ts'
+import { deletePlainText, plainTextChangesOf } from '../../../services/documents/plain-text.ts'
 
 export function yjsBinding(text: Text, undoManager: UndoManager): Extension {
   const parts = yCollab(text, null, { undoManager }) as readonly Extension[]

@@ -6,9 +6,9 @@ import { applyUpdate, Doc, Map as SharedMap, XmlText } from 'yjs'
 import { BoardEdits } from '../../../../src/elements/documents/board/card-and-column-edits.ts'
 import { readBoard } from '../../../../src/elements/documents/board/document-reader.ts'
 import { diffLines, shownLengthMax, shownTextsOf } from '../../../../src/elements/documents/editor/line-diff.ts'
-import { deletePlainText, plainTextChangesOf, plainTextOf } from '../../../../src/elements/documents/plain-text.ts'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { bytesOf } from '../../services/documents/raw-updates.ts'
+import { deletePlainText, plainTextChangesOf, plainTextOf } from '../../../../src/services/documents/plain-text.ts'
+import { bytesOf } from './raw-updates.ts'
 
 /** An update of client 7 with one item at the start of the text. */
 const itemInText = (contentType: number, ...content: readonly (number | string)[]) =>

@@ -60,5 +60,5 @@ export function deletePlainText(text: Text, index: number, length: number): void
   })
 }
 
-const charactersOf = ({ content, length }: Item): string =>
+export const charactersOf = ({ content, length }: Item): string =>
   content instanceof ContentString ? content.str : objectCharacter.repeat(length)

@@ -1,0 +1,252 @@
+// One peer's replica of the shared text. Replicas share nothing but their room, not even storage, so a peer that is offline
+// really is cut off.
+
+import {
+  createAbsolutePositionFromRelativePosition,
+  Doc,
+  decodeStateVector,
+  encodeStateAsUpdate,
+  encodeStateVector,
+  type RelativePosition,
+  type Text,
+  type Map as YMap,
+  type YTextEvent,
+} from 'yjs'
+import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
+import { fromHex, toHex, utf8Encode } from '../../../engine/core/bytes.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { peer } from '../../../engine/core/schema.ts'
+import { openDocument } from '../../documents/open-document.ts'
+import { deletePlainText, plainTextChangesOf, plainTextOf, yjsTextName } from '../../documents/plain-text.ts'
+import type { DocumentEvents, SharedDocument } from '../../documents/public-types.ts'
+import { loadText, saveText } from '../../page/web-storage.ts'
+import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
+import {
+  findTie,
+  placeOfMissingInsert,
+  type Snapshot,
+  snapshotOf,
+  storedItemsOf,
+  type Tie,
+  versionOf,
+} from './items.ts'
+import { type DocumentReport, documentReport, type Run } from './report.ts'
+
+/** Peers that use different languages must start from the same edit, so these words need no translation. */
+const defaultStarterText = 'pizza sushi'
+const transfersMax = 8
+
+type Transfer = DocumentEvents['transfer']
+
+export interface DocumentSettings {
+  /** Must be the same for all peers of a group. */
+  readonly starterText?: string
+}
+
+export interface WordEdit {
+  /** Defaults to the start of the word that changed last. */
+  readonly place?: RelativePosition | null
+  /** Also deletes the word that follows. */
+  readonly replaces?: boolean
+}
+
+interface Fork {
+  readonly base: Snapshot
+  own: Snapshot
+  /** `outdated` once another peer has gone away since, whose edits would otherwise count as part of this merge. */
+  state: 'open' | 'over' | 'outdated'
+}
+
+export class DocumentModel implements ActivityModel<DocumentReport> {
+  readonly reportSchema = documentReport
+  readonly self: PeerId
+  readonly document: SharedDocument
+  /** Aborts when the model closes. */
+  readonly signal: AbortSignal
+  /** The latest updates and diffs that this replica sent or received, newest first. */
+  transfers: readonly Transfer[] = []
+  readonly #options: ModelOptions
+  readonly #starterText: string
+  readonly #text: Text
+  /** Maps yjs client IDs to peers. A peer gets a new client ID whenever its page loads. */
+  readonly #authors: YMap<unknown>
+  #current: Snapshot
+  #previous: Snapshot
+  #tie: Tie | null
+  #edit: DocumentReport['edit'] = null
+  #fork: Fork | null = null
+  #peerCount = 0
+  /** The document reports a transfer right after it has applied it. */
+  #awaitsTransfer = false
+  #report: DocumentReport | null = null
+
+  constructor(options: ModelOptions, { starterText = defaultStarterText }: DocumentSettings = {}) {
+    const { room, group, signal } = options
+    this.#options = options
+    this.#starterText = starterText
+    this.self = room.self
+    this.signal = signal
+    this.document = openDocument(room, nameInGroup('swarm-document', group), { storage: 'memory' })
+    const { doc } = this.document
+    this.#text = doc.getText(yjsTextName)
+    this.#authors = doc.getMap('authors')
+
+    // Session storage survives a reload, and the browser discards it with the tab and its peers' identities.
+    const key = nameInGroup(`tabswarm replica ${room.id} ${room.self}`, group)
+    this.#restore(loadText('sessionStorage', key))
+    doc.on('update', () => saveText('sessionStorage', key, toHex(this.document.export())))
+    this.#authors.set(String(doc.clientID), room.self)
+
+    this.#tie = findTie(this.#text, () => true)
+    this.#current = this.#previous = snapshotOf(this.#text, this.#tie?.index ?? this.#text.length, this.authorOf)
+    this.#text.observe(event => this.#handleChange(event))
+    this.document.on('transfer', transfer => this.#handleTransfer(transfer))
+    this.document.on('status-change', () => {
+      this.#followConnection()
+      this.#changed()
+    })
+    this.#followConnection()
+    signal.addEventListener('abort', () => void this.document.close())
+  }
+
+  get report(): DocumentReport {
+    const fork = this.#fork
+    this.#report ??= {
+      current: versionOf(this.#current),
+      previous: versionOf(this.#previous),
+      edit: this.#edit,
+      fork: fork && {
+        base: versionOf({ ...fork.base, focus: fork.own.focus }),
+        own: versionOf(fork.own),
+        isOver: fork.state !== 'open',
+      },
+      tie: this.#tie?.ids.map(({ client }) => ({ author: this.authorOf(client), client })) ?? [],
+      stored: storedItemsOf(this.#text, this.#current.focus, this.#tie, this.authorOf),
+    }
+    return this.#report
+  }
+
+  get text(): string {
+    return plainTextOf(this.#text)
+  }
+
+  /** The whole text, by author. */
+  get runs(): readonly Run[] {
+    return this.#current.runs
+  }
+
+  /** Whether the text was edited here since the replica was cut off. */
+  get hasOfflineEdits(): boolean {
+    return this.#fork?.state === 'open' && this.#fork.own !== this.#fork.base
+  }
+
+  /** The next clock that this replica expects from each client. */
+  get stateVector(): ReadonlyMap<number, number> {
+    return decodeStateVector(encodeStateVector(this.document.doc))
+  }
+
+  /** Null for the starter text's client. */
+  readonly authorOf = (client: number): PeerId | null => {
+    const author = this.#authors.get(String(client))
+    try {
+      return author === undefined ? null : peer.check(author, 'author')
+    } catch {
+      return null
+    }
+  }
+
+  /** Where a replica with this state vector has to insert in order to collide with an insert that it has not seen. */
+  placeOfInsertMissingFrom(stateVector: ReadonlyMap<number, number>): RelativePosition | null {
+    return placeOfMissingInsert(this.#text, stateVector)
+  }
+
+  /** Adds the spaces that keep the word apart from its neighbors. */
+  insertWord(word: string, { place = null, replaces = false }: WordEdit = {}): void {
+    const { doc } = this.document
+    const { text } = this
+    const index =
+      (place && createAbsolutePositionFromRelativePosition(place, doc)?.index) ?? wordStart(text, this.#current.focus)
+    const [touchesLeft, touchesRight] = [isInWord(text[index - 1]), isInWord(text[index])]
+    const inserted = `${touchesLeft ? ' ' : ''}${word}${touchesLeft && !touchesRight ? '' : ' '}`
+    const nextWord = (touchesLeft ? /^ \S{1,30}(?!\S)/ : /^\S{1,30}(?!\S) ?/).exec(text.slice(index))?.[0] ?? ''
+    doc.transact(() => {
+      // Inserting comes first, because yjs would place the word after the tombstone.
+      this.#text.insert(index, inserted)
+      if (replaces) deletePlainText(this.#text, index + inserted.length, nextWord.length)
+    })
+  }
+
+  /** This is an edit like any other, so the old text stays behind as tombstones. */
+  restoreStarterText(): void {
+    this.document.doc.transact(() => {
+      deletePlainText(this.#text, 0, this.#text.length)
+      this.#text.insert(0, this.#starterText)
+    })
+  }
+
+  /** Every peer builds the identical starter edit, under the same client ID, so yjs applies it only once. */
+  #restore(saved: string): void {
+    try {
+      if (saved !== '') this.document.import(fromHex(saved))
+    } catch {
+      // The saved replica is damaged, so the text has to come from the other peers.
+    }
+    const starter = new Doc()
+    starter.clientID = Number.parseInt(sha256Hex(utf8Encode(this.#starterText)).slice(0, 8), 16)
+    const text = starter.getText(yjsTextName)
+    text.insert(0, this.#starterText)
+    // A replica that began with another text keeps it. Deleting this one also stops a newcomer from adding it.
+    if (this.#text.length > 0 && !this.stateVector.has(starter.clientID)) text.delete(0, text.length)
+    this.document.import(encodeStateAsUpdate(starter))
+  }
+
+  #handleChange(event: YTextEvent): void {
+    const { local } = event.transaction
+    this.#followConnection()
+    this.#tie = local ? null : findTie(this.#text, item => event.adds(item))
+    const focus = this.#tie?.index ?? plainTextChangesOf(event)[0]?.from ?? this.#current.focus
+    this.#previous = this.#current
+    this.#current = snapshotOf(this.#text, focus, this.authorOf)
+    this.#edit = local ? { author: this.self, bytes: 0 } : null
+    this.#awaitsTransfer = !local
+    if (local && this.#fork?.state === 'open') this.#fork.own = this.#current
+    else if (local || this.#fork?.state === 'outdated') this.#fork = null
+    this.#changed()
+  }
+
+  #handleTransfer(transfer: Transfer): void {
+    const { from, to, kind, bytes } = transfer
+    this.transfers = [transfer, ...this.transfers].slice(0, transfersMax)
+    if (to === this.self && this.#awaitsTransfer) {
+      this.#awaitsTransfer = false
+      if (kind === 'update') {
+        this.#edit = { author: from, bytes }
+        this.#fork = null
+      }
+    }
+    this.#changed()
+  }
+
+  #followConnection(): void {
+    const { sync, peerCount } = this.document.status
+    const fork = this.#fork
+    if (!this.#options.room.isConnected || sync === 'reconnecting') {
+      if (fork?.state !== 'open') this.#fork = { base: this.#current, own: this.#current, state: 'open' }
+    } else if (fork?.state === 'open' && peerCount > 0) fork.state = 'over'
+    else if (fork?.state === 'over' && peerCount < this.#peerCount) fork.state = 'outdated'
+    this.#peerCount = peerCount
+  }
+
+  #changed(): void {
+    this.#report = null
+    this.#options.onChange()
+  }
+}
+
+const isInWord = (character = ''): boolean => /\S/.test(character)
+
+function wordStart(text: string, index: number): number {
+  let start = Math.min(index, text.length)
+  while (isInWord(text[start - 1])) start--
+  return start
+}

@@ -1,0 +1,90 @@
+// The document overview fits every frame, names a small swarm's peers and counts a large swarm's.
+
+import { render } from 'lit'
+import { expect, it, onTestFinished } from 'vitest'
+import { overviewStyles, renderOverview } from '../../../../../src/elements/activities/document/overview.ts'
+import type { Size } from '../../../../../src/elements/activities/frame/scene.ts'
+import { frameStyles } from '../../../../../src/elements/activities/frame/styles.ts'
+import { baseStyles } from '../../../../../src/elements/shared/base-styles.ts'
+import { memberIds } from '../../../../../src/engine/core/ids.ts'
+import type { DocumentReport, Version } from '../../../../../src/services/activities/document/report.ts'
+import { sceneOf } from '../frame/scenes.ts'
+
+const phases = ['line', 'forked', 'merged'] as const
+const sizes = [
+  { width: 890, height: 414 },
+  { width: 690, height: 414 },
+  { width: 430, height: 414 },
+  { width: 356, height: 260 },
+]
+
+const versionOf = (word: string, editCount: number): Version => ({
+  digest: word,
+  editCount,
+  runs: [{ author: null, text: `${'a long line\n'.repeat(3)}${word}${' and more'.repeat(4)}` }],
+  focus: 36,
+})
+
+/** The second peer is the one that goes offline. */
+function draw(count: number, phase: (typeof phases)[number], size: Size): HTMLElement {
+  const ids = memberIds(count)
+  const [base, trunk, own, merged] = [
+    versionOf('old', 1),
+    versionOf('big', 2),
+    versionOf('red', 2),
+    versionOf('both', 3),
+  ]
+  const items = ids
+    .slice(0, 7)
+    .map((author, client) => ({ author, client, clock: 1234, text: 'word', isTied: client < 2 }))
+  const reportOf = (index: number): DocumentReport => ({
+    current: phase !== 'forked' ? merged : index === 1 ? own : trunk,
+    previous: trunk,
+    edit: { author: ids[0]!, bytes: 20 },
+    fork: index === 1 && phase !== 'line' ? { base, own, isOver: phase === 'merged' } : null,
+    tie: items.slice(0, 2),
+    stored: { items, start: 100, focus: 0, count: 400 },
+  })
+  const scene = sceneOf(new Map(ids.map((id, index) => [id, reportOf(index)])), id => ({
+    name: `Capybara ${40 + ids.indexOf(id)}`,
+    place: 'device',
+    isOnline: phase !== 'forked' || id !== ids[1],
+  }))
+  const host = document.body.appendChild(document.createElement('div'))
+  onTestFinished(() => host.remove())
+  Object.assign(host.style, { width: `${size.width}px`, height: `${size.height}px` })
+  const root = host.attachShadow({ mode: 'open' })
+  root.adoptedStyleSheets = [baseStyles, frameStyles, overviewStyles].map(({ styleSheet }) => styleSheet!)
+  render(renderOverview(scene, size, { steps: [], position: 0, frame: 0 }), root)
+  return root.querySelector('.replicas')!
+}
+
+it.for([2, 4, 12, 40])('fits %i peers with a long text into every frame', count => {
+  for (const phase of phases)
+    for (const size of sizes) {
+      const picture = draw(count, phase, size)
+      const where = `${phase} at ${size.width} px`
+      expect(picture.dataset.phase).toBe(phase)
+      const overflowing = [picture, ...picture.querySelectorAll('.history, .replica, .items')].filter(
+        part => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1,
+      )
+      expect
+        .soft(
+          overflowing.map(({ className }) => className),
+          where,
+        )
+        .toEqual([])
+      for (const { textContent } of picture.querySelectorAll('.excerpt'))
+        expect.soft(textContent, where).toMatch(/old|big|red|both/)
+    }
+})
+
+it('names 12 peers', () => {
+  expect(draw(12, 'line', sizes[2]!).querySelectorAll('.holder')).toHaveLength(12)
+})
+
+it('counts the 39 connected replicas, and names the one that is offline', () => {
+  const picture = draw(40, 'forked', sizes[1]!)
+  expect(picture.querySelector('.trunk')!.textContent).toContain('39 replicas')
+  expect([...picture.querySelectorAll('.holder')].map(({ textContent }) => textContent)).toEqual(['Capybara 41'])
+})

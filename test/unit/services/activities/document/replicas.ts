@@ -1,0 +1,63 @@
+// Opens document models over an in-memory network, in rooms that can go offline.
+
+import { afterEach, beforeEach, vi } from 'vitest'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
+import type { Room } from '../../../../../src/network/room/room.ts'
+import { DocumentModel, type DocumentSettings } from '../../../../../src/services/activities/document/document-model.ts'
+import { eventually } from '../../../network/eventually.ts'
+import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'
+
+export const sessionItems = new Map<string, string>()
+const rooms = new Map<DocumentModel, Room>()
+let closed = new AbortController()
+
+/** Call this once in a test file. */
+export function resetReplicasBetweenTests(): void {
+  beforeEach(() => {
+    closed = new AbortController()
+    vi.stubGlobal('sessionStorage', {
+      getItem: (key: string) => sessionItems.get(key) ?? null,
+      setItem: (key: string, value: string) => sessionItems.set(key, value),
+    })
+  })
+  afterEach(async () => {
+    closed.abort()
+    await Promise.all([...rooms.keys()].map(({ document }) => document.close()))
+    await leaveRooms()
+    rooms.clear()
+    sessionItems.clear()
+    vi.unstubAllGlobals()
+  })
+}
+
+export const roomOf = (model: DocumentModel): Room => rooms.get(model)!
+
+export function open(
+  network: InMemoryNetwork,
+  name: string,
+  { group = '', ...settings }: DocumentSettings & { readonly group?: string } = {},
+): DocumentModel {
+  const id = peerId(name)
+  const adapter = { ...network.adapter(id), suspend: () => network.partition([id]), resume: () => network.heal() }
+  const room = join(network, id, { adapter })
+  const model = new DocumentModel({ room, group, signal: closed.signal, onChange() {} }, settings)
+  rooms.set(model, room)
+  return model
+}
+
+export async function openTrio(
+  network = new InMemoryNetwork(),
+): Promise<[DocumentModel, DocumentModel, DocumentModel]> {
+  const trio = [open(network, 'ann'), open(network, 'ben'), open(network, 'cleo')] as const
+  await eventually(() => trio.map(({ stateVector }) => stateVector.size)).toEqual([4, 4, 4])
+  return [...trio]
+}
+
+export async function disconnect(model: DocumentModel): Promise<void> {
+  roomOf(model).disconnect()
+  await eventually(() => model.document.status.peerCount).toBe(0)
+}
+
+export const expectTexts = (models: readonly DocumentModel[], text: string): Promise<void> =>
+  eventually(() => models.map(model => model.text)).toEqual(models.map(() => text))
