@@ -29,7 +29,7 @@ const demos = [
   'playground',
   'room',
 ]
-const examples = ['cursors', 'notes', 'seats']
+const examples = ['cursors', 'notes', 'rooms', 'seats']
 
 /** Other sites load these by name. They are part of the site's build, so a page that uses several shares their chunks. */
 const publicModules = { elements: 'src/elements/autoloader.ts', tabswarm: 'src/index.ts', yjs: 'yjs' }
@@ -76,7 +76,12 @@ export default defineConfig({
   base: './',
   appType: 'mpa',
   // The example apps import the package by name, as a user's project does.
-  resolve: { alias: [{ find: /^tabswarm$/, replacement: join(import.meta.dirname, publicModules.tabswarm) }] },
+  resolve: {
+    alias: [
+      { find: /^tabswarm$/, replacement: join(import.meta.dirname, publicModules.tabswarm) },
+      { find: 'tabswarm/elements', replacement: join(import.meta.dirname, publicModules.elements) },
+    ],
+  },
   plugins: [
     siteRootPlugin,
     localesPlugin(),

@@ -12,12 +12,13 @@ export function renderChat(
 ): TemplateResult {
   const renderMessage = ({ sender, text }: ChatMessage) =>
     html`<li class=${sender === null ? 'own' : ''}><strong>${sender ?? t('you')}</strong> ${text}</li>`
-  return html`<h3>${t('Message to everyone')}</h3>
-    <ol aria-label=${t('Messages')} aria-live="polite" tabindex="0" ?hidden=${messages.length === 0}>
+  return html`<h3>${t('Messages')}</h3>
+    <ol aria-label=${t('Messages')} aria-live="polite" tabindex="0">
       ${repeat(messages, message => message, renderMessage)}
     </ol>
     <form @submit=${send}>
-      <input name="line" aria-label=${t('Message to everyone')} maxlength=${chatMessageLengthMax} autocomplete="off" />
-      <button part="button">${t('Send')}</button>
+      <input name="line" aria-label=${t('Message to everyone')} placeholder=${t('Message to everyone')}
+        maxlength=${chatMessageLengthMax} autocomplete="off" />
+      <button class="quiet" part="button">${t('Send')}</button>
     </form>`
 }

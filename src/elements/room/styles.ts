@@ -79,6 +79,7 @@ export const roomStyles = css`
   h3 { margin-bottom: var(--space-2); font-size: var(--text); }
   .error { border-left: 4px solid var(--vermillion); padding-left: var(--space-2); }
   .columns, .column { display: grid; gap: var(--space-4); align-content: start; }
+  .column { gap: var(--space-2); }
   .peers, .ladder { display: grid; gap: var(--space-2); }
   .peers li {
     display: grid;
@@ -97,12 +98,26 @@ export const roomStyles = css`
   .ladder .mark { color: var(--quiet); font-weight: 700; }
   .ladder .reached .mark { color: var(--accent); }
   .ladder p { grid-column: 2; overflow-wrap: anywhere; }
-  .talk h3, .invite h3 { margin: 0; }
-  .talk { display: grid; gap: var(--space-2); }
+  ::slotted(*) { margin-bottom: var(--space-4) !important; }
+  summary { padding-block: var(--space-1); font-weight: 600; cursor: pointer; }
+  details[open] > summary { margin-bottom: var(--space-2); }
+  .talk h3 { margin: 0; }
+  .talk { display: grid; gap: var(--space-2); align-content: start; }
   .talk form { grid-template-columns: 1fr auto; gap: var(--space-2); }
-  .talk ol { max-height: 12rem; overflow-y: auto; overflow-wrap: anywhere; }
-  .talk .own { border-left: 4px solid var(--accent); padding-left: var(--space-2); background: var(--raised); }
-  .invite { display: grid; gap: var(--space-3); justify-items: start; }
+  .talk ol {
+    display: grid;
+    gap: var(--space-1);
+    align-content: start;
+    height: clamp(9rem, 26vh, 16rem);
+    padding: var(--space-2) var(--space-3);
+    overflow-y: auto;
+    overflow-wrap: anywhere;
+    background: var(--raised);
+    border-radius: var(--radius-surface);
+  }
+  .talk .own { border-left: 4px solid var(--accent); padding-left: var(--space-2); }
+  .invite > div { display: grid; gap: var(--space-3); justify-items: start; }
+  .invite > div > h3 { display: none; }
   svg { display: block; width: min(11rem, 100%); border-radius: var(--radius-cell); border: 1px solid var(--line); }
   .unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
   ${invitationStyles}

@@ -53,6 +53,7 @@ const connectionMethodMessages = {
  * @fires {CustomEvent} swarm-left - The room was left.
  * @fires {CustomEvent} swarm-peer - A peer joined or left.
  * @fires {CustomEvent} swarm-status - The relay connection or the list of peers changed.
+ * @slot - Shown above the chat while the room is joined.
  * @csspart button
  * @csspart card
  * @csspart dialog
@@ -174,6 +175,8 @@ export class SwarmRoom extends LitElement {
     const handed = takeInvitationFromLink()
     if (handed === null) return
     await this.updateComplete
+    // The dialog is inside this section, and could not be seen while it is collapsed.
+    this.renderRoot.querySelector('.invite')?.setAttribute('open', '')
     this.#invitation.offer(handed)
   }
 
@@ -285,19 +288,18 @@ export class SwarmRoom extends LitElement {
     const incompatibility = incompatibilityText(room.incompatibilities, t)
     return html`<header>
         <div><h2>${this.room}</h2>
-          <p class="quiet-text">${hasPassword ? t('Protected by a password') : t('Open room, no password')}<br />${t('{others, plural, =0 {No one else is here} one {1 other is here} other {{others} others are here}}', { others: this.peers.length })}</p></div>
+          <p class="quiet-text">${hasPassword ? t('Protected by a password') : t('Open room, no password')} · ${t('{others, plural, =0 {No one else is here} one {1 other is here} other {{others} others are here}}', { others: this.peers.length })}</p></div>
         <button class="quiet" part="button" @click=${() => void announceLeaving(this).then(() => this.#leave())}>${t('Leave')}</button>
       </header>
       ${incompatibility === '' ? nothing : html`<p class="error" role="alert">${incompatibility}</p>`}
       ${pageRoom.needsConsent ? renderPublicServerConsent(pageRoom, t) : nothing}
+      <slot></slot>
       <div class="columns">
+        <div class="talk">${renderChat(this.chatMessages, t, event => this.#sendChatMessage(event))}</div>
         <div class="column">
           <div>${this.#renderPeers(room)}</div>
-          <div class="talk">${renderChat(this.chatMessages, t, event => this.#sendChatMessage(event))}</div>
-        </div>
-        <div class="column">
-          <div>${this.#renderConnectivity(room)}</div>
-          <div class="invite">${this.#invitation.render(room, access, t)}</div>
+          <details class="invite"><summary>${t('Invite')}</summary><div>${this.#invitation.render(room, access, t)}</div></details>
+          ${this.#renderConnectivity(room)}
         </div>
       </div>`
   }
@@ -344,13 +346,14 @@ export class SwarmRoom extends LitElement {
       },
       t,
     )
-    return html`<h3>${t('Connections of this tab')}</h3>
+    // A failure explains why someone is missing, so it must not stay hidden.
+    return html`<details ?open=${failures.unreachedCount > 0}><summary>${t('Connections of this tab')}</summary>
       <ol class="ladder" part="ladder">
         ${steps.map(
           ({ step, isReached, explanation }) => html`<li class=${isReached ? 'reached' : ''}>
             <span class="mark" aria-hidden="true">${isReached ? '✓' : '–'}</span><strong>${t(connectionMethodMessages[step])}</strong>
             <p class="quiet-text">${explanation}</p></li>`,
         )}
-      </ol>`
+      </ol></details>`
   }
 }

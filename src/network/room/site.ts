@@ -5,11 +5,13 @@ export const siteMetaName = 'tabswarm-site'
 /** A relay adds its address to the pages that it serves: `<meta name="tabswarm-relay" content="./relay">`. */
 export const relayMetaName = 'tabswarm-relay'
 
-/** By default the origin and folder of the page; empty outside of a browser. */
+/** By default the origin and folder of the page. A name such as `../` is a parent folder. Empty outside of a browser. */
 export function siteOfPage(): string {
   if (typeof document === 'undefined') return ''
   const named = document.querySelector(`meta[name="${siteMetaName}"]`)?.getAttribute('content')
-  return named || (URL.canParse('.', baseUrlOfPage()) ? new URL('.', baseUrlOfPage()).href : '')
+  if (named && !named.startsWith('../')) return named
+  const folder = named || '.'
+  return URL.canParse(folder, baseUrlOfPage()) ? new URL(folder, baseUrlOfPage()).href : ''
 }
 
 /** The relays that the page names, as it wrote them. A static host has none. */

@@ -47,7 +47,7 @@ export class MediaConnections {
     this.#channel = channel
     this.#received = received
     room.on('peer-leave', ({ id }) => this.#closeIncoming(key => key.startsWith(`${id} `)))
-    room.signal.addEventListener('abort', () => this.#closeIncoming(() => true))
+    room.signal.addEventListener('abort', () => this.stopReceiving())
   }
 
   /** Sends the stream to all members until the returned function is called or all of its tracks have ended. */
@@ -127,6 +127,11 @@ export class MediaConnections {
       connection.close()
       throw error
     }
+  }
+
+  /** The senders keep inviting this page, so their streams come back if it subscribes again. */
+  stopReceiving(): void {
+    this.#closeIncoming(() => true)
   }
 
   #closeIncoming(isClosed: (key: string) => boolean): void {

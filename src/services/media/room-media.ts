@@ -30,18 +30,22 @@ export type MediaRequest = Infer<typeof mediaRequest>
 export class RoomMedia {
   readonly #events = new EventEmitter<{ stream: IncomingMedia }>()
   readonly #open: () => Promise<MediaConnections>
+  #connections: MediaConnections | null = null
 
   /** @internal */
   constructor(room: Room) {
     const channel = room.channel('tabswarm media', { request: mediaRequest, response: description })
     this.#open = loadOnce(async () => {
       const { MediaConnections } = await import('./media-connections.ts')
-      return new MediaConnections(room, channel, media => this.#events.emit('stream', media))
+      this.#connections = new MediaConnections(room, channel, media => this.#events.emit('stream', media))
+      return this.#connections
     })
     channel.onRequest(async (request, { from }) => {
-      if (!this.#events.has('stream')) throw new RequestError('refused', 'the page has not subscribed to media')
+      this.#refuseUnlessSubscribed()
       if (request.type === 'invite') return new Uint8Array()
-      return await (await this.#open()).accept(from, request.share, request.description)
+      const connections = await this.#open()
+      this.#refuseUnlessSubscribed() // The last listener may have unsubscribed while the module loaded.
+      return await connections.accept(from, request.share, request.description)
     })
   }
 
@@ -53,8 +57,19 @@ export class RoomMedia {
     return (await this.#open()).share(stream)
   }
 
-  /** Calls the listener with each stream that another member shares. Returns a function that unsubscribes. */
+  /**
+   * Calls the listener with each stream that another member shares. Returns a function that unsubscribes. The incoming
+   * streams end when the last listener does so.
+   */
   subscribe(listener: (media: IncomingMedia) => void): () => void {
-    return this.#events.on('stream', listener)
+    const unsubscribe = this.#events.on('stream', listener)
+    return () => {
+      unsubscribe()
+      if (!this.#events.has('stream')) this.#connections?.stopReceiving()
+    }
+  }
+
+  #refuseUnlessSubscribed(): void {
+    if (!this.#events.has('stream')) throw new RequestError('refused', 'the page has not subscribed to media')
   }
 }

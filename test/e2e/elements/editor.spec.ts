@@ -482,7 +482,7 @@ test('an offscreen editor loads lazily, and one without a room never loads the n
   await expect.poll(() => loaded('markdown-renderer')).toBe(true) // the last that comes; later it would count for the next page
   expect(loaded('join-room')).toBe(false)
   asked.length = 0
-  await page.goto(`${pages.origin}demo/room.html`)
+  await page.goto(`${pages.origin}demo/examples/rooms/index.html`)
   await expect(page.getByRole('button', { name: 'Join' })).toBeVisible()
   expect(
     asked.filter(path => /^(swarm-editor|swarm-board|codemirror-editor|yjs|markdown-renderer)/.test(path)),

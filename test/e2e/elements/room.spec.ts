@@ -1,4 +1,4 @@
-// Tests the Rooms page and <swarm-room> in real tabs: lazy loading, the member list and markup injection.
+// Tests the rooms example and <swarm-room> in real tabs: lazy loading, the member list and markup injection.
 
 // @module-tag full
 
@@ -13,7 +13,7 @@ let pages: ServedSite
 let origin: string
 test.beforeAll(async () => {
   pages = await serveSite()
-  origin = `${pages.origin}demo/room.html`
+  origin = `${pages.origin}demo/examples/rooms/index.html`
 })
 test.afterAll(() => pages.close())
 
@@ -158,6 +158,8 @@ test('passes axe in both color schemes and in translation, before and after join
 })
 
 async function openDialog(page: Page): Promise<void> {
+  const section = page.locator('swarm-room details.invite')
+  if ((await section.getAttribute('open')) === null) await section.locator('summary').press('Enter')
   await page.getByRole('button', { name: 'Invite without a server' }).focus()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('dialog')).toBeVisible()
@@ -253,7 +255,7 @@ test.describe('through a relay', () => {
   })
 
   test('two browsers meet at the relay that serves the page under a prefix, and the status shows it', async () => {
-    const url = `http://127.0.0.1:${relay.port}/lab/demo/room.html`
+    const url = `http://127.0.0.1:${relay.port}/lab/demo/examples/rooms/index.html`
     const contexts = await Promise.all(browsers.map(browser => browser.newContext()))
     const [ann, bob] = [await joinAs(contexts[0]!, url, 'Ann'), await joinAs(contexts[1]!, url, 'Bob')]
     await expect(peersIn(ann).filter({ hasText: 'Bob' })).toHaveCount(1)

@@ -8,7 +8,7 @@ import { bindTextarea } from '../../../demo/examples/notes/bind-textarea.ts'
 
 const demo = join(import.meta.dirname, '../../../demo')
 
-test.each(['cursors', 'notes', 'seats', 'shared'])('the docs include every file in examples/%s', name => {
+test.each(['cursors', 'notes', 'rooms', 'seats', 'shared'])('the docs include every file in examples/%s', name => {
   const page = readFileSync(join(demo, `docs/pages/example-${name}.md`), 'utf8')
   const included = Array.from(page.matchAll(/^<<< .*\/(.+)$/gm), ([, file]) => file)
   expect(included.sort()).toEqual(readdirSync(join(demo, 'examples', name)).sort())

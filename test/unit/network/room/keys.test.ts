@@ -44,6 +44,10 @@ describe('the site of a page', () => {
     expect(siteAt('https://school.example/course/')).toBe(site)
     expect(siteAt('http://localhost:4040/', 'the relay')).toBe('the relay')
   })
+  it('is a parent folder if the page names one', () => {
+    expect(siteAt('https://school.example/course/week1/chat/index.html', '../../')).toBe(site)
+  })
+
   it('is empty for documents without an address, and outside a browser', () => {
     expect(siteAt('about:blank')).toBe('')
     vi.unstubAllGlobals()
