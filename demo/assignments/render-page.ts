@@ -2,16 +2,17 @@
 
 import type { Language } from '../../src/locales/languages.ts'
 import type { Translator } from '../../src/locales/translator.ts'
-import { openingQuestionOf, titleOf } from '../course/render-chapter.ts'
+import { titleOf } from '../course/render-chapter.ts'
+import { renderOverview } from '../course/render-overview.ts'
 import { highlight } from '../docs/highlight.ts'
 import { escapeHtml } from '../shared/escape-html.ts'
 import { createMarkdownParser } from '../shared/markdown.ts'
 import { renderSitePage } from '../shared/site-page.ts'
-import { assignmentChapters } from './assignment-chapters.ts'
+import { listedAssignments } from './listed-assignments.ts'
 
 const listName = 'index'
 const apiName = 'node-api'
-export const pageNames: readonly string[] = [listName, apiName, ...Object.keys(assignmentChapters)]
+export const pageNames: readonly string[] = [listName, apiName, ...Object.keys(listedAssignments)]
 
 interface AssignmentsPage {
   readonly language: Language
@@ -33,7 +34,12 @@ export function renderAssignmentsPage(page: AssignmentsPage): string {
     language,
     translationOf: other => `../${other}/${name}.html`,
     title: titleOf(sourceOf(name)),
-    styles: ['demo/shared/pages.css', 'demo/course/course.css', 'demo/assignments/assignments.css'],
+    styles: [
+      'demo/shared/pages.css',
+      'demo/course/course.css',
+      ...(name === listName ? ['demo/course/overview.css'] : []),
+      'demo/assignments/assignments.css',
+    ],
     scripts: script === null ? [] : [`demo/assignments/${script}.ts`],
     // The sandbox could otherwise navigate to another site.
     contentSecurityPolicy: "frame-src 'self'",
@@ -41,15 +47,20 @@ export function renderAssignmentsPage(page: AssignmentsPage): string {
   })
 }
 
-/** The list goes before the first section of its Markdown. */
-function renderList({ sourceOf }: AssignmentsPage): string {
-  const items = Object.keys(assignmentChapters).map(
-    name => `<li><a href="./${name}.html">${escapeHtml(titleOf(sourceOf(name)))}</a><span data-progress-of="${name}"></span>
-      <p>${openingQuestionOf(sourceOf(name))}</p></li>`,
-  )
-  const text = renderMarkdown(sourceOf(listName))
-  const list = `<ol class="contents" data-pagefind-ignore>${items.join('\n')}</ol>`
-  return `<main class="column" data-pagefind-body>${text.replace('<h2>', heading => list + heading)}</main>`
+function renderList({ language, t, sourceOf }: AssignmentsPage): string {
+  const overview = renderOverview({
+    text: renderMarkdown(sourceOf(listName)),
+    start: t('Start the first assignment'),
+    links: `<a class="button" href="../../course/${language}/index.html">${escapeHtml(t('Back to the course'))}</a>
+      <a class="button" href="./${apiName}.html">${escapeHtml(titleOf(sourceOf(apiName)))}</a>`,
+    cards: Object.entries(listedAssignments).map(([name, { lab, summary }]) => ({
+      name,
+      lab,
+      title: titleOf(sourceOf(name)),
+      text: t(summary),
+    })),
+  })
+  return `<main class="overview assignments" data-pagefind-body>${overview}</main>`
 }
 
 const renderApi = (page: AssignmentsPage): string =>
@@ -57,7 +68,7 @@ const renderApi = (page: AssignmentsPage): string =>
 
 function renderAssignment(page: AssignmentsPage): string {
   const { language, name, t, sourceOf, chapterTitleOf } = page
-  const chapter = assignmentChapters[name]!
+  const { chapter } = listedAssignments[name]!
   const [handout, api] = [name, apiName].map(one => renderMarkdown(sourceOf(one).replace(/^# .*/, '')))
   return `<main class="assignment" data-assignment="${name}" data-pagefind-body>
       <header>

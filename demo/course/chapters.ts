@@ -19,6 +19,8 @@ export const chapterNames = [
   'blockchains',
 ] as const
 
+export const isChapter = (name: string): boolean => (chapterNames as readonly string[]).includes(name)
+
 export const lessonNames = [
   'lesson-preparation',
   'lesson-raft',

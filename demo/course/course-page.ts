@@ -5,8 +5,9 @@ import { loadElement } from '../../src/elements/element-loaders.ts'
 import { nextPaint } from '../../src/elements/shared/lazy-loading.ts'
 import type { ChallengeGoal } from '../../src/lab/interactive/challenge.ts'
 import type { LabSession } from '../../src/lab/interactive/session.ts'
+import { isChapter } from './chapters.ts'
 import { type Progress, type RecordStore, recordStoreFrom, reportProgress, takeLaunchQuery } from './progress-report.ts'
-import { openProgress } from './saved-progress.ts'
+import { openProgress, openReading } from './saved-progress.ts'
 
 const main = document.querySelector('main')!
 const chapter = main.dataset.chapter!
@@ -135,23 +136,20 @@ function isChangedByReader({ lab, run }: LabSession): boolean {
   return Object.keys(options).length > 0 || nodes.length !== original?.nodeCount
 }
 
-/** The contents page shows how many of each chapter's questions and exercises are done. */
-const meters = [...main.querySelectorAll<HTMLProgressElement>('progress[data-chapter]')]
-const progressOf = new Map(meters.map(meter => [meter, openProgress(meter.dataset.chapter!)]))
-const resetButton = main.querySelector<HTMLButtonElement>('.reset-progress')
-
-function showProgress(): void {
-  for (const [meter, progress] of progressOf) {
-    meter.value = progress.entries().length
-    meter.nextElementSibling!.textContent = `${meter.value}/${meter.max}`
-    meter.parentElement!.hidden = meter.value === 0
-  }
-  if (resetButton) resetButton.hidden = meters.every(({ value }) => value === 0)
+/** Remembers where the reader is, so that the contents page can lead back here, or on to the next chapter. */
+async function trackReading(): Promise<void> {
+  const reading = openReading()
+  await reading.loaded
+  const save = (isRead: boolean) => reading.set(chapter, { openedAtMs: Date.now(), isRead })
+  save(reading.get(chapter)?.isRead ?? false)
+  const observer = new IntersectionObserver(entries => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return
+    observer.disconnect()
+    save(true)
+  })
+  // The last section only lists further reading. A jump to the bottom of the page can skip its heading.
+  observer.observe([...main.querySelectorAll(':scope > h2')].at(-1)!)
+  observer.observe(main.querySelector('.neighbors')!)
 }
 
-for (const progress of progressOf.values()) progress.subscribe(showProgress)
-resetButton?.addEventListener('click', () => {
-  if (!confirm(resetButton.dataset.question)) return
-  for (const progress of progressOf.values()) for (const [task] of progress.entries()) progress.delete(task)
-  showProgress()
-})
+if (isChapter(chapter)) void trackReading()

@@ -26,6 +26,3 @@ export const renderChapter = (source: string): string => chapterParser.render(so
 
 /** The heading that every chapter begins with. */
 export const titleOf = (source: string): string => /^# (.+)/.exec(source)![1]!
-
-/** The first paragraph. */
-export const openingQuestionOf = (source: string): string => chapterParser.renderInline(source.split('\n\n')[1]!)

@@ -1,18 +1,23 @@
 // Renders a page of the course: a chapter, a lesson plan, the glossary or the contents.
 
+import { labTitleOf, labTopics } from '../../src/lab/catalog.ts'
 import type { Term } from '../../src/lab/glossary-terms.ts'
 import type { Language } from '../../src/locales/languages.ts'
 import type { Translator } from '../../src/locales/translator.ts'
-import { assignmentChapters } from '../assignments/assignment-chapters.ts'
+import { listedAssignments } from '../assignments/listed-assignments.ts'
 import { escapeHtml } from '../shared/escape-html.ts'
 import { renderSitePage } from '../shared/site-page.ts'
-import { chapterNames, lessonNames } from './chapters.ts'
+import { chapterNames, isChapter, lessonNames } from './chapters.ts'
 import { defineEmphasizedTerms, renderGlossary } from './glossary.ts'
-import { openingQuestionOf, renderChapter, titleOf } from './render-chapter.ts'
+import { renderChapter, titleOf } from './render-chapter.ts'
+import { renderOverview } from './render-overview.ts'
 
 const contentsName = 'index'
 const glossaryName = 'glossary'
 export const pageNames: readonly string[] = [contentsName, glossaryName, ...chapterNames, ...lessonNames]
+
+/** A chapter's card shows its first lab, unless another one makes a better picture. */
+const picturedLabs: Readonly<Record<string, string>> = { 'failure-detection': 'gossip', 'peer-to-peer': 'chord' }
 
 interface CoursePage {
   readonly language: Language
@@ -29,15 +34,16 @@ export function renderCoursePage(
 ): string {
   const { language, name } = page
   const source = sources.get(name)!
-  const renderEnd = () => {
-    if (name === contentsName) return contentsOf(page, sources, t)
-    if (name === glossaryName) return renderGlossary(glossary, language, chapter => titleOf(sources.get(chapter)!))
-    return neighborLinks(name, sources, t)
+  const isContents = name === contentsName
+  const renderContent = () => {
+    if (isContents) return renderContents(page, sources, t)
+    const text = defineEmphasizedTerms(renderChapter(source), name, glossary)
+    if (name === glossaryName)
+      return text + renderGlossary(glossary, language, chapter => titleOf(sources.get(chapter)!))
+    return (isChapter(name) ? withOutline(withAssignment(text, page, t), t) : text) + neighborLinks(name, sources, t)
   }
-  const text = defineEmphasizedTerms(renderChapter(source), name, glossary)
-  const body = `<main class="column" data-pagefind-body data-chapter="${name}" data-solved="${escapeHtml(t('Solved'))}" data-demonstrated="${escapeHtml(t('Watching a scenario does not solve the exercise. Reach the goal with your own changes.'))}" data-reported-to="${escapeHtml(t('Your answers and solved exercises are sent to:'))}" data-not-reported="${escapeHtml(t('The course platform does not hear of your progress:'))}">
-${isChapter(name) ? withOutline(withAssignment(text, page, t), t) : text}
-    ${renderEnd()}
+  const body = `<main class="${isContents ? 'overview' : 'column'}" data-pagefind-body data-chapter="${name}" data-solved="${escapeHtml(t('Solved'))}" data-demonstrated="${escapeHtml(t('Watching a scenario does not solve the exercise. Reach the goal with your own changes.'))}" data-reported-to="${escapeHtml(t('Your answers and solved exercises are sent to:'))}" data-not-reported="${escapeHtml(t('The course platform does not hear of your progress:'))}">
+${renderContent()}
     </main>`
   return renderSitePage({
     root: '../../../',
@@ -46,20 +52,18 @@ ${isChapter(name) ? withOutline(withAssignment(text, page, t), t) : text}
     language,
     translationOf: other => `../${other}/${name}.html`,
     title: titleOf(source),
-    styles: ['demo/shared/pages.css', 'demo/course/course.css'],
-    scripts: ['demo/course/course-page.ts'],
+    styles: ['demo/shared/pages.css', 'demo/course/course.css', ...(isContents ? ['demo/course/overview.css'] : [])],
+    scripts: ['demo/course/course-page.ts', ...(isContents ? ['demo/course/contents-page.ts'] : [])],
     body,
   })
 }
-
-const isChapter = (name: string) => (chapterNames as readonly string[]).includes(name)
 
 const assignmentLink = (name: string, { language, assignmentTitleOf }: CoursePage): string =>
   `<a href="../../assignments/${language}/${name}.html">${escapeHtml(assignmentTitleOf(name))}</a>`
 
 /** Adds a link to the chapter's assignment, if it has one, before the last section. */
 function withAssignment(html: string, page: CoursePage, t: Translator): string {
-  const assignment = Object.keys(assignmentChapters).find(name => assignmentChapters[name] === page.name)
+  const assignment = Object.keys(listedAssignments).find(name => listedAssignments[name]!.chapter === page.name)
   if (assignment === undefined) return html
   const section = `<h2 id="assignment">${escapeHtml(t('Programming assignment'))}</h2>
 <p>${escapeHtml(t('Put this chapter into practice in TypeScript or Python, and test your code in the browser:'))} ${assignmentLink(assignment, page)}</p>\n`
@@ -81,24 +85,30 @@ function withOutline(html: string, t: Translator): string {
   return anchored.replace('</p>', end => end + outline)
 }
 
-const contentsOf = (page: CoursePage, sources: ReadonlyMap<string, string>, t: Translator): string =>
-  `${listOf(chapterNames, sources, t)}<p><a href="./${glossaryName}.html">${titleOf(sources.get(glossaryName)!)}</a></p>
-  <button type="button" class="button reset-progress" hidden data-question="${escapeHtml(t('Delete your saved answers and solved exercises from this browser?'))}">${escapeHtml(t('Reset progress'))}</button>
-  <h2>${escapeHtml(t('Programming assignments'))}</h2>
-  <p>${escapeHtml(t('Implement a protocol in TypeScript or Python. The tests run in your browser, and every failure can be replayed.'))}</p>
-  <ol>${Object.keys(assignmentChapters)
-    .map(name => `<li>${assignmentLink(name, page)}</li>`)
-    .join('')}</ol>
-  <h2>${escapeHtml(t('Lesson plans'))}</h2>${listOf(lessonNames, sources, t)}`
-
-function listOf(names: readonly string[], sources: ReadonlyMap<string, string>, t: Translator): string {
-  const items = names.map(name => {
+function renderContents({ language }: CoursePage, sources: ReadonlyMap<string, string>, t: Translator): string {
+  const cards = chapterNames.map(name => {
     const source = sources.get(name)!
-    const taskCount = source.match(/ data-(answer|goal)=/g)?.length ?? 0
-    const meter = `<span class="done" hidden><progress data-chapter="${name}" max="${taskCount}" aria-label="${escapeHtml(t('Questions and exercises done'))}"></progress><span></span></span>`
-    return `<li><a href="./${name}.html">${titleOf(source)}</a>${taskCount > 0 ? meter : ''}<p>${openingQuestionOf(source)}</p></li>`
+    const { labs } = labTopics.find(({ chapter }) => chapter === name)!
+    return {
+      name,
+      title: titleOf(source),
+      text: labs.map(lab => t(labTitleOf(lab))).join(' · '),
+      lab: picturedLabs[name] ?? labs[0],
+      taskCount: source.match(/ data-(answer|goal)=/g)!.length,
+    }
   })
-  return `<ol class="contents">${items.join('\n')}</ol>`
+  const link = (name: string) => `<a href="./${name}.html">${escapeHtml(titleOf(sources.get(name)!))}</a>`
+  const overview = renderOverview({
+    text: renderChapter(sources.get(contentsName)!),
+    start: t('Start the course'),
+    links: `<a class="button" href="../../assignments/${language}/index.html">${escapeHtml(t('Assignments'))}</a>
+      <a class="button" href="./${glossaryName}.html">${escapeHtml(titleOf(sources.get(glossaryName)!))}</a>`,
+    cards,
+  })
+  return `${overview}
+    <button type="button" class="button reset-progress" hidden>${escapeHtml(t('Reset progress'))}</button>
+    <h2 class="lesson-plans">${escapeHtml(t('Lesson plans for instructors'))}</h2>
+    <ul data-pagefind-ignore>${lessonNames.map(name => `<li>${link(name)}</li>`).join('')}</ul>`
 }
 
 function neighborLinks(name: string, sources: ReadonlyMap<string, string>, t: Translator): string {

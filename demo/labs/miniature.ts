@@ -14,6 +14,18 @@ const previewAtMs = 212
 /** How much of the frame the diagram fills. */
 const filledShare = 0.9
 
+/** Draws each `.miniature` when it scrolls into view. Its card names the lab in `data-lab`. */
+export function drawMiniaturesWhenSeen(root: ParentNode): void {
+  const observer = new IntersectionObserver(entries => {
+    for (const { target, isIntersecting } of entries) {
+      if (!isIntersecting) continue
+      observer.unobserve(target)
+      drawMiniature(target.closest<HTMLElement>('[data-lab]')!.dataset.lab!, target as HTMLElement).catch(reportError)
+    }
+  })
+  for (const frame of root.querySelectorAll('.miniature')) observer.observe(frame)
+}
+
 export async function drawMiniature(name: string, frame: HTMLElement): Promise<void> {
   const session = await openFromAttributes(name, {})
   const labTexts = await loadLabTexts(session.lab, language)

@@ -12,7 +12,7 @@ function pagesIn(language: Language) {
   const folder = `demo/course/${language}`
   // Every page needs the other pages' titles.
   const sources = once(() => new Map(pageNames.map(name => [name, readMarkdown(`${folder}/${name}`)])))
-  const texts = once(() => Promise.all([loadGlossary(language), loadTranslator(language, 'site')]))
+  const texts = once(() => Promise.all([loadGlossary(language), loadTranslator(language, 'site', 'labs/shared')]))
   const assignmentTitleOf = (name: string) => titleOf(readMarkdown(`demo/assignments/${language}/${name}`))
   const render = async (name: string) =>
     renderCoursePage({ language, name, assignmentTitleOf }, sources(), ...(await texts()))

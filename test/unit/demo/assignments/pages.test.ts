@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { assignmentChapters } from '../../../../demo/assignments/assignment-chapters.ts'
+import { listedAssignments } from '../../../../demo/assignments/listed-assignments.ts'
 import { replayViolation } from '../../../../demo/assignments/replay-violation.ts'
 import { ProtocolProject } from '../../../../demo/playground/compiler/protocol-project.ts'
 import { assignments } from '../../../../demo/tooling/assignment-pages.ts'
@@ -21,7 +21,7 @@ const rendered = new Map<string, string>()
 for (const [path, render] of [...assignments.pages(), ...course.pages()]) rendered.set(path, await render())
 
 test('the site lists exactly the built-in assignments, in their order', () => {
-  expect(Object.keys(assignmentChapters)).toEqual(Object.keys(assignmentLoaders))
+  expect(Object.keys(listedAssignments)).toEqual(Object.keys(assignmentLoaders))
 })
 
 test('the hosting guide installs the version of Pyodide that the page expects', () => {
@@ -35,10 +35,10 @@ test('every link leads to a page of the site', () => {
   expect(findBrokenLinks([...assignments.pages().keys()], read)).toEqual([])
 })
 
-test.each(languages)('the contents and the matching chapter link to each assignment: %s', language => {
-  for (const [name, chapter] of Object.entries(assignmentChapters))
-    for (const page of ['index', chapter])
-      expect(rendered.get(`demo/course/${language}/${page}.html`)).toContain(`assignments/${language}/${name}.html`)
+test.each(languages)('the contents link to the list, and each chapter to its assignment: %s', language => {
+  expect(rendered.get(`demo/course/${language}/index.html`)).toContain(`assignments/${language}/index.html`)
+  for (const [name, { chapter }] of Object.entries(listedAssignments))
+    expect(rendered.get(`demo/course/${language}/${chapter}.html`)).toContain(`assignments/${language}/${name}.html`)
 })
 
 test.each(['index', 'node-api'])('%s has the same sections and code in every language', name => {
