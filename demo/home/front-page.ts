@@ -8,7 +8,8 @@ import { showWidgetTabs } from './widget-tabs.ts'
 
 // The rooms page used to be here, so old invitations that name a room belong to it.
 const { searchParams } = new URL(location.href)
-if (searchParams.has('room') && !searchParams.has('run-on')) location.replace(`./demo/room.html${location.search}`)
+if (searchParams.has('room') && !searchParams.has('run-on'))
+  location.replace(`./demo/room.html${location.search}${location.hash}`)
 else upgradePageUrl()
 
 applyPageLanguage()

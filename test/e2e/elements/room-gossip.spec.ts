@@ -1,4 +1,4 @@
-// On the Rooms page, <swarm-gossip> runs in the room that <swarm-room> has joined.
+// In the rooms example, <swarm-gossip> runs in the room that <swarm-room> has joined.
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import { expectAccessible } from './accessibility-checks.ts'

@@ -129,7 +129,7 @@ test('an element with a room and a question keeps secret ballots sealed until ev
 }) => {
   const [ann, ben] = [await openWindow(context), await openWindow(context)]
   for (const page of [ann, ben]) {
-    await page.goto(`${pages.origin}demo/room.html`)
+    await page.goto(`${pages.origin}demo/examples/rooms/index.html`)
     await page
       .locator('main')
       .evaluate(main => void (main.innerHTML = '<swarm-vote room="cs101" question="Zoo or sea?"></swarm-vote>'))

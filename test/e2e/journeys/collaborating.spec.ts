@@ -3,15 +3,8 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
 import { scrollToBoard } from '../elements/documents-page-fixture.ts'
-import { test, type Visit } from './visitor.ts'
-
-async function joinRoom(visit: Visit, room: string, name: string): Promise<Page> {
-  const page = await visit('Rooms')
-  await page.getByRole('textbox', { name: 'Room', exact: true }).fill(room)
-  await page.getByLabel('Your name').fill(name)
-  await page.getByRole('button', { name: 'Join' }).click()
-  return page
-}
+import { joinRoom } from './rooms-example.ts'
+import { test } from './visitor.ts'
 
 const connectedPeers = (page: Page) => page.locator('swarm-room .peers li').filter({ hasText: '·' })
 

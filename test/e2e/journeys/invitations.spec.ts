@@ -8,6 +8,7 @@ import { joinRoom } from '../../../src/services/join-room.ts'
 import { PeerProcess } from '../../support/peer-process.ts'
 import { enterName, runOn } from '../elements/lab-sections.ts'
 import { openWindow } from '../open-window.ts'
+import { openRoomsExample } from './rooms-example.ts'
 import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
 import { test, type Visit } from './visitor.ts'
 
@@ -87,8 +88,9 @@ test('a person has one name and one color on every page, and another tab has its
   const visit = (section: string) => page.getByRole('banner').getByRole('link', { name: section }).click()
   const ownEntryOn = (tab: Page) => tab.locator('swarm-editor button.person')
 
-  await visit('Rooms')
+  await openRoomsExample(page)
   await expect(page.getByLabel('Your name')).toHaveValue(name)
+  await page.goBack()
   await visit('Notes')
   await expect(ownEntryOn(page)).toContainText(`${name} (you)`)
   expect(await colorOf(ownEntryOn(page).locator('.face'))).toBe(color)
@@ -107,7 +109,7 @@ test('a person has one name and one color on every page, and another tab has its
 
 const linkOf: Record<string, (visit: Visit) => Promise<string>> = {
   '<swarm-room>': async visit => {
-    const page = await visit('Rooms')
+    const page = await openRoomsExample(await visit())
     await page.getByLabel('Room', { exact: true }).fill('links & more')
     await page.getByRole('button', { name: 'Join', exact: true }).click()
     return await page.getByLabel('Invitation link').inputValue()

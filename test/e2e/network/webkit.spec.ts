@@ -4,6 +4,7 @@
 
 import { expect as baseExpect } from '@playwright/test'
 import { findProgram } from '../../support/find-chromium.ts'
+import { joinRoom } from '../journeys/rooms-example.ts'
 import { test as journey } from '../journeys/visitor.ts'
 import { provideWebKit, type WebKitPage } from './webkit-driver.ts'
 
@@ -27,14 +28,13 @@ test('WebKit runs a lab, and chats with Chromium through the relay', async ({ we
   // The native appearance would hide the select's own background.
   expect(await webKit.style('swarm-lab >> select.scenario', 'appearance')).toBe('none')
 
-  await webKit.activate('header.site [data-page="room"]')
+  await webKit.activate('header.site .name')
+  await webKit.activate('main a[href*="examples.html"]')
+  await webKit.activate('table a[href*="examples/rooms/"]')
   await webKit.type('swarm-room >> [name="room"]', 'engines')
   await webKit.type('swarm-room >> [name="name"]', 'Ann')
   await webKit.activate('swarm-room >> button.join')
-  const chromium = await newDevice('Rooms')
-  await chromium.getByRole('textbox', { name: 'Room', exact: true }).fill('engines')
-  await chromium.getByLabel('Your name').fill('Bob')
-  await chromium.getByRole('button', { name: 'Join' }).click()
+  const chromium = await joinRoom(newDevice, 'engines', 'Bob')
   await expect(chromium.locator('swarm-room .peers li', { hasText: 'Ann' })).toContainText('through the relay')
   await expect.poll(() => webKit.texts('swarm-room >> .peers .name')).toEqual(['Ann', 'Bob'])
 
