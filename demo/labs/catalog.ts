@@ -8,7 +8,7 @@ import { loadGlossary } from '../../src/lab/glossary-terms.ts'
 import { loadLabTexts } from '../../src/lab/texts.ts'
 import { loadTranslator } from '../../src/locales/load-translator.ts'
 import { applyPageLanguage, language } from '../shared/page-language.ts'
-import { drawMiniature } from './miniature.ts'
+import { drawMiniaturesWhenSeen } from './miniature.ts'
 
 /** These have no protocol behind them, and live in a chapter of the course. */
 const widgets = [
@@ -96,14 +96,6 @@ function matches({ lab = '', title, description, keywords }: Card, topic: string
     .every(word => text.includes(word))
 }
 
-const miniatures = new IntersectionObserver(entries => {
-  for (const { target, isIntersecting } of entries) {
-    if (!isIntersecting) continue
-    miniatures.unobserve(target)
-    drawMiniature(target.closest<HTMLElement>('[data-lab]')!.dataset.lab!, target as HTMLElement).catch(reportError)
-  }
-})
-
 const renderCard = (card: Card, isShown: boolean) =>
   html`<li class="card" data-lab=${card.lab ?? nothing} ?hidden=${!isShown}>
     ${card.lab ? html`<div class="picture miniature" aria-hidden="true" inert></div>` : html`<div class="picture kind">${t('Interactive figure')}</div>`}
@@ -139,7 +131,7 @@ function update(): void {
 }
 
 update()
-for (const frame of root.querySelectorAll('.miniature')) miniatures.observe(frame)
+drawMiniaturesWhenSeen(root)
 // The sections did not exist yet when the browser looked for this one.
 document.getElementById(location.hash.slice(1))?.scrollIntoView()
 

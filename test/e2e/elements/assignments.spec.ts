@@ -91,7 +91,7 @@ test('a student finds a counterexample, solves the assignment in TypeScript and 
   expect(errors).toEqual([])
 
   await page.getByRole('link', { name: 'All assignments' }).click()
-  await expect(page.locator('.done')).toHaveText(['100/100 · TypeScript'])
+  await expect(page.locator('.card .done')).toHaveText(['100/100 · TypeScript'])
   expect(await findAccessibilityViolations(page)).toEqual([])
 })
 

@@ -1,6 +1,9 @@
 // Journeys of a student working alone: labs, the course and the playground.
 
 import { expect, type Page } from '@playwright/test'
+import assignment from '../../../src/assignments/exactly-once-rpc/assignment.ts'
+import { referenceOf } from '../../unit/assignments/grading.ts'
+import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
 import { openSection, openShareDialog } from '../elements/lab-sections.ts'
 import { switchLanguage, test } from './visitor.ts'
 
@@ -120,10 +123,49 @@ test('read a chapter of the course, answer a question, and find the progress sav
   await page.waitForURL(/es\/consensus/)
   await expect(answer).toBeChecked()
   await page.getByRole('link', { name: 'Todos los capítulos' }).click()
-  await expect(page.locator('.done:visible')).toHaveText('1/6')
+  await expect(page.locator('.card .done')).toHaveText('Ejercicios: 1 de 6')
   page.once('dialog', dialog => dialog.accept())
   await page.getByRole('button', { name: 'Restablecer el progreso' }).click()
-  await expect(page.locator('.done:visible')).toHaveCount(0)
+  await expect(page.locator('.card .done')).toHaveCount(0)
+  await expect(page.getByRole('link', { name: 'Empezar el curso' })).toBeVisible()
+})
+
+test('read a chapter and pass a stage, and continue from the progress on the cards @ci', async ({ newTab }) => {
+  test.slow()
+  const page = await newTab('Course')
+  const link = (name: string) => page.getByRole('main').getByRole('link', { name, exact: true })
+  const firstCard = page.locator('.contents .card').first()
+  await expect(page.getByRole('progressbar', { name: 'Chapters read: 0 of 15' })).toBeVisible()
+  await expect(firstCard.locator('.picture swarm-diagram')).toBeVisible()
+  await link('Start the course').click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Failures')
+  await page.getByRole('radio').first().check()
+  await link('All chapters').click()
+  await expect(firstCard).toContainText('In progress')
+
+  await link('Continue: Failures').click()
+  await link('Further reading').click()
+  await page.locator('[rel=next]').click()
+  await link('All chapters').click()
+  await expect(firstCard).toContainText('Read to the end')
+  await expect(page.getByRole('progressbar', { name: 'Chapters read: 1 of 15' })).toBeVisible()
+  await expect(link('Continue: RPC and messaging')).toBeVisible()
+  expect(await findAccessibilityViolations(page)).toEqual([])
+
+  await link('Assignments').click()
+  await link('Start the first assignment').click()
+  await page.getByRole('textbox', { name: 'Source code' }).press('ControlOrMeta+a')
+  await page.keyboard.insertText(referenceOf(assignment, 'ts'))
+  const { name, points } = assignment.stages[0]!
+  const stage = page.locator(`[data-stage="${name}"]`)
+  await page.getByRole('button', { name: 'Tests', exact: true }).click()
+  await stage.getByRole('button', { name: /^Run/ }).click()
+  await expect(stage.locator('.verdict')).toHaveText('✓ Passed', { timeout: 120_000 })
+  await link('All assignments').click()
+  await expect(firstCard.getByRole('progressbar', { name: `${points}/100 · TypeScript` })).toBeVisible()
+  await expect(link('Continue: Exactly-once RPC')).toBeVisible()
+  await link('Back to the course').click()
+  await expect(page.getByText('Assignment stages passed: 1')).toBeVisible()
 })
 
 test('introduce a bug in the playground and have the checker find it @ci', async ({ newTab }) => {

@@ -105,7 +105,7 @@ test('a lab and its panels are translated', async ({ page }) => {
 
 test('the course is translated', async ({ page }) => {
   await open(page, 'demo/course.html')
-  await expect(page.getByRole('heading', { name: pseudo('Lesson plans') })).toBeVisible()
+  await expect(page.getByRole('heading', { name: pseudo('Lesson plans for instructors') })).toBeVisible()
   await expectTranslated(page)
 
   await page.locator('.contents a[href="./consistency.html"]').click()
