@@ -7,7 +7,7 @@ import { css } from 'lit'
 export const labStyles = css`
   :host { max-inline-size: 100%; background: var(--ground); font: 400 var(--text) / 1.5 var(--font); }
   .lab {
-    --diagram-height: var(--projected-height, clamp(17rem, 100svh - 30.5rem, 36rem));
+    --diagram-height: var(--projected-height, clamp(17rem, 100svh - 31rem, 36rem));
     --control: calc(0.875 * var(--text));
     --radius-control: calc(2 * var(--radius-cell));
     display: grid;
@@ -50,7 +50,7 @@ export const labStyles = css`
     :host(:not([compact], :fullscreen)) .columns:not(:has(.compared)) {
       grid-template-columns: minmax(0, 1fr) 25rem;
       /* The stage fills the screen, so a diagram can grow without moving the player. */
-      min-block-size: calc(clamp(30rem, 100svh - 11.25rem, 48rem) - var(--diagram-trim, 0px));
+      min-block-size: calc(clamp(30rem, 100svh - 11.75rem, 48rem) - var(--diagram-trim, 0px));
       /* Code and timelines need width. The diagram's parts stay side by side, or they would push the player out of view. */
       &:has(swarm-code, swarm-timeline) { --network-column: 17.5rem; grid-template-columns: minmax(0, 1fr) 45%; }
       &:has(swarm-code, swarm-timeline) .caption { font-size: calc(0.9375 * var(--text)); }
