@@ -3,7 +3,7 @@
 // @module-tag ci
 
 import { type BrowserContext, expect, type Page } from '@playwright/test'
-import { expectFullMesh, widgetOn } from '../journeys/swarm.ts'
+import { expectFullMesh, expectPeers, overviewOn } from '../journeys/swarm.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { test } from './documents-page-fixture.ts'
@@ -83,8 +83,8 @@ test('the home page draws a silent tab without its links @full', async ({ contex
   const second = await open(context, origin)
   await expectFullMesh(first, 5)
   await whileSilent(second, async () => {
-    await expect(widgetOn(first).getByRole('img', { name: /Bee.*Reconnecting/ })).toBeVisible()
-    await expect(widgetOn(first).locator('.graph .link')).toHaveCount(6)
+    await expect(overviewOn(first).getByRole('img', { name: /^Bee, unreachable/ })).toBeVisible()
+    await expectPeers(first, 4)
   })
   await expectFullMesh(first, 5)
 })

@@ -9,10 +9,8 @@ import { PeerProcess } from '../../support/peer-process.ts'
 import { enterName, runOn } from '../elements/lab-sections.ts'
 import { openWindow } from '../open-window.ts'
 import { openRoomsExample } from './rooms-example.ts'
-import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
+import { cardOn, expectFullMesh, inviteDevice, openActivity, overviewOn } from './swarm.ts'
 import { test, type Visit } from './visitor.ts'
-
-const distancesOn = (page: Page) => widgetOn(page).getByRole('table', { name: /^Distance to/ })
 
 function recordSockets(page: Page): string[] {
   const sockets: string[] = []
@@ -21,7 +19,7 @@ function recordSockets(page: Page): string[] {
 }
 
 async function inviteToSwarm(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Invite a device' }).click()
+  await inviteDevice(page)
   const link = await page.getByLabel('Invitation link').inputValue()
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
   return link
@@ -35,12 +33,11 @@ async function openLab(visit: Visit, lab: string): Promise<Page> {
 
 test('inviting a device keeps the peers and the values of the DHT', async ({ newTab, newDevice }) => {
   const host = await newTab()
-  await openWidget(host, 'DHT lookup')
+  await openActivity(host, 'DHT lookup')
   await expectFullMesh(host, 4)
-  await expect(distancesOn(host).getByRole('rowheader')).toHaveCount(4)
-  await cardOf(host, 'You').getByRole('textbox', { name: 'Value' }).fill('Room 101')
-  await cardOf(host, 'You').getByRole('button', { name: 'Put' }).click()
-  await expect(distancesOn(host).getByRole('cell', { name: 'yes' })).toHaveCount(2)
+  await cardOn(host).getByRole('textbox', { name: 'Value' }).fill('Room 101')
+  await host.keyboard.press('Enter')
+  await expect(overviewOn(host).getByRole('img', { name: /stores “/ })).toHaveCount(2)
   // Every activity keeps its state in the rooms of the page's peers.
   const rooms = await host
     .locator('swarm-dht')
@@ -49,9 +46,10 @@ test('inviting a device keeps the peers and the values of the DHT', async ({ new
   const guest = await newDevice()
   await guest.goto(await inviteToSwarm(host))
   await expectFullMesh(guest, 5)
-  await expect(distancesOn(guest).getByRole('rowheader')).toHaveCount(5)
-  await cardOf(guest, 'You').getByRole('textbox', { name: 'Key' }).press('Enter')
-  await expect(cardOf(guest, 'You')).toContainText('Found “Room 101”')
+  await expect(overviewOn(guest).getByRole('img')).toHaveCount(5)
+  await cardOn(guest).getByRole('group', { name: 'Operation' }).getByRole('button', { name: 'Look up' }).click()
+  await cardOn(guest).getByRole('textbox', { name: 'Key' }).press('Enter')
+  await expect(cardOn(guest)).toContainText('Room 101')
   expect(await rooms.evaluate(all => all.map((room: any) => room.signal.aborted))).toEqual([false, false, false, false])
 })
 
@@ -83,8 +81,8 @@ test('a live lab keeps its run when it goes from tabs to devices', async ({ newT
 test('a person has one name and one color on every page, and another tab has its own', async ({ newDevice }) => {
   const colorOf = async (element: Locator) => /hue-\d/.exec((await element.getAttribute('class'))!)![0]
   const page = await newDevice()
-  const name = (await cardOf(page, 'You').getAttribute('aria-label'))!.replace(' (you)', '')
-  const color = await colorOf(cardOf(page, 'You'))
+  const name = (await cardOn(page).getAttribute('aria-label'))!.replace(' (you)', '')
+  const color = await colorOf(cardOn(page))
   const visit = (section: string) => page.getByRole('banner').getByRole('link', { name: section }).click()
   const ownEntryOn = (tab: Page) => tab.locator('swarm-editor button.person')
 

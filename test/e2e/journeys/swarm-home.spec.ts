@@ -1,13 +1,15 @@
-// Journeys through the home page's swarm that do not depend on any one widget.
+// Journeys through the home page's swarm that do not depend on any one activity.
 
 import { expect } from '@playwright/test'
-import { cardOf, expectFullMesh, widgetOn } from './swarm.ts'
+import { activityOn, expectFullMesh, expectPeers, inviteDevice, selectPeer, setOnline } from './swarm.ts'
 import { test } from './visitor.ts'
 
 test('a second tab joins by itself, and peers can be added, disconnected and closed', async ({ newTab }) => {
   const first = await newTab()
   await expectFullMesh(first, 4)
-  await expect(widgetOn(first).locator('.graph')).toContainText(/WebRTC, \d+ ms/)
+  await first.getByRole('button', { name: '4 peers over WebRTC' }).click()
+  await expect(first.getByRole('region', { name: 'Connections' })).toContainText(/WebRTC, \d+ ms/)
+  await first.keyboard.press('Escape')
 
   const [second] = await Promise.all([
     first.context().waitForEvent('page'),
@@ -15,16 +17,17 @@ test('a second tab joins by itself, and peers can be added, disconnected and clo
   ])
   await expectFullMesh(second, 5)
   await expect(first.getByRole('img', { name: /^Bee, another tab/ })).toBeVisible()
-  await expect(second.getByRole('img', { name: /^(Elk|Fox|Owl|Yak), Elk’s tab/ })).toHaveCount(4)
+  await expect(second.getByRole('img', { name: /^(Elk|Fox|Owl|Yak), another tab/ })).toHaveCount(4)
   await second.close()
   await expectFullMesh(first, 4)
 
-  await cardOf(first, 'Fox').getByRole('button', { name: 'Go offline' }).click()
-  await expect(widgetOn(first).locator('.graph .link')).toHaveCount(3)
+  await setOnline(first, 'Fox', false)
+  await expectPeers(first, 3)
   await expect(first.getByRole('img', { name: /^Fox, offline/ })).toBeVisible()
-  await cardOf(first, 'Fox').getByRole('button', { name: 'Reconnect' }).click()
+  await setOnline(first, 'Fox', true)
   await expectFullMesh(first, 4)
 
+  await selectPeer(first, 'Owl')
   await first.getByRole('button', { name: 'Close Owl' }).click()
   await expectFullMesh(first, 3)
   await first.getByRole('button', { name: 'Add a peer' }).click()
@@ -32,7 +35,7 @@ test('a second tab joins by itself, and peers can be added, disconnected and clo
 
   await first.reload()
   await expectFullMesh(first, 4)
-  await expect(widgetOn(first).locator('.graph .member .name')).toHaveText(['Elk', 'Fox', 'Yak', 'Lynx'])
+  await expect(activityOn(first).locator('.chips button')).toHaveText(['You', 'Fox', 'Yak', 'Lynx', '+'])
 })
 
 test('the swarm stays private until the visitor invites a device @ci', async ({ newTab, newDevice }) => {
@@ -44,7 +47,7 @@ test('the swarm stays private until the visitor invites a device @ci', async ({ 
   for (const page of [host, guest]) await expectFullMesh(page, 4)
   expect(sockets).toEqual([])
 
-  await host.getByRole('button', { name: 'Invite a device' }).click()
+  await inviteDevice(host)
   await expect(host.getByRole('img', { name: 'QR code' })).toBeVisible()
   await guest.goto(await host.getByLabel('Invitation link').inputValue())
   await expectFullMesh(guest, 5)

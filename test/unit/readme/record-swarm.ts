@@ -1,4 +1,4 @@
-// Records the README's animation, in which two real tabs form a swarm and spread a rumor. Build the site with
+// Records the README's animation, in which two real tabs form a swarm, and a peer catches up on a rumor. Build the site with
 // `npm run pages`, then run `npx tsx test/unit/readme/record-swarm.ts` on an idle machine.
 
 import { writeFileSync } from 'node:fs'
@@ -8,14 +8,15 @@ import type { Page } from '@playwright/test'
 import gifenc from 'gifenc'
 import { PNG } from 'pngjs'
 import { serveSite } from '../../e2e/elements/site-server.ts'
-import { cardOf, expectFullMesh } from '../../e2e/journeys/swarm.ts'
+import { expectPeers, runExperiment } from '../../e2e/journeys/swarm.ts'
+import { fixGeneratedName } from '../../e2e/journeys/visitor.ts'
 import { launchOnLoopback } from '../../e2e/lesson/class-network.ts'
 import { loopbackPermissions } from '../../e2e/network/test-page-server.ts'
 import { openWindow } from '../../e2e/open-window.ts'
 
 const root = join(import.meta.dirname, '../../..')
-const heightPx = 700
-const [firstWidthPx, secondWidthPx, gapPx] = [960, 420, 8]
+const heightPx = 556
+const [firstWidthPx, secondWidthPx, gapPx] = [920, 390, 8]
 const frameMs = 150
 const colors = 96
 
@@ -29,6 +30,7 @@ async function recordFrames(): Promise<readonly Frame[]> {
   const browser = await launchOnLoopback()
   try {
     const context = await browser.newContext({ colorScheme: 'light', permissions: [...loopbackPermissions] })
+    await fixGeneratedName(context)
     const tabs = [await openWindow(context), await openWindow(context)] as const
     await tabs[0].setViewportSize({ width: firstWidthPx, height: heightPx })
     await tabs[1].setViewportSize({ width: secondWidthPx, height: heightPx })
@@ -41,13 +43,18 @@ async function recordFrames(): Promise<readonly Frame[]> {
       }
     }
     await showSwarm(tabs[0], site.origin)
-    await expectFullMesh(tabs[0], 4)
-    await delay(2500) // The first round-trip times include connection setup.
-    await record(1500)
+    await expectPeers(tabs[0], 4)
+    await record(4000)
     await showSwarm(tabs[1], site.origin)
     await record(4000)
-    await cardOf(tabs[0], 'You').locator('button.primary').click()
-    await record(6000)
+    for (const [experiment, durationMs] of [
+      ['Take Fox offline', 1500],
+      ['Spread another rumor', 5500],
+      ['Reconnect Fox', 5000],
+    ] as const) {
+      await runExperiment(tabs[0], experiment)
+      await record(durationMs)
+    }
     return frames
   } finally {
     await browser.close()
@@ -57,7 +64,7 @@ async function recordFrames(): Promise<readonly Frame[]> {
 
 async function showSwarm(tab: Page, url: string): Promise<void> {
   await tab.goto(url)
-  await tab.evaluate(() => scrollTo(0, document.getElementById('swarm')!.offsetTop - 12))
+  await tab.evaluate(() => scrollTo(0, document.getElementById('swarm')!.offsetTop - 8))
 }
 
 function sideBySide(screenshots: readonly Buffer[]): PNG {

@@ -1,10 +1,19 @@
-// The swarm widgets on a static host: embedding, fallbacks, consent to public servers, and accessibility.
+// The activities on a static host: embedding, fallbacks, consent to public servers, and accessibility.
 
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { builtSiteFolder } from '../build-pages.ts'
-import { expectFullMesh, widgetOn } from '../journeys/swarm.ts'
+import {
+  activityOn,
+  captionOn,
+  expectFullMesh,
+  expectPeers,
+  expectToFit,
+  inviteDevice,
+  nextButtonOn,
+  selectPeer,
+} from '../journeys/swarm.ts'
 import { fixGeneratedName } from '../journeys/visitor.ts'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
@@ -13,10 +22,11 @@ import { type ServedSite, serveSite } from './site-server.ts'
 
 const tags = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'].map(kind => `swarm-${kind}`)
 
+const pageWith = (body: string) =>
+  `<!doctype html><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>${body}`
+
 let site: ServedSite
 test.beforeAll(async () => {
-  const pageWith = (body: string) =>
-    `<!doctype html><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>${body}`
   await writeFile(join(builtSiteFolder(), 'widgets.html'), pageWith(tags.map(tag => `<${tag}></${tag}>`).join('')))
   await writeFile(join(builtSiteFolder(), 'widget-room.html'), pageWith('<swarm-gossip room="cs101"></swarm-gossip>'))
   await writeFile(join(builtSiteFolder(), 'router.js'), `history.replaceState(null, '', '#/1')`)
@@ -25,6 +35,8 @@ test.beforeAll(async () => {
   site = await serveSite()
 })
 test.afterAll(() => site.close())
+
+const statusesOn = (page: Page) => page.locator('[part=frame] [part=status]')
 
 function collectErrors(page: Page): string[] {
   const errors: string[] = []
@@ -39,31 +51,33 @@ const recordSockets = (page: Page) =>
     window.WebSocket = class extends EventTarget { constructor(url) { super(); sockets.push(url) } send() {} close() {} }
     delete window.RTCPeerConnection`)
 
-test('all six widgets work without attributes, and share one swarm', async ({ page }) => {
+test('all six activities work without attributes, and share one swarm', async ({ page }) => {
   const errors = collectErrors(page)
   await fixGeneratedName(page.context())
   await page.goto(`${site.origin}widgets.html`)
-  for (const tag of tags) await expect(page.locator(`${tag} .graph .link`)).toHaveCount(6)
+  await expect(statusesOn(page)).toHaveText(tags.map(() => '4 peers over WebRTC'))
+  await expect(page.locator('[part=next]')).toHaveCount(tags.length)
   await expect(page.getByText('Starting…', { exact: true })).toHaveCount(0)
-  await page.getByRole('button', { name: 'Close Fox' }).first().click()
-  for (const tag of tags) await expect(page.locator(`${tag} .graph .member`)).toHaveCount(3)
+  await selectPeer(page, 'Fox')
+  await page.getByRole('button', { name: 'Close Fox' }).click()
+  await expect(statusesOn(page)).toHaveText(tags.map(() => '3 peers over WebRTC'))
   expect(errors).toEqual([])
 })
 
 test('with a room, every tab is exactly one peer', async ({ context }) => {
   const tabs = [await openWindow(context), await openWindow(context)]
   for (const tab of tabs) await tab.goto(`${site.origin}widget-room.html`)
-  for (const tab of tabs) await expect(tab.locator('.graph .member')).toHaveCount(2)
+  for (const tab of tabs) await expectFullMesh(tab, 2)
 })
 
 test('without WebRTC, the peers use a BroadcastChannel and say so', async ({ page }) => {
   await page.addInitScript('delete window.RTCPeerConnection')
   await page.goto(site.origin)
-  await expectFullMesh(page, 4)
+  await page.getByRole('button', { name: '4 peers without WebRTC' }).click()
   await expect(page.getByText('use a BroadcastChannel instead')).toBeVisible()
 })
 
-test('without storage, every widget starts and another tab can join', async ({ context }) => {
+test('without storage, every activity starts and another tab can join', async ({ context }) => {
   await context.addInitScript(`
     const deny = () => { throw new DOMException('denied', 'SecurityError') }
     for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: deny })
@@ -71,15 +85,16 @@ test('without storage, every widget starts and another tab can join', async ({ c
     LockManager.prototype.request = async () => deny()`)
   const first = await openWindow(context)
   await first.goto(`${site.origin}widgets.html`)
-  await expect(first.getByText('Storage is blocked')).toHaveCount(tags.length)
-  await expect(first.locator('swarm-gossip .graph .link')).toHaveCount(6)
+  await expect(statusesOn(first)).toHaveText(tags.map(() => '4 peers, no storage'))
+  await expect(first.locator('[part=next]')).toHaveCount(tags.length)
   await expect(first.getByText('Starting…', { exact: true })).toHaveCount(0)
   await expect(first.getByText('Could not start')).toHaveCount(0)
   const opening = context.waitForEvent('page')
-  await first.getByRole('button', { name: 'Open another tab' }).first().click()
+  await activityOn(first).getByRole('button', { name: 'Invite' }).click()
+  await first.getByRole('button', { name: 'Open another tab' }).click()
   const second = await opening
   await expect(second).toHaveURL(/#room=\w{32}&meet=tabs$/)
-  await expect(second.locator('swarm-gossip .graph .member')).toHaveCount(5)
+  await expectFullMesh(second, 5)
 })
 
 test('both host and guest are asked before their page contacts public servers', async ({ page, browser }) => {
@@ -87,13 +102,13 @@ test('both host and guest are asked before their page contacts public servers', 
   for (const visitor of [page, guest]) await recordSockets(visitor)
   async function consent(visitor: Page): Promise<void> {
     await expect(visitor.getByText('Those servers are run by third parties')).toBeVisible()
-    await expect(widgetOn(visitor).getByText(/^Live: .*no server/)).toBeVisible()
+    await expectPeers(visitor, visitor === page ? 4 : 1)
     expect(await visitor.evaluate('sockets')).toEqual([])
     await visitor.getByRole('button', { name: 'Use public servers' }).click()
     await expect.poll(() => visitor.evaluate('sockets.length')).toBeGreaterThan(0)
   }
   await page.goto(site.origin)
-  await page.getByRole('button', { name: 'Invite a device' }).click()
+  await inviteDevice(page)
   await consent(page)
   await guest.goto(await page.getByLabel('Invitation link').inputValue())
   await consent(guest)
@@ -127,19 +142,51 @@ test('a live lab on someone else’s page rejoins its run after a reload', async
 
 test('a damaged invitation link gets a clear error', async ({ page }) => {
   await page.goto(`${site.origin}#room=cut-short&relay=`)
-  await expect(widgetOn(page).getByRole('alert')).toContainText('this invitation link is damaged')
+  await expect(activityOn(page).getByRole('alert')).toContainText('this invitation link is damaged')
 })
 
-test('every widget can be reached by keyboard, fits a phone, and passes axe', async ({ page }) => {
+test('every activity can be reached by keyboard, fits a phone, and passes axe', async ({ page }) => {
   test.slow()
   await page.setViewportSize({ width: 360, height: 740 })
   await page.goto(site.origin)
   await page.getByRole('combobox', { name: 'Live demos' }).focus()
   for (const [index, tag] of tags.entries()) {
     await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' })
-    await expect(widgetOn(page).locator(`${tag} .caption`)).not.toBeEmpty()
+    await expect(page.locator(`${tag} [part=caption]`)).toHaveText(/\w/)
     expect(await page.evaluate(() => document.documentElement.scrollWidth), tag).toBeLessThanOrEqual(360)
     expect(await findAccessibilityViolations(page, '#swarm'), tag).toEqual([])
     await page.keyboard.press('ArrowDown')
   }
+})
+
+for (const tag of tags)
+  test(`<${tag}> fits a slide, a text column and a phone, and keeps its height @ci`, async ({ page }) => {
+    await writeFile(join(builtSiteFolder(), `${tag}.html`), pageWith(`<${tag}></${tag}>`))
+    await page.goto(`${site.origin}${tag}.html`)
+    for (const width of [960, 680, 358]) {
+      await page.setViewportSize({ width: width + 16, height: 900 }) // The body has a margin.
+      await nextButtonOn(page).click()
+      await expect(nextButtonOn(page)).toBeEnabled()
+      await expect(captionOn(page)).toHaveText(/\w/)
+      await expectToFit(page)
+      expect(await page.locator(tag).boundingBox()).toMatchObject({ width, height: width < 600 ? 800 : 540 })
+    }
+  })
+
+test('the menu and the panels open and close by keyboard, and return the focus', async ({ page }) => {
+  await page.goto(site.origin)
+  await expectPeers(page, 4)
+  const more = activityOn(page).getByRole('button', { name: 'More' })
+  await more.press('Enter')
+  await page.keyboard.press('Tab')
+  await expect(page.getByRole('radio', { name: 'Rumor mongering' })).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(activityOn(page).locator('[part=menu]')).toHaveCount(0)
+  await expect(more).toBeFocused()
+
+  const embed = activityOn(page).getByRole('button', { name: 'Embed' })
+  await embed.press('Enter')
+  await expect(page.getByRole('region', { name: 'Embed' })).toContainText(`src="${site.origin}elements.js"`)
+  await page.keyboard.press('Escape')
+  await expect(embed).toBeFocused()
 })
