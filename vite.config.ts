@@ -3,6 +3,7 @@
 import { join } from 'node:path'
 import { defineConfig, type Plugin } from 'vite'
 import { assignmentsPlugin } from './demo/tooling/assignment-pages.ts'
+import { chunksPlugin } from './demo/tooling/chunks-plugin.ts'
 import { coursePlugin } from './demo/tooling/course-pages.ts'
 import { docs } from './demo/tooling/docs-pages.ts'
 import { searchPlugin } from './demo/tooling/search-plugin.ts'
@@ -43,29 +44,6 @@ const input = {
 const entryFileNames = ({ name }: { readonly name: string }) =>
   name in publicModules ? '[name].js' : 'assets/[name]-[hash].js'
 
-/**
- * Shared code is grouped by layer, or a lab would arrive as some 80 tiny files. Each group also takes the dependencies that no
- * earlier group has claimed, so the order keeps lab code off pages that only use the network.
- */
-const codeSplitting = {
-  groups: [
-    {
-      name: 'loader',
-      test: /preload-helper|src\/elements\/(element-loaders|room\/page-room-options)\.ts|registered-labs/,
-    },
-    { name: 'core', test: /src\/engine\/core\// },
-    { name: 'host', test: /src\/engine\/(faults\/|host\/|trace\/(event-listeners|node-replayer))/ },
-    { name: 'locales', test: /src\/locales\/[\w-]+\.ts/ },
-    {
-      name: 'elements',
-      test: /node_modules\/@?lit|src\/elements\/shared\/(base-styles|lazy-loading|[\w-]+-controller)\.ts/,
-    },
-    // Labs and editors both read the page's link, and an editor must not load the lab's chunk for that.
-    { name: 'page-link', test: /src\/services\/page\/(page-link|web-storage)\.ts/ },
-    { name: 'lab', test: /src\/elements\/lab\/lab-chunk\.ts/ },
-  ],
-}
-
 /** Tells labs where the site's pages are, relative to their own code, so that their links work on any other site. */
 const siteRootPlugin: Plugin = {
   name: 'site-root',
@@ -96,7 +74,8 @@ export default defineConfig({
     playgroundPlugin,
     pyodidePlugin,
     trimLibp2pPlugin,
-    compileHintsPlugin(/\/(src\/(network|services)|node_modules\/(@?libp2p|yjs))\//),
+    chunksPlugin(),
+    compileHintsPlugin(/\/(src\/(network|services)|node_modules\/(@?libp2p|yjs))\//, { except: 'core' }),
   ],
   optimizeDeps: {
     // Vite reloads every open page when it discovers a dependency late, so list what it cannot reach from an HTML file.
@@ -119,7 +98,7 @@ export default defineConfig({
     rolldownOptions: {
       input,
       preserveEntrySignatures: 'exports-only',
-      output: { entryFileNames, codeSplitting },
+      output: { entryFileNames },
     },
   },
 })

@@ -104,7 +104,7 @@ async function describeFile(path: string, options: SiteOptions): Promise<SiteFil
 
 /** Matches Vite's `assets/NAME-HASH.js`. A suffix that could be a word or a date does not count, since that file may change. */
 const hasContentHash = (path: string): boolean =>
-  /.[A-Z]|\d[a-z]/.test(/^\/assets\/.+-([\w-]{8})\.(?:css|js|wasm)$/.exec(path)?.[1] ?? '')
+  /.[A-Z]|\d[a-z]/.test(/^\/assets\/.+-([\w-]{8})\.(?:css|js|wasm|woff2|svg|png|webp|avif|gif)$/.exec(path)?.[1] ?? '')
 
 const compressedFileBytesMax = 32 * 1024 * 1024
 

@@ -6,14 +6,14 @@ import type { Plugin } from 'vite'
 /** https://v8.dev/blog/explicit-compile-hints */
 export const compileHintComment = '//# allFunctionsCalledOnLoad\n'
 
-/** Marks each file that holds one of these modules. To other browsers the mark is a comment. */
-export const compileHintsPlugin = (modules: RegExp): Plugin => ({
+/** Marks each file that holds one of these modules, except for the named chunk. To other browsers the mark is a comment. */
+export const compileHintsPlugin = (modules: RegExp, { except }: { readonly except?: string } = {}): Plugin => ({
   name: 'compile-hints',
   generateBundle: {
     order: 'post', // Vite prepends a list of files to preload, and V8 ignores a hint that follows code
     handler(_, bundle) {
       for (const file of Object.values(bundle)) {
-        if (file.type !== 'chunk' || !file.moduleIds.some(id => modules.test(id))) continue
+        if (file.type !== 'chunk' || file.name === except || !file.moduleIds.some(id => modules.test(id))) continue
         file.code = compileHintComment + file.code
         const mapFile = bundle[`${file.fileName}.map`]
         if (mapFile?.type !== 'asset') continue

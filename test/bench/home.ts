@@ -1,4 +1,5 @@
-// Measures the home page's swarm in Chromium: the time to connect, the frame rate with 12 peers, and idle CPU use.
+// Measures the home page's swarm in Chromium: the time to connect, also on a slow link, the frame rate with 12 peers,
+// and idle CPU use. Name parts to run only those: `npm run bench -- home slow-link`.
 
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -6,10 +7,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Browser, Page } from '@playwright/test'
-import { serveSite } from '../e2e/elements/site-server.ts'
+import { startRelay } from '../../src/server/server.ts'
+import { bytesOf, type Visit, visitHome, whenConnected } from '../e2e/elements/home-visit.ts'
+import { overviewOn, runExperiment } from '../e2e/journeys/swarm.ts'
 import { launchOnLoopback } from '../e2e/lesson/class-network.ts'
 import { loopbackPermissions } from '../e2e/network/test-page-server.ts'
 import { openWindow } from '../e2e/open-window.ts'
+import { TcpProxy } from '../support/tcp-proxy.ts'
 import { atMost } from './at-most.ts'
 import { median } from './processor-time.ts'
 import { progress } from './progress.ts'
@@ -20,36 +24,35 @@ const rounds = 5
 const settleMs = 35_000
 const idleMs = 15_000
 
-export async function homeBench(): Promise<boolean> {
-  const pages = mkdtempSync(join(tmpdir(), 'tabswarm-home-'))
+const slowLink = { delayMs: 75, bitsPerSecond: 1_600_000, isBandwidthShared: true }
+
+const parts: Readonly<Record<string, (browser: Browser, url: string) => Promise<boolean[]>>> = {
+  connecting: measureConnecting,
+  'slow-link': measureSlowLink,
+  running: measureRunning,
+}
+
+export async function homeBench(names: readonly string[]): Promise<boolean> {
+  const unknown = names.find(name => !Object.hasOwn(parts, name))
+  if (unknown !== undefined) throw new Error(`home: expected ${Object.keys(parts).join(', ')}, got '${unknown}'`)
+  const pagesFolder = mkdtempSync(join(tmpdir(), 'tabswarm-home-'))
   progress('building the site')
-  execFileSync('npx', ['vite', 'build', '--outDir', pages, '--logLevel', 'error'], { stdio: 'inherit' })
-  const site = await serveSite(pages)
+  execFileSync('npx', ['vite', 'build', '--outDir', pagesFolder, '--logLevel', 'error'], { stdio: 'inherit' })
+  const server = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder }) // It compresses and caches, as in `npm start`.
   const browser = await launchOnLoopback()
   try {
-    return [...(await measureConnecting(browser, site.origin)), ...(await measureRunning(browser, site.origin))].every(
-      Boolean,
-    )
+    const results: boolean[] = []
+    for (const name of names.length > 0 ? names : Object.keys(parts))
+      results.push(...(await parts[name]!(browser, `http://127.0.0.1:${server.port}/`)))
+    return results.every(Boolean)
   } finally {
     await browser.close()
-    await site.close()
-    rmSync(pages, { recursive: true })
+    await server.stop()
+    rmSync(pagesFolder, { recursive: true })
   }
 }
 
 const newContext = (browser: Browser) => browser.newContext({ permissions: [...loopbackPermissions] })
-
-/** Resolves with the wall-clock time at which the graph shows a full mesh of WebRTC links. */
-async function whenConnected(page: Page, peerCount: number): Promise<number> {
-  const linkCount = (peerCount * (peerCount - 1)) / 2
-  const links = `document.querySelector('swarm-gossip')?.shadowRoot?.querySelectorAll('.link[data-route="direct"]')`
-  const time = await page.waitForFunction(
-    new Function(`return ${links}?.length === ${linkCount} && Date.now()`) as () => number,
-    null,
-    { polling: 20, timeout: 120_000 },
-  )
-  return await time.jsonValue()
-}
 
 const navigationStartOf = (page: Page) => page.evaluate(() => performance.timeOrigin)
 
@@ -72,6 +75,40 @@ async function measureConnecting(browser: Browser, url: string): Promise<boolean
   ]
 }
 
+async function measureSlowLink(browser: Browser, url: string): Promise<boolean[]> {
+  const link = new TcpProxy(Number(new URL(url).port), slowLink)
+  const slowUrl = `http://127.0.0.1:${await link.listen()}/`
+  const [first, repeat]: [Visit[], Visit[]] = [[], []]
+  for (let round = 1; round <= rounds; round++) {
+    progress(`visiting twice at 150 ms RTT and 1.6 Mbit/s, round ${round} of ${rounds}`)
+    const context = await newContext(browser)
+    for (const visits of [first, repeat]) {
+      const page = await openWindow(context)
+      visits.push(await visitHome(page, slowUrl))
+      await delay(2000) // A visitor looks at the page first.
+      await page.close()
+      link.dropConnections() // The next visit pays for its own handshakes.
+    }
+    await context.close()
+  }
+  link.close()
+  for (const { path, startMs, bytes } of first.at(-1)!.requests)
+    progress(`${startMs.toFixed().padStart(5)} ms ${(bytes / 1000).toFixed(1).padStart(6)} kB  ${path}`)
+  console.log(
+    `slow link: a first visit downloads ${Math.round(median(first.map(bytesOf)) / 1000)} kB before it connects`,
+  )
+  const secondsOf = (visits: readonly Visit[]) => median(visits.map(({ connectedMs }) => connectedMs)) / 1000
+  return [
+    atMost(
+      'slow link: requests until four peers are connected (median)',
+      median(first.map(({ requests }) => requests.length)),
+      20,
+    ),
+    atMost('slow link: four peers are connected on a first visit, s (median)', secondsOf(first), 3.5),
+    atMost('slow link: four peers are connected on a repeat visit, s (median)', secondsOf(repeat), 1.5),
+  ]
+}
+
 async function measureRunning(browser: Browser, url: string): Promise<boolean[]> {
   const page = await openWindow(await newContext(browser))
   await page.goto(url)
@@ -85,9 +122,9 @@ async function measureRunning(browser: Browser, url: string): Promise<boolean[]>
     await page.getByRole('button', { name: 'Add a peer' }).click()
     await whenConnected(page, count)
   }
-  await page.getByRole('group', { name: '(you)' }).locator('button.primary').click()
-  await page.locator('.graph').scrollIntoViewIfNeeded()
-  await page.locator('.message.current').first().waitFor({ state: 'attached' })
+  await overviewOn(page).scrollIntoViewIfNeeded()
+  await runExperiment(page, 'Spread a rumor')
+  await overviewOn(page).locator('.arrow').first().waitFor({ state: 'attached' })
   const frameTimes = await page.evaluate(async () => {
     const times: number[] = []
     while (times.length <= 120) times.push(await new Promise(requestAnimationFrame))

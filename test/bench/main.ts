@@ -12,7 +12,7 @@ const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   documents: async () => (await import('./documents.ts')).documentsBench(),
   swarm: async () => (await import('./swarm.ts')).swarmBench(process.argv.slice(3)),
   network: async () => (await import('./network/main.ts')).networkBench(process.argv.slice(3)),
-  home: async () => (await import('./home.ts')).homeBench(),
+  home: async () => (await import('./home.ts')).homeBench(process.argv.slice(3)),
   files: async () => (await import('./files.ts')).filesBench(),
   classroom: async () => (await import('./classroom/main.ts')).classroomBench(process.argv.slice(3)),
   'replicated-state': async () => (await import('./replicated-state.ts')).replicatedStateBench(),

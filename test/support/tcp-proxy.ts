@@ -10,6 +10,13 @@ export interface LinkConditions {
   readonly delayMs?: number
   /** Applies to each connection and direction, so that a new connection overtakes a congested one. */
   readonly bitsPerSecond?: number
+  /** Makes all connections queue for that bandwidth instead, as a page's parallel downloads do. */
+  readonly isBandwidthShared?: boolean
+}
+
+/** One direction of a link. */
+interface Wire {
+  busyUntilMs: number
 }
 
 const segmentBytes = 1460
@@ -21,6 +28,7 @@ export class TcpProxy {
   readonly #sockets: Socket[] = []
   readonly #targetPort: number
   readonly #conditions: LinkConditions
+  readonly #sharedWires = { up: { busyUntilMs: 0 }, down: { busyUntilMs: 0 } }
   #blackoutEndMs = 0
   #address = 0
   uploadedBytes = 0
@@ -47,8 +55,13 @@ export class TcpProxy {
     this.#address++
   }
 
+  /** Closes the current connections. New connections work. */
+  dropConnections(): void {
+    for (const socket of this.#sockets.splice(0)) socket.destroy()
+  }
+
   close(): void {
-    for (const socket of this.#sockets) socket.destroy()
+    this.dropConnections()
     this.#server.close()
   }
 
@@ -56,17 +69,19 @@ export class TcpProxy {
     client.on('data', ({ length }) => (this.uploadedBytes += length))
     const server = connect({ port: this.#targetPort, host: '127.0.0.1', allowHalfOpen: true, noDelay: true })
     const connected = this.#outlastBlackout(retransmitMs.syn)
-    this.#forward(client, server, connected)
-    this.#forward(server, client, connected)
+    this.#forward(client, server, connected, this.#sharedWires.up)
+    this.#forward(server, client, connected, this.#sharedWires.down)
   }
 
-  #forward(from: Socket, to: Socket, connected: Promise<void>): void {
-    const { delayMs = 0, bitsPerSecond = Number.POSITIVE_INFINITY } = this.#conditions
+  #forward(from: Socket, to: Socket, connected: Promise<void>, sharedWire: Wire): void {
+    const { delayMs = 0, bitsPerSecond = Number.POSITIVE_INFINITY, isBandwidthShared } = this.#conditions
     const address = this.#address
-    let [queue, busyUntilMs] = [connected, performance.now() + 2 * delayMs] // TCP's handshake takes a round trip.
+    const readyMs = performance.now() + 2 * delayMs // TCP's handshake takes a round trip.
+    const wire = isBandwidthShared ? sharedWire : { busyUntilMs: readyMs }
+    let queue = connected
     const enqueue = (byteCount: number, deliver: () => void) => {
-      busyUntilMs = Math.max(busyUntilMs, performance.now()) + (8000 * byteCount) / bitsPerSecond
-      const dueMs = busyUntilMs + delayMs
+      wire.busyUntilMs = Math.max(wire.busyUntilMs, performance.now()) + (8000 * byteCount) / bitsPerSecond
+      const dueMs = Math.max(wire.busyUntilMs, readyMs) + delayMs
       queue = queue.then(async () => {
         if (dueMs > performance.now()) await sleep(dueMs - performance.now())
         await this.#outlastBlackout(retransmitMs.data)

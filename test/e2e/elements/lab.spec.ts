@@ -28,7 +28,7 @@ test('a page that only simulates loads no network code', async ({ page }) => {
   const asked: string[] = []
   page.on('request', request => asked.push(request.url()))
   await openLab(page, 'protocol=raft')
-  expect(asked.filter(url => /join-room|libp2p|ed25519/.test(url))).toEqual([])
+  expect(asked.filter(url => /\/(join-room|room|crypto)-|libp2p/.test(url))).toEqual([])
 })
 
 test('a node is selected by its number, its menu opens with Enter, and Escape closes it', async ({ page }) => {

@@ -55,6 +55,7 @@ it.each([
 
 it.each([
   ['assets/lab-Bx3_k-9Q.js', 'public, max-age=31536000, immutable'],
+  ['assets/inter-mZ-sDnym.woff2', 'public, max-age=31536000, immutable'],
   ['assets/app-settings.js', 'no-cache'],
   ['assets/week-20270104.js', 'no-cache'],
   ['elements.js', 'no-cache'],

@@ -1,0 +1,182 @@
+// Decides how the site's code is split into files, and requests those files early. Left alone, the bundler makes a file
+// for every combination of importers: the home page would need a hundred, each found only after its importer arrived.
+
+import { join } from 'node:path'
+import { normalizePath, type Plugin, type Rolldown } from 'vite'
+
+const moduleAt = (path: string): string => normalizePath(join(import.meta.dirname, '../..', path))
+
+/** What the home page runs before its peers are connected. Everything else here is derived from these modules' imports. */
+const roots = {
+  page: moduleAt('demo/home/front-page.ts'),
+  activity: moduleAt('src/elements/activities/gossip/swarm-gossip.ts'),
+  invite: moduleAt('src/elements/activities/frame/swarm-invite.ts'),
+  swarm: moduleAt('src/services/page/swarm.ts'),
+  network: moduleAt('src/services/join-room.ts'),
+}
+
+const elementLoaders = moduleAt('src/elements/element-loaders.ts')
+const roomClass = moduleAt('src/network/room/room.ts')
+
+/** These only re-export, and the bundler skips whatever an importer does not use. */
+const barrels = [moduleAt('src/protocol.ts'), moduleAt('src/algorithms.ts')]
+
+type Graph = Pick<Rolldown.PluginContext, 'getModuleInfo'>
+type ModuleTest = (id: string) => boolean
+
+/**
+ * The shared chunks, from the bottom up. Each also takes the dependencies that no earlier one has claimed, so it imports
+ * only earlier ones. The order keeps network code away from labs, lab code away from rooms, and Lit out of the library.
+ */
+const layers = [
+  'loader',
+  'autoloader',
+  'core',
+  'locales',
+  'elements',
+  'host',
+  'crypto',
+  'room',
+  'join-room',
+  'lab',
+  'page-room',
+  'activity',
+  'swarm',
+] as const
+type Layer = (typeof layers)[number]
+
+/** A module belongs to the first layer in which it passes a test. */
+function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>> {
+  const importsOf = (id: string) => (barrels.includes(id) ? [] : graph.getModuleInfo(id)!.importedIds)
+  const importedBy = (...ids: string[]) => reachableFrom(ids, importsOf)
+  const models = graph.getModuleInfo(roots.activity)!.dynamicallyImportedIds.filter(id => id.includes('/src/services/'))
+  const firstPaint = importedBy(roots.page, roots.activity, roots.invite)
+  const network = importedBy(roots.network)
+  const home = importedBy(...Object.values(roots), ...models)
+  const elements = graph.getModuleInfo(elementLoaders)!.dynamicallyImportedIds
+  const beforeJoining = importedBy(roots.page, ...elements.filter(id => !importedBy(id).has(roomClass)))
+
+  const anywhere = (pattern: RegExp) => (id: string) => pattern.test(id)
+  const atHome = (pattern: RegExp) => (id: string) => home.has(id) && pattern.test(id)
+  const needs = (id: string, pattern: RegExp) => [...importedBy(id)].some(one => pattern.test(one))
+  return {
+    loader: [anywhere(/preload-helper|element-loaders|registered-labs|page-room-options\.ts/)],
+    // It has a side effect, so it cannot share a chunk.
+    autoloader: [anywhere(/src\/elements\/autoloader\.ts/)],
+    core: [
+      anywhere(/src\/engine\/core\/|src\/services\/page\/(page-link|web-storage|person)\.ts/),
+      // The few small parts of the network layer that elements need for their first paint.
+      id => network.has(id) && beforeJoining.has(id) && !needs(id, /node_modules|src\/storage/),
+    ],
+    locales: [anywhere(/src\/locales\/[\w-]+\.ts|demo\/shared\/page-language\.ts/)],
+    elements: [
+      anywhere(/node_modules\/@?lit/),
+      anywhere(/src\/elements\/shared\/(base-styles|lazy-loading|[\w-]+-controller)\.ts/),
+      atHome(/src\/(diagrams|lab|elements\/lab)\/|src\/elements\/shared\/(?!qr-code)|demo\/shared\/.*\.ts/),
+    ],
+    host: [
+      anywhere(/src\/engine\/(faults\/|host\/|trace\/(event-listeners|node-replayer))/),
+      atHome(/src\/protocols\//),
+    ],
+    crypto: [atHome(/@noble\/(hashes|curves\/ed25519)|src\/(algorithms\/crypto|storage)\//)],
+    // A document without peers still has a room.
+    room: [id => network.has(id) && !id.includes('node_modules') && !needs(id, /node_modules\/@?libp2p/)],
+    'join-room': [id => id === roots.network],
+    lab: [anywhere(/src\/elements\/lab\/lab-chunk\.ts/)],
+    'page-room': [
+      atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm\.ts))/),
+      id => firstPaint.has(id) && id.includes('/src/services/'),
+    ],
+    activity: [id => id === roots.activity || id === roots.invite],
+    swarm: [id => id === roots.swarm || models.includes(id)],
+  }
+}
+
+/** With their imports, these make up a running activity. The picture comes first, then the network. */
+const activityLayers: readonly Layer[] = ['activity', 'join-room', 'swarm']
+
+export function chunksPlugin(): Plugin {
+  let tests: ReturnType<typeof layerTests>
+  const groups = layers.map(name => ({ name, test: (id: string) => tests[name].some(test => test(id)) }))
+  return {
+    name: 'chunks',
+    apply: 'build',
+    buildEnd(error) {
+      if (error === undefined) tests = layerTests(this)
+    },
+    outputOptions: options => ({ ...options, codeSplitting: { groups } }),
+    generateBundle: {
+      order: 'post', // Vite has written the pages and its own preloads by then.
+      handler(_, bundle) {
+        const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
+        const fileOf = (layer: Layer) =>
+          chunks.find(({ name, facadeModuleId }) => name === layer && facadeModuleId === null)!.fileName
+        const activityFiles = [...new Set(activityLayers.flatMap(layer => [...withImports(fileOf(layer), bundle)]))]
+        for (const chunk of chunks) shortenImports(chunk, bundle, activityFiles)
+        for (const file of Object.values(bundle))
+          if (file.type === 'asset' && file.fileName.endsWith('.html'))
+            addPreloads(file, bundle, file.fileName === 'index.html' ? activityFiles : [])
+      },
+    },
+  }
+}
+
+/** Lets the browser request everything that a page's script imports, and `extraFiles`, as soon as it has the page. */
+function addPreloads(page: Rolldown.OutputAsset, bundle: Rolldown.OutputBundle, extraFiles: readonly string[]): void {
+  const [, root, script] = /<script type="module" crossorigin src="([./]*)(assets\/[^"]+)"/.exec(`${page.source}`) ?? []
+  if (script === undefined) return
+  const files = new Set([...withImports(script, bundle), ...extraFiles])
+  files.delete(script)
+  const links = [...files].map(file => `  <link rel="modulepreload" crossorigin href="${root}${file}">\n`)
+  page.source = `${page.source}`.replace('</head>', `${links.join('')}</head>`)
+}
+
+/**
+ * Saves round trips in a chunk's dynamic imports. Each is replaced by a call of the same length, to a function at the
+ * end of the chunk, so the source map stays valid.
+ */
+function shortenImports(
+  chunk: Rolldown.OutputChunk,
+  bundle: Rolldown.OutputBundle,
+  activityFiles: readonly string[],
+): void {
+  const functions: string[] = []
+  const code = chunk.code.replace(/\bimport\(["`]\.\/([\w.-]+)["`]\)/g, (original, name) => {
+    const target = bundle[`assets/${name}`]
+    if (target?.type !== 'chunk') return original
+    const direct = importWithoutFacade(target)
+    const isActivity = /src\/elements\/activities\/.*swarm-[\w-]+\.ts/.test(target.facadeModuleId ?? '')
+    if (direct === null && !isActivity) return original
+    // An activity would find its network code only after it has started. The import that uses a file reports its errors.
+    const files = JSON.stringify(activityFiles.map(file => file.replace('assets', '.')))
+    const preload = isActivity ? `for(const file of ${files})import(file).catch(()=>{});` : ''
+    const call = `__import${functions.length}()`
+    functions.push(`function ${call}{const result=${direct ?? original};${preload}return result}`)
+    return call.padEnd(original.length)
+  })
+  if (functions.length > 0)
+    chunk.code = code.replace(/\n\/\/# sourceMappingURL=.*\n?$|$/, end => `\n${functions.join('')}${end}`)
+}
+
+/**
+ * A dynamic import of a module in a shared chunk leads to a facade, a file that only re-exports. Rolldown skips facades
+ * itself, but not in a build with a top-level `await`. Returns an equivalent expression, or null if this is no facade.
+ */
+function importWithoutFacade({ code }: Rolldown.OutputChunk): string | null {
+  const [, names, file] = /^export\{([^}]*)\}from("[^"]+");\s*(?:\/\/.*\s*)?$/.exec(code) ?? []
+  if (names === undefined) return null
+  const properties = names
+    .split(',')
+    .map(name => name.split(' as '))
+    .map(([inner, outer = inner]) => `${outer}:chunk.${inner}`)
+  return `import(${file}).then(chunk=>({${properties}}))`
+}
+
+const withImports = (file: string, bundle: Rolldown.OutputBundle): ReadonlySet<string> =>
+  reachableFrom([file], from => (bundle[from] as Rolldown.OutputChunk).imports)
+
+function reachableFrom(starts: readonly string[], next: (from: string) => readonly string[]): ReadonlySet<string> {
+  const reached = new Set(starts)
+  for (const from of reached) for (const to of next(from)) reached.add(to)
+  return reached
+}
