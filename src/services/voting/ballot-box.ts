@@ -32,7 +32,7 @@ import {
   voter,
   votersMax,
 } from './election.ts'
-import { optionsMax } from './option-limits.ts'
+import { optionsMax } from './limits.ts'
 
 const signature = bytesOf(signatureBytes)
 

@@ -16,11 +16,9 @@ import { bool, bytesOf, type Infer, intBetween, list, peer, record, textOf } fro
 import { controlCharacters } from '../../network/encoding/control-characters.ts'
 import { addAsLatest } from '../../network/limits/least-recently-used.ts'
 import { truncateText } from '../../network/messaging/messages.ts'
-import { optionBytesMax, optionsMax } from './option-limits.ts'
+import { committeeMax, optionBytesMax, optionsMax } from './limits.ts'
 
 export const votersMax = 30
-/** With more voters than this, the committee is drawn by lot. Seven replicas tolerate two faults. */
-export const committeeMax = 7
 export const questionBytesMax = 256
 export const voterNameBytesMax = 64
 const drawBytes = 16

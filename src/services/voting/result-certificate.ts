@@ -13,7 +13,6 @@ import { createSigner } from '../../protocols/pbft/server/signatures.ts'
 import { isEndorsed, replicatedState } from '../../protocols/shared/byzantine-replicas/signed-requests.ts'
 import { BallotBox, type BallotBoxState, emptyBallotBox } from './ballot-box.ts'
 import {
-  committeeMax,
   type Election,
   electionIdOf,
   isSignedByCached,
@@ -22,6 +21,7 @@ import {
   signedElection,
   signStatement,
 } from './election.ts'
+import { committeeMax } from './limits.ts'
 
 /** A state of the ballot box that a quorum of the committee has signed. */
 export const certifiedState = record({ stable: stableCheckpoint, state: replicatedState })

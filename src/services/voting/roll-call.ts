@@ -10,7 +10,6 @@ import {
   type Acceptance,
   acceptElection,
   cleanText,
-  committeeMax,
   createVoter,
   distinctOptions,
   type Election,
@@ -23,8 +22,8 @@ import {
   type Voter,
   votersMax,
 } from './election.ts'
+import { committeeMax, optionBytesMax, optionsMax } from './limits.ts'
 import { responseBytesMax, type VoteChannel, type VoteRequest, type VoteResponseMessage } from './messages.ts'
-import { optionBytesMax, optionsMax } from './option-limits.ts'
 
 /** A member that does not respond within this time is left out. */
 const responseTimeoutMs = 5_000

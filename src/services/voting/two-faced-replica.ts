@@ -13,11 +13,8 @@ export interface TwoFacedReplicaOptions extends VoteReplicaOptions {
   readonly conspire: (to: PeerId, face: number, message: Message<Pbft>) => void
 }
 
-/** How many traitors a committee of this size tolerates. */
-export const traitorsMaxOf = (replicas: number): number => faultyMax(replicas)
-
 /** Two quorums overlap in this many replicas. It takes as many traitors to get two conflicting results signed. */
-export const quorumOverlapOf = (replicas: number): number => 2 * replicaDecisions.quorum(replicas) - replicas
+const quorumOverlapOf = (replicas: number): number => 2 * replicaDecisions.quorum(replicas) - replicas
 
 /**
  * Whether the traitors stay silent. More than f of them can always block a quorum, and they do so if they are still too
@@ -40,9 +37,10 @@ export class TwoFacedReplica implements Replica {
     const { signed, self, secretKey, send, save, conspire } = options
     const { voters, traitors } = signed.election
     this.#self = self
-    this.#honest = voters.map(({ id }) => id).filter(id => !traitors.includes(id))
     this.#optionCount = signed.election.options.length
     const box = new BallotBox(signed)
+    // The replicas come first, so that they are split evenly even if they were drawn by lot.
+    this.#honest = [...new Set([...box.committee, ...voters.map(({ id }) => id)])].filter(id => !traitors.includes(id))
     const isSilent = areTraitorsSilent(box.committee, traitors)
     this.#commands = new VoterCommands(box, self, secretKey)
     this.#faces = [0, 1].map(

@@ -8,6 +8,7 @@ import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
+import { nameInGroup } from '../activities/activity-model.ts'
 import { SavedDisks } from '../cluster/saved-disks.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
@@ -43,22 +44,19 @@ const tickIntervalMs = 1_000
 /** Spectators ignore a vote dated further ahead than this, because it would hide every vote until that time. */
 const clockErrorMsMax = 600_000
 
-export interface ObservedMessage {
-  readonly vote: CurrentVote
-  readonly from: PeerId
-  readonly to: PeerId
-  readonly message: Message<Pbft>
-}
-
 export interface VoteSessionOptions {
   /** Only pages with the same question vote together. Empty if the members ask their own questions. */
   readonly question: string
+  /** Only pages in the same group vote together. */
+  readonly group?: string
   readonly changed: () => void
-  /** Called with every PBFT message that this page sends or receives. A received one has not been verified yet. */
-  readonly observe?: (observed: ObservedMessage) => void
+  /** Called with every PBFT message that this page sends. */
+  readonly sent?: (vote: CurrentVote, to: PeerId, message: Message<Pbft>) => void
 }
 
 export class VoteSession {
+  /** Names the session's channel, records and saved votes. */
+  readonly name: string
   readonly #room: Room
   readonly #options: VoteSessionOptions
   readonly #saved: SavedVote
@@ -86,7 +84,8 @@ export class VoteSession {
     this.#options = options
     const question = cleanText(options.question, questionBytesMax)
     this.#isAcceptable = election => question === '' || election.question === question
-    const name = voteChannelName(question)
+    const name = nameInGroup(voteChannelName(question), options.group ?? '')
+    this.name = name
     this.#saved = new SavedVote(new SavedDisks(room.storage, room, name, 'vote'), error =>
       room.reportStorageError(error),
     )
@@ -256,7 +255,7 @@ export class VoteSession {
     if (own !== null && durable !== 'unreadable' && signed.election.voters.some(({ id }) => id === self)) {
       const save = (state: Durable<Pbft>) => this.#saved.saveReplica(signed, state)
       const send = (to: PeerId, sent: ReplicaMessage) => {
-        this.#options.observe?.({ vote, from: self, to, message: sent.message })
+        this.#options.sent?.(vote, to, sent.message)
         void this.#channel.send(to, sent)
       }
       this.#replica = createReplica({ vote, self, secretKey: own.secretKey, send, durable, save })
@@ -309,7 +308,6 @@ export class VoteSession {
     if (message.electionId !== vote?.id) return
     if (message.type === 'opening') return vote.handleOpening(from, message.opening)
     if (!isForReplica(from, message.message, vote.election)) return
-    this.#options.observe?.({ vote, from, to: this.#room.self, message: message.message })
     if (message.type === 'agreement') this.#replica?.receive(from, message.message)
     else if (this.#replica instanceof TwoFacedReplica)
       this.#replica.receiveFromTraitor(from, message.face, message.message)

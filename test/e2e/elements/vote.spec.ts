@@ -6,6 +6,7 @@
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
 import type { SwarmVote } from '../../../src/elements/activities/vote/swarm-vote.ts'
+import { cardOn, openMenu, overviewOn } from '../journeys/swarm.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
@@ -22,6 +23,7 @@ test.beforeAll(async () => {
 test.afterAll(() => pages.close())
 
 const voteOn = (page: Page): Locator => page.locator('swarm-vote')
+const panelOn = (page: Page): Locator => voteOn(page).locator('[part="panel"]')
 const questionOn = (page: Page): Locator => voteOn(page).getByRole('textbox', { name: 'Question' })
 
 /** Only the first member opens the widget, which opens it for the others. */
@@ -34,8 +36,13 @@ async function joinAll(context: BrowserContext, room: string, names: readonly st
 }
 
 async function openDraft(page: Page): Promise<void> {
-  if ((await voteOn(page).locator('.draft').getAttribute('open')) === null)
-    await voteOn(page).locator('.draft summary').press('Enter')
+  await cardOn(page)
+    .getByRole('button', { name: /Ask your own question|Vote settings/ })
+    .press('Enter')
+}
+
+async function choose(page: Page, menuItem: string): Promise<void> {
+  await (await openMenu(page)).getByRole('button', { name: menuItem }).press('Enter')
 }
 
 async function start(page: Page, otherCount: number): Promise<void> {
@@ -46,7 +53,7 @@ async function start(page: Page, otherCount: number): Promise<void> {
 }
 
 async function cast(page: Page, option: string): Promise<void> {
-  await expect(voteOn(page)).toContainText('Ballots committed:')
+  await expect(cardOn(page)).toContainText('No ballot yet')
   await voteOn(page).getByRole('button', { name: option, exact: true }).press('Enter')
 }
 
@@ -59,17 +66,16 @@ async function castAndWait(page: Page, option: string): Promise<void> {
 async function check(page: Page, text: string, answer: string): Promise<void> {
   const file = { name: 'vote.json', mimeType: 'application/json', buffer: Buffer.from(text) }
   await voteOn(page).locator('input[type=file]').setInputFiles(file)
-  await expect(voteOn(page).locator('.file').getByRole('status')).toContainText(answer)
+  await expect(panelOn(page).getByRole('status')).toContainText(answer)
 }
 
 test('seven tabs agree despite a traitor, a closed tab and a reload, and four of them vote again', async ({
   context,
 }) => {
   const tabs = await joinAll(context, 'trip', ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gina'])
-  await voteOn(tabs[4]!).getByRole('checkbox', { name: 'Traitor' }).press('Space')
-  await expect(voteOn(tabs[0]!).getByRole('img', { name: /Eve.*traitor/ })).toBeVisible()
+  await voteOn(tabs[4]!).getByRole('checkbox', { name: 'Be a traitor' }).press('Space')
+  await expect(overviewOn(tabs[0]!).locator('.lane', { hasText: 'Eve' })).toContainText('traitor')
   await start(tabs[0]!, 6)
-  for (const tab of tabs) await expect(voteOn(tab)).toContainText('For practice only. Traitors: Eve')
   const [ann, ben, cleo, dan, eve, finn, gina] = tabs as [Page, Page, Page, Page, Page, Page, Page]
   await castAndWait(ann, 'Zoo')
   await ann.close()
@@ -83,7 +89,7 @@ test('seven tabs agree despite a traitor, a closed tab and a reload, and four of
   await cast(gina, 'Sea')
   const honest = [ben, cleo, dan, finn, gina]
   for (const tab of honest) await expect(voteOn(tab)).toContainText(/Sea, with [56] of 7 votes/)
-  const results = await Promise.all(honest.map(tab => voteOn(tab).locator('.counts').textContent()))
+  const results = await Promise.all(honest.map(tab => cardOn(tab).getByText('Practice vote, code').textContent()))
   expect(new Set(results).size).toBe(1)
 
   for (const tab of [eve, finn]) await tab.close()
@@ -100,15 +106,17 @@ test('four tabs agree although one is closed, and save the result', async ({ con
   await dan.close()
   await castAndWait(ben, 'Zoo')
   await castAndWait(gina, 'Sea')
-  await expect(voteOn(cleo)).toContainText('Ballots committed: 3 of 4. Not cast or not committed yet: Cleo')
+  await expect(voteOn(cleo)).toContainText('Ballots committed: 3 of 4.')
   await cast(cleo, 'Sea')
   for (const tab of [ben, cleo, gina]) await expect(voteOn(tab)).toContainText('Sea, with 3 of 4 votes')
 
+  await choose(cleo, 'Results')
   const download = cleo.waitForEvent('download')
   await voteOn(cleo).getByRole('button', { name: 'Save the result' }).press('Enter')
   const saved = await readFile(await (await download).path(), 'utf8')
   await ben.goto(`${pages.origin}#vote`) // checking a file does not require the vote's room
-  await voteOn(ben).getByText('Check a saved result').click()
+  await expect(cardOn(ben)).toContainText('Tabs or spaces?')
+  await choose(ben, 'Check a saved result')
   await check(ben, saved.replace('"votes": 3', '"votes": 1'), 'Somebody has changed the part “votes”.')
   await check(ben, saved.slice(0, -9), 'It is not a saved vote')
   await check(ben, saved, 'This result is genuine.')
@@ -116,7 +124,7 @@ test('four tabs agree although one is closed, and save the result', async ({ con
   const titles = { en: 'Save the result', es: 'Guardar el resultado', pt: 'Salvar o resultado' }
   await cleo.setViewportSize({ width: 390, height: 800 })
   await expectAccessible(cleo, {
-    part: { fromShadowDom: ['swarm-vote', '.widget'] },
+    part: { fromShadowDom: ['swarm-vote', '.frame'] },
     inEachLanguage: async language => {
       await expect(voteOn(cleo).getByRole('button', { name: titles[language] })).toBeVisible()
       expect(await cleo.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
@@ -140,15 +148,18 @@ test('an element with a room and a question keeps secret ballots sealed until ev
   await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
   await castAndWait(ann, 'Zoo')
   await expect(voteOn(ben)).toContainText('Ballots committed: 1 of 2.')
-  await expect(voteOn(ben).getByRole('table')).not.toContainText('Zoo')
+  await choose(ben, 'All rounds')
+  await expect(panelOn(ben).getByRole('table')).toContainText('Secret ballot')
+  await expect(panelOn(ben)).not.toContainText('Zoo')
   await cast(ben, 'Sea')
   for (const page of [ann, ben]) await expect(voteOn(page)).toContainText('A tie between Zoo and Sea')
-  const checkCode = await voteOn(ann).getByText('Check code:').innerText()
+  const checkCode = await cardOn(ann).getByText('Check code:').innerText()
   await expect(voteOn(ben)).toContainText(checkCode)
 
   await openDraft(ann)
   await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
   await expect(voteOn(ben)).toContainText('Ballots committed: 0 of 2.')
+  await choose(ben, 'Results')
   const previous = voteOn(ben).locator('.previous')
   await previous.getByText('Zoo or sea?').click()
   await expect(previous).toContainText('A tie between Zoo and Sea')
@@ -159,9 +170,9 @@ test('an element with a room and a question keeps secret ballots sealed until ev
   await voteOn(ann).evaluate(element => element.setAttribute('options', 'Tea, Coffee'))
   await openDraft(ann)
   await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
-  await expect(voteOn(ben).getByRole('button', { name: 'Tea' })).not.toBeFocused()
+  await expect(voteOn(ben).getByRole('button', { name: 'Tea', exact: true })).not.toBeFocused()
 
-  await voteOn(ben).getByRole('button', { name: 'Leave this vote' }).press('Enter')
+  await choose(ben, 'Leave this vote')
   await expect(voteOn(ben)).toContainText('Pick an option to start a vote.')
 })
 
@@ -181,7 +192,7 @@ test('a draft question survives a vote started by another member', async ({ cont
   await openDraft(ann)
   await questionOn(ann).fill('Tea or')
   await start(eve, 1)
-  for (const page of [ann, eve]) await voteOn(page).getByRole('button', { name: 'Leave this vote' }).click()
+  for (const page of [ann, eve]) await expect(cardOn(page)).toContainText('Zoo or sea?')
   await expect(questionOn(ann)).toHaveValue('Tea or')
   await openDraft(eve)
   await expect(questionOn(eve)).toHaveValue('')
@@ -192,17 +203,17 @@ test("a latecomer's admit button neither shifts other buttons nor inherits the f
 }) => {
   const [ann] = (await joinAll(context, 'late', ['Ann', 'Ben'])) as [Page, Page]
   await start(ann, 1)
-  const admit = (name: string) => voteOn(ann).getByRole('button', { name: `Let ${name} vote` })
-  const leave = voteOn(ann).getByRole('button', { name: 'Leave this vote' })
-  const offsetOfLeave = async () => (await leave.boundingBox())!.y - (await voteOn(ann).boundingBox())!.y
+  const admit = (name: string) => cardOn(ann).getByRole('button', { name: `Let ${name} vote` })
+  const ask = cardOn(ann).getByRole('button', { name: 'Ask your own question' })
+  const offsetOfAsk = async () => (await ask.boundingBox())!.y - (await voteOn(ann).boundingBox())!.y
   await expect(voteOn(ann)).toContainText('waiting for your ballot')
-  const offset = await offsetOfLeave()
+  const offset = await offsetOfAsk()
   for (const name of ['Dan', 'Eve']) {
     const page = await joinRoomsPage(context, { origin: pages.origin, room: 'late', name })
-    await voteOn(page).getByRole('button', { name: 'Ask to vote' }).press('Enter')
+    await cardOn(page).getByRole('button', { name: 'Ask to vote' }).press('Enter')
     await expect(admit(name)).toBeVisible()
   }
-  expect(await offsetOfLeave()).toBe(offset)
+  expect(await offsetOfAsk()).toBe(offset)
   await admit('Dan').press('Enter')
   await expect(admit('Dan')).toHaveCount(0)
   await impatientExpect(admit('Eve')).not.toBeFocused()
@@ -217,9 +228,9 @@ test('options that do not fit on a ballot are refused, and so is a second elemen
     [[...'abcdefghijk'].join(), 'A vote can have 10 options at most.'],
     [`yes, ${'ñ'.repeat(33)}`, 'Shorten this option'],
   ] as const) {
-    await voteOn(ann).getByLabel('Options').fill(options)
+    await voteOn(ann).getByRole('textbox', { name: 'Options' }).fill(options)
     await start(ann, 1)
-    await expect(voteOn(ann).getByRole('alert')).toContainText(alert)
+    await expect(panelOn(ann).getByRole('alert')).toContainText(alert)
   }
   await voteOn(ann).evaluate((first: SwarmVote) =>
     first.after(Object.assign(document.createElement('swarm-vote'), { joinedRoom: first.joinedRoom })),

@@ -1,51 +1,92 @@
-// These journeys hold Byzantine votes on the home page, with as many traitors as PBFT tolerates and with one more.
+// These journeys hold Byzantine votes on the home page, with as many traitors as PBFT tolerates and with more.
 
 // @module-tag ci
 
-import { expect, type Page } from '@playwright/test'
-import { cardOf, expectFullMesh, openWidget, widgetOn } from './swarm.ts'
+import { expect as impatientExpect, type Locator, type Page } from '@playwright/test'
+import {
+  activityOn,
+  captionOn,
+  cardOn,
+  expectToFit,
+  nextButtonOn,
+  openActivity,
+  openMenu,
+  overviewOn,
+  runExperiment,
+  selectPeer,
+} from './swarm.ts'
 import { test } from './visitor.ts'
 
 /** A slow machine goes through several view changes, since all of a tab's replicas share a thread. */
-const patiently = { timeout: 150_000 }
+const expect = impatientExpect.configure({ timeout: 90_000 })
 test.describe.configure({ timeout: 300_000 })
 
-const vote = (page: Page, option: string) => widgetOn(page).getByRole('button', { name: option }).click()
-const makeTraitor = (page: Page, name: string) => cardOf(page, name).getByRole('checkbox', { name: 'Traitor' }).check()
+const verdictOn = (page: Page): Locator => overviewOn(page).locator('[part="verdict"]')
+const resultsOn = (page: Page): Locator => overviewOn(page).locator('text.outcome')
+const arrowsOn = (page: Page, phase: string): Locator => overviewOn(page).locator(`[data-phase="${phase}"] .arrow`)
 
-test('vote with one click, then break safety with two traitors of four', async ({ newTab }) => {
+async function expectVerdict(pages: readonly Page[], verdict: string): Promise<void> {
+  for (const page of pages) await expect(verdictOn(page)).toContainText(verdict)
+  await expectToFit(pages[0]!)
+}
+
+test('tolerate one traitor of four, and break agreement with a second', async ({ newTab }) => {
   const page = await newTab()
-  const widget = await openWidget(page, 'Byzantine vote')
-  await vote(page, 'Tabs')
-  for (const name of ['You', 'Owl'])
-    await expect(cardOf(page, name)).toContainText('Result: Tabs 3, Spaces 1', patiently)
-  await expect(widget.getByRole('row', { name: 'Elk: Tabs' }).first()).toBeVisible()
-  await expect(widget.locator('.graph .message').first()).toBeAttached()
+  await openActivity(page, 'Byzantine vote')
+  await runExperiment(page, 'Hold a vote')
+  await expectVerdict([page], 'All 4 honest replicas have the same result.')
+  await expect(activityOn(page)).toContainText('n = 4 tolerates f = 1')
+  await expect(resultsOn(page)).toHaveText(Array(4).fill('✓ Tabs 3–1'))
 
-  for (const name of ['Fox', 'Owl']) await makeTraitor(page, name)
-  await vote(page, 'Tabs')
-  await expect(widget).toContainText('Safety is violated.', patiently)
-  await expect(widget.getByRole('table')).toContainText('Equivocation')
+  // Leaving the path: the visitor picks the traitor, and votes with the card.
+  await (await selectPeer(page, 'Yak')).getByRole('checkbox', { name: 'Be a traitor' }).check()
+  await expect(nextButtonOn(page)).toHaveText('Vote again')
+  await cardOn(page).getByRole('button', { name: 'Tabs' }).click()
+  await runExperiment(page, 'Vote for Tabs')
+  await expectVerdict([page], 'All 3 honest replicas have the same result.')
+  await expect(captionOn(page)).toContainText(/Yak,? sent conflicting proposals/)
+  await expect(arrowsOn(page, 'PRE-PREPARE').and(page.locator('.faulty'))).not.toHaveCount(0)
+
+  await runExperiment(page, 'Add a second traitor')
+  await expectVerdict([page], 'Agreement violated')
+  await expect(arrowsOn(page, 'COMMIT').and(page.locator('.faulty'))).not.toHaveCount(0)
+  await (await openMenu(page)).getByRole('button', { name: 'All rounds' }).click()
+  await page.getByRole('row', { name: 'Equivocation' }).first().getByRole('button', { name: 'Replay' }).click()
+  await expect(verdictOn(page)).toBeVisible()
+
+  await runExperiment(page, 'Make everyone honest')
+  await expectVerdict([page], 'All 4 honest replicas have the same result.')
+  await expect(nextButtonOn(page)).toHaveText('Make Fox a traitor')
 })
 
-test('agree across two tabs although one of them is a traitor', async ({ newTab }) => {
+test('follow the experiments with a second tab, whose ballot the vote waits for', async ({ newTab }) => {
   const first = await newTab()
-  await openWidget(first, 'Byzantine vote')
-  await expectFullMesh(first, 4)
+  await openActivity(first, 'Byzantine vote')
+  await expect(activityOn(first)).toContainText('n = 4')
   const second = await newTab()
-  await openWidget(second, 'Byzantine vote')
-  await expectFullMesh(second, 5)
-  await makeTraitor(second, 'You')
-  await expect(widgetOn(first).getByRole('img', { name: /Bee.*traitor/ })).toBeVisible()
-  await vote(first, 'Tabs')
-  await expect(widgetOn(second)).toContainText('Traitors: Bee', patiently)
-  await expect(second.getByRole('tab', { name: 'Elk started a vote' })).toBeVisible()
+  await openActivity(second, 'Byzantine vote')
+  const tabs = [first, second]
+  for (const tab of tabs) await expect(activityOn(tab)).toContainText('n = 5 tolerates f = 1')
+
+  await runExperiment(first, 'Hold a vote')
+  await expect(captionOn(first)).toContainText('The vote is waiting for Bee. Switch tabs')
   await expect(second).toHaveTitle(/^Elk started a vote/)
-  await vote(second, 'Tabs')
-  await expect(widgetOn(first)).toContainText('The result holds.', patiently)
-  const checkCode = await widgetOn(first).getByText('Check code:').innerText()
-  await expect(widgetOn(second)).toContainText(checkCode, patiently)
+  await cardOn(second).getByRole('button', { name: 'Tabs' }).click()
+  await expectVerdict(tabs, 'All 5 honest replicas have the same result.')
+  await expect(resultsOn(second)).toHaveText(Array(5).fill('✓ Tabs 4–1'))
   await expect(second).not.toHaveTitle(/started a vote/)
-  await second.close()
-  await expect(widgetOn(first).locator('.caption')).toContainText(/Bee has since left.*n = 4/, patiently)
+
+  await runExperiment(first, 'Make Fox a traitor')
+  await runExperiment(first, 'End voting now')
+  await expectVerdict(tabs, 'All 4 honest replicas have the same result.')
+  await expect(arrowsOn(second, 'NEW-VIEW')).toHaveCount(4)
+
+  await runExperiment(first, 'Add a second traitor')
+  await expectVerdict(tabs, 'No decision')
+  await runExperiment(first, 'Add another traitor')
+  await expectVerdict(tabs, 'Agreement violated')
+
+  await runExperiment(second, 'Make everyone honest')
+  await runExperiment(first, 'Vote for Tabs')
+  await expectVerdict(tabs, 'All 5 honest replicas have the same result.')
 })

@@ -3,7 +3,7 @@
 
 import { beforeEach, expect, it, vi } from 'vitest'
 import { sha256Hex } from '../../../src/algorithms/crypto/hash.ts'
-import { renderPreviousVote } from '../../../src/elements/activities/vote/current-vote-view.ts'
+import { renderFinished } from '../../../src/elements/activities/vote/panels.ts'
 import { encode } from '../../../src/engine/core/codec.ts'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { english } from '../../../src/locales/translator.ts'
@@ -211,7 +211,7 @@ it('a result is still checked for conflicts after the next vote starts', async (
   await beginNextVote(annsPage)
   bensPage.session.vote!.handleCertifiedState(otherResult, false)
   await vi.advanceTimersByTimeAsync(3_000)
-  const view = renderPreviousVote({ vote: annsPage.session.previousVote!, t: english, language: 'en', save: () => {} })
+  const view = renderFinished(annsPage.session.previousVote!, english)
   expect(JSON.stringify(view)).toContain(
     english('Do not trust this vote. {names} signed two conflicting versions of it.', { names: 'eve' }),
   )

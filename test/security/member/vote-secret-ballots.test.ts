@@ -137,9 +137,7 @@ it('a vote closes after the grace period without a departed voter, however often
   await vi.advanceTimersByTimeAsync(3000)
   expect(pages.map(phaseOn)).toEqual(['closed', 'closed'])
   expect(checkResultFile(resultFileText(vote.record!))).toMatchObject({ type: 'genuine', result: { counts: [0, 2] } })
-  const shown = JSON.stringify(
-    renderResult({ election: vote.election, result: vote.result, t: english, language: 'en' }),
-  )
+  const shown = JSON.stringify(renderResult(vote, english))
   expect(shown).toContain(
     english('Ballots that were not opened in time, and do not count: {count} of {ballots}.', { count: 1, ballots: 3 }),
   )

@@ -4,7 +4,7 @@ import { html, type LitElement, nothing, type TemplateResult } from 'lit'
 import { msg } from '../../../engine/core/text.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { CheckedFile, FileProblem } from '../../../services/voting/vote-result.ts'
-import { renderPracticeNote, renderResult } from './result-view.ts'
+import { renderResult } from './result-view.ts'
 
 interface NamedFile {
   readonly fileName: string
@@ -19,26 +19,11 @@ export class ResultFileCheck {
     this.#host = host
   }
 
-  render(t: Translator, language: string): TemplateResult {
-    return html`<details class="file" part="file"><summary>${t('Check a saved result')}</summary>
-      <p class="quiet small">${t('The file contains every ballot and signature, so it can be verified offline.')}</p>
+  render(t: Translator): TemplateResult {
+    return html`<p class="quiet">${t('The file contains every ballot and signature, so it can be verified offline.')}</p>
       <input type="file" accept=".json" hidden @change=${this.#choose} />
-      <button type="button" part="button" @click=${this.#openChooser}>${t('Choose a file')}</button>
-      <div role="status">${this.#checked === null ? nothing : this.#renderChecked(this.#checked, t, language)}</div>
-    </details>`
-  }
-
-  #renderChecked({ fileName, file }: NamedFile, t: Translator, language: string): TemplateResult {
-    if (file.type === 'rejected')
-      return html`<p class="warning"><strong>${fileName}</strong><br />${t('Do not trust this file.')} ${problemText(file.problem, t)}</p>`
-    const { election, result, checkCode } = file
-    return html`<div class="part">
-      <p class="genuine"><strong>${fileName}</strong><br />${t('This result is genuine. To confirm who voted, compare the check code with theirs.')}</p>
-      <h3>${election.question}</h3>
-      ${renderPracticeNote(election, { t, language })}
-      ${renderResult({ election, result, t, language })}
-      <p class="small">${t('Check code: {code}', { code: checkCode })}</p>
-    </div>`
+      <div><button type="button" @click=${this.#openChooser}>${t('Choose a file')}</button></div>
+      <div class="stack" role="status">${this.#checked === null ? nothing : renderChecked(this.#checked, t)}</div>`
   }
 
   readonly #openChooser = (): void => {
@@ -55,6 +40,13 @@ export class ResultFileCheck {
     input.value = '' // so that the same file can be chosen again
     this.#host.requestUpdate()
   }
+}
+
+function renderChecked({ fileName, file }: NamedFile, t: Translator): TemplateResult {
+  if (file.type === 'rejected')
+    return html`<p class="result bad"><strong>${fileName}</strong><br />${t('Do not trust this file.')} ${problemText(file.problem, t)}</p>`
+  return html`<p class="result"><strong>${fileName}</strong><br />${t('This result is genuine. To confirm who voted, compare the check code with theirs.')}</p>
+    ${renderResult(file, t)}`
 }
 
 const problemMessages = {

@@ -2,52 +2,77 @@
 
 import { css } from 'lit'
 
+const overviewStyles = css`
+  /* The overview subtracts the heights of these rows from the drawing's. */
+  .pbft { display: flex; flex-direction: column; block-size: 100%; --arrow-width: 1.6; }
+  .pbft.dense { --arrow-width: 1; }
+  .pbft > .drawing { flex: 1; min-block-size: 0; }
+  .pbft > :not(.drawing) { flex: none; }
+  .legend { display: flex; gap: var(--space-2); align-items: center; justify-content: center; block-size: calc(2.25 * var(--text)); padding-inline: var(--space-2); font-size: var(--small); white-space: nowrap; }
+  .legend b { overflow: hidden; text-overflow: ellipsis; }
+  .legend i { flex: none; inline-size: 1.6em; margin-inline-start: var(--space-1); border-block-start: 3px solid var(--accent); }
+  .legend i.faulty { border-block-start: 3px dashed var(--vermillion); }
+  .bystanders { display: flex; gap: var(--space-3); justify-content: center; block-size: calc(1.375 * var(--text)); overflow: hidden; color: var(--quiet); font-size: var(--small); white-space: nowrap; }
+  .verdict { display: grid; place-content: center; block-size: calc(3.25 * var(--text)); margin: calc(0.375 * var(--text)) var(--text) calc(0.625 * var(--text)); padding-inline: var(--space-1); overflow: hidden; border: 2px solid transparent; border-radius: var(--radius-control); background: var(--raised); line-height: 1.25; text-align: center; }
+  .verdict span { font-size: var(--small); }
+  .verdict.playing { background: var(--info-ground); }
+  .verdict.holds { border-color: var(--green); background: var(--good-ground); }
+  .verdict.stalled { border: 2px dashed var(--vermillion); background: var(--bad-ground); }
+  .verdict.violated { background: light-dark(#a83500, #ffb088); color: var(--ground); }
+  .narrow .verdict { margin-inline: calc(0.375 * var(--text)); }
+  .small-picture .legend { block-size: calc(1.375 * var(--text)); }
+  .small-picture .verdict { block-size: calc(2.5 * var(--text)); margin-block: calc(0.25 * var(--text)); font-size: calc(0.875 * var(--text)); line-height: 1.15; }
+  .small-picture .verdict span { font-size: calc(0.75 * var(--text)); }
+
+  .pbft .column { fill: transparent; }
+  .pbft .column.odd { fill: var(--raised); }
+  .pbft .column.playing { fill: var(--info-ground); }
+  .pbft .drawing .phase { font-size: 14px; font-weight: 700; }
+  .pbft .drawing :is(.phase.tight, .note, .member .halo) { font-size: 11px; }
+  .pbft .drawing .role { font-size: 12px; font-weight: 700; }
+  .pbft.narrow .drawing :is(.name, text.outcome) { font-size: 12px; }
+  .pbft rect.outcome.open { fill: var(--ground); stroke: var(--line); }
+  .pbft rect.outcome.wrong { fill: var(--ground); stroke: var(--vermillion); stroke-width: 2; }
+  .pbft .drawing text.outcome { fill: var(--ink); }
+  .pbft .drawing text.outcome:is(.good, .wrong) { font-weight: 700; }
+  .arrow.view-change { color: var(--quiet); }
+  .arrow circle { r: 4px; }
+  .arrow path { transform-box: fill-box; transform-origin: center; scale: 0.85; }
+  .dense .arrow path { scale: 0.6; }
+`
+
 export const voteStyles = css`
-  legend { padding: 0; margin-block-end: var(--space-1); font-size: var(--small); font-weight: 600; }
-  h3 { font-size: var(--text); }
-  form, fieldset, .part { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); justify-items: start; }
-  fieldset { margin: 0; padding: 0; border: 0; gap: var(--space-2); inline-size: 100%; }
-  .fields { display: grid; gap: var(--space-3); inline-size: 100%; }
-  .fields label { display: grid; align-content: start; gap: var(--space-1); font-size: var(--small); font-weight: 600; }
-  .fields small { color: var(--quiet); font-weight: 400; }
-  .fields input { inline-size: 100%; min-block-size: 44px; padding: 0 var(--space-3); border: 1px solid var(--field); border-radius: var(--radius-cell); background: var(--ground); font-weight: 400; }
-  fieldset[hidden] { display: none; }
-  #question { font-size: var(--large); overflow-wrap: anywhere; }
-  button.choice { min-inline-size: 5rem; overflow-wrap: anywhere; border-color: transparent; background: var(--accent); color: var(--on-accent); font-weight: 600; }
-  button.choice:hover:not(:disabled) { background: color-mix(in oklab, var(--accent), var(--ink) 20%); }
-  button.choice[aria-disabled='true']:not(:disabled) { border-color: var(--line); background: var(--ground); color: var(--quiet); cursor: default; }
-  button.choice[aria-pressed='true']:not(:disabled) { border: 2px solid var(--accent); color: var(--ink); }
-  .settings { justify-content: space-between; }
-  .settings select { min-block-size: 1.75rem; max-inline-size: 10rem; }
-  .outcome { display: flex; flex-wrap: wrap; align-items: center; column-gap: var(--space-2); min-block-size: 1.5em; }
-  .tally { font-weight: 600; }
-  .equivocation { color: light-dark(#a12626, #ff9c9c); font-weight: 600; }
-  .more { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-1); }
-  .part { gap: var(--space-2); }
-  .rounds { max-block-size: 20rem; overflow: auto; font-size: var(--small); }
-  .rounds table { inline-size: 100%; border-collapse: collapse; }
-  .rounds caption { text-align: start; font-weight: 600; }
-  .rounds :is(th, td) { padding: var(--space-1) var(--space-2); border-block-end: 1px solid var(--line); text-align: start; }
-  .rounds thead th { color: var(--quiet); font-weight: 400; white-space: nowrap; }
-  .rounds thead th:first-child { white-space: normal; }
-  label.check { display: flex; gap: var(--space-2); align-items: baseline; }
-  [type='checkbox'] { flex: none; inline-size: 1.125rem; block-size: 1.125rem; margin: 0; accent-color: var(--accent); }
-  label.check [type='checkbox'] { position: relative; inset-block-start: 0.15em; }
-  .warning { overflow-wrap: anywhere; border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
-  .genuine { border-inline-start: 4px solid var(--green); padding-inline-start: var(--space-2); }
-  .winner { font-size: var(--large); font-weight: 700; overflow-wrap: anywhere; }
-  .counts { display: grid; grid-template-columns: fit-content(40%) minmax(0, 1fr) auto; gap: var(--space-2) var(--space-3); align-items: center; inline-size: 100%; }
-  .counts dt { overflow-wrap: anywhere; }
+  ${overviewStyles}
+  #question { max-block-size: 5.2em; overflow: auto; font-size: var(--large); font-weight: 700; line-height: 1.3; letter-spacing: -0.01em; }
+  #question.long { font-size: var(--text); }
+  .choices { display: grid; grid-template-columns: repeat(auto-fit, minmax(5.5em, 1fr)); gap: var(--space-2); max-block-size: 10.5em; margin: -5px; padding: 5px; overflow: auto; }
+  button.choice { min-block-size: 2.75em; padding-inline: var(--space-1); }
+  button.choice[aria-pressed='true']::after { content: ' ✓' / ''; }
+  .ballot-status:empty { display: none; }
+  .result { line-height: 1.35; }
+  .preset { white-space: nowrap; }
+
+  .field { display: grid; gap: var(--space-1); font-weight: 600; }
+  .field input { font-weight: 400; }
+  .draft fieldset { display: flex; flex-wrap: wrap; column-gap: var(--space-3); margin: 0; padding: 0; border: 0; }
+  .draft legend { padding: 0; font-weight: 600; }
+  .rounds { border-collapse: collapse; font-size: var(--small); }
+  .rounds :is(th, td) { padding: 0 var(--space-2); border-block-end: 1px solid var(--line); text-align: start; }
+  .rounds thead th { color: var(--quiet); font-weight: 400; }
+  .rounds thead th:not(:first-child) { white-space: nowrap; }
+  .equivocation { color: light-dark(#a12626, #ff9c9c); }
+  .panel h4, .panel .result, .winner, .counts dt, .ballots li { overflow-wrap: anywhere; }
+  .winner { font-size: var(--large); font-weight: 700; }
+  .counts { display: grid; grid-template-columns: fit-content(40%) minmax(0, 1fr) auto; gap: var(--space-2) var(--space-3); align-items: center; }
   .counts dd { display: contents; }
-  .bar { display: block; block-size: 1.25rem; border-radius: var(--radius-cell); background: var(--raised); overflow: hidden; }
+  .bar { display: block; block-size: 1.25em; overflow: hidden; border-radius: var(--radius-cell); background: var(--raised); }
   .bar svg { display: block; inline-size: 100%; block-size: 100%; fill: var(--blue); }
-  summary { min-block-size: 2.25rem; align-content: center; cursor: pointer; }
-  details { inline-size: 100%; }
-  details > * + * { margin-block-start: var(--space-2); }
-  .ballots li { display: flex; justify-content: space-between; gap: var(--space-3); padding-block: var(--space-1); border-block-end: 1px solid var(--line); overflow-wrap: anywhere; }
-  .draft, .file, .previous { border-block-start: 1px solid var(--line); padding-block-start: var(--space-2); }
-  [role='status']:empty { display: none; }
-  @container (min-width: 40rem) {
-    .fields { grid-template-columns: 3fr 2fr; }
+  summary { min-block-size: 2.25em; align-content: center; cursor: pointer; }
+  .ballots li { display: flex; justify-content: space-between; gap: var(--space-3); padding-block: var(--space-1); border-block-end: 1px solid var(--line); }
+  .previous { border-block-start: 1px solid var(--line); }
+
+  @container (width < 37.5em) {
+    #question { max-block-size: 2.6em; font-size: var(--text); }
+    .choices { max-block-size: 7em; }
   }
 `

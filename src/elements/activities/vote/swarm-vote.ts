@@ -1,107 +1,85 @@
-// The <swarm-vote> widget holds a vote whose ballots are ordered by PBFT, and lets any peer play a traitor.
+// The <swarm-vote> activity holds a vote whose ballots are ordered by PBFT, and lets any peer play a traitor.
 
-import { html, nothing, type PropertyDeclarations, type PropertyValues, type TemplateResult } from 'lit'
-import { live } from 'lit/directives/live.js'
-import { utf8Length } from '../../../engine/core/bytes.ts'
+import { html, nothing, type PropertyDeclarations, type PropertyValues } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { Translator } from '../../../locales/translator.ts'
-import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
-import { canReach } from '../../../services/reachability.ts'
+import type { ModelOptions } from '../../../services/activities/activity-model.ts'
+import type { VoteReport } from '../../../services/activities/vote/report.ts'
+import type { BallotQueue, Question, VoteModel } from '../../../services/activities/vote/vote-model.ts'
+import type { LocalPeer } from '../../../services/page/swarm-members.ts'
 import type { CurrentVote } from '../../../services/voting/current-vote.ts'
-import { optionBytesMax, optionsMax } from '../../../services/voting/option-limits.ts'
-import type { VoteDraft } from '../../../services/voting/roll-call.ts'
-import type { BallotQueue, VotePeer } from '../../../services/voting/vote-peer.ts'
-import type { ObservedMessage } from '../../../services/voting/vote-session.ts'
 import { RoomSettingError } from '../../room/join-error.ts'
-import { downloadFile } from '../../shared/download-file.ts'
-import { Lazy } from '../../shared/lazy-loading.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
-import type { Annotation } from '../swarm/graph.ts'
-import { stepDurationMs } from '../swarm/message-replay.ts'
-import { SwarmWidget } from '../swarm/swarm-widget.ts'
-import { renderBallotStatus, renderChoices, renderCurrentVote, renderPreviousVote } from './current-vote-view.ts'
-import { renderDraft } from './draft-view.ts'
+import { ActivityElement } from '../frame/activity-element.ts'
+import { fitText } from '../frame/drawing.ts'
+import type { Experiment } from '../frame/experiments.ts'
+import { Replay } from '../frame/replay.ts'
+import type { Card, CardContext, Content, Size } from '../frame/scene.ts'
+import { startCaption, toleranceOf, voteCaption } from './captions.ts'
+import { questionOf, renderCard } from './card.ts'
 import type { VoteEventMap } from './events.ts'
-import type { PbftRound, PbftRounds } from './pbft-rounds.ts'
+import { renderOverview } from './overview.ts'
+import { renderDraft, renderResults, renderRounds } from './panels.ts'
+import { planVote } from './plan.ts'
 import { ResultFileCheck } from './result-file-check.ts'
-import { renderRounds, stepsOf } from './rounds-view.ts'
 import { voteStyles } from './styles.ts'
+import { type Column, type Round, storyOf, summarize, type VoteSummary } from './summary.ts'
 import { voteOptions } from './vote-options.ts'
 
-const voting = new Lazy(() => import('./voting-chunk.ts'))
-
-/** A round is animated once none of its messages has arrived for this long. */
-const roundQuietMs = 400
-const updateIntervalMs = 100
-
-type Question = Omit<VoteDraft, 'traitors'>
+/** The smallest vote that tolerates a traitor. */
+const votersMin = 4
 
 /**
  * A Byzantine fault-tolerant vote among the peers. The result can be saved and verified.
  *
  * @tag swarm-vote
  * @fires {CustomEvent} swarm-ballot-request - A vote has started or stopped waiting for the visitor's ballot.
- * @csspart button
  * @csspart caption
- * @csspart file
- * @csspart graph
- * @csspart peer
+ * @csspart card
+ * @csspart frame
+ * @csspart menu
+ * @csspart next
+ * @csspart overview
+ * @csspart panel
  * @csspart previous
  * @csspart status
- * @csspart widget
+ * @csspart verdict
  */
-export class SwarmVote extends SwarmWidget<VotePeer> {
-  static override readonly styles = [SwarmWidget.styles, voteStyles]
-  static override readonly properties: PropertyDeclarations = {
-    question: textAttribute,
-    options: textAttribute,
-    isStarting: { state: true },
-    errorText: { state: true },
-  }
+export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
+  static override readonly styles = [ActivityElement.styles, voteStyles]
+  static override readonly properties: PropertyDeclarations = { question: textAttribute, options: textAttribute }
 
   /** The question to vote on. If you omit it, voters can ask their own. */
   declare question: string
   /** The choices, separated by commas. By default, they are taken from a question such as `Zoo or sea?` or are "Yes" and "No". */
   declare options: string
-  declare private isStarting: boolean
-  /** A function, so that the text follows a change of language. */
-  declare private errorText: ((t: Translator) => string) | null
   protected readonly kind = 'vote'
+  protected readonly lab = 'pbft'
+  protected override readonly terms = ['quorum', 'primary', 'equivocation', 'view-change', 'safety', 'liveness']
   readonly #fileCheck = new ResultFileCheck(this)
-  /** Remembered when a member leaves and returns. */
-  readonly #excludedVoters = new Set<string>()
+  readonly #replay = new Replay<Column>(() => this.requestUpdate())
   #queue: BallotQueue | null = null
-  #rounds: PbftRounds | null = null
-  #nextAnimation: { readonly round: PbftRound; readonly timer: ReturnType<typeof setTimeout> } | null = null
-  #updateTimer: ReturnType<typeof setTimeout> | null = null
-  #animationEndsMs = 0
-  #latestVoteId: string | null = null
+  #summary: VoteSummary | null = null
+  /** The round that the visitor has picked from the table. */
+  #chosenKey: string | null = null
+  #replayedKey = ''
   #waitingChair: string | null = null
 
   constructor() {
     super()
     this.question = this.options = ''
-    this.isStarting = false
-    this.errorText = null
   }
 
-  protected async openSession({ room, id, isVisitor, number }: LocalPeer, signal: AbortSignal): Promise<VotePeer> {
-    await voting.load()
-    signal.throwIfAborted()
-    const { BallotQueue, PbftRounds, VotePeer } = voting.value!
+  protected titleText(): string {
+    return this.t('Byzantine vote')
+  }
+
+  protected async openModel(options: ModelOptions, { isVisitor, number }: LocalPeer): Promise<VoteModel> {
+    const { BallotQueue, VoteModel } = await import('../../../services/activities/vote/vote-model.ts')
+    options.signal.throwIfAborted()
     this.#queue ??= new BallotQueue()
-    this.#rounds ??= new PbftRounds()
-    const options = {
-      question: this.question,
-      presetChoice: isVisitor ? null : (number + 1) % 2,
-      queue: this.#queue,
-      changed: this.#updateSoon,
-      observe: (observed: ObservedMessage) => this.#observe(id, observed),
-    }
+    const presetChoice = isVisitor ? null : (number + 1) % 2
     try {
-      const peer = new VotePeer(room, options)
-      signal.addEventListener('abort', () => peer.close())
-      return peer
+      return new VoteModel({ ...options, question: this.question, presetChoice, queue: this.#queue })
     } catch (error) {
       console.warn(error) // its channel is taken
       throw new RoomSettingError(t => t('this page already shows this vote elsewhere.'))
@@ -109,150 +87,147 @@ export class SwarmVote extends SwarmWidget<VotePeer> {
   }
 
   protected override willUpdate(changes: PropertyValues): void {
+    if (changes.get('question') !== undefined) this.reopenModels()
     super.willUpdate(changes)
-    if (changes.get('question') !== undefined) this.reopenSessions()
-    const id = this.#visitor?.session.vote?.id ?? null
-    if (id !== null && id !== this.#latestVoteId) this.errorText = null
+  }
+
+  protected override sceneChanged(): void {
+    const summary = summarize(this.scene)
+    if (summary?.vote.id !== this.#summary?.vote.id) this.#chosenKey = null
+    this.#summary = summary
+    const story = summary && storyOf(summary, this.#chosenKey)
+    const [key, steps] = [`${summary?.vote.id} ${story?.key}`, story?.steps ?? []]
+    const known = this.#replay.steps.length
+    if (key !== this.#replayedKey) this.#replay.show(steps)
+    else if (steps.length > known) this.#replay.append(steps.slice(known))
+    this.#replayedKey = key
   }
 
   /** Another member may start a vote while this element is out of sight. */
   protected override updated(changes: PropertyValues): void {
     super.updated(changes)
-    const vote = this.#visitor?.session.vote
-    const isWaiting = vote && !vote.isChair && voting.value!.awaitsOwnBallot(vote)
-    const chair = isWaiting ? this.nameOf(vote.election.chair) : null
-    if (chair !== this.#waitingChair) {
-      this.#waitingChair = chair
-      const detail: VoteEventMap['swarm-ballot-request']['detail'] = { chair }
-      this.dispatchEvent(new CustomEvent('swarm-ballot-request', { detail, bubbles: true, composed: true }))
+    const [visitor] = this.models.values()
+    const vote = visitor?.canCast && !visitor.isFree ? visitor.session.vote : null
+    const chair = vote && !vote.isChair ? this.scene.peers.nameOf(vote.election.chair) : null
+    if (chair === this.#waitingChair) return
+    this.#waitingChair = chair
+    const detail: VoteEventMap['swarm-ballot-request']['detail'] = { chair }
+    this.dispatchEvent(new CustomEvent('swarm-ballot-request', { detail, bubbles: true, composed: true }))
+  }
+
+  protected override renderSetting(): Content {
+    return this.t('n = {n} tolerates f = {f}', {
+      ...toleranceOf(this.#summary?.vote.replicas.length ?? this.#voterCount),
+    })
+  }
+
+  protected renderOverview(size: Size): Content {
+    const { position, frame } = this.#replay
+    return renderOverview(this.scene, size, { chosenKey: this.#chosenKey, position, frame })
+  }
+
+  protected renderCard(model: VoteModel, context: CardContext): Card {
+    const title = this.question === '' ? this.t('Ask your own question') : this.t('Vote settings')
+    const ask = () => this.showPanel({ title, render: () => this.#renderDraft() })
+    return renderCard(model, {
+      ...context,
+      canStart: this.#isReady,
+      firstQuestion: this.#firstQuestion,
+      extras: html`<button type="button" class="plain" @click=${ask}>${title}</button>`,
+    })
+  }
+
+  protected override renderMenu(): Content {
+    const { t } = this
+    const command = (label: string, run: () => void, isEnabled: boolean) =>
+      html`<button type="button" ?disabled=${!isEnabled} @click=${run}>${label}</button>`
+    const panel = (title: string, render: () => Content, isEnabled = true) =>
+      command(title, () => this.showPanel({ title, render }), isEnabled)
+    const hasRounds = this.#replay.steps.length > 0
+    return html`${command(t('Replay'), this.#replay.restart, hasRounds)}
+      ${panel(t('All rounds'), () => (this.#summary ? renderRounds(this.#summary, this.scene, this.#showRound) : nothing), hasRounds)}
+      ${panel(t('Results'), () => (this.#operated ? renderResults(this.#operated, this.t) : nothing))}
+      ${panel(t('Check a saved result'), () => this.#fileCheck.render(this.t))}
+      ${command(t('End voting now'), this.#endVoting, this.#endableVotes.length > 0)}
+      ${command(t('Leave this vote'), this.#leave, this.#summary !== null)}`
+  }
+
+  protected caption(): string {
+    const { t } = this
+    if (this.#local.some(({ isStarting }) => isStarting)) return t('Collecting the voters’ keys and signatures…')
+    if (this.#summary === null) return startCaption(this.#voterCount, t)
+    return voteCaption(this.#summary, this.scene, this.#replay.isPlaying && this.#chosenKey === null)
+  }
+
+  protected nextExperiment(): Experiment {
+    const { t, scene } = this
+    const summary = this.#summary
+    const offline = [...this.models.keys()].find(({ isOnline }) => !isOnline)
+    if (offline !== undefined) return this.presenceExperiment(offline, true)
+    if (this.#replay.isPlaying) return { label: t('Replaying…') }
+    if (this.#local.some(({ isStarting }) => isStarting)) return { label: t('Voting…') }
+    if (summary?.verdict.type === 'pending') return this.#advance(summary)
+    const isBystander = !this.#local.some(({ session, isFree }) => isFree || session.vote?.isVoter)
+    if (isBystander) return { label: t('Leave this vote'), run: this.#leave }
+    const { label, traitors } = planVote(scene, summary)
+    const hasCompany = this.#voterCount > 1 || this.swarm!.canAddPeer
+    return { label, run: hasCompany ? signal => this.#hold(traitors, signal) : undefined }
+  }
+
+  /** Says what an open vote is waiting for, and offers a way on. */
+  #advance({ vote, awaited }: VoteSummary): Experiment {
+    const { t } = this
+    const { peers } = this.scene
+    const [visitor] = this.#local as [VoteModel]
+    const option = fitText(vote.options[0]!, 120)
+    if (visitor.canCast) return { label: t('Vote for {option}', { option }), run: () => void visitor.cast(0) }
+    if (vote.phase !== 'voting') return { label: t('Voting…') }
+    const chair = this.#local.find(({ id }) => id === vote.chair)?.session
+    const [latecomer] = chair?.latecomers ?? []
+    if (latecomer !== undefined)
+      return {
+        label: t('Let {name} vote', { name: peers.labelOf(latecomer.id) }),
+        run: () => chair!.vote!.admit(latecomer),
+      }
+    if (!this.#local.some(({ session }) => session.vote?.isVoter)) {
+      if (!visitor.canReach(vote.chair)) return { label: t('Leave this vote'), run: this.#leave }
+      return {
+        label: t('Ask to vote'),
+        run: visitor.session.vote?.isLatecomer ? undefined : () => visitor.session.join(),
+      }
     }
-    if (!vote || vote.id === this.#latestVoteId) return
-    this.#latestVoteId = vote.id
-    if (vote.isVoter && vote.phase === 'voting' && !vote.hasVoted)
-      this.renderRoot.querySelector('.ballot')?.scrollIntoView({ block: 'nearest' })
-  }
-
-  protected override renderControls(): TemplateResult | typeof nothing {
-    const visitor = this.#visitor
-    if (visitor === undefined) return nothing
-    return html`${this.#renderChoices(visitor)}
-      ${this.errorText === null ? nothing : html`<p class="warning" role="alert">${this.errorText(this.t)}</p>`}`
-  }
-
-  protected renderPeer(peer: VotePeer, { room }: LocalPeer): TemplateResult {
-    const { t } = this
-    const { session } = peer
-    const { vote } = session
-    const isPresent = (member: PeerId) => canReach(room, member)
-    const join = () => void session.join().catch(() => {}) // the chair has left
-    const toggle = ({ target }: Event) => peer.setTraitor((target as HTMLInputElement).checked)
-    return html`<div class="row settings">
-        ${peer.presetChoice === null ? nothing : this.#renderPreset(peer)}
-        <label class="check"><input type="checkbox" .checked=${live(peer.isTraitor())} @change=${toggle} /> ${t('Traitor in the next vote')}</label>
-      </div>
-      <div class="outcome small">
-        ${vote === null ? nothing : html`${renderBallotStatus({ vote, t, isPresent, join, isTraitor: vote.election.traitors.includes(room.self) })}${this.#renderTally(vote)}`}
-      </div>`
-  }
-
-  protected renderCaption(): string {
-    const { t } = this
-    const visitor = this.#visitor
-    const votes = [...this.sessions.values()].flatMap(({ session }) => session.vote ?? [])
-    const vote = visitor?.session.vote
-    if (this.isStarting) return t('Collecting the voters’ keys and signatures…')
-    const { awaitsOwnBallot, isOver, startCaption, voteCaption } = voting.value!
-    const invitation = startCaption(this.#otherVoters.length + 1, t)
-    if (!vote) return invitation
-    const shown = votes.find(({ id, provenTraitors }) => id === vote.id && provenTraitors.length > 0) ?? vote
-    // The explanation of a finished vote counts its replicas, so it would contradict a graph that has lost some of them.
-    const departures = isOver(shown) ? this.departuresText(vote.voters.map(({ id }) => id)) : ''
-    if (departures !== '')
-      return `${t('The last vote had {count} voters.', { count: vote.voters.length })} ${departures} ${invitation}`
-    const needsBallot = awaitsOwnBallot(vote)
-    const rounds = this.#rounds!.of(vote.id)
-    return voteCaption(shown, { t, language: this.language.code, isPresent: this.#isReachable, needsBallot, rounds })
-  }
-
-  protected override renderOverview(): TemplateResult | typeof nothing {
-    const { t, code: language } = this.language
-    const visitor = this.#visitor
-    const vote = visitor?.session.vote
-    if (!visitor || !vote) return nothing
-    const leave = () => {
-      for (const peer of this.sessions.values()) peer.session.abandon()
+    if (awaited.length === 0 || this.#endableVotes.length === 0) return { label: t('Voting…') }
+    const run = async (signal: AbortSignal) => {
+      await this.#endVoting()
+      if (chair !== undefined) await this.waitFor(() => chair.vote?.phase !== 'voting', signal)
     }
-    return html`<div class="part">${renderCurrentVote({
-      vote,
-      latecomers: visitor.session.latecomers,
-      isImpersonated: vote.isImpersonated(visitor.id),
-      isPresent: this.#isReachable,
-      t,
-      language,
-      save: () => void this.#save(vote),
-      leave,
-    })}</div>`
+    return { label: t('End voting now'), run }
   }
 
-  protected override renderDetails(): TemplateResult | typeof nothing {
-    const { t, code: language } = this.language
-    const session = this.#visitor?.session
-    if (session === undefined) return nothing
-    const { vote, previousVote } = session
-    return html`${vote === null ? nothing : renderRounds({ vote, rounds: this.#rounds!.of(vote.id), t, replay: round => this.#animate(round, vote) })}
-      <div class="more">
-        ${renderDraft({
-          t,
-          hasQuestion: this.question !== '',
-          others: this.#others.map(({ id }) => ({ id, name: this.nameOf(id) })),
-          excludedVoters: this.#excludedVoters,
-          isDisabled: !this.#canStart,
-          toggleVoter: this.#toggleVoter,
-          start: this.#submitDraft,
-        })}
-        ${previousVote === null ? nothing : renderPreviousVote({ vote: previousVote, t, language, save: () => void this.#save(previousVote) })}
-        ${this.#fileCheck.render(t, language)}
-      </div>`
+  /** The visitor's comes first. */
+  get #local(): readonly VoteModel[] {
+    return [...this.models.values()]
   }
 
-  protected override annotate({ id }: SwarmMember): Annotation {
-    const { t } = this
-    const vote = this.#visitor?.session.vote
-    const choice = vote?.result.choices.find(({ voter }) => voter.id === id)?.choice ?? 'none'
-    const ballot =
-      choice === 'none' ? [] : [choice === 'unopened' ? t('Secret ballot') : vote!.election.options[choice]!]
-    if (vote?.election.traitors.includes(id)) return { lines: [t('traitor'), ...ballot], mark: 'faulty' }
-    if (this.#visitor?.isTraitor(id)) return { lines: [t('traitor next time'), ...ballot], mark: 'faulty' }
-    return { lines: ballot, mark: ballot.length > 0 ? 'done' : undefined }
+  /** The model that the card operates. */
+  get #operated(): VoteModel | undefined {
+    return this.selected && this.models.get(this.selected)
   }
 
-  get #visitor(): VotePeer | undefined {
-    return [...this.sessions].find(([peer]) => peer.isVisitor)?.[1]
-  }
-
-  readonly #isReachable = (member: PeerId): boolean =>
-    [...this.sessions.keys()].some(({ isVisitor, room }) => isVisitor && canReach(room, member))
-
-  get #others(): readonly SwarmMember[] {
-    return this.participants.filter(({ id, place }) => place !== 'you' && this.#isReachable(id))
-  }
-
-  get #otherVoters(): readonly PeerId[] {
-    return this.#others.map(({ id }) => id).filter(id => !this.#excludedVoters.has(id))
+  get #voterCount(): number {
+    return 1 + Math.max(0, ...this.#local.map(({ invitees }) => invitees.length))
   }
 
   /** Waits for the page's own peers, or an early click would start a vote without them. */
-  get #canStart(): boolean {
-    const ready = [...this.sessions.keys()].map(({ id }) => id).filter(this.#isReachable)
-    const expected = this.members.filter(({ place, isOnline }) => place === 'page' && isOnline)
-    const isComplete = !this.swarm?.isStarting && expected.every(({ id }) => ready.includes(id))
-    return isComplete && !this.isStarting && this.#others.length > 0
+  get #isReady(): boolean {
+    const online = [...this.models].filter(([{ isOnline }]) => isOnline).map(([, model]) => model)
+    return (
+      this.isSettled &&
+      online.every(({ id, others }) => online.every(other => other.id === id || others.includes(other.id)))
+    )
   }
 
-  /** The question of the current vote, which the next one repeats. */
-  get #currentQuestion(): Question {
-    const election = this.#visitor?.session.vote?.election
-    if (election) return { question: election.question, options: election.options, isSecret: election.isSecret }
+  get #firstQuestion(): Question {
     const { t } = this
     if (this.question !== '') return this.#questionFrom(this.question, this.options)
     return this.#questionFrom(t('Tabs or spaces?'), this.options || `${t('Tabs', {}, 'indentation')},${t('Spaces')}`)
@@ -263,125 +238,53 @@ export class SwarmVote extends SwarmWidget<VotePeer> {
     return { question, options: options.length < 2 ? [this.t('Yes'), this.t('No')] : options, isSecret }
   }
 
-  #renderChoices({ session }: VotePeer): TemplateResult {
-    const { vote } = session
-    const canCast =
-      vote?.isVoter === true &&
-      vote.phase === 'voting' &&
-      vote.provenTraitors.length === 0 &&
-      (!vote.hasVoted || (vote.hasSendingFailed && vote.ownChoice === null))
-    const canStart = this.#canStart && (vote === null || voting.value!.isOver(vote))
-    const choose = async (choice: number) => {
-      if (!canCast && !(await this.#start(this.#currentQuestion))) return
-      session.vote?.vote(choice).catch(() => {}) // the card reports it
-      this.requestUpdate()
+  #renderDraft(): Content {
+    const model = this.#operated
+    if (model === undefined) return nothing
+    const start = async (fields: FormData) => {
+      const question = this.question || String(fields.get('question'))
+      const options = this.question === '' ? String(fields.get('options')) : this.options
+      if (!(await model.start(this.#questionFrom(question, options, fields.has('secret'))))) return
+      this.closePanel()
+      await this.updateComplete
+      this.renderRoot.querySelector<HTMLElement>('.choice')?.focus()
     }
-    return renderChoices({
-      ...this.#currentQuestion,
-      chosen: canStart ? null : (vote?.ownChoice ?? null),
-      isDisabled: !canCast && !canStart,
-      choose,
-    })
+    return renderDraft(model, { ...this.scene, hasQuestion: this.question !== '', canStart: this.#isReady, start })
   }
 
-  #renderPreset(peer: VotePeer): TemplateResult {
-    const { options } = this.#currentQuestion
-    const select = ({ target }: Event) => {
-      peer.presetChoice = (target as HTMLSelectElement).selectedIndex
-    }
-    return html`<label>${this.t('Choice in the next vote')} <select @change=${select}>
-      ${options.map((option, index) => html`<option .selected=${live(index === peer.presetChoice! % options.length)}>${option}</option>`)}
-    </select></label>`
+  async #hold(traitors: readonly PeerId[], signal: AbortSignal): Promise<void> {
+    await this.waitFor(() => this.#isReady, signal)
+    await this.growTo(this.models.size + votersMin - 1 - this.#local[0]!.others.length, signal)
+    await this.waitFor(() => this.#isReady, signal)
+    const [visitor] = this.#local as [VoteModel]
+    const question = questionOf(visitor, this.#firstQuestion)
+    // A peer that is still in a stalled vote would refuse the invitation.
+    for (const { isFree, session } of this.#local) if (!isFree) session.abandon()
+    this.select(this.swarm!.peers[0]!)
+    if (await visitor.start(question, traitors)) void visitor.cast(0)
   }
 
-  /** Every card shows its own peer's count, so that agreement and disagreement are both visible. */
-  #renderTally({ election, result, phase, checkCode, provenTraitors }: CurrentVote): TemplateResult | typeof nothing {
-    const { t } = this
-    if (result.counts.every(count => count === 0)) return nothing
-    const tally = election.options.map((option, index) => `${option} ${result.counts[index]}`).join(', ')
-    return html`<p class="tally">${phase === 'closed' ? t('Result: {tally} (code {code})', { tally, code: checkCode.slice(0, 4) }) : t('So far: {tally}', { tally })}</p>
-      ${provenTraitors.length === 0 ? nothing : html`<p class="equivocation">${t('Saw a conflicting version.')}</p>`}`
+  /** Ending the voting early takes the chair or a majority. If the chair has left, other pages may complete that majority. */
+  get #endableVotes(): readonly CurrentVote[] {
+    const votes = this.#local.flatMap(({ session: { vote } }) =>
+      vote?.isVoter && vote.phase === 'voting' ? [vote] : [],
+    )
+    const chaired = votes.filter(({ isChair }) => isChair)
+    if (chaired.length > 0) return chaired
+    return votes.filter(
+      ({ voters, election }) => 2 * votes.length > voters.length || !this.#local[0]!.canReach(election.chair),
+    )
   }
 
-  /** Rendering after each of a vote's hundreds of messages would take time from the replicas, which run on the same thread. */
-  readonly #updateSoon = (): void => {
-    this.#updateTimer ??= setTimeout(() => {
-      this.#updateTimer = null
-      this.requestUpdate()
-    }, updateIntervalMs)
+  readonly #endVoting = (): Promise<unknown> => Promise.allSettled(this.#endableVotes.map(vote => vote.end()))
+
+  readonly #leave = (): void => {
+    for (const { session } of this.#local) session.abandon()
   }
 
-  /** Ballots commit much faster than they can be shown, so this animates one round and the table offers the rest. */
-  #observe(observer: PeerId, observed: ObservedMessage): void {
-    const round = this.#rounds!.add(observer, observed)
-    if (round === null) return
-    this.#updateSoon()
-    if (performance.now() < this.#animationEndsMs || (this.#nextAnimation?.round ?? round) !== round) return
-    clearTimeout(this.#nextAnimation?.timer)
-    this.#nextAnimation = { round, timer: setTimeout(() => this.#animate(round, observed.vote), roundQuietMs) }
-  }
-
-  #animate(round: PbftRound, vote: CurrentVote): void {
-    const steps = stepsOf(round, vote)
-    clearTimeout(this.#nextAnimation?.timer)
-    this.#nextAnimation = null
-    this.#animationEndsMs = performance.now() + steps.length * stepDurationMs
-    this.showMessages(steps)
-  }
-
-  readonly #toggleVoter = ({ target }: Event): void => {
-    const { checked, value } = target as HTMLInputElement
-    if (checked) this.#excludedVoters.delete(value)
-    else this.#excludedVoters.add(value)
-    this.requestUpdate()
-  }
-
-  readonly #submitDraft = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
-    const form = event.target as HTMLFormElement
-    const fields = new FormData(form)
-    const question = this.question || String(fields.get('question'))
-    const options = (this.question !== '' && this.options) || String(fields.get('options') ?? '')
-    if (!(await this.#start(this.#questionFrom(question, options, fields.has('secret'))))) return
-    form.reset()
-    form.closest('details')!.open = false
-    this.renderRoot.querySelector<HTMLElement>('.choice')?.focus()
-  }
-
-  /** Resolves to whether the vote has begun. */
-  async #start(question: Question): Promise<boolean> {
-    const visitor = this.#visitor!
-    const { session } = visitor
-    const tooLong = question.options.find(option => utf8Length(option) > optionBytesMax)
-    this.errorText = null
-    if (question.options.length > optionsMax)
-      this.errorText = t => t('A vote can have {max} options at most.', { max: optionsMax })
-    else if (tooLong !== undefined) this.errorText = t => t('Shorten this option: “{option}”', { option: tooLong })
-    if (this.errorText !== null) return false
-    const voters = this.#otherVoters
-    // A local peer's latest record may not have reached the visitor yet.
-    const peerOf = (id: PeerId) => [...this.sessions.values()].find(peer => peer.id === id) ?? visitor
-    const traitors = [visitor.id, ...voters].filter(id => peerOf(id).isTraitor(id))
-    this.isStarting = true
-    this.#animationEndsMs = 0
-    const hasBegun = await session.start({ ...question, traitors }, voters)
-    this.isStarting = false
-    if (hasBegun || visitor !== this.#visitor) return hasBegun
-    const busy = session.busyMembers.map(id => this.nameOf(id))
-    this.errorText = t =>
-      busy.length === 0
-        ? t('The vote did not start, because another one is starting or still open. Try again.')
-        : t(
-            'The vote did not start. These peers are in another vote or were invited too often: {names}. Try again in a minute, or start without them.',
-            { names: this.listOf(busy) },
-          )
-    return false
-  }
-
-  async #save({ record, election }: CurrentVote): Promise<void> {
-    const { resultFileText } = await import('../../../services/voting/vote-result.ts')
-    const date = new Date(election.startedMs).toISOString().slice(0, 10)
-    const content = new Blob([resultFileText(record!)], { type: 'application/json' })
-    downloadFile(`${this.t('vote')}-${date}.json`, content)
+  readonly #showRound = ({ key }: Round): void => {
+    this.#chosenKey = key
+    this.#replayedKey = ''
+    this.closePanel()
   }
 }

@@ -6,9 +6,9 @@ import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.
 import { channelPayloadBytesMax } from '../../../../src/network/messaging/messages.ts'
 import { recordBytesMax } from '../../../../src/network/records/store.ts'
 import { pendingRequestsMax, replicasMax } from '../../../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
-import { committeeMax, createVoter, questionBytesMax, votersMax } from '../../../../src/services/voting/election.ts'
+import { createVoter, questionBytesMax, votersMax } from '../../../../src/services/voting/election.ts'
+import { committeeMax, optionBytesMax, optionsMax } from '../../../../src/services/voting/limits.ts'
 import { voteChannelSchemas } from '../../../../src/services/voting/messages.ts'
-import { optionBytesMax, optionsMax } from '../../../../src/services/voting/option-limits.ts'
 import {
   type CertifiedState,
   certifiedBytesMax,

@@ -1,0 +1,230 @@
+// One peer's part in the Byzantine vote: its vote session, whether it plays a traitor, and the ballot that it will cast.
+
+import { utf8Length } from '../../../engine/core/bytes.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { bool, nullable } from '../../../engine/core/schema.ts'
+import { waitAtMost } from '../../../network/async/sleep.ts'
+import { setAsLatest } from '../../../network/limits/least-recently-used.ts'
+import type { Records } from '../../../network/records/records.ts'
+import type { Room } from '../../../network/room/room.ts'
+import { canReach, reachablePeers, watchReachability } from '../../reachability.ts'
+import type { CurrentVote } from '../../voting/current-vote.ts'
+import { optionBytesMax, optionsMax } from '../../voting/limits.ts'
+import type { VoteDraft } from '../../voting/roll-call.ts'
+import { areTraitorsSilent } from '../../voting/two-faced-replica.ts'
+import { VoteSession } from '../../voting/vote-session.ts'
+import type { ActivityModel, ModelOptions } from '../activity-model.ts'
+import { type VoteReport, VoteReporter, voteReport } from './report.ts'
+
+/** A peer that is offline must not hold up the other peers' ballots for long. */
+const turnMsMax = 4000
+
+/**
+ * Lets the peers of a page cast their preset ballots one at a time. Their replicas share a thread, so concurrent ballots
+ * would all finish late, and on a slow device the replicas would keep suspecting honest primaries.
+ */
+export class BallotQueue {
+  readonly #turns = new Map<string, Promise<unknown>>()
+
+  add(vote: CurrentVote, cast: () => Promise<void>): void {
+    const previous = this.#turns.get(vote.id) ?? Promise.resolve()
+    setAsLatest(
+      this.#turns,
+      vote.id,
+      previous.then(() => waitAtMost(turnMsMax, cast())),
+      2,
+    )
+  }
+}
+
+export type Question = Omit<VoteDraft, 'traitors'>
+
+export type StartProblem =
+  | { readonly type: 'tooManyOptions' }
+  | { readonly type: 'longOption'; readonly option: string }
+  /** Without any members, it is this peer that is busy. */
+  | { readonly type: 'busy'; readonly members: readonly PeerId[] }
+
+export interface VoteModelOptions extends ModelOptions {
+  /** Only peers with the same question vote together. Empty if they ask their own. */
+  readonly question: string
+  /** The option that this peer votes for on its own, as soon as a vote starts. Null if it waits for a person. */
+  readonly presetChoice: number | null
+  readonly queue: BallotQueue
+}
+
+export class VoteModel implements ActivityModel<VoteReport> {
+  readonly reportSchema = voteReport
+  readonly instance: string
+  readonly session: VoteSession
+  readonly #room: Room
+  readonly #options: VoteModelOptions
+  /** Whether each member wants to be a traitor in the next vote. Null once it has closed the activity. */
+  readonly #roles: Records<boolean | null>
+  /** Remembered when a member leaves and returns. */
+  readonly #excluded = new Set<PeerId>()
+  #presetChoice: number | null
+  #reporter: VoteReporter | null = null
+  #report: VoteReport | null = null
+  #queuedVote: CurrentVote | null = null
+  #isStarting = false
+  #problem: StartProblem | null = null
+
+  /** Throws if this peer already takes part in the vote. */
+  constructor(options: VoteModelOptions) {
+    const { room, group, question, signal } = options
+    this.#room = room
+    this.#options = options
+    this.#presetChoice = options.presetChoice
+    this.session = new VoteSession(room, {
+      question,
+      group,
+      changed: () => this.#followVote(),
+      sent: (vote, to, message) => {
+        if (vote === this.#reporter?.vote && canReach(room, to) && this.#reporter.add(to, message)) this.#changed()
+      },
+    })
+    this.instance = this.session.name
+    this.#roles = room.records(`${this.session.name} role`, nullable(bool))
+    this.#roles.publish(false)
+    const stops = [this.#roles.subscribe(this.#changed), watchReachability(room, this.#changed)]
+    signal.addEventListener('abort', () => {
+      for (const stop of stops) stop()
+      this.session.close()
+      if (!room.signal.aborted) this.#roles.publish(null)
+    })
+  }
+
+  get id(): PeerId {
+    return this.#room.self
+  }
+
+  get report(): VoteReport {
+    this.#report ??= {
+      isTraitor: this.isTraitor(),
+      presetChoice: this.#presetChoice,
+      vote: this.#reporter?.report(this.#isCasting) ?? null,
+    }
+    return this.#report
+  }
+
+  get presetChoice(): number | null {
+    return this.#presetChoice
+  }
+
+  get isStarting(): boolean {
+    return this.#isStarting
+  }
+
+  /** Why the last `start` failed. The next vote clears it. */
+  get problem(): StartProblem | null {
+    return this.#problem
+  }
+
+  /** The other members that take part and can be reached. */
+  get others(): readonly PeerId[] {
+    return reachablePeers(this.#room).filter(id => this.#roles.get(id) != null)
+  }
+
+  /** The members that this peer would invite to its next vote. */
+  get invitees(): readonly PeerId[] {
+    return this.others.filter(id => !this.#excluded.has(id))
+  }
+
+  /** Whether the current vote is waiting for this peer's ballot. */
+  get canCast(): boolean {
+    const { vote } = this.session
+    if (!vote?.isVoter || vote.phase !== 'voting' || vote.provenTraitors.length > 0) return false
+    return !vote.hasVoted || (vote.hasSendingFailed && vote.ownChoice === null)
+  }
+
+  /** Whether there is no vote that could still end well. A latecomer must not replace one that could. */
+  get isFree(): boolean {
+    const { vote } = this.session
+    if (vote === null || vote.phase === 'closed' || vote.provenTraitors.length > 0) return true
+    return areTraitorsSilent(vote.committee, vote.election.traitors)
+  }
+
+  canReach(member: PeerId): boolean {
+    return canReach(this.#room, member)
+  }
+
+  /** Whether the member will be a traitor in the next vote. */
+  isTraitor(member: PeerId = this.id): boolean {
+    return this.#roles.get(member) === true
+  }
+
+  setTraitor(isTraitor: boolean): void {
+    if (isTraitor !== this.isTraitor()) this.#roles.publish(isTraitor)
+    this.#changed()
+  }
+
+  setPresetChoice(choice: number): void {
+    this.#presetChoice = choice
+    this.#changed()
+  }
+
+  setInvited(member: PeerId, isInvited: boolean): void {
+    this.#excluded[isInvited ? 'delete' : 'add'](member)
+    this.#changed()
+  }
+
+  /** Starts a vote that this peer chairs, by default with the members that want to be traitors. Resolves to whether it began. */
+  async start(
+    question: Question,
+    traitors: readonly PeerId[] = [this.id, ...this.invitees].filter(id => this.isTraitor(id)),
+  ): Promise<boolean> {
+    this.#problem = problemWith(question)
+    this.#isStarting = this.#problem === null
+    this.#changed()
+    if (!this.#isStarting) return false
+    const hasBegun = await this.session.start({ ...question, traitors }, this.invitees)
+    this.#isStarting = false
+    if (!hasBegun) this.#problem = { type: 'busy', members: this.session.busyMembers }
+    this.#changed()
+    return hasBegun
+  }
+
+  /** Casts this peer's ballot, unless it already has. A failure shows in the vote's `hasSendingFailed`. */
+  async cast(choice: number): Promise<void> {
+    if (this.canCast) await this.session.vote!.vote(choice).catch(() => {})
+  }
+
+  get #isCasting(): boolean {
+    const { vote } = this.session
+    return vote !== null && (vote.isSending || (vote === this.#queuedVote && !vote.hasVoted))
+  }
+
+  readonly #changed = (): void => {
+    this.#report = null
+    this.#options.onChange()
+  }
+
+  #followVote(): void {
+    if (this.#options.signal.aborted || this.#room.signal.aborted) return
+    const { vote } = this.session
+    if (vote !== (this.#reporter?.vote ?? null)) {
+      this.#reporter = vote && new VoteReporter(vote, this.id)
+      this.#problem = null
+      // A peer keeps the role that the chair gave it until somebody changes it, even across a reload.
+      if (vote?.isVoter) this.setTraitor(vote.election.traitors.includes(this.id))
+    }
+    if (this.#presetChoice !== null && vote?.isVoter && vote !== this.#queuedVote) this.#queuePresetBallot(vote)
+    this.#changed()
+  }
+
+  #queuePresetBallot(vote: CurrentVote): void {
+    this.#queuedVote = vote
+    this.#options.queue.add(vote, async () => {
+      const isOpen = !this.#options.signal.aborted && vote === this.session.vote && vote.phase === 'voting'
+      const choice = this.#presetChoice! % vote.election.options.length
+      if (isOpen && !vote.hasVoted) await vote.vote(choice).catch(() => {}) // the card reports it
+    })
+  }
+}
+
+function problemWith({ options }: Question): StartProblem | null {
+  if (options.length > optionsMax) return { type: 'tooManyOptions' }
+  const option = options.find(option => utf8Length(option) > optionBytesMax)
+  return option === undefined ? null : { type: 'longOption', option }
+}

@@ -1,0 +1,77 @@
+// Draws the vote's overview from synthetic reports, as a projector would for a class that runs elsewhere.
+
+import { expect, it } from 'vitest'
+import { PeerDirectory, type Scene } from '../../../../../src/elements/activities/frame/scene.ts'
+import { renderOverview } from '../../../../../src/elements/activities/vote/overview.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { english } from '../../../../../src/locales/translator.ts'
+import type { ReportedVote, VoteReport } from '../../../../../src/services/activities/vote/report.ts'
+
+/** Up to 30 peers vote, and the first seven are the replicas. */
+function classOf(count: number, changes: (index: number) => Partial<ReportedVote> = () => ({})): Scene<VoteReport> {
+  const ids = Array.from({ length: count }, (_, index) => peerId(`p${index}`))
+  const [voters, replicas] = [ids.slice(0, 30), ids.slice(0, 7)]
+  const voteOf = (index: number): ReportedVote => ({
+    id: 'vote',
+    startedMs: 0,
+    chair: ids[0]!,
+    options: ['Zoo', 'Sea'],
+    replicas,
+    quorum: 5,
+    traitors: [],
+    areTraitorsSilent: false,
+    provenTraitors: [],
+    phase: 'closed',
+    voters: voters.map(id => ({ id, hasBallot: true })),
+    counts: [voters.length - 2, 2],
+    checkCode: 'same',
+    isCasting: false,
+    broadcasts: [
+      {
+        phase: 'COMMIT',
+        view: 0,
+        sequenceNumber: 1,
+        digest: 'a',
+        proposal: null,
+        to: [...replicas.keys()].filter(other => other !== index),
+      },
+    ],
+    ...changes(index),
+  })
+  const members = ids.map(
+    id => ({ id, name: '', color: 0, place: 'device', host: '', isOnline: true, widgets: [] }) as const,
+  )
+  return {
+    t: english,
+    peers: new PeerDirectory(members, english, id => `Capybara ${ids.indexOf(id)}`),
+    reports: new Map(ids.map((id, index) => [id, { isTraitor: false, presetChoice: null, vote: voteOf(index) }])),
+  }
+}
+
+const draw = (scene: Scene<VoteReport>, position = 1): string =>
+  JSON.stringify(renderOverview(scene, { width: 890, height: 414 }, { chosenKey: null, position, frame: 0 }))
+
+it('names all of 12 peers, and gives each replica a lane and a result', () => {
+  const drawn = draw(classOf(12))
+  for (let index = 0; index < 12; index++) expect(drawn).toContain(`Capybara ${index}`)
+  expect(drawn.match(/Zoo 10–2/g)).toHaveLength(7)
+  expect(drawn).toContain('COMMIT: 42')
+  expect(drawn).toContain('All 7 honest replicas have the same result.')
+})
+
+it('counts the other voters and the watchers among 40 peers', () => {
+  const drawn = draw(classOf(40))
+  expect(drawn).toContain('Other voters: 23')
+  expect(drawn).toContain('Watching: 10')
+  expect(drawn).not.toContain('Capybara 7')
+})
+
+it('withholds the results and the verdict until the replay has ended', () => {
+  expect(draw(classOf(12), 0)).not.toMatch(/Zoo 10–2|Agreement/)
+})
+
+it('reports a violation if two honest replicas have different results, but not for a traitor’s result', () => {
+  const differing = (index: number) => ({ checkCode: index === 3 ? 'other' : 'same' })
+  expect(draw(classOf(12, differing))).toContain('Agreement violated')
+  expect(draw(classOf(12, index => ({ ...differing(index), traitors: [peerId('p3')] })))).toContain('Agreement holds')
+})
