@@ -17,7 +17,12 @@ const glossaryName = 'glossary'
 export const pageNames: readonly string[] = [contentsName, glossaryName, ...chapterNames, ...lessonNames]
 
 /** A chapter's card shows its first lab, unless another one makes a better picture. */
-const picturedLabs: Readonly<Record<string, string>> = { 'failure-detection': 'gossip', 'peer-to-peer': 'chord' }
+const picturedLabs: Readonly<Record<string, string>> = {
+  'failure-detection': 'gossip',
+  replication: 'quorum-store',
+  conflicts: 'crdt',
+  'peer-to-peer': 'chord',
+}
 
 interface CoursePage {
   readonly language: Language
@@ -92,7 +97,7 @@ function renderContents({ language }: CoursePage, sources: ReadonlyMap<string, s
     return {
       name,
       title: titleOf(source),
-      text: labs.map(lab => t(labTitleOf(lab))).join(' · '),
+      text: labs.map(lab => t(labTitleOf(lab))).join('\u00a0· '),
       lab: picturedLabs[name] ?? labs[0],
       taskCount: source.match(/ data-(answer|goal)=/g)!.length,
     }

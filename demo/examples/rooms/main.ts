@@ -16,7 +16,13 @@ function showLinkOf(room: Room): void {
 
 startExample(async () => {
   // The element fills in its form from the link. Anyone who guesses a room's name can join, so we suggest a random one.
-  if (location.hash === '') setLinkField('room', randomId())
+  if (location.hash === '')
+    setLinkField(
+      'room',
+      randomId()
+        .slice(-16)
+        .replace(/.{4}\B/g, '$&-'),
+    )
 
   const roomElement = document.querySelector<HTMLElement>('swarm-room')!
   roomElement.addEventListener('swarm-joined', ({ detail: { room } }) => {

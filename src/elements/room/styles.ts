@@ -53,7 +53,7 @@ export const roomStyles = css`
   input, button {
     min-height: 44px;
     min-width: 0;
-    border-radius: var(--radius-cell);
+    border-radius: var(--radius-control);
     font: inherit;
   }
   input {
@@ -67,14 +67,16 @@ export const roomStyles = css`
   button, button:hover:not(:disabled) {
     padding: 0 var(--space-3);
     border: 1px solid transparent;
-    background: var(--accent);
-    color: var(--on-accent);
+    background: var(--ink);
+    color: var(--ground);
     font-weight: 600;
     cursor: pointer;
   }
-  button.quiet, button.quiet:hover:not(:disabled) { background: none; color: var(--accent); border-color: var(--line); }
+  button.quiet, button.quiet:hover:not(:disabled) { background: none; color: var(--ink); border-color: var(--field); font-weight: 400; }
   header, .row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-2) var(--space-3); }
-  header { justify-content: space-between; margin-bottom: var(--space-4); }
+  input::placeholder { color: var(--quiet); }
+  header button { flex: none; }
+  header { flex-wrap: nowrap; justify-content: space-between; margin-bottom: var(--space-4); }
   h2 { font-size: var(--large); line-height: 1.25; overflow-wrap: anywhere; }
   h3 { margin-bottom: var(--space-2); font-size: var(--text); }
   .error { border-left: 4px solid var(--vermillion); padding-left: var(--space-2); }
