@@ -12,7 +12,7 @@ import {
 import { concatBytes, utf8Encode } from '../../protocol.ts'
 import { type ProofOfStakeDecisions, proofOfStakeDecisions } from './decision-functions.ts'
 import type { ProofOfStakeOptions } from './options.ts'
-import type { ChainState, Validator } from './schemas.ts'
+import { accountsMax, type ChainState, type Validator } from './schemas.ts'
 import { drawByStake, littleEndian, shuffledIndexes } from './validator-selection.ts'
 
 export interface ConsensusParameters {
@@ -26,14 +26,19 @@ export const consensusParameters = (
   decisions: ProofOfStakeDecisions = proofOfStakeDecisions,
 ): ConsensusParameters => ({ options, decisions, signatures: signatureSchemes[options.signatureScheme] })
 
+/** The account that pays newcomers. */
+export const faucet = 'faucet'
+
 /** The genesis state, which all nodes share. */
 export function initialState(members: readonly string[], { options }: ConsensusParameters): ChainState {
-  const { initialStakes, initialBalance } = options
+  const { initialStakes, initialBalance, faucetGrant } = options
   const sorted = [...members].sort(compareMembers)
   const stakes = sorted.map((name, index) => [name, initialStakes[index % initialStakes.length] ?? 0] as const)
   const [seed, nextSeed] = ['chain 1', 'chain 2'].map(text => toBlockHash(sha256(utf8Encode(text))))
   const first = { epoch: 0, hash: noBlockHash }
   const epochVotes = { target: first, source: first, voters: new Set<string>() }
+  const accounts = new Map(sorted.map(name => [name, { balance: initialBalance, sequenceNumber: 0 }]))
+  if (faucetGrant > 0) accounts.set(faucet, { balance: faucetGrant * accountsMax, sequenceNumber: 0 })
   return {
     tip: noBlockHash,
     slot: 0,
@@ -42,7 +47,7 @@ export function initialState(members: readonly string[], { options }: ConsensusP
         .filter(([, stake]) => stake > 0)
         .map(([name, stake]) => [name, { stake, activeFrom: 0, activeUntil: null, slashedStake: null }]),
     ),
-    accounts: new Map(sorted.map(name => [name, { balance: initialBalance, sequenceNumber: 0 }])),
+    accounts,
     randomness: nextSeed!,
     seed: seed!,
     nextSeed: nextSeed!,

@@ -177,6 +177,7 @@ export default defineLab({
     slotsPerEpoch: 'slots per epoch',
     initialStakes: 'initial stakes',
     initialBalance: 'initial balance',
+    faucetGrant: 'faucet grant for newcomers',
     proposerSeed: 'source of randomness',
     'proposerSeed.reveals': 'RANDAO',
     'proposerSeed.lastBlock': 'block hash',

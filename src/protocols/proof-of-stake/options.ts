@@ -12,6 +12,8 @@ export const options = protocolOptions({
   initialStakes: [list(amount, 64), [100]],
   /** Each founding member's spendable balance. */
   initialBalance: [amount, 100],
+  /** What a faucet, funded at genesis, pays each member that joins later. With 0, there is no faucet. */
+  faucetGrant: [intBetween(0, 1_000_000), 0],
   /**
    * With `reveals`, each epoch's seed comes from earlier RANDAO reveals. With `lastBlock`, it is the previous block's
    * hash, which that block's proposer can grind.

@@ -22,6 +22,7 @@ import { chainFrom, type ProofOfStakeNode } from './node-state.ts'
 import { options, type ProofOfStakeOptions } from './options.ts'
 import { writeBlock } from './proposal.ts'
 import { type Block, blocksPerMessageMax, type ChainState, type ProofOfStake, schema, type Vote } from './schemas.ts'
+import { faucetGrants } from './transactions.ts'
 import { addVote, newestVotes, slotOfThird } from './vote-store.ts'
 import { keepWaiting, requestTransaction } from './waiting-transactions.ts'
 
@@ -177,7 +178,7 @@ function beginSlot(node: ProofOfStakeNode, slot: number, ctx: NodeContext): void
   if (!ctx.decisions.isProposer(ctx.self, proposerOf(before, ctx.options.parameters))) return
   const possible = {
     isGrinding: node.isGrinding,
-    transactions: node.transactions,
+    transactions: [...faucetGrants(before, [...ctx.peers], ctx.options.parameters), ...node.transactions],
     votes: [...node.votes.votes.values()].flat(),
     evidence: [...node.votes.evidence.values()],
   }

@@ -108,4 +108,6 @@ export const validatorOptions = {
   slotsPerEpoch: 1,
   lockedEpochs: 15,
   leakAfterEpochs: 15,
+  /** As much as a founder's balance and stake together. */
+  faucetGrant: 200,
 } as const satisfies OptionsOf<typeof proofOfStake>

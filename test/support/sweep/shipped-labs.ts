@@ -3,7 +3,7 @@
 // and list it here.
 
 import { propertiesFor } from '../../../src/engine/checkers/properties/property.ts'
-import { memberIds, type PeerId } from '../../../src/engine/core/ids.ts'
+import { memberIds, type PeerId, peerId } from '../../../src/engine/core/ids.ts'
 import type { FaultSchedule } from '../../../src/engine/faults/fault-schedule.ts'
 import type { ScriptLine } from '../../../src/engine/trace/script-line.ts'
 import type { Workload } from '../../../src/engine/trace/workload.ts'
@@ -241,6 +241,13 @@ export const shippedLabs: { readonly [name: string]: Lab } = {
     options: validatorOptions,
     slowdown: 5,
     recoveryMs: 40_000,
-    scenario: { workload: slowClients(proofOfStake, 5) },
+    scenario: {
+      workload: slowClients(proofOfStake, 5),
+      // A newcomer stakes the coins that it gets from the faucet.
+      script: [
+        { atMs: 3000, fault: { type: 'join', node: peerId('newcomer') } },
+        { atMs: 14_000, node: peerId('newcomer'), request: { type: 'deposit', amount: 100 } },
+      ],
+    },
   }),
 }

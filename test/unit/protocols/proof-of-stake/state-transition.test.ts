@@ -3,8 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { blockHashBytes } from '../../../../src/algorithms/blockchain/block-hash.ts'
 import { applyBlock, hashOfBlock } from '../../../../src/protocols/proof-of-stake/block-validation.ts'
-import { enterSlot, proposerOf } from '../../../../src/protocols/proof-of-stake/chain-state.ts'
+import { enterSlot, faucet, proposerOf } from '../../../../src/protocols/proof-of-stake/chain-state.ts'
 import type { Block, ChainState } from '../../../../src/protocols/proof-of-stake/schemas.ts'
+import { applyTransaction, faucetGrants } from '../../../../src/protocols/proof-of-stake/transactions.ts'
 import { drawByStake } from '../../../../src/protocols/proof-of-stake/validator-selection.ts'
 import { TestChain } from './test-chain.ts'
 
@@ -217,5 +218,35 @@ describe('the next proposer', () => {
     }
     expect(successorsOf('reveals').size).toBe(1)
     expect(successorsOf('lastBlock').size).toBeGreaterThan(1)
+  })
+})
+
+describe('the faucet', () => {
+  const grant = (payee: string, amount = 200) => ({ type: 'pay', payee, amount }) as const
+  const extendWithGrants = (chain: TestChain, members: readonly string[]) =>
+    chain.extend({ transactions: faucetGrants(chain.state, members, chain.parameters) })
+
+  test('pays each newcomer once, out of coins that exist since genesis', () => {
+    const chain = new TestChain(names, { faucetGrant: 200 })
+    const total = totalOf(chain.state)
+    extendWithGrants(chain, [...names, 'x', 'y'])
+    chain.extend({ transactions: [chain.transaction('x', grant('a'))] })
+    const state = extendWithGrants(chain, [...names, 'x', 'y', 'z'])
+    expect(['a', 'b', 'x', 'y', 'z'].map(name => state.accounts.get(name)!.balance)).toEqual([300, 100, 0, 200, 200])
+    expect(totalOf(state)).toBe(total)
+  })
+
+  test('cannot pay an existing account, pay another amount, or stake', () => {
+    const chain = new TestChain(names, { faucetGrant: 200 })
+    const actions = [grant('x'), grant('a'), grant('x', 201), { type: 'deposit', amount: 200 } as const]
+    const results = actions.map(action =>
+      applyTransaction(chain.state, chain.transaction(faucet, action), 0, chain.parameters),
+    )
+    expect(results.map(state => state !== null)).toEqual([true, false, false, false])
+  })
+
+  test('pays nobody on a chain whose genesis block did not fund it', () => {
+    const { parameters } = new TestChain(names, { faucetGrant: 200 })
+    expect(faucetGrants(new TestChain(names).state, ['x'], parameters)).toEqual([])
   })
 })
