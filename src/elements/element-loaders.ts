@@ -33,7 +33,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-proof-of-work': () =>
     import('./activities/proof-of-work/swarm-proof-of-work.ts').then(module => module.SwarmProofOfWork),
   'swarm-proof-of-stake': () =>
-    import('./activities/chains/swarm-proof-of-stake.ts').then(module => module.SwarmProofOfStake),
+    import('./activities/proof-of-stake/swarm-proof-of-stake.ts').then(module => module.SwarmProofOfStake),
   'swarm-wallet': () => import('./activities/wallet/swarm-wallet.ts').then(module => module.SwarmWallet),
   'swarm-gossip': () => import('./activities/gossip/swarm-gossip.ts').then(module => module.SwarmGossip),
   'swarm-dht': () => import('./activities/dht/swarm-dht.ts').then(module => module.SwarmDht),

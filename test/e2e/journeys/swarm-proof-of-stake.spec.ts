@@ -1,37 +1,96 @@
-// A second tab joins the running chain, is paid, stakes the coins and is slashed.
+// A visitor follows the proof-of-stake experiments with a second tab open, and a newcomer stakes coins from the faucet.
 
 // @module-tag ci
 
-import { expect } from '@playwright/test'
-import { cardOf, openWidget } from './swarm.ts'
-import { test } from './visitor.ts'
+import { expect as expectSoon, type Page } from '@playwright/test'
+import {
+  activityOn,
+  captionOn,
+  cardOn,
+  expectToFit,
+  nextButtonOn,
+  openActivity,
+  openMenu,
+  overviewOn,
+  runExperiment,
+} from './swarm.ts'
+import { test, type Visit } from './visitor.ts'
 
-const severalSlots = { timeout: 45_000 }
+/** Most steps take several two-second slots, and more if an offline validator is drawn as proposer. */
+const expect = expectSoon.configure({ timeout: 45_000 })
 
-test('pay a peer in another tab, which stakes and is slashed for a double vote', async ({ newTab }) => {
-  test.slow()
+const verdictOn = (page: Page) => overviewOn(page).locator('.verdict')
+const finalizedSlotOn = async (page: Page) => Number(/\d+/.exec((await verdictOn(page).textContent())!))
+
+async function openTwoTabs(newTab: Visit): Promise<[Page, Page]> {
   const first = await newTab()
-  const firstWidget = await openWidget(first, 'Proof of stake')
-  await expect(firstWidget.locator('.balances tbody tr')).toHaveCount(4)
+  await openActivity(first, 'Proof of stake')
+  await expect(cardOn(first)).toContainText('100 staked. You propose about 25% of the blocks.')
   const second = await newTab()
-  const secondWidget = await openWidget(second, 'Proof of stake')
-  for (const widget of [firstWidget, secondWidget]) await expect(widget.locator('.balances tbody tr')).toHaveCount(5)
+  await openActivity(second, 'Proof of stake')
+  await expect(cardOn(second).locator('.balance')).toHaveText('200 coins')
+  return [first, second]
+}
 
-  const [elk, bee] = [cardOf(first, 'You'), cardOf(second, 'You')]
-  await expect(bee).toContainText('Have another peer pay this one first.')
-  await bee.getByRole('button', { name: 'Stake', exact: true }).click()
-  await expect(bee).toContainText('rejected: the balance was only 0 coins')
-  await elk.getByLabel('Pay to').selectOption('Bee')
-  await elk.getByLabel('Coins', { exact: true }).fill('80')
-  await elk.getByRole('button', { name: 'Pay' }).click()
-  await expect(bee.getByText('Balance: 80 coins')).toBeVisible(severalSlots)
-  await expect(elk.getByText('80 to Bee: finalized')).toBeVisible(severalSlots)
+test('the suggested experiments finalize a payment, stall finality, resume it and slash a cheater', async ({
+  newTab,
+}) => {
+  test.slow()
+  const tabs = await openTwoTabs(newTab)
+  const [first, second] = tabs
+  const follow = async (experiment: string, caption: RegExp) => {
+    await expect(nextButtonOn(first).and(first.locator('[aria-busy="false"]'))).toHaveText(experiment)
+    await runExperiment(first, experiment)
+    for (const tab of tabs) await expect(captionOn(tab)).toContainText(caption)
+    await expectToFit(first)
+  }
 
-  await bee.getByLabel('Coins to stake').fill('60')
-  await bee.getByRole('button', { name: 'Stake', exact: true }).click()
-  await expect(secondWidget.locator('.caption')).toContainText('Bee has staked coins', severalSlots)
-  await expect(firstWidget.getByRole('row', { name: /^Bee 20 60 Slot/ })).toBeVisible(severalSlots)
-  await bee.getByRole('button', { name: 'Sign two conflicting votes' }).click()
-  await expect(firstWidget.locator('.caption')).toContainText('Bee was slashed', severalSlots)
-  await expect(firstWidget.getByRole('row', { name: /^Bee 20 [1-5]?\d slashed/ })).toBeVisible()
+  await follow('Pay Fox 10 coins', /The payment from Elk.* to Fox in slot \d+ is finalized/)
+  await expect(cardOn(first).locator('.balance')).toHaveText('90 coins')
+  await follow('Take Yak offline', /Without Yak, 75% of the stake still attests/)
+  const slot = await finalizedSlotOn(second)
+  await expect.poll(() => finalizedSlotOn(second)).toBeGreaterThan(slot)
+
+  await follow('Take Owl offline', /Without Owl and Yak, only 50% of the stake attests/)
+  await expect(overviewOn(second).locator('.band.bad')).toContainText('Not justified')
+  await expect(verdictOn(second)).toContainText('Finality has stalled')
+  const stalledSlot = await finalizedSlotOn(second)
+  await follow('Reconnect both', /Finality has resumed/)
+  expect(await finalizedSlotOn(second)).toBeGreaterThan(stalledSlot)
+
+  await follow('Make Yak vote twice', /two conflicting votes signed by Yak as evidence/)
+  await expect(verdictOn(second)).toContainText('Yak was slashed')
+  await expect(overviewOn(second).locator('.bar .voter')).toHaveCount(3)
+  await expect(nextButtonOn(first)).toHaveText('Add a new peer')
+})
+
+test('a second tab stakes coins from the faucet and cheats, and can restart after the first tab closes', async ({
+  newTab,
+}) => {
+  test.slow()
+  const [first, second] = await openTwoTabs(newTab)
+  const card = cardOn(second)
+  await expect(captionOn(first)).toContainText('Bee joined the running chain and got 200 coins from the faucet')
+  await expect(nextButtonOn(second)).toHaveText('Stake your coins')
+  for (const [amount, outcome] of [
+    ['500', 'rejected: the balance was only 200 coins'],
+    ['60', '60 staked. You propose about 13% of the blocks.'],
+  ] as const) {
+    await card.getByLabel('Coins to stake').fill(amount)
+    await card.getByRole('button', { name: 'Stake', exact: true }).click()
+    await expect(card).toContainText(outcome)
+    await expectToFit(second)
+  }
+  await expect(overviewOn(first).getByRole('img', { name: /^Bee, another tab, stake 60/ })).toBeVisible()
+
+  await card.getByRole('button', { name: 'Cheat: vote twice' }).click()
+  await expect(verdictOn(first)).toContainText('Bee was slashed for voting twice. Penalty: 23 of 60 staked coins.')
+  await (await openMenu(first)).getByRole('button', { name: 'Balances and stakes' }).click()
+  await expect(activityOn(first).getByRole('row', { name: 'Bee 140 37 slashed' })).toBeVisible()
+
+  await first.close()
+  await expect(nextButtonOn(second)).toHaveText('Restart the chain')
+  await runExperiment(second, 'Restart the chain')
+  await expect(card).toContainText('100 staked. The last validator cannot unstake.')
+  await expect(nextButtonOn(second)).toHaveText('Add 3 new peers')
 })

@@ -1,0 +1,67 @@
+// Reads the state of the vote from everyone's reports, for the overview, the captions and the experiments.
+
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { Translator } from '../../../locales/translator.ts'
+import type { ChainView, StakeReport, Voter } from '../../../services/activities/chains/stake-report.ts'
+import type { Scene } from '../frame/scene.ts'
+
+/** A report that is further behind than this comes from a peer that is still catching up. */
+const lagSlotsMax = 2
+
+export interface Consensus extends ChainView {
+  /** The voters that are offline, but have not left. */
+  readonly offline: readonly Voter[]
+  /** The voters that are offline, have left or have stopped attesting. */
+  readonly absent: readonly Voter[]
+  /** The other voters hold less than two thirds of the stake. */
+  readonly isStalled: boolean
+  /** Enough voters are connected to finalize blocks, even if some are still catching up. */
+  readonly canRecover: boolean
+  /** Two peers have finalized different blocks, which the inactivity leak allows after a long partition. */
+  readonly isSplit: boolean
+}
+
+export const stakeOf = (voters: readonly Voter[]): number => voters.reduce((sum, { stake }) => sum + stake, 0)
+
+export const isSupermajority = (some: readonly Voter[], all: readonly Voter[]): boolean =>
+  stakeOf(some) > 0 && 3 * stakeOf(some) >= 2 * stakeOf(all)
+
+export const percentText = (fraction: number, { language }: Translator): string =>
+  fraction.toLocaleString(language, { style: 'percent' })
+
+/** The chain as the first connected peer that is up to date sees it, with the voters in the order of the members. */
+export function consensusOf({ peers, reports }: Scene<StakeReport>): Consensus | null {
+  const chainOf = (id: PeerId) => reports.get(id)?.chain ?? []
+  const online = peers.members.filter(({ isOnline }) => isOnline).flatMap(({ id }) => chainOf(id))
+  const views = online.length > 0 ? online : peers.members.flatMap(({ id }) => chainOf(id)).slice(0, 1)
+  const related = views.filter(({ id }) => id === views[0]!.id)
+  const progressOf = ({ slot, finalizedSlot }: ChainView) => slot + finalizedSlot
+  const furthest = Math.max(...related.map(progressOf))
+  const chain = related.find(view => progressOf(view) >= furthest - 2 * lagSlotsMax)
+  if (chain === undefined) return null
+
+  const ranks = new Map(peers.members.map(({ id }, index) => [id, index]))
+  const rankOf = ({ peer }: Voter) => ranks.get(peer) ?? ranks.size
+  const voters = chain.voters.toSorted((left, right) => rankOf(left) - rankOf(right))
+  const hasLeft = ({ peer }: Voter) => reports.has(peer) && peers.get(peer) === undefined
+  const offline = voters.filter(({ peer }) => peers.get(peer)?.isOnline === false)
+  const absent = voters.filter(voter => voter.isSilent || offline.includes(voter) || hasLeft(voter))
+  const present = voters.filter(voter => !absent.includes(voter))
+  const returning = absent.filter(({ peer }) => peers.get(peer)?.isOnline && reports.get(peer)?.chain?.isVoter)
+  return {
+    ...chain,
+    voters,
+    offline,
+    absent,
+    isStalled: !isSupermajority(present, voters),
+    canRecover: isSupermajority([...present, ...returning], voters),
+    isSplit: related.some(other => conflicts(chain, other)),
+  }
+}
+
+function conflicts(left: ChainView, right: ChainView): boolean {
+  const finalizedSlot = Math.min(left.finalizedSlot, right.finalizedSlot)
+  return left.slots.some(
+    ({ slot, hash }) => slot <= finalizedSlot && right.slots.some(other => other.slot === slot && other.hash !== hash),
+  )
+}

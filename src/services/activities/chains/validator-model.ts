@@ -1,0 +1,209 @@
+// One peer of a proof-of-stake chain runs a node, which can stake, unstake and equivocate. The genesis block gives coins and
+// a stake to the first peers, and funds the faucet that pays every later one.
+
+import { type PeerId, peerId } from '../../../engine/core/ids.ts'
+import type { Request } from '../../../engine/core/protocol.ts'
+import {
+  activeStakes,
+  type ConsensusParameters,
+  faucet,
+  sumOfStakes,
+} from '../../../protocols/proof-of-stake/chain-state.ts'
+import { newestVote } from '../../../protocols/proof-of-stake/fork-choice.ts'
+import { stateOf } from '../../../protocols/proof-of-stake/local-chain.ts'
+import type { ProofOfStakeNode } from '../../../protocols/proof-of-stake/node-state.ts'
+import { proofOfStake } from '../../../protocols/proof-of-stake/protocol.ts'
+import type { ProofOfStake } from '../../../protocols/proof-of-stake/schemas.ts'
+import { wallet } from '../../../protocols/proof-of-stake/wallet.ts'
+import type { RoomCluster } from '../../cluster/cluster.ts'
+import { validatorOptions } from '../../node/protocol-options.ts'
+import { ChainModel, type ChainOptions, openChainCluster, type Spending } from './chain-model.ts'
+import { type Slashing, type StakeReport, stakeReport, viewOfChain } from './stake-report.ts'
+
+const protocol = proofOfStake(validatorOptions)
+const { parameters } = protocol.options as { readonly parameters: ConsensusParameters }
+
+/** The block that an equivocating validator's second vote is for. It does not have to exist. */
+const conflictingHead = 'f'.repeat(64)
+/** Stands for the owner of a node that left before this peer arrived. */
+const unknownPeer = peerId('unknown')
+
+export interface StakeAccount {
+  readonly peer: PeerId
+  readonly balance: number
+  /** Zero once the stake has been returned to the balance. */
+  readonly stake: number
+  /** Its fraction of the active stake. */
+  readonly share: number
+  /** `caught` means that the evidence is known, but not yet in a block. A slashed node never validates again. */
+  readonly status: 'unstaked' | 'activating' | 'active' | 'exiting' | 'caught' | 'slashed'
+  /** The time until an activating stake counts, or until an exiting one is returned. Otherwise zero. */
+  readonly slotsLeft: number
+  readonly attestedSlot: number | null
+}
+
+export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, StakeReport> {
+  readonly reportSchema = stakeReport
+  readonly wallet = wallet
+  /** The validator will sign two votes in the next slot. */
+  isEquivocating = false
+  /** Why the latest request to stake or unstake was refused. */
+  refusal: (Spending & { readonly reason: string }) | null = null
+  /** The status that an unanswered request is going to change. */
+  #statusBeforeRequest: StakeAccount['status'] | null = null
+  /** By node. The chain forgets a slashing when it returns the rest of the stake. */
+  readonly #slashings = new Map<string, Omit<Slashing, 'peer'>>()
+  /** The parts of the node that were shown last. The protocol replaces them rather than changing them. */
+  #shown: readonly unknown[] = []
+  #report: StakeReport | null = null
+
+  static async open(options: ChainOptions): Promise<ValidatorModel> {
+    return new ValidatorModel(await openChainCluster(protocol, options), options)
+  }
+
+  private constructor(cluster: RoomCluster<ProofOfStake, ProofOfStakeNode>, options: ChainOptions) {
+    super(cluster, options)
+    cluster.on('run', () => {
+      this.isEquivocating = false
+      this.refusal = this.#statusBeforeRequest = this.#report = null
+      this.#slashings.clear()
+    })
+    cluster.on('change', () => (this.#report = null))
+    cluster.watch(event => {
+      if (event.type !== 'step' || this.node === undefined) return
+      if (this.isEquivocating && this.node.votes.evidence.has(event.node)) this.#setEquivocating(false)
+      if (event.input.type === 'timer') this.#trustCheckpointIfBehind(event.node, this.node)
+    })
+  }
+
+  get report(): StakeReport {
+    const { node, cluster } = this
+    if (node === undefined) return { chain: null }
+    if (this.#report !== null) return this.#report
+    const peerOf = (name: string) => this.peerOf(name) ?? unknownPeer
+    const slashings = [...this.#slashings].map(([name, slashing]) => ({ ...slashing, peer: peerOf(name) }))
+    const context = { id: cluster.manifest.id, self: cluster.ownNode!, parameters, peerOf, slashings }
+    return (this.#report = { chain: viewOfChain(node, context) })
+  }
+
+  /** Null until this peer's node has started. */
+  get account(): StakeAccount | null {
+    return this.node === undefined ? null : this.#accountOf(this.node, this.cluster.ownNode!)
+  }
+
+  /** Every node's account, as this peer sees it. */
+  get accounts(): StakeAccount[] {
+    const { node } = this
+    if (node === undefined) return []
+    return [...stateOf(node).accounts.keys()].filter(name => name !== faucet).map(name => this.#accountOf(node, name))
+  }
+
+  /** Whether a request to stake or unstake is waiting for a block. */
+  get isChangingStake(): boolean {
+    return this.#statusBeforeRequest === this.account?.status
+  }
+
+  /** The last validator can neither unstake nor get itself slashed, because nobody could propose another block. */
+  get mayLeave(): boolean {
+    if (this.account?.status !== 'active' || this.isChangingStake || this.isEquivocating) return false
+    return this.accounts.filter(({ status }) => status === 'active').length > 1
+  }
+
+  /** A double vote has no effect unless another node sees it. */
+  get mayEquivocate(): boolean {
+    return this.mayLeave && this.cluster.nodes.filter(({ isReachable }) => isReachable).length > 1
+  }
+
+  /** Resolves once the deposit is final or has failed. */
+  stake(amount: number): Promise<void> {
+    return this.#changeStake({ type: 'deposit', amount }, amount)
+  }
+
+  /** The stake stays locked for a while, during which the validator can still be slashed. */
+  async unstake(): Promise<void> {
+    if (this.mayLeave) await this.#changeStake({ type: 'exit' }, 0)
+  }
+
+  /** Makes the node Byzantine: it sends its next vote twice, for different blocks, and signs both copies. */
+  equivocate(): void {
+    if (this.mayEquivocate) this.#setEquivocating(true)
+  }
+
+  /** Blocks and votes change what is shown, even when the node saves and emits nothing. */
+  protected override isVisibleStep(): boolean {
+    const { node } = this
+    if (node === undefined) return false
+    const shown = [node.head, node.votes, node.justified.epoch]
+    if (shown.every((part, index) => part === this.#shown[index])) return false
+    this.#shown = shown
+    this.#report = null
+    this.#rememberSlashings(node)
+    return true
+  }
+
+  #rememberSlashings(node: ProofOfStakeNode): void {
+    const { validators, slot } = stateOf(node)
+    for (const [name, { stake, slashedStake, activeUntil }] of validators) {
+      const known = this.#slashings.get(name) ?? { slot: Math.min(slot, activeUntil ?? slot) }
+      if (slashedStake === null) this.#slashings.delete(name)
+      else this.#slashings.set(name, { ...known, stake: slashedStake, penalty: slashedStake - stake })
+    }
+  }
+
+  #accountOf(node: ProofOfStakeNode, name: string): StakeAccount {
+    const state = stateOf(node)
+    const validator = state.validators.get(name)
+    const isCaught = node.votes.evidence.has(name)
+    const stakes = activeStakes(state, parameters)
+    const account = {
+      peer: this.peerOf(name) ?? unknownPeer,
+      balance: state.accounts.get(name)?.balance ?? 0,
+      stake: validator?.stake ?? 0,
+      share: sumOfStakes(stakes.filter(([other]) => other === name)) / (sumOfStakes(stakes) || 1),
+      slotsLeft: 0,
+      attestedSlot: newestVote(node.votes.votes.get(name) ?? [])?.slot ?? null,
+    }
+    if (isCaught && validator?.slashedStake === null) return { ...account, status: 'caught' }
+    if (isCaught || this.#slashings.has(name)) return { ...account, status: 'slashed' }
+    if (validator === undefined) return { ...account, status: 'unstaked' }
+    const { activeFrom, activeUntil } = validator
+    if (activeUntil !== null)
+      return { ...account, status: 'exiting', slotsLeft: activeUntil + parameters.options.lockedEpochs - state.slot }
+    if (state.slot < activeFrom) return { ...account, status: 'activating', slotsLeft: activeFrom - state.slot }
+    return { ...account, status: 'active' }
+  }
+
+  async #changeStake(request: Request<ProofOfStake>, amount: number): Promise<void> {
+    const { account, cluster } = this
+    if (account === null || this.isChangingStake) return
+    this.#statusBeforeRequest = account.status
+    this.refusal = null
+    this.options.onChange()
+    const outcome = await cluster.request(cluster.ownNode!, request)
+    if (this.#statusBeforeRequest !== account.status) return // A restart or a later request has superseded this one.
+    this.#statusBeforeRequest = null
+    if (outcome.type === 'refused') this.refusal = { reason: outcome.reason, amount, balance: account.balance }
+    this.options.onChange()
+  }
+
+  #setEquivocating(isEquivocating: boolean): void {
+    const votes = { message: 'votes', to: null } as const
+    const actions = [
+      { type: 'claim', ...votes, field: 'votes.0.head', value: conflictingHead },
+      { type: 'addOriginal', ...votes },
+    ] as const
+    this.isEquivocating = isEquivocating
+    this.cluster.injectFault({ type: 'byzantine', node: this.cluster.ownNode!, actions: isEquivocating ? actions : [] })
+    this.options.onChange()
+  }
+
+  /**
+   * After a long absence, the other nodes have pruned every block that this node knows, and can only offer it a
+   * checkpoint. Which one to trust is the user's decision (weak subjectivity). A demo trusts any peer that is ahead.
+   */
+  #trustCheckpointIfBehind(self: PeerId, { checkpoints, votes, justified }: ProofOfStakeNode): void {
+    const isAhead = (peer: PeerId) => (newestVote(votes.votes.get(peer) ?? [])?.source.epoch ?? 0) > justified.epoch + 1
+    const peer = this.cluster.nodes.find(({ id, isReachable }) => isReachable && checkpoints.has(id) && isAhead(id))?.id
+    if (peer !== undefined) void this.cluster.request(self, { type: 'trust', peer })
+  }
+}
