@@ -53,7 +53,6 @@ export const docsSections: readonly DocsSection[] = [
       'swarm-faults',
       'swarm-manual-delivery',
       'swarm-event-log',
-      'swarm-wallet',
     ],
   },
   { title: 'Elements: collaboration', slugs: ['swarm-room', 'swarm-files', 'swarm-editor', 'swarm-board'] },

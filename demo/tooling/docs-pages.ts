@@ -6,7 +6,11 @@ import { analyzeElements } from '../../src/tooling/manifest/custom-elements-mani
 import { describeElement } from '../docs/describe-element.ts'
 import { docsFolder, renderDocsLayout, type SidebarSection, sidebarOf } from '../docs/render-layout.ts'
 import { renderMarkdown, titleOf } from '../docs/render-markdown.ts'
+import { renderRedirect } from '../shared/site-page.ts'
 import { generatePages, once, repositoryRoot } from './generated-pages.ts'
+
+/** The page that replaces each removed one, by slug. */
+const movedPages = new Map([['swarm-wallet', 'swarm-proof-of-work']])
 
 /** Returns each page's Markdown by its slug. */
 export function readDocs(): ReadonlyMap<string, string> {
@@ -43,9 +47,10 @@ export const docs = generatePages(docsFolder, () => {
   }
 
   return new Map(
-    [...sources.keys()].map(slug => {
+    [...sources.keys(), ...movedPages.keys()].map(slug => {
       const path = `${docsFolder}/${slug}.html`
-      return [path, () => render(slug, path)]
+      const successor = movedPages.get(slug)
+      return [path, async () => (successor ? renderRedirect(`${successor}.html`) : render(slug, path))]
     }),
   )
 })

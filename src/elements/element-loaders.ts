@@ -34,7 +34,6 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
     import('./activities/proof-of-work/swarm-proof-of-work.ts').then(module => module.SwarmProofOfWork),
   'swarm-proof-of-stake': () =>
     import('./activities/proof-of-stake/swarm-proof-of-stake.ts').then(module => module.SwarmProofOfStake),
-  'swarm-wallet': () => import('./activities/wallet/swarm-wallet.ts').then(module => module.SwarmWallet),
   'swarm-gossip': () => import('./activities/gossip/swarm-gossip.ts').then(module => module.SwarmGossip),
   'swarm-dht': () => import('./activities/dht/swarm-dht.ts').then(module => module.SwarmDht),
   'swarm-invite': () => import('./activities/frame/swarm-invite.ts').then(module => module.SwarmInvite),
@@ -50,6 +49,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
 /** These elements are used only inside other elements' shadow trees, and take their data as properties. */
 const innerElementLoaders: typeof elementLoaders = {
   'swarm-diagram': () => import('./lab/lab-chunk.ts').then(module => module.SwarmDiagram),
+  'swarm-miners': () => import('./lab/live-cluster/swarm-miners.ts').then(module => module.SwarmMiners),
   'swarm-own-node': () => import('./classroom/swarm-own-node.ts').then(module => module.SwarmOwnNode),
   'swarm-term': () => import('./lab/glossary/swarm-term.ts').then(module => module.SwarmTerm),
 }

@@ -8,12 +8,12 @@ import { loadElement } from '../element-loaders.ts'
 export function renderRunWallet(run: ClassCluster | null, t: Translator): TemplateResult | typeof nothing {
   const wallet = run?.lab.onRealPeers?.wallet
   if (run === null || wallet === undefined) return nothing
-  void loadElement('swarm-wallet')
+  void loadElement('swarm-miners')
   const { cluster } = run
   const names = new Map(
     cluster.nodes
       .filter(node => node.isReachable)
       .map(({ id: node, peer }) => [node, run.nameOf(peer) || t('Instructor')]),
   )
-  return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names} .mayMine=${run.mayMine}></swarm-wallet>`
+  return html`<swarm-miners .cluster=${cluster} .wallet=${wallet} .names=${names} .mayMine=${run.mayMine}></swarm-miners>`
 }

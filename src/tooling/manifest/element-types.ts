@@ -11,8 +11,6 @@ const propertyTypes = {
   PeerId: '../engine/core/ids.ts',
   Room: '../network/room/room.ts',
   RoomWithServices: '../services/join-room.ts',
-  RoomCluster: '../services/cluster/cluster.ts',
-  Wallet: '../algorithms/blockchain/wallet.ts',
   WritePermit: '../services/documents/write-permission.ts',
 } as const
 

@@ -4,7 +4,7 @@
 // @module-tag full
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
-import type { SwarmWallet } from '../../../src/elements/activities/wallet/swarm-wallet.ts'
+import type { SwarmMiners } from '../../../src/elements/lab/live-cluster/swarm-miners.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { enterName, runOn } from './lab-sections.ts'
@@ -32,7 +32,7 @@ async function joinAs(name: string, context: BrowserContext): Promise<Page> {
   await page.locator('swarm-lab').evaluate(lab => lab.setAttribute('room', 'miners'))
   await runOn(page, 'Other devices')
   await enterName(page, name)
-  await expect(page.locator('swarm-wallet table')).toBeVisible({ timeout: 60_000 })
+  await expect(page.locator('swarm-miners table')).toBeVisible({ timeout: 60_000 })
   return page
 }
 
@@ -43,7 +43,7 @@ async function joinAll(context: BrowserContext): Promise<readonly Page[]> {
     await clickAll([page], 'Stop mining') // the others load faster so
     pages.push(page)
   }
-  for (const page of pages) await expect(page.locator('swarm-wallet tbody tr')).toHaveCount(names.length)
+  for (const page of pages) await expect(page.locator('swarm-miners tbody tr')).toHaveCount(names.length)
   return pages
 }
 
@@ -54,8 +54,8 @@ interface MinerOfPage {
 }
 
 const minerOf = (page: Page): Promise<MinerOfPage> =>
-  page.locator('swarm-wallet').evaluate(element => {
-    const cluster = (element as SwarmWallet).cluster!
+  page.locator('swarm-miners').evaluate(element => {
+    const cluster = (element as SwarmMiners).cluster!
     const node = cluster.ownNode!
     const { blocks, tip } = cluster.node(node).blockchain
     const chain: string[] = []
@@ -67,7 +67,7 @@ const tipsOf = async (pages: readonly Page[]): Promise<number> =>
   new Set(await Promise.all(pages.map(async page => (await minerOf(page)).chain[0]))).size
 
 const clickAll = (pages: readonly Page[], button: string) =>
-  Promise.all(pages.map(page => page.locator('swarm-wallet').getByRole('button', { name: button }).click()))
+  Promise.all(pages.map(page => page.locator('swarm-miners').getByRole('button', { name: button }).click()))
 
 const highestOf = async (pages: readonly Page[]): Promise<number> =>
   Math.max(...(await Promise.all(pages.map(heightOf))))
@@ -88,8 +88,8 @@ async function mineTogether(pages: readonly Page[], blocks: number): Promise<voi
 }
 
 const injectFault = (page: Page, fault: object) =>
-  page.locator('swarm-wallet').evaluate((element, fault) => {
-    const cluster = (element as SwarmWallet).cluster!
+  page.locator('swarm-miners').evaluate((element, fault) => {
+    const cluster = (element as SwarmMiners).cluster!
     cluster.injectFault(fault as Parameters<typeof cluster.injectFault>[0])
   }, fault)
 
@@ -112,13 +112,13 @@ test('three miners fork during a partition, converge afterward, and lose nothing
   const { chain } = await minerOf(pages[0]!)
   expect([chain.includes(kept), chain.includes(undone)]).toEqual([true, false])
 
-  const coins = await Promise.all(right.map(page => page.locator('swarm-wallet .self td').last().textContent()))
-  const payer = right[coins.findIndex(text => text !== '0')]!.locator('swarm-wallet')
+  const coins = await Promise.all(right.map(page => page.locator('swarm-miners .self td').last().textContent()))
+  const payer = right[coins.findIndex(text => text !== '0')]!.locator('swarm-miners')
   await payer.getByLabel('Pay to').selectOption({ index: 0 })
   await payer.getByRole('button', { name: 'Pay' }).click()
-  await expect(payer.locator('.payments')).toContainText('10 to Ann · n1: pending')
+  await expect(payer.locator('.payment')).toContainText('10 to Ann · n1: pending')
   await mineTogether(pages, 1)
-  await expect(payer.locator('.payments')).toContainText(/10 to Ann · n1: \d+ confirmations/)
+  await expect(payer.locator('.payment')).toContainText(/10 to Ann · n1: \d+ confirmations/)
 
   const before = await Promise.all(pages.map(minerOf))
   await Promise.all(pages.map(page => page.close()))
@@ -132,7 +132,7 @@ test('three miners fork during a partition, converge afterward, and lose nothing
 
 test('the payee stays selected as other nodes come and go, and is cleared when it leaves', async ({ context }) => {
   const page = (await joinAll(context))[0]!
-  const payee = page.locator('swarm-wallet').getByLabel('Pay to')
+  const payee = page.locator('swarm-miners').getByLabel('Pay to')
   const change = async (type: 'join' | 'leave', node: string) => {
     await injectFault(page, { type, node })
     await expect(payee.locator(`[value=${node}]`)).toHaveCount(type === 'join' ? 1 : 0)
@@ -150,7 +150,7 @@ test('the wallet is accessible, including in translation', async ({ context }) =
   const page = await joinAs('Ann', context)
   const title = { en: 'Miner and wallet', es: 'Minero y cartera', pt: 'Minerador e carteira' }
   await expectAccessible(page, {
-    part: { fromShadowDom: ['swarm-lab', 'swarm-live-cluster', 'swarm-wallet'] },
+    part: { fromShadowDom: ['swarm-lab', 'swarm-live-cluster', 'swarm-miners'] },
     async inEachLanguage(language) {
       await expect(page.getByRole('heading', { name: title[language] })).toBeVisible()
     },

@@ -431,7 +431,7 @@ test('a page that joined by a class link mines only after a click @full', async 
   await expect(instructor.locator('swarm-lab .player')).toBeVisible()
   await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
   // Seen from the instructor, as a query of Playwright counts as a gesture of the user.
-  await expect(instructor.locator('swarm-wallet tbody tr', { hasNotText: /Instructor|away/ })).toHaveCount(1)
+  await expect(instructor.locator('swarm-miners tbody tr', { hasNotText: /Instructor|away/ })).toHaveCount(1)
   await expect(student.getByText('Mining is stopped.')).toBeVisible()
   expect(miningWorkers()).toEqual([])
   await student.getByRole('button', { name: 'Start mining' }).press('Enter')

@@ -184,7 +184,7 @@ async function assignMiner(): Promise<void> {
   await press(instructor, 'Run on student devices')
   await expect(stopButton(miner)).toBeVisible()
   await expect.poll(() => miningWorkersOf(miner)).toBeGreaterThan(0)
-  await expect(other.locator('swarm-wallet table')).toBeVisible()
+  await expect(other.locator('swarm-miners table')).toBeVisible()
   await expect(stopButton(other)).toHaveCount(0)
   // Its node may have started a worker just before the page applied the roles.
   await expect.poll(() => miningWorkersOf(other)).toBe(0)

@@ -1,12 +1,12 @@
-// The row on a card with which a peer pays another, and what became of its latest payment.
+// The row on a card or in a live lab with which a peer pays another, and what became of its latest payment.
 
 import { css, html, nothing, type TemplateResult } from 'lit'
 import { live } from 'lit/directives/live.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import type { ChainModel, Payment, Spending } from '../../../services/activities/chains/chain-model.ts'
-import type { CardContext } from '../frame/scene.ts'
+import type { Payment, Spending } from '../../../services/activities/chains/chain-model.ts'
+import type { PeerDirectory } from '../frame/scene.ts'
 
 export const payFormStyles = css`
   .pay .row { gap: var(--space-1); white-space: nowrap; }
@@ -16,18 +16,30 @@ export const payFormStyles = css`
   .pay { gap: var(--space-1); }
 `
 
-/** If the chosen recipient leaves, nobody is selected. The browser would silently select someone else. */
-const chosenRecipients = new WeakMap<ChainModel, PeerId>()
+/** A `ChainModel`, or a live lab's node. */
+export interface Payer {
+  readonly recipients: readonly PeerId[]
+  readonly payment: Payment | null
+  pay(recipient: PeerId, amount: number): Promise<void>
+}
 
-export function renderPayForm(model: ChainModel, { t, peers }: CardContext): TemplateResult {
-  const { payment, recipients } = model
+interface PayFormContext {
+  readonly t: Translator
+  readonly peers: Pick<PeerDirectory, 'labelOf' | 'nameOf'> & { readonly members: readonly { readonly id: PeerId }[] }
+}
+
+/** If the chosen recipient leaves, nobody is selected. The browser would silently select someone else. */
+const chosenRecipients = new WeakMap<Payer, PeerId>()
+
+export function renderPayForm(payer: Payer, { t, peers }: PayFormContext): TemplateResult {
+  const { payment, recipients } = payer
   const present = peers.members.map(({ id }) => id).filter(id => recipients.includes(id))
-  const chosen = chosenRecipients.get(model) ?? present[0]
-  const choose = ({ target }: Event) => chosenRecipients.set(model, (target as HTMLSelectElement).value as PeerId)
+  const chosen = chosenRecipients.get(payer) ?? present[0]
+  const choose = ({ target }: Event) => chosenRecipients.set(payer, (target as HTMLSelectElement).value as PeerId)
   const submit = (event: SubmitEvent) => {
     event.preventDefault()
     const fields = new FormData(event.target as HTMLFormElement)
-    void model.pay(fields.get('recipient') as PeerId, Number(fields.get('amount')))
+    void payer.pay(fields.get('recipient') as PeerId, Number(fields.get('amount')))
   }
   return html`<form class="pay stack" @submit=${submit}>
     <div class="row">

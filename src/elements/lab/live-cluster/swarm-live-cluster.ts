@@ -464,11 +464,11 @@ export class SwarmLiveCluster extends LitElement {
     const { cluster, session } = joined.live
     const wallet = session.lab.onRealPeers?.wallet
     if (wallet === undefined) return null
-    void loadElement('swarm-wallet')
+    void loadElement('swarm-miners')
     const names = new Map(
       cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, listedNameOf(peer, joined, t)]),
     )
-    return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-wallet>`
+    return html`<swarm-miners .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-miners>`
   }
 
   #renderShow(opened: OpenedSession, label: string): TemplateResult {

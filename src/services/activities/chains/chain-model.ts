@@ -106,7 +106,7 @@ export abstract class ChainModel<V extends ProtocolSchema = any, Node = any, Rep
   get payment(): Payment | null {
     if (this.#payment === null) return null
     const { outcome, ...payment } = this.#payment
-    return { ...payment, status: this.#statusOf(outcome) }
+    return { ...payment, status: paymentStatus(outcome, this.wallet, this.node) }
   }
 
   peerOf(node: string): PeerId | undefined {
@@ -137,15 +137,19 @@ export abstract class ChainModel<V extends ProtocolSchema = any, Node = any, Rep
   protected isVisibleStep({ effects }: Step<V>): boolean {
     return effects.some(({ type }) => type === 'emit' || type === 'save')
   }
+}
 
-  #statusOf(outcome: Outcome | null): PaymentStatus {
-    const { node, wallet } = this
-    if (outcome === null || node === undefined) return { type: 'pending' }
-    if (outcome.type === 'refused') return { type: 'refused', reason: outcome.reason }
-    if (outcome.type === 'unknown') return { type: 'timedOut' }
-    if (wallet.confirmationsOf === undefined) return { type: 'finalized' }
-    const confirmations = wallet.confirmationsOf(node, outcome.response as BlockHash)
-    if (confirmations === null) return { type: 'dropped' }
-    return confirmations === 0 ? { type: 'pending' } : { type: 'confirmed', confirmations }
-  }
+/** What became of a payment, as this node sees it. The outcome is null until the node has answered. */
+export function paymentStatus<Node>(
+  outcome: Outcome | null,
+  wallet: Wallet<Node>,
+  node: Node | undefined,
+): PaymentStatus {
+  if (outcome === null || node === undefined) return { type: 'pending' }
+  if (outcome.type === 'refused') return { type: 'refused', reason: outcome.reason }
+  if (outcome.type === 'unknown') return { type: 'timedOut' }
+  if (wallet.confirmationsOf === undefined) return { type: 'finalized' }
+  const confirmations = wallet.confirmationsOf(node, outcome.response as BlockHash)
+  if (confirmations === null) return { type: 'dropped' }
+  return confirmations === 0 ? { type: 'pending' } : { type: 'confirmed', confirmations }
 }

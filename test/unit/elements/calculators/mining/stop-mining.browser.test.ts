@@ -1,11 +1,11 @@
 // The wallet always offers a way to stop this page's miner.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { SwarmWallet } from '../../../../../src/elements/activities/wallet/swarm-wallet.ts'
+import { SwarmMiners } from '../../../../../src/elements/lab/live-cluster/swarm-miners.ts'
 import { memberIds, peerId } from '../../../../../src/engine/core/ids.ts'
 import { pageMiner } from '../../../../../src/services/mining/page-miner.ts'
 
-customElements.define('swarm-wallet', SwarmWallet)
+customElements.define('swarm-miners', SwarmMiners)
 afterEach(() => {
   document.body.replaceChildren()
   vi.restoreAllMocks()
@@ -20,7 +20,7 @@ async function buttonsIfUp(runningNodes: readonly string[]): Promise<string[]> {
     node: (node: string) => (runningNodes.includes(node) ? {} : undefined),
   }
   const wallet = document.body.appendChild(
-    Object.assign(new SwarmWallet(), { cluster, wallet: { accountsIn: () => [] } }),
+    Object.assign(new SwarmMiners(), { cluster, wallet: { accountsIn: () => [] } }),
   )
   await wallet.updateComplete
   return [...wallet.renderRoot.querySelectorAll('button')].map(button => button.textContent)
