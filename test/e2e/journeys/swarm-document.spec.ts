@@ -72,8 +72,15 @@ test('fork the text, merge concurrent edits in two tabs, and reload', async ({ n
   await expect(captionOn(first)).toContainText('merged the edits of both sides')
   await expect(cardOn(first).locator('.peer-caret', { hasText: 'Bee' })).toHaveCount(1)
 
+  // The second tab runs only one peer, so it adds another for its own round.
+  for (const label of ['Try another conflict', 'Edit your replica', 'Edit Lynx’s replica', 'Reconnect Lynx'])
+    await runExperiment(second, label)
+  await expect(overviewOn(first).locator('.merged')).toContainText('all 6 replicas', { timeout: 30_000 })
+  const text = await editorOn(second).innerText()
+  expect(text.split(' ')).toEqual(expect.arrayContaining(['kiwi', 'tofu']))
+
   await second.close()
   await first.reload()
-  await expect(editorOn(first)).toHaveText(`hot ${merged} tea`, { timeout: 30_000 })
-  await expect(editorOn(first).getByTitle('Owl')).toHaveText('hot')
+  await expect(editorOn(first)).toHaveText(text, { timeout: 30_000 })
+  await expect(editorOn(first).getByTitle('You')).toHaveText('taco')
 })

@@ -73,7 +73,7 @@ export const overviewStyles = css`
 `
 
 /** Average widths of a character, in em. */
-const proseWidth = 0.5
+const proseWidth = 0.53
 const nameWidth = 0.62
 const itemWidthMin = 64
 const dotsMax = 40
@@ -111,7 +111,7 @@ export function renderOverview(scene: Scene<DocumentReport>, size: Size, replay:
 }
 
 /** Client IDs have ten digits. Padded, the first four compare as the whole numbers do. */
-export const shortClientId = (client: number): string => String(client).padStart(10, '0').slice(0, 4)
+const shortClientId = (client: number): string => String(client).padStart(10, '0').slice(0, 4)
 
 function renderLine({ source, others, edit }: Line, canvas: Canvas): TemplateResult {
   const { t, peers, width, isShort, isWide, frame } = canvas
@@ -121,7 +121,8 @@ function renderLine({ source, others, edit }: Line, canvas: Canvas): TemplateRes
   // Too many replicas for a column each share the newest texts' columns. The rest are about to catch up.
   const columns = each.length <= columnsMax ? each.sort((a, b) => order(a) - order(b)) : others.slice(0, 2)
   const wire = { style: edit === null ? '' : peers.hueOf(edit.author), isMoving: frame !== null }
-  const label = edit !== null && edit.bytes > 0 ? t('update, {bytes} B', { bytes: edit.bytes }) : ''
+  const hasRoomForLabel = isWide || columns.length === 1
+  const label = hasRoomForLabel && edit !== null && edit.bytes > 0 ? t('update, {bytes} B', { bytes: edit.bytes }) : ''
   const isCrowded = each.length > columnsMax
   const rows = isCrowded ? (isShort ? 3 : 4) : 2
   return html`<div class="replica single">
@@ -200,7 +201,7 @@ function renderWires(
   }
   return html`<svg class="wires" viewBox="0 0 ${width} ${height}" aria-hidden="true">
     ${wires.map(renderWire)}
-    ${label === '' ? nothing : svg`<text x=${wires.length === 1 ? middle + 12 : middle} y=${height * 0.65 + 4} text-anchor=${wires.length === 1 ? 'start' : 'middle'}>${label}</text>`}
+    ${label === '' ? nothing : svg`<text x=${wires.length === 1 ? middle + 12 : middle} y=${height * (wires.length === 1 ? 0.5 : 0.75) + 4} text-anchor=${wires.length === 1 ? 'start' : 'middle'}>${label}</text>`}
   </svg>`
 }
 

@@ -43,7 +43,7 @@ export interface DocumentSettings {
   readonly starterText?: string
 }
 
-export interface WordEdit {
+interface WordEdit {
   /** Defaults to the start of the word that changed last. */
   readonly place?: RelativePosition | null
   /** Also deletes the word that follows. */
