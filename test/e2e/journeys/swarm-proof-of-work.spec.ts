@@ -1,40 +1,113 @@
-// A visitor mines, pays a peer in a second tab, forks the chain with a partition and heals it.
+// A visitor follows the proof-of-work experiments with a second tab open, and then leaves that path.
 
 // @module-tag ci
 
-import { expect } from '@playwright/test'
-import { cardOf, openWidget } from './swarm.ts'
-import { test } from './visitor.ts'
+import { expect, type Page } from '@playwright/test'
+import {
+  captionOn,
+  cardOn,
+  expectPeers,
+  expectToFit,
+  nextButtonOn,
+  openActivity,
+  openMenu,
+  overviewOn,
+  runExperiment,
+  setOnline,
+} from './swarm.ts'
+import { test, type Visit } from './visitor.ts'
 
-test('mine, pay another tab, fork the chain and reorganize it', async ({ newTab }) => {
-  const first = await newTab()
-  const firstWidget = await openWidget(first, 'Proof of work')
-  const elk = cardOf(first, 'You')
-  await expect(firstWidget.locator('.balances tbody tr')).toHaveCount(4)
-  await elk.getByRole('button', { name: 'Mine a block' }).click()
-  await expect(elk).toContainText(/Hash\s*000[\da-f]{61}\s*Target\s*000f/)
+const drawn = (tab: Page, name: string | RegExp) => overviewOn(tab).getByRole('img', { name })
+const mine = (tab: Page) => cardOn(tab).getByRole('button', { name: 'Mine a block' }).click()
 
+async function openChain(newTab: Visit, peerCount: number): Promise<Page> {
+  const tab = await newTab()
+  await openActivity(tab, 'Proof of work')
+  await expect(overviewOn(tab).locator('.member')).toHaveCount(peerCount, { timeout: 30_000 })
+  return tab
+}
+
+test('the suggested experiments fork the chain, and a reorganization unconfirms a payment', async ({ newTab }) => {
+  const first = await openChain(newTab, 4)
+  await runExperiment(first, 'Mine a block')
+  await expect(cardOn(first)).toContainText(/50 coins.*Hash\s*000[\da-f]{61}\s*✓\s*Target\s*000f/s)
+  const second = await openChain(newTab, 5)
+  const tabs = [first, second]
+  await expect(drawn(first, 'Bee, another tab, height 1')).toBeVisible()
+
+  await runExperiment(first, 'Pay Owl 10 coins')
+  await expect(drawn(second, 'Block 2, Fox, Elk → Owl 10')).toBeVisible()
+  await runExperiment(first, 'Partition the network')
+  await expect(captionOn(first)).toContainText('Elk (you) and Fox cannot reach Owl, Yak, and Bee')
+
+  await runExperiment(first, 'Mine on both sides')
+  for (const tab of tabs) {
+    await expect(captionOn(tab)).toContainText('which lacks their payment')
+    await expect(drawn(tab, /^Block 3,/)).toHaveCount(2)
+    await expect(drawn(tab, /^Yak: 10 coins/)).toBeVisible()
+    await expectToFit(tab)
+  }
+
+  await runExperiment(first, 'Heal the partition')
+  for (const tab of tabs) {
+    await expect(drawn(tab, /height 4$/)).toHaveCount(5)
+    await expect(captionOn(tab)).toContainText(/1 block was abandoned by .*Bee.* A payment is unconfirmed again/)
+    await expect(drawn(tab, 'Block 3, Owl, Owl → Yak 10, abandoned')).toBeVisible()
+    await expect(drawn(tab, /^Yak: 0 coins/)).toBeVisible()
+    await expectToFit(tab)
+  }
+
+  await runExperiment(second, 'Mine a block to confirm')
+  for (const tab of tabs) {
+    await expect(captionOn(tab)).toContainText('The payment is confirmed again')
+    await expect(drawn(tab, /^Yak: 10 coins/)).toBeVisible()
+    await expect(nextButtonOn(tab)).toHaveText('Partition it again')
+  }
+})
+
+test('the chain outlasts a reload, an offline miner and the tab that started it', async ({ newTab }) => {
+  const first = await openChain(newTab, 4)
+  const second = await openChain(newTab, 5)
+  await mine(second)
+  await cardOn(second).getByLabel('Pay to').selectOption('Fox')
+  await cardOn(second).getByRole('button', { name: 'Pay' }).click()
+  await expect(cardOn(second)).toContainText('10 to Fox: pending')
+  await runExperiment(first, 'Mine a block to confirm')
+  await expect(cardOn(second)).toContainText('10 to Fox: 1 confirmation')
+  await second.reload()
+  await expect(cardOn(second)).toContainText('40 coins', { timeout: 30_000 })
+
+  await setOnline(second, 'You', false)
+  await mine(second)
+  await expect(cardOn(second)).toContainText('90 coins')
+  await runExperiment(second, 'Reconnect')
+  await expect(drawn(first, /height 3$/)).toHaveCount(5, { timeout: 30_000 })
+
+  await first.close()
+  const third = await newTab()
+  await openActivity(third, 'Proof of work')
+  await expect(drawn(third, 'Block 3, Bee')).toBeVisible({ timeout: 30_000 })
+  await expect(cardOn(second)).toContainText('90 coins')
+
+  await (await openMenu(third)).getByRole('button', { name: 'Restart the chain' }).click()
+  await expect(captionOn(second)).toContainText('Nobody has any coins yet', { timeout: 30_000 })
+})
+
+test('a chain that was started offline yields to the older one, and says so', async ({ newTab }) => {
+  const first = await openChain(newTab, 4)
+  await mine(first)
   const second = await newTab()
-  const secondWidget = await openWidget(second, 'Proof of work')
-  const bee = cardOf(second, 'You')
-  await expect(secondWidget.getByRole('row', { name: /^Elk 50 1 / })).toBeVisible()
-  await elk.getByLabel('Pay to').selectOption('Bee')
-  await elk.getByRole('button', { name: 'Pay' }).click()
-  await expect(elk.getByText('10 to Bee: pending')).toBeVisible()
-  await expect(secondWidget.locator('.caption')).toContainText('1 payment is pending')
-  await elk.getByRole('button', { name: 'Mine a block' }).click()
-  await expect(bee.getByText('Balance: 10 coins')).toBeVisible()
-  await expect(firstWidget.locator('.graph .message')).toHaveCount(4)
+  await expectPeers(second, 5)
+  await setOnline(second, 'You', false)
+  await openActivity(second, 'Proof of work')
+  for (const coins of [50, 100]) {
+    await mine(second)
+    await expect(cardOn(second)).toContainText(`${coins} coins`)
+  }
 
-  // Elk splits the network and Bee joined last, so they end up on different sides.
-  await firstWidget.getByRole('button', { name: 'Partition the network' }).click()
-  await expect(secondWidget.getByRole('button', { name: 'Heal the network' })).toBeVisible()
-  await bee.getByRole('button', { name: 'Mine a block' }).click()
-  await expect(bee.getByText('Balance: 60 coins')).toBeVisible()
-  await elk.getByRole('button', { name: 'Mine a block' }).click({ clickCount: 2 })
-  await expect(secondWidget.getByRole('img', { name: /^Block 3,/ })).toHaveCount(2)
-
-  await secondWidget.getByRole('button', { name: 'Heal the network' }).click()
-  await expect(firstWidget.locator('.caption')).toContainText(/1 block was abandoned by .*Bee/)
-  await expect(bee.getByText('Balance: 10 coins')).toBeVisible()
+  await runExperiment(second, 'Reconnect')
+  await expect(captionOn(second)).toContainText('gave it up and joined the older one', { timeout: 30_000 })
+  for (const tab of [first, second]) await expect(drawn(tab, /height 1$/)).toHaveCount(5)
+  await expect(drawn(second, 'You: 0 coins')).toBeVisible()
+  await expect(captionOn(first)).toContainText('You mined block 1')
 })

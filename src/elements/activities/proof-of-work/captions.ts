@@ -21,7 +21,7 @@ function forkCaption({ main, isPartitioned }: BlockTree, rival: Branch, { t, pee
     )
   const atRisk = rival.blocks.filter(block => !includes(main.blocks, block))
   return t(
-    'The chain has forked. When the partition heals, {names} will switch to the branch with the most work{count, plural, =0 {} one {, which lacks their payment} other {, which lacks their payments}}.',
+    'The chain has a fork. When the partition heals, {names} will switch to the branch with the most work{count, plural, =0 {} one {, which lacks their payment} other {, which lacks their payments}}.',
     { names, count: atRisk.reduce((sum, { payments }) => sum + payments.count, 0) },
   )
 }

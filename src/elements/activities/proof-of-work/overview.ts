@@ -9,6 +9,8 @@ import { type CardContext, type Content, namedPeersMax, type Scene, type Size } 
 import { type BlockTree, blockTreeOf } from './block-tree.ts'
 import { layOutTree, type PlacedBlock, type TreeLayout } from './tree-layout.ts'
 
+const shortHeightMax = 340
+
 export const overviewStyles = css`
   .moving { transition: translate 0.6s ease-in-out; }
   .block, .parent-link { animation: appear 0.6s ease-in; }
@@ -29,18 +31,20 @@ export const overviewStyles = css`
 export function renderOverview(scene: Scene<MinerReport>, size: Size): Content {
   const tree = blockTreeOf(scene)
   if (tree === null) return nothing
-  const isShort = size.height < 340
-  const treeHeight = size.height - (isShort ? 88 : 122)
+  const hasOneRow = tree.reports.size <= balanceColumnsMax(size)
+  const ledgerHeight = size.height < shortHeightMax ? (hasOneRow ? 72 : 88) : hasOneRow ? 102 : 124
+  const treeHeight = size.height - ledgerHeight
   const layout = layOutTree(tree, { width: size.width, height: treeHeight })
   const margin = size.width < 600 ? 10 : 20
-  const lower = { width: size.width - 2 * margin, height: size.height - treeHeight }
   return renderDrawing(
     size,
     scene.t('The latest blocks, each peer’s tip, and the balances'),
     svg`<g class=${layout.block.width < 110 ? 'narrow' : ''}>${renderTree(scene, tree, layout, size.width)}</g>
-      <g transform="translate(${margin} ${treeHeight})">${renderLedger(scene, tree, lower)}</g>`,
+      <g transform="translate(${margin} ${treeHeight})">${renderLedger(scene, tree, size, { width: size.width - 2 * margin, height: ledgerHeight })}</g>`,
   )
 }
+
+const balanceColumnsMax = ({ width }: Size): number => (width < 600 ? 4 : 6)
 
 const moveTo = ({ x, y }: Point): string => `translate: ${x}px ${y}px`
 
@@ -117,14 +121,15 @@ const labelOf = ({ t, peers }: CardContext, id: PeerId | null): string => (id ==
 /** "Yak → Owl 10", or only the number of payments if there are several or the names are too long. */
 function paymentsText(scene: CardContext, { count, first }: ReportedPayments, width: number): string {
   if (first === null) return ''
-  const text = `${labelOf(scene, first.payer)} → ${labelOf(scene, first.payee)} ${first.amount}`
+  const arrow = width < 105 ? '→' : ' → '
+  const text = `${labelOf(scene, first.payer)}${arrow}${labelOf(scene, first.payee)} ${first.amount}`
   if (count === 1 && fitText(text, width) === text) return text
   return scene.t('{count, plural, one {# payment} other {# payments}}', { count })
 }
 
-function renderLedger(scene: CardContext, tree: BlockTree, { width, height }: Size): SVGTemplateResult {
+function renderLedger(scene: CardContext, tree: BlockTree, whole: Size, { width, height }: Size): SVGTemplateResult {
   const { t } = scene
-  const isShort = height < 100
+  const isShort = whole.height < shortHeightMax
   const pending =
     tree.mempool.count === 0
       ? ''
@@ -140,40 +145,47 @@ function renderLedger(scene: CardContext, tree: BlockTree, { width, height }: Si
           <rect class="info" width=${pillWidth} height="23" rx="11.5"></rect><text x=${pillWidth / 2} y="16">${pending}</text>
         </g>`
     }
-    <g transform="translate(0 ${top})">${renderBalances(scene, tree, { width, height: height - top - 2 })}</g>`
+    <g transform="translate(0 ${top})">${renderBalances(scene, tree, balanceColumnsMax(whole), { width, height: height - top - 2 })}</g>`
 }
 
-function renderBalances({ t, peers }: CardContext, { reports }: BlockTree, size: Size): SVGTemplateResult[] {
-  const columnsMax = Math.max(4, Math.min(6, Math.floor(size.width / 105)))
+function renderBalances(
+  { t, peers }: CardContext,
+  { reports }: BlockTree,
+  columnsMax: number,
+  size: Size,
+): SVGTemplateResult[] {
   let accounts = [...reports].map(([id, { balance }]) => ({
     name: peers.labelOf(id),
     note: peers.noteOf(id),
     hue: peers.hueOf(id),
     balance,
   }))
-  if (accounts.length > namedPeersMax) {
-    const others = accounts.sort((a, b) => b.balance - a.balance).splice(2 * columnsMax - 1)
+  const isAggregated = accounts.length > namedPeersMax
+  const roomyColumns = Math.max(3, Math.floor(size.width / 150))
+  if (isAggregated) {
+    const others = accounts.sort((a, b) => b.balance - a.balance).splice(2 * roomyColumns - 1)
     const name = t('{count, plural, one {# other} other {# others}}', { count: others.length })
     accounts = [
       ...accounts,
       { name, note: '', hue: 'hue-none', balance: others.reduce((sum, a) => sum + a.balance, 0) },
     ]
   }
-  const rows = Math.ceil(accounts.length / columnsMax)
+  const needsRoom = accounts.length > columnsMax && accounts.some(({ name }) => name.length > 8)
+  const rows = isAggregated ? 2 : Math.min(3, Math.ceil(accounts.length / (needsRoom ? roomyColumns : columnsMax)))
   const columns = Math.max(3, Math.ceil(accounts.length / rows))
   const gap = size.width < 500 ? 8 : 16
   const [width, pitch] = [(size.width + gap) / columns - gap, size.height / rows]
-  const thickness = pitch > 70 ? 16 : pitch > 50 ? 10 : pitch > 25 ? 6 : 3
-  const baseline = thickness + (pitch > 50 ? 18 : 13)
+  const thickness = pitch > 60 ? 14 : pitch > 25 ? 6 : 3
+  const baseline = thickness + (pitch > 60 ? 18 : pitch > 40 ? 15 : 13)
   const largest = Math.max(100, ...accounts.map(({ balance }) => balance))
   return accounts.map(({ name, note, hue, balance }, index) => {
     const coins = balance.toLocaleString(t.language)
     const label = [t('{name}: {coins, plural, one {# coin} other {# coins}}', { name, coins: balance }), note]
     return svg`<g class="balance ${hue}" role="img" aria-label=${label.filter(part => part !== '').join(', ')}
         transform="translate(${(index % columns) * (width + gap)} ${Math.floor(index / columns) * pitch})">
-      <rect class="track" width=${width} height=${thickness} rx=${thickness / 2}></rect>
-      <rect class="bar" width=${(width * balance) / largest} height=${thickness} rx=${thickness / 2}></rect>
-      <text class="start" y=${baseline}>${fitText(name, width + 4 - coins.length * 8)} <tspan class="strong">${coins}</tspan></text>
+      <rect class="track" width=${width} height=${thickness} rx="3"></rect>
+      <rect class="bar" width=${(width * balance) / largest} height=${thickness} rx="3"></rect>
+      <text class="start" y=${baseline}>${fitText(name, width - 4 - coins.length * 8)} <tspan class="strong">${coins}</tspan></text>
       ${pitch < 40 ? nothing : svg`<text class="start quiet note" y=${baseline + 15}>${fitText(note, width + 16)}</text>`}
     </g>`
   })

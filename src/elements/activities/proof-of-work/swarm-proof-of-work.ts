@@ -108,7 +108,7 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
         await sleep(2 * stepDurationMs) // Time to see it in the mempool.
         await (models.find(model => model !== payer && model.report.mempool.count > 0) ?? payer).mineBlock()
       }
-      return { label: t('Pay {name} and mine', { name: this.scene.peers.nameOf(payee) }), run }
+      return { label: t('Pay {name} {coins} coins', { coins: paidCoins, name: this.scene.peers.nameOf(payee) }), run }
     }
     const run = async (signal: AbortSignal) => {
       await this.growTo(2, signal)

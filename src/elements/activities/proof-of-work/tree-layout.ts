@@ -45,16 +45,18 @@ function measure({ width, height }: Size) {
   const isWide = width >= 600
   const margin = isWide ? 20 : 8
   const gap = isWide ? 24 : width >= 420 ? 12 : 10
-  const block = { width: isWide ? 110 : width >= 420 ? 96 : 86, height: height < 220 ? 52 : 76 }
+  const block = { width: isWide ? 110 : width >= 420 ? 96 : 86, height: height < 180 ? 52 : height < 220 ? 58 : 76 }
   const crowdWidthMin = isWide ? 108 : 56
   const columnCount = Math.max(2, Math.floor((width - margin - 4 - crowdWidthMin) / (block.width + gap)))
-  return { margin, gap, block, columnCount, laneOffset: height < 220 ? 40 : 72 }
+  return { margin, gap, block, columnCount, laneOffset: Math.min(76, (height - block.height) / 2 - 20) }
 }
 
 export function layOutTree(tree: BlockTree, size: Size): TreeLayout {
   const { margin, gap, block, columnCount, laneOffset } = measure(size)
   const { main } = tree
-  const heights = chooseHeights(tree, columnCount)
+  // Until the sides of a partition have blocks of their own, they need a column's room for their peers.
+  const hasSpareColumn = tree.isPartitioned && tree.rival?.blocks[0]?.hash === main.blocks[0]!.hash
+  const heights = chooseHeights(tree, columnCount - (hasSpareColumn ? 1 : 0))
   const isShown = ({ height }: ReportedBlock) => heights.includes(height)
   const isVisible = (branch: Branch) => branch.peers.length > 0 || isShown(branch.blocks[0]!)
   const lanes = [main, ...(tree.rival && isVisible(tree.rival) ? [tree.rival] : [])].sort((a, b) => a.side - b.side)
@@ -83,7 +85,7 @@ export function layOutTree(tree: BlockTree, size: Size): TreeLayout {
       parent = placed
     }
     const tip = parent!
-    const start = { x: tip.x + block.width / 2 + (tip.y === yOf(lane) ? gap / 2 : gap), y: yOf(lane) }
+    const start = { x: tip.x + block.width / 2 + (tip.y === yOf(lane) ? gap / 2 : 28), y: yOf(lane) }
     if (tip.y !== start.y) link(`side ${lane.side}`, { x: tip.x + block.width / 2, y: tip.y }, start, false)
     const area = {
       width: Math.min(240, size.width - 4 - start.x),
@@ -134,7 +136,7 @@ function chooseHeights({ main, rival }: BlockTree, count: number): number[] {
 function placeDiscs(ids: readonly PeerId[], start: Point, { width, height }: Size): Crowd {
   const gridOf = (radius: number) => [width, height].map(length => Math.max(1, Math.floor(length / (2 * radius + 4))))
   const capacityOf = (radius: number) => gridOf(radius)[0]! * gridOf(radius)[1]!
-  const radius = [21, 18, 15, 13].find(radius => capacityOf(radius) >= ids.length) ?? 12
+  const radius = [21, 18, 15].find(radius => capacityOf(radius) >= ids.length) ?? 13
   const cellCount = Math.min(ids.length, capacityOf(radius))
   const rows = Math.ceil(cellCount / gridOf(radius)[0]!)
   const columns = Math.ceil(cellCount / rows)
