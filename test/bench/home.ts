@@ -9,7 +9,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Browser, Page } from '@playwright/test'
 import { startRelay } from '../../src/server/server.ts'
 import { bytesOf, type Visit, visitHome, whenConnected } from '../e2e/elements/home-visit.ts'
-import { overviewOn, runExperiment } from '../e2e/journeys/swarm.ts'
+import { cardOn, overviewOn } from '../e2e/journeys/swarm.ts'
 import { launchOnLoopback } from '../e2e/lesson/class-network.ts'
 import { loopbackPermissions } from '../e2e/network/test-page-server.ts'
 import { openWindow } from '../e2e/open-window.ts'
@@ -123,7 +123,7 @@ async function measureRunning(browser: Browser, url: string): Promise<boolean[]>
     await whenConnected(page, count)
   }
   await overviewOn(page).scrollIntoViewIfNeeded()
-  await runExperiment(page, 'Spread a rumor')
+  await cardOn(page).getByRole('button', { name: 'Spread' }).click()
   await overviewOn(page).locator('.arrow').first().waitFor({ state: 'attached' })
   const frameTimes = await page.evaluate(async () => {
     const times: number[] = []
