@@ -3,7 +3,7 @@
 import { type Room, RoomLinkError } from 'tabswarm'
 import { renderSVG } from 'uqr'
 import { copyableText, element, showDialog } from './dialogs.ts'
-import { language, languageNames } from './language.ts'
+import { newRoomLink, showFooter } from './footer.ts'
 import { text } from './messages.ts'
 import { hasRelay, invitationLink, mayUsePublicServers, rename, setLinkField } from './room.ts'
 
@@ -58,16 +58,4 @@ async function invite(room: Room): Promise<void> {
     content.unshift(element('img', { src, alt: text.qrCode }))
   }
   await showDialog(text.invite, content, [element('button', {}, text.close)])
-}
-
-const newRoomLink = () => element('a', { href: location.pathname + location.search }, text.newRoom)
-
-function showFooter(): void {
-  const languages = Object.entries(languageNames).map(([lang, name]) => {
-    const onclick = () => location.assign(`?lang=${lang}${location.hash}`)
-    return element('button', { lang, onclick, className: 'link', ariaCurrent: `${lang === language}` }, name)
-  })
-  const footer = document.querySelector('footer')!
-  for (const link of footer.querySelectorAll('a')) link.search = location.search
-  footer.append(newRoomLink(), element('span', { className: 'row' }, ...languages))
 }

@@ -9,8 +9,7 @@ const names = ['Ana', 'Ben', 'Cleo', 'Davi', 'Eva', 'Finn', 'Gia', 'Hugo', 'Iris
 const randomName = () => `${names[Math.floor(Math.random() * names.length)]} ${10 + Math.floor(Math.random() * 90)}`
 
 /** `crypto.randomUUID` is missing on plain HTTP, which is how a relay on your network serves the page. */
-export const randomId = () =>
-  crypto.getRandomValues(new BigUint64Array(2)).reduce((id, part) => id + part.toString(36), '')
+const randomId = () => crypto.getRandomValues(new BigUint64Array(2)).reduce((id, part) => id + part.toString(36), '')
 
 export async function openRoom<Presence>(options: CommonJoinOptions<Presence> = {}): Promise<Room<Presence>> {
   // Pasting another invitation into the address bar changes only the fragment, which does not load the page again.

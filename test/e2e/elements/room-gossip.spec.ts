@@ -1,6 +1,7 @@
 // In the rooms example, <swarm-gossip> runs in the room that <swarm-room> has joined.
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
+import { cardOn, expectPeers, overviewOn } from '../journeys/swarm.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -24,23 +25,21 @@ test('a message reaches the other member, by keyboard and in three languages', a
   }
   const gossip = ann.locator('swarm-gossip')
   await openGossip(ann)
-  await expect(gossip.locator('.member')).toHaveCount(2)
-  await expect(gossip).not.toContainText('another device')
+  await expectPeers(ann, 2)
   await openGossip(eve)
-  await expect(gossip).toContainText('another tab')
+  await expect(overviewOn(ann).getByRole('img', { name: '<img src=x>, another tab' })).toBeVisible()
 
-  await eve.getByRole('button', { name: 'Spread' }).press('Enter')
-  await expect(gossip.getByRole('group', { name: 'Ann (you)' })).toContainText(
-    'Hello from <img src=x>! from <img src=x>',
-  )
+  await cardOn(eve).getByRole('textbox', { name: 'Rumor' }).fill('Hello!')
+  await eve.keyboard.press('Enter')
+  await expect(cardOn(ann)).toContainText(/“Hello!”\s*Heard from <img src=x>/)
   expect(await gossip.locator('img').count()).toBe(0)
 
   const labels = { en: 'Spread', es: 'Difundir', pt: 'Espalhar' }
   await ann.setViewportSize({ width: 390, height: 800 })
   await expectAccessible(ann, {
-    part: { fromShadowDom: ['swarm-gossip', '.widget'] },
+    part: { fromShadowDom: ['swarm-gossip', '.frame'] },
     inEachLanguage: async language => {
-      await expect(gossip.locator('form button')).toHaveText(labels[language])
+      await expect(gossip.locator('.rumor-form button')).toHaveText(labels[language])
       expect(await ann.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
     },
   })
