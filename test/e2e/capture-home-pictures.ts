@@ -14,8 +14,8 @@ const root = join(import.meta.dirname, '../..')
 const folder = join(root, 'demo/home/pictures')
 const timeout = 60_000
 
-/** How many of its experiments bring each activity to a telling state. */
-const experimentCounts = { gossip: 0, document: 2, 'proof-of-work': 3 }
+/** Each activity runs its experiments until it offers this one, which follows its most telling state. */
+const finalOffers = { gossip: /offline/, document: /another conflict/, 'proof-of-work': /Heal/ }
 
 /** An experiment and its replay are over when the drawing has stopped changing. */
 async function waitUntilSettled(page: Page): Promise<void> {
@@ -27,7 +27,7 @@ async function waitUntilSettled(page: Page): Promise<void> {
     previous = drawing
     return isNew
   }
-  await expect.poll(hasChanged, { intervals: [4_000], timeout }).toBe(false)
+  await expect.poll(hasChanged, { intervals: [2_500], timeout }).toBe(false)
 }
 
 async function capture(page: Page, name: string): Promise<void> {
@@ -45,7 +45,7 @@ const site = process.argv[2] ? null : await serveSite(join(root, 'dist/pages'))
 const browser = await launchOnLoopback()
 try {
   mkdirSync(folder, { recursive: true })
-  for (const [kind, count] of Object.entries(experimentCounts)) {
+  for (const [kind, finalOffer] of Object.entries(finalOffers)) {
     // At this width, an overview has the 5:3 shape of a card's picture.
     const viewport = { width: 1043, height: 900 }
     const context = await browser.newContext({ viewport, permissions: [...loopbackPermissions] })
@@ -54,7 +54,7 @@ try {
     await page.goto(`${site?.origin ?? process.argv[2]}#${kind}`, { timeout })
     await page.locator('#swarm').evaluate(({ style }) => style.setProperty('--swarm-ground', 'var(--raised)'))
     await waitUntilSettled(page)
-    for (let done = 0; done < count; done++) {
+    while (!finalOffer.test(await nextButtonOn(page).innerText())) {
       await nextButtonOn(page).click()
       await waitUntilSettled(page)
     }
