@@ -79,7 +79,7 @@ test('follow the experiments with a second tab, whose ballot the vote waits for'
   await runExperiment(first, 'Make Fox a traitor')
   await runExperiment(first, 'End voting now')
   await expectVerdict(tabs, 'All 4 honest replicas have the same result.')
-  await expect(arrowsOn(second, 'NEW-VIEW')).toHaveCount(4)
+  await expect(arrowsOn(second, 'PRE-PREPARE').and(second.locator('.faulty'))).not.toHaveCount(0)
 
   await runExperiment(first, 'Add a second traitor')
   await expectVerdict(tabs, 'No decision')

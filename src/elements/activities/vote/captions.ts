@@ -105,7 +105,7 @@ function agreementCaption({ vote, traitors }: VoteSummary, story: Story | null, 
   if (round !== undefined && round.versions.length > 1 && !isForked(round))
     return change
       ? t(
-          '{previous} sent conflicting proposals, so the replicas timed out. A view change made {primary} the primary, and the vote went on.',
+          '{previous} sent conflicting proposals, and the replicas timed out. A view change made {primary} the primary, and the vote went on.',
           change,
         )
       : t(

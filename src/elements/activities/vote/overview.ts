@@ -116,7 +116,7 @@ function layOut({ scene: { peers }, lanes, columns }: Picture, size: Size): Layo
   const hasDiscs = longest <= 4 && roughLaneHeight >= (hasNotes ? 52 : 36)
   const nameWidth = Math.min(
     isWide ? 132 : 104,
-    Math.max(hasNotes && roughLaneHeight >= 30 ? 104 : 72, 34 + 7.4 * longest),
+    Math.max(hasNotes && roughLaneHeight >= 33 ? 104 : 72, 34 + 7.4 * longest),
   )
   const left = hasDiscs ? (hasNotes ? 92 : isWide ? 84 : 62) : nameWidth
   const columnWidth = (size.width - left - resultWidth - (isWide ? 24 : 10)) / columns.length
@@ -159,7 +159,7 @@ function renderLane(picture: Picture, layout: Layout, id: PeerId | null, lane: n
   const y = layout.yOf(lane)
   const line = svg`<line class="link" x1=${left - 4} y1=${y} x2=${resultXIn(layout)} y2=${y}></line>`
   if (id === null) return svg`${line}<text class="quiet" x=${left / 2} y=${y + 4}>?</text>`
-  const note = laneHeight >= 30 ? peers.noteOf(id) : ''
+  const note = laneHeight >= 32 && left >= 104 ? peers.noteOf(id) : ''
   const name = hasDiscs
     ? renderPeer(peers, id, { x: left / 2, y, radius: radiusIn(layout) })
     : svg`${renderPeer(peers, id, { x: 14, y, radius: 6, notesAt: 'none' })}

@@ -45,9 +45,9 @@ export const voteStyles = css`
   ${overviewStyles}
   #question { max-block-size: 5.2em; overflow: auto; font-size: var(--large); font-weight: 700; line-height: 1.3; letter-spacing: -0.01em; }
   #question.long { font-size: var(--text); }
-  .choices { display: grid; grid-template-columns: repeat(auto-fit, minmax(5.5em, 1fr)); gap: var(--space-2); max-block-size: 10.5em; margin: -5px; padding: 5px; overflow: auto; }
-  button.choice { min-block-size: 2.75em; padding-inline: var(--space-1); }
-  button.choice[aria-pressed='true']::after { content: ' ✓' / ''; }
+  .choices { display: flex; flex-wrap: wrap; gap: var(--space-2); max-block-size: 10.5em; margin: -5px; padding: 5px; overflow: auto; }
+  button.choice { position: relative; flex: 1 1 40%; min-inline-size: fit-content; min-block-size: 2.75em; padding-inline: 1.4em; }
+  button.choice[aria-pressed='true']::after { content: '✓' / ''; position: absolute; margin-inline-start: 0.25em; }
   .ballot-status:empty { display: none; }
   .result { line-height: 1.35; }
   .preset { white-space: nowrap; }

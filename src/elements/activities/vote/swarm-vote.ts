@@ -155,7 +155,7 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
   protected caption(): string {
     const { t } = this
     if (this.#local.some(({ isStarting }) => isStarting)) return t('Collecting the voters’ keys and signatures…')
-    if (this.#summary === null) return startCaption(this.#voterCount, t)
+    if (this.#summary === null) return this.#isReady ? startCaption(this.#voterCount, t) : t('Starting peers…')
     return voteCaption(this.#summary, this.scene, this.#replay.isPlaying && this.#chosenKey === null)
   }
 

@@ -215,11 +215,14 @@ export class VoteModel implements ActivityModel<VoteReport> {
 
   #queuePresetBallot(vote: CurrentVote): void {
     this.#queuedVote = vote
-    this.#options.queue.add(vote, async () => {
+    const cast = async () => {
       const isOpen = !this.#options.signal.aborted && vote === this.session.vote && vote.phase === 'voting'
       const choice = this.#presetChoice! % vote.election.options.length
       if (isOpen && !vote.hasVoted) await vote.vote(choice).catch(() => {}) // the card reports it
-    })
+    }
+    // A traitor goes first. One of its faces soon falls behind, and could then no longer propose the second version.
+    if (vote.election.traitors.includes(this.id)) void cast()
+    else this.#options.queue.add(vote, cast)
   }
 }
 
