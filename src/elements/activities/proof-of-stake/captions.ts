@@ -66,7 +66,7 @@ function outageText(consensus: Consensus, history: ChainHistory, context: CardCo
     return t(
       'Two thirds of the stake are connected again. Finality will resume as soon as two slots in a row are justified.',
     )
-  if (consensus.offline.length > 0)
+  if (!history.outage?.isOver)
     return t(
       'Without {names}, {share} of the stake still attests. That is at least two thirds, so finality continues, although some slots get no block.',
       absenceOf(consensus, context),
@@ -75,7 +75,7 @@ function outageText(consensus: Consensus, history: ChainHistory, context: CardCo
     return t(
       'Finality has resumed, and the blocks from the stall are now final too. The validators waited rather than risk two conflicting histories.',
     )
-  return t('The validators are back online. A returning validator downloads the blocks it missed, and attests again.')
+  return t('A validator is back online. It downloads the blocks that it missed, and attests again.')
 }
 
 function transferText(transfer: Transfer, { finalizedSlot }: Consensus, { t, peers }: CardContext): string {

@@ -9,9 +9,9 @@ import type { Scene } from '../frame/scene.ts'
 const lagSlotsMax = 2
 
 export interface Consensus extends ChainView {
-  /** The voters that are offline, but have not left. */
-  readonly offline: readonly Voter[]
-  /** The voters that are offline, have left or have stopped attesting. */
+  /** How many voters are offline or have left. */
+  readonly awayCount: number
+  /** Those voters, and any that have stopped attesting. */
   readonly absent: readonly Voter[]
   /** The other voters hold less than two thirds of the stake. */
   readonly isStalled: boolean
@@ -43,15 +43,15 @@ export function consensusOf({ peers, reports }: Scene<StakeReport>): Consensus |
   const ranks = new Map(peers.members.map(({ id }, index) => [id, index]))
   const rankOf = ({ peer }: Voter) => ranks.get(peer) ?? ranks.size
   const voters = chain.voters.toSorted((left, right) => rankOf(left) - rankOf(right))
-  const hasLeft = ({ peer }: Voter) => reports.has(peer) && peers.get(peer) === undefined
-  const offline = voters.filter(({ peer }) => peers.get(peer)?.isOnline === false)
-  const absent = voters.filter(voter => voter.isSilent || offline.includes(voter) || hasLeft(voter))
+  // A voter that has never reported may just not have announced itself yet.
+  const isAway = ({ peer }: Voter) => !(peers.get(peer)?.isOnline ?? !reports.has(peer))
+  const absent = voters.filter(voter => voter.isSilent || isAway(voter))
   const present = voters.filter(voter => !absent.includes(voter))
   const returning = absent.filter(({ peer }) => peers.get(peer)?.isOnline && reports.get(peer)?.chain?.isVoter)
   return {
     ...chain,
     voters,
-    offline,
+    awayCount: voters.filter(isAway).length,
     absent,
     isStalled: !isSupermajority(present, voters),
     canRecover: isSupermajority([...present, ...returning], voters),

@@ -4,9 +4,10 @@
 import type { Consensus } from './consensus.ts'
 
 export interface Outage {
-  /** The slot in which the number of offline validators last changed, or the outage ended. */
+  /** The slot in which the latest validator went away, or the outage ended. */
   readonly slot: number
-  readonly offlineCount: number
+  /** The most validators that were away at once. */
+  readonly awayCount: number
   readonly hasStalled: boolean
   readonly isOver: boolean
 }
@@ -18,10 +19,11 @@ export class ChainHistory {
   stage: 'start' | 'paid' | 'recovered' = 'start'
   #chainId = ''
   #roundSlot = 0
+  #awayCount = 0
 
-  follow({ id, slot, finalizedSlot, transfer, slashings, offline, isStalled }: Consensus): void {
+  follow({ id, slot, finalizedSlot, transfer, slashings, awayCount, isStalled }: Consensus): void {
     const roundSlot = slashings.at(-1)?.slot ?? 0
-    if (id !== this.#chainId) this.outage = null
+    if (id !== this.#chainId) [this.outage, this.#awayCount] = [null, 0]
     if (id !== this.#chainId || roundSlot > this.#roundSlot) {
       this.stage = 'start'
       this.#chainId = id
@@ -31,14 +33,17 @@ export class ChainHistory {
     if (isPaid && this.stage === 'start') this.stage = 'paid'
 
     const current = this.outage?.isOver ? null : this.outage
-    if (offline.length > 0 || isStalled)
+    const hasWorsened = awayCount > this.#awayCount
+    this.#awayCount = awayCount
+    if (hasWorsened || isStalled)
       this.outage = {
-        slot: current?.offlineCount === offline.length ? current.slot : slot,
-        offlineCount: offline.length,
+        slot: hasWorsened ? slot : (current?.slot ?? slot),
+        awayCount: Math.max(awayCount, current?.awayCount ?? 0),
         hasStalled: isStalled || (current?.hasStalled ?? false),
         isOver: false,
       }
-    else if (current !== null) {
+    // Some validators never return, so an outage ends as soon as any has.
+    else if (current !== null && (awayCount < current.awayCount || awayCount === 0)) {
       this.outage = { ...current, slot, isOver: true }
       if (this.stage === 'paid') this.stage = 'recovered'
     }

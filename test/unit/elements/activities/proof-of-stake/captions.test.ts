@@ -44,6 +44,22 @@ test.for([[], ['n4'], ['n3', 'n4']])('the caption stays the same from slot to sl
   expect(new Set([20, 21, 22].map(slot => captionAfter(history, { slot }, ...offline))).size).toBe(1)
 })
 
+test('a validator that has left counts as away, but does not prolong a later outage', () => {
+  const history = new ChainHistory()
+  const captionWithout = (slot: number, ...offline: string[]) => {
+    const chain = chainWith(7, { slot })
+    const scene = {
+      ...sceneOf(reportsOf(6, chain), id => ({ isOnline: !offline.includes(id) })),
+      reports: reportsOf(7, chain),
+    }
+    history.follow(consensusOf(scene)!)
+    return stakeCaption(consensusOf(scene)!, history, scene)
+  }
+  expect(captionWithout(20)).toContain('86% of the stake still attests')
+  expect(captionWithout(21, 'n6')).toContain('71% of the stake still attests')
+  expect(captionWithout(22)).toMatch(/^A validator is back online/)
+})
+
 test('a chain without validators asks for a restart', () => {
   expect(captionAfter(new ChainHistory(), { voters: [] })).toMatch(/^No validators are left/)
 })
