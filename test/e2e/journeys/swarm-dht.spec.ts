@@ -35,7 +35,7 @@ test('the suggested experiments find a value in two hops, and again without one 
   const [first, second] = tabs
   await expectToFit(first)
 
-  await runExperiment(first, 'Store a value')
+  await runExperiment(first, /store a value/i)
   for (const tab of tabs) await expect(holdersOn(tab)).toHaveCount(2, { timeout: 30_000 })
 
   await runExperiment(first, 'Look it up')
@@ -56,7 +56,7 @@ test('the suggested experiments find a value in two hops, and again without one 
   await runExperiment(first, /^(Reconnect|Go back online)/)
   for (const tab of tabs) {
     await expect(captionOn(tab)).toContainText(/back online.*keeps an old copy/, { timeout: 30_000 })
-    await expect(nextButtonOn(tab)).toHaveText('Store another value')
+    await expect(nextButtonOn(tab)).toHaveText(/^(Store another value|Add a peer and store a value)$/)
   }
   await expectToFit(first)
 })

@@ -64,8 +64,8 @@ function inColumns(
   { width, height }: Size,
 ): ColumnLayout {
   const spacing = spread(peers, named, margin, width - margin, peers.length > named.length ? columnWidth : 150)
-  const hasNameLine = widths.name > 32
-  const radius = hasNameLine ? 17 : spacing.pitch < 100 ? 21 : 24
+  const hasNameLine = widths.name > 38
+  const radius = hasNameLine ? 18 : spacing.pitch < 100 ? 22 : 24
   const legend = { x: Math.max(margin + 4, width / 2 - 150), y: height - 3 * legendLineHeight - 6, lineCount: 3 }
   const arcs = legend.y - 62
   const leaves = arcs - (hasNameLine ? 4 : 3) * lineHeight - radius - 4
@@ -84,13 +84,13 @@ function inRows(
   const spareLines = Math.floor((height - top - 6 - dotsHeight - 26 * named.length) / legendLineHeight)
   const lineCount = Math.max(1, Math.min(3, spareLines))
   const legend = { x: margin, y: height - lineCount * legendLineHeight - 3, lineCount }
-  const pitchMax = dotsHeight === 0 ? 48 : Math.min(28, (legend.y - top - dotsHeight) / named.length)
+  const pitchMax = dotsHeight === 0 ? 64 : Math.min(28, (legend.y - top - dotsHeight) / named.length)
   const spacing = spread(peers, named, top, legend.y - 2, pitchMax)
   const gap = width < 600 ? 8 : 20
   const arcs = width - (width < 600 ? 56 : 110)
   const tag = arcs - (width < 400 ? 20 : 62)
   const distance = tag - gap - Math.max(16, widths.distance)
-  const bits = distance - gap - widths.bits
+  const bits = distance - Math.max(gap, 11) - widths.bits
   const name = bits - gap - Math.max(44, widths.name, spacing.pitch >= 26 ? widths.note : 0)
   const along = { root: margin + 6, leaves: name - 14, arcs, end: width - margin }
   const cells = { name, bits, distance, tag }

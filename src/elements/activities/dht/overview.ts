@@ -303,10 +303,10 @@ function renderLegend({ legend }: Layout, view: View): SVGTemplateResult[] {
   })
 }
 
-/** While there are no messages to show, this works out the closest peer's distance. */
+/** While there are no messages to show, this works out one holder's distance as an example. */
 function renderSum(layout: Layout, { t, peers, story, size }: View): SVGTemplateResult | typeof nothing {
   const { ids, key, closest } = story
-  const [peer] = closest
+  const peer = closest.at(-1)
   if (peer === undefined || layout.legend.lineCount < 3) return nothing
   const [hash, id] = [ids.of(key), ids.of(peer)]
   const xor = [...hash].map((bit, index) => (bit === '…' ? bit : Number(bit !== id[index]))).join('')

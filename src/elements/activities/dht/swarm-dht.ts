@@ -147,7 +147,7 @@ export class SwarmDht extends ActivityElement<DhtModel, DhtReport> {
       }
       await this.#operate(this.#tables.local[0]!).put(chooseKey(this.#tables).key, this.t('Friday 10:00'))
     }
-    return { label, run }
+    return { label: this.isSettled && needsPeer() ? this.t('Add a peer and store a value') : label, run }
   }
 
   #lookUp(reader: PeerId, label: string | null): Experiment {
