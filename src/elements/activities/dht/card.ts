@@ -3,15 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { DhtModel } from '../../../services/activities/dht/dht-model.ts'
-import type { DhtCall, DhtOperation } from '../../../services/activities/dht/report.ts'
+import { bitsOf, type DhtCall, type DhtOperation } from '../../../services/activities/dht/report.ts'
 import type { Card, CardContext, Content } from '../frame/scene.ts'
-import { bitsOf } from './id-tree.ts'
 
-export interface CardOptions {
+interface CardOptions {
   readonly mode: DhtOperation['type']
-  /** Fills the form until the participant types another. */
+  /** Fills the form until the participant enters the field. */
   readonly key: string
-  /** Also called when the participant starts to type, so that the form does not change under their hands. */
+  /** Also called when the participant enters a field. */
   chooseMode(mode: DhtOperation['type']): void
   showInternals(): void
 }
@@ -33,15 +32,22 @@ function renderForm(model: DhtModel, { t }: CardContext, { mode, key, chooseMode
     const [key, value] = (event.target as HTMLFormElement).querySelectorAll('input')
     void (isPut ? model.put(key!.value, value!.value) : model.get(key!.value))
   }
+  // The form must not change under the participant's hands. Once its value is assigned, a field ignores its `value` attribute.
+  const hold = ({ target }: Event) => {
+    const field = target as HTMLInputElement
+    const { value } = field
+    field.value = value
+    chooseMode(mode)
+  }
   const modes = html`<div class="segments" role="group" aria-label=${t('Operation')}>
     <button type="button" aria-pressed=${!isPut} @click=${() => chooseMode('get')}>${t('Look up')}</button>
     <button type="button" aria-pressed=${isPut} @click=${() => chooseMode('put')}>${t('Store', {}, 'verb')}</button>
   </div>`
-  const valueField = html`<input name="value" aria-label=${t('Value')} placeholder=${t('Value')} required maxlength="60" autocomplete="off" value=${t('Friday 10:00')}>`
+  const valueField = html`<input name="value" aria-label=${t('Value')} placeholder=${t('Value')} required maxlength="60" autocomplete="off" value=${t('Friday 10:00')} @focus=${hold}>`
   return html`${mayStore ? modes : nothing}
-    <form @submit=${submit} @input=${() => chooseMode(mode)}>
+    <form @submit=${submit}>
       <div class="row">
-        <input name="key" aria-label=${t('Key')} placeholder=${t('Key')} required maxlength="20" autocomplete="off" autocapitalize="none" value=${key}>
+        <input name="key" aria-label=${t('Key')} placeholder=${t('Key')} required maxlength="20" autocomplete="off" autocapitalize="none" value=${key} @focus=${hold}>
         ${isPut ? valueField : nothing}
       </div>
       <button class="primary">${isPut ? t('Store', {}, 'verb') : t('Look up')}</button>

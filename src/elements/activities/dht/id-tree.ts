@@ -1,8 +1,7 @@
 // The binary prefix tree of the peers' IDs, and the few bits of those IDs that are worth showing.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { binaryDigits, sharedPrefixLength } from '../../../protocols/kademlia/routing-table.ts'
-import { idBits, idOf } from '../../../protocols/shared/distributed-hash-tables/hashed-id.ts'
+import { bitsOf } from '../../../services/activities/dht/report.ts'
 
 const shownBitsMin = 4
 /** Longer IDs are abbreviated. */
@@ -11,7 +10,7 @@ const shownBitsMax = 8
 export interface IdTree {
   /** In the order of their IDs. */
   readonly peers: readonly PeerId[]
-  /** How many leading bits the peers share. */
+  /** How many leading bits the two subtrees share. */
   readonly sharedBits: number
   /** The subtrees whose next bit is 0 and 1. A leaf has none. */
   readonly children: readonly IdTree[]
@@ -19,18 +18,21 @@ export interface IdTree {
 
 /** Leaves out the nodes that would have only one child. */
 export function idTreeOf(unsorted: readonly PeerId[]): IdTree {
-  const peers = unsorted.toSorted((left, right) => idOf(left) - idOf(right))
-  const sharedBits = peers.length < 2 ? idBits : sharedPrefixLength(idOf(peers[0]!), idOf(peers.at(-1)!))
-  if (peers.length < 2) return { peers, sharedBits, children: [] }
-  const firstOne = peers.findIndex(peer => bitsOf(peer)[sharedBits] === '1')
-  const split = Math.max(1, firstOne) // Two IDs can collide.
-  return { peers, sharedBits, children: [idTreeOf(peers.slice(0, split)), idTreeOf(peers.slice(split))] }
+  const leaves = unsorted.map(peer => ({ peer, bits: bitsOf(peer) }))
+  leaves.sort((left, right) => (left.bits < right.bits ? -1 : 1))
+  const grow = (range: typeof leaves): IdTree => {
+    const peers = range.map(({ peer }) => peer)
+    if (range.length < 2) return { peers, sharedBits: 0, children: [] }
+    const [first, last] = [range[0]!.bits, range.at(-1)!.bits]
+    // IDs can collide, and then their peers branch at the last bit.
+    const sharedBits = first === last ? first.length - 1 : [...first].findIndex((bit, index) => bit !== last[index])
+    const split = first === last ? 1 : range.findIndex(({ bits }) => bits[sharedBits] === '1')
+    return { peers, sharedBits, children: [grow(range.slice(0, split)), grow(range.slice(split))] }
+  }
+  return grow(leaves)
 }
 
 export const heightOf = ({ children }: IdTree): number => Math.max(0, ...children.map(child => heightOf(child) + 1))
-
-/** All bits of a peer's ID or a key's hash. */
-export const bitsOf = (name: string): string => binaryDigits(idOf(name))
 
 const branchingBitsOf = ({ sharedBits, children }: IdTree): number[] =>
   children.length === 0 ? [] : [sharedBits, ...children.flatMap(branchingBitsOf)]
@@ -44,7 +46,7 @@ export class ShortIds {
   readonly #positions: readonly (number | null)[]
 
   constructor(peers: readonly PeerId[]) {
-    const branching = branchingBitsOf(idTreeOf(peers)).filter(position => position < idBits)
+    const branching = branchingBitsOf(idTreeOf(peers))
     const ends = [...new Set([...branching, Math.max(shownBitsMin - 1, ...branching)])].sort((a, b) => a - b)
     const runs = ends.map((end, index) => ({ start: (ends[index - 1] ?? -1) + 1, end }))
     let positions: (number | null)[] = Array.from({ length: ends.at(-1)! + 1 }, (_, position) => position)

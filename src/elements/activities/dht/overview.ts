@@ -3,12 +3,12 @@
 import { nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { DhtReport } from '../../../services/activities/dht/report.ts'
+import { bitsOf, type DhtReport } from '../../../services/activities/dht/report.ts'
 import { fitText, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
 import type { Replay } from '../frame/replay.ts'
 import type { Scene, Size } from '../frame/scene.ts'
 import { stepText } from './captions.ts'
-import { bitsOf, heightOf, type IdTree, idTreeOf } from './id-tree.ts'
+import { heightOf, type IdTree, idTreeOf } from './id-tree.ts'
 import {
   bitWidth,
   type ColumnLayout,

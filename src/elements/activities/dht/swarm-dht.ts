@@ -175,6 +175,7 @@ export class SwarmDht extends ActivityElement<DhtModel, DhtReport> {
   #operate(id: PeerId): DhtModel {
     const peer = this.#localPeer(id)!
     this.#chosenMode = null
+    this.renderRoot.querySelector('form')?.reset()
     this.select(peer)
     return this.models.get(peer)!
   }

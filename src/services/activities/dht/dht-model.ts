@@ -31,19 +31,19 @@ import {
 /** How many members that have gone away a peer remembers. */
 const absentMax = 64
 
-export interface DhtSettings {
+interface DhtSettings {
   /** If false, this peer only looks values up. It still keeps replicas for the others. */
   readonly mayStore: boolean
 }
 
-export interface DhtBucket {
+interface DhtBucket {
   /** How many leading bits its IDs share with this peer's. */
   readonly prefixLength: number
   readonly contacts: readonly PeerId[]
 }
 
 /** Another peer's lookup that passed through this node, and how the node answered. */
-export interface DhtVisit extends Pick<DhtCall, 'hasValue' | 'referrals'> {
+interface DhtVisit extends Pick<DhtCall, 'hasValue' | 'referrals'> {
   readonly caller: PeerId
   readonly key: string
 }

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool, enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
-import { xorDistance } from '../../../protocols/kademlia/routing-table.ts'
+import { binaryDigits, xorDistance } from '../../../protocols/kademlia/routing-table.ts'
 import { idBits, idOf } from '../../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import { dhtWidgetOptions } from '../../node/protocol-options.ts'
 
@@ -54,6 +54,9 @@ export const dhtReport = record({
   operation: nullable(operation),
 })
 export type DhtReport = Infer<typeof dhtReport>
+
+/** All bits of a peer's ID or a key's hash. */
+export const bitsOf = (name: string): string => binaryDigits(idOf(name))
 
 /** Sorts peers by the XOR distance of their IDs to the key's hash, the closest first. */
 export function byDistance(peers: readonly PeerId[], key: string): PeerId[] {

@@ -1,9 +1,9 @@
 // The few bits that the DHT overview shows put peers in the same order as their real XOR distances.
 
 import { expect, it } from 'vitest'
-import { bitsOf, ShortIds } from '../../../../../src/elements/activities/dht/id-tree.ts'
+import { ShortIds } from '../../../../../src/elements/activities/dht/id-tree.ts'
 import { memberIds, type PeerId } from '../../../../../src/engine/core/ids.ts'
-import { byDistance } from '../../../../../src/services/activities/dht/report.ts'
+import { bitsOf, byDistance } from '../../../../../src/services/activities/dht/report.ts'
 
 const everyone = memberIds(2000)
 
