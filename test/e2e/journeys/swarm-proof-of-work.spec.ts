@@ -94,11 +94,14 @@ test('the chain outlasts a reload, an offline miner and the tab that started it'
 })
 
 test('a chain that was started offline yields to the older one, and says so', async ({ newTab }) => {
-  const first = await openChain(newTab, 4)
-  await mine(first)
+  const first = await newTab()
+  await expectPeers(first, 4)
   const second = await newTab()
   await expectPeers(second, 5)
   await setOnline(second, 'You', false)
+  await openActivity(first, 'Proof of work')
+  await runExperiment(first, 'Mine a block')
+  await expect(cardOn(first)).toContainText('50 coins')
   await openActivity(second, 'Proof of work')
   for (const coins of [50, 100]) {
     await mine(second)
