@@ -164,8 +164,14 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
     const summary = this.#summary
     const offline = [...this.models.keys()].find(({ isOnline }) => !isOnline)
     if (offline !== undefined) return this.presenceExperiment(offline, true)
-    if (this.#replay.isPlaying) return { label: t('Replaying…') }
     if (this.#local.some(({ isStarting }) => isStarting)) return { label: t('Voting…') }
+    const [visitor] = this.#local as [VoteModel]
+    // Unlike the other steps, the visitor's ballot does not wait for the replay, which can begin at any moment.
+    if (summary?.verdict.type === 'pending' && visitor.canCast) {
+      const option = fitText(summary.vote.options[0]!, 120)
+      return { label: t('Vote for {option}', { option }), run: () => void visitor.cast(0) }
+    }
+    if (this.#replay.isPlaying) return { label: t('Replaying…') }
     if (summary?.verdict.type === 'pending') return this.#advance(summary)
     const isBystander = !this.#local.some(({ session, isFree }) => isFree || session.vote?.isVoter)
     if (isBystander) return { label: t('Leave this vote'), run: this.#leave }
@@ -179,8 +185,6 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
     const { t } = this
     const { peers } = this.scene
     const [visitor] = this.#local as [VoteModel]
-    const option = fitText(vote.options[0]!, 120)
-    if (visitor.canCast) return { label: t('Vote for {option}', { option }), run: () => void visitor.cast(0) }
     if (vote.phase !== 'voting') return { label: t('Voting…') }
     const chair = this.#local.find(({ id }) => id === vote.chair)?.session
     const [latecomer] = chair?.latecomers ?? []
