@@ -1,8 +1,7 @@
 // Checks the documentation on a static host, under a path prefix and a strict Content Security Policy.
 
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { docsSections } from '../../../demo/docs/sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 let site: ServedSite
@@ -66,15 +65,15 @@ test('every live example starts without an error @full', async ({ page }) => {
   test.setTimeout(900_000)
   const errors = collectErrors(page)
   await page.addInitScript(() => addEventListener('swarm-error', event => console.error((event as CustomEvent).detail)))
-  for (const file of readdirSync(join(site.folder, 'demo/docs/pages'))) {
-    await page.goto(urlOf(file.slice(0, -'.html'.length)))
+  for (const slug of docsSections.flatMap(({ slugs }) => slugs)) {
+    await page.goto(urlOf(slug))
     for (const element of await page.locator('.example-result > *').all()) {
       await element.evaluate(element => element.scrollIntoView())
       // Some elements, such as <swarm-files>, stay empty until the reader joins a room.
-      await expect(element, file).toHaveJSProperty('hasUpdated', true)
+      await expect(element, slug).toHaveJSProperty('hasUpdated', true)
     }
     for (const lab of await page.locator('.example-result swarm-lab').all())
-      await expect(lab.locator('swarm-diagram').first(), file).toBeAttached()
-    expect(errors, file).toEqual([])
+      await expect(lab.locator('swarm-diagram').first(), slug).toBeAttached()
+    expect(errors, slug).toEqual([])
   }
 })
