@@ -2,7 +2,7 @@
 
 import { escapeHtml } from '../shared/escape-html.ts'
 
-export interface OverviewCard {
+interface OverviewCard {
   /** The name of the page that it links to. */
   readonly name: string
   readonly title: string

@@ -9,7 +9,7 @@ export type Phase = Broadcast['phase']
 export const agreementPhases = ['PRE-PREPARE', 'PREPARE', 'COMMIT'] as const
 export const viewChangePhases = ['VIEW-CHANGE', 'NEW-VIEW'] as const
 
-export interface SentMessage {
+interface SentMessage {
   readonly phase: Phase
   readonly from: PeerId
   readonly to: PeerId
@@ -27,7 +27,7 @@ export interface Round {
   readonly versions: readonly { readonly digest: string; readonly proposal: Proposal | null }[]
 }
 
-export type Verdict =
+type Verdict =
   | { readonly type: 'pending' }
   /** `count` honest replicas have the final result. */
   | { readonly type: 'holds'; readonly count: number }
