@@ -161,7 +161,7 @@ test('an element with a room and a question keeps secret ballots sealed until ev
   await expect(voteOn(ben)).toContainText('Ballots committed: 0 of 2.')
   await choose(ben, 'Results')
   const previous = voteOn(ben).locator('.previous')
-  await previous.getByText('Zoo or sea?').click()
+  await previous.getByText('Previous vote: Zoo or sea?').click()
   await expect(previous).toContainText('A tie between Zoo and Sea')
   await expect(previous).toContainText(checkCode)
 
