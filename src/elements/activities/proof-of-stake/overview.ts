@@ -24,6 +24,8 @@ export const overviewStyles = css`
   .verdict.compact { inset: auto 0.6em 0.4em; padding-block: 0.3em; font-size: calc(0.75 * var(--text)); line-height: 1.15; }
 `
 
+/** Narrower segments stay blank, or only the few with short names would have a label. */
+const labelWidthMin = 30
 /** A slashing replaces the usual verdict for a minute. */
 const slashingSlots = 30
 
@@ -40,6 +42,8 @@ interface Context extends CardContext {
 }
 
 const fits = (text: string, width: number): boolean => fitText(text, width) === text
+
+const hasLabel = (name: string, width: number): boolean => width >= labelWidthMin && fits(name, width)
 
 /** The first wording that fits, or else the last one, shortened. */
 const bestFit = (width: number, ...texts: readonly string[]): string =>
@@ -58,7 +62,7 @@ export function renderOverview(
   const width = size.width - 2 * x
   const { voters } = consensus
   // The two-thirds line can cut a segment in half.
-  const hasRoom = ({ peer, stake }: Voter) => fits(peers.labelOf(peer), (width * stake) / stakeOf(voters) / 2 - 6)
+  const hasRoom = ({ peer, stake }: Voter) => hasLabel(peers.labelOf(peer), (width * stake) / stakeOf(voters) / 2 - 6)
   const hasKey = voters.length > namedPeersMax || !voters.every(hasRoom)
   const [stripY, stripHeight, barY, barHeight] = isCompact
     ? [4, hasKey ? 78 : 90, hasKey ? 108 : 128, hasKey ? 26 : 46]
@@ -198,7 +202,7 @@ function renderBar(attested: readonly Voter[], bar: Box, context: Context): SVGT
 
 function segmentLines({ peer, stake }: Voter, room: number, { peers }: Context): string[] {
   const [name, note] = [peers.labelOf(peer), peers.noteOf(peer)]
-  if (!fits(name, room)) return []
+  if (!hasLabel(name, room)) return []
   // The second line has a smaller font.
   if (note === '' || !fits(note, room * 1.15)) return [name, String(stake)]
   return [bestFit(room, `${name} ${stake}`, name), note]

@@ -26,21 +26,21 @@ export class VotePacer {
       this.#steps = 0
     }
     this.#consensus = consensus
-    if (this.#waiting.length > 0) this.#timer ??= setTimeout(() => this.#reveal(), stepMs)
+    if (consensus.voters.some(({ peer, hasAttested }) => hasAttested && !this.#shown.includes(peer)))
+      this.#timer ??= setTimeout(() => this.#reveal(), stepMs)
     return this.#shown
-  }
-
-  get #waiting(): PeerId[] {
-    const attested = this.#consensus!.voters.filter(({ hasAttested }) => hasAttested)
-    return attested.map(({ peer }) => peer).filter(peer => !this.#shown.includes(peer))
   }
 
   #reveal(): void {
     this.#timer = null
     const { voters, absent } = this.#consensus!
-    const next = voters.find(voter => !absent.includes(voter) && !this.#shown.includes(voter.peer))
-    if (this.#steps++ >= waitingStepsMax || next?.hasAttested !== false)
-      this.#shown = [...this.#shown, ...this.#waiting.slice(0, Math.ceil(voters.length / stepsMax))]
+    const waitsForLateVotes = this.#steps++ < waitingStepsMax
+    const queue = voters.filter(
+      voter =>
+        !this.#shown.includes(voter.peer) && (voter.hasAttested || (waitsForLateVotes && !absent.includes(voter))),
+    )
+    const batch = queue.slice(0, Math.ceil(voters.length / stepsMax))
+    if (batch.every(({ hasAttested }) => hasAttested)) this.#shown = [...this.#shown, ...batch.map(({ peer }) => peer)]
     this.#changed()
   }
 }
