@@ -26,8 +26,13 @@ export const stakeOf = (voters: readonly Voter[]): number => voters.reduce((sum,
 export const isSupermajority = (some: readonly Voter[], all: readonly Voter[]): boolean =>
   stakeOf(some) > 0 && 3 * stakeOf(some) >= 2 * stakeOf(all)
 
-export const percentText = (fraction: number, { language }: Translator): string =>
-  fraction.toLocaleString(language, { style: 'percent' })
+/** By language. Creating one is a noticeable part of a redraw. */
+const percentFormats = new Map<string, Intl.NumberFormat>()
+
+export function percentText(fraction: number, { language }: Translator): string {
+  if (!percentFormats.has(language)) percentFormats.set(language, new Intl.NumberFormat(language, { style: 'percent' }))
+  return percentFormats.get(language)!.format(fraction)
+}
 
 /** The chain as the first connected peer that is up to date sees it, with the voters in the order of the members. */
 export function consensusOf({ peers, reports }: Scene<StakeReport>): Consensus | null {

@@ -13,7 +13,7 @@ import { cardStyles, renderCard, usualStake } from './card.ts'
 import { type Consensus, consensusOf, isSupermajority } from './consensus.ts'
 import { ChainHistory } from './history.ts'
 import { overviewStyles, renderOverview } from './overview.ts'
-import { VotePacer } from './vote-pacer.ts'
+import { withPacedVotes } from './vote-pacer.ts'
 
 const paymentCoins = 10
 /** With fewer, one validator holds a third of the stake, and could finalize a chain of its own while it is offline. */
@@ -47,7 +47,6 @@ export class SwarmProofOfStake extends ChainActivity<ValidatorModel, StakeReport
   protected readonly lab = 'proof-of-stake'
   protected override readonly terms = ['validator', 'attestation', 'finalized', 'slashing']
   readonly #history = new ChainHistory()
-  readonly #pacer = new VotePacer(() => this.requestUpdate())
   #consensus: Consensus | null = null
 
   protected titleText(): string {
@@ -66,7 +65,8 @@ export class SwarmProofOfStake extends ChainActivity<ValidatorModel, StakeReport
 
   protected renderOverview(size: Size): Content {
     const consensus = this.#consensus
-    return consensus === null ? nothing : renderOverview(consensus, this.#pacer.follow(consensus), this.scene, size)
+    if (consensus === null) return nothing
+    return html`${withPacedVotes(consensus, shownVotes => renderOverview(consensus, shownVotes, this.scene, size))}`
   }
 
   protected renderCard(model: ValidatorModel, context: CardContext): Card {

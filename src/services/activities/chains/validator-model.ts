@@ -105,8 +105,10 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
 
   /** The last validator can neither unstake nor get itself slashed, because nobody could propose another block. */
   get mayLeave(): boolean {
-    if (this.account?.status !== 'active' || this.isChangingStake || this.isEquivocating) return false
-    return this.accounts.filter(({ status }) => status === 'active').length > 1
+    const { node, isChangingStake, isEquivocating } = this
+    if (this.account?.status !== 'active' || isChangingStake || isEquivocating) return false
+    const others = [...stateOf(node!).validators.keys()].filter(name => name !== this.cluster.ownNode)
+    return others.some(name => this.#accountOf(node!, name).status === 'active')
   }
 
   /** A double vote has no effect unless another node sees it. */

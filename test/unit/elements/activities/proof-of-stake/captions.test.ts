@@ -78,9 +78,9 @@ test('the view of a peer that is catching up is not shown, and conflicting final
 })
 
 test.for([
-  [4, [0, 1, 2, 3, 4]],
-  [40, [0, 10, 20, 30, 40]],
-] as const)('%i simultaneous votes are revealed in four steps, after which the pacer is idle', ([count, expected]) => {
+  [4, [0, 2, 3, 4]],
+  [40, [0, 20, 30, 40]],
+] as const)('%i simultaneous votes are revealed in three steps, after which the pacer is idle', ([count, expected]) => {
   vi.useFakeTimers()
   const consensus = consensusOf(sceneOf(reportsOf(count, chainWith(count))))!
   const counts: number[] = []
