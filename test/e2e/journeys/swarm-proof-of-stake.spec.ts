@@ -51,7 +51,7 @@ test('the suggested experiments finalize a payment, stall finality, resume it an
   const slot = await finalizedSlotOn(second)
   await expect.poll(() => finalizedSlotOn(second)).toBeGreaterThan(slot)
 
-  await follow('Take Owl offline', /Without Owl and Yak, only 50% of the stake attests/)
+  await follow('Take Owl offline', /Without (Owl and Yak|Yak and Owl), only 50% of the stake attests/)
   await expect(overviewOn(second).locator('.band.bad')).toContainText('Not justified')
   await expect(verdictOn(second)).toContainText('Finality has stalled')
   const stalledSlot = await finalizedSlotOn(second)
