@@ -1,17 +1,10 @@
 // Explains a vote in terms of PBFT's guarantees: what holds with up to f traitors, and what fails with more.
 
 import type { Translator } from '../../../locales/translator.ts'
-import { faultyMax } from '../../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import type { Proposal } from '../../../services/activities/vote/report.ts'
-import { committeeMax } from '../../../services/voting/limits.ts'
+import { toleranceOf } from '../../../services/voting/limits.ts'
 import type { CardContext } from '../frame/scene.ts'
 import { isForked, type Story, sendersOf, storyOf, type VoteSummary } from './summary.ts'
-
-/** How many replicas a vote among this many voters has, and how many of them may be traitors. */
-export function toleranceOf(voterCount: number): { readonly n: number; readonly f: number } {
-  const n = Math.min(Math.max(voterCount, 1), committeeMax)
-  return { n, f: faultyMax(n) }
-}
 
 export const startCaption = (voterCount: number, t: Translator): string =>
   voterCount < 2

@@ -1,8 +1,8 @@
 // Combines the peers' reports into one account of a vote: its PBFT rounds, the round that tells its story, and the verdict.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { faultyMax } from '../../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import type { Broadcast, Proposal, ReportedVote, VoteReport } from '../../../services/activities/vote/report.ts'
+import { toleranceOf } from '../../../services/voting/limits.ts'
 import type { Scene } from '../frame/scene.ts'
 
 export type Phase = Broadcast['phase']
@@ -91,7 +91,7 @@ export function summarize(scene: Scene<VoteReport>): VoteSummary | null {
   const facts = {
     vote,
     views,
-    f: faultyMax(vote.replicas.length),
+    f: toleranceOf(vote.replicas.length).f,
     traitors: vote.replicas.filter(id => vote.traitors.includes(id)),
     honest: vote.replicas.filter(id => !vote.traitors.includes(id)),
     absent: vote.replicas.filter(id => !isOnline(id)),
