@@ -3,7 +3,7 @@
 
 import type { Consensus } from './consensus.ts'
 
-export interface Outage {
+interface Outage {
   /** The slot in which the latest validator went away, or the outage ended. */
   readonly slot: number
   /** The most validators that were away at once. */
