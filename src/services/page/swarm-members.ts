@@ -9,10 +9,13 @@ import { reachablePeers } from '../reachability.ts'
 import { colorCount } from './person.ts'
 import type { SameBrowserPeers } from './same-browser-peers.ts'
 
+/** A full mesh of twelve takes 132 of the 500 peer connections that Chromium allows a process. */
+export const localPeersMax = 12
+
 /** Every member publishes this, because a peer cannot see the links between two others. */
 export const memberRecord = record({
-  /** The name of the visitor's peer on a page that runs several peers, and otherwise empty. */
-  host: textOf(64),
+  /** The peers of the same page that were taken offline. To the room, they look as if they had left. */
+  offline: list(peer, localPeersMax),
   /** Orders the members. */
   number: uint,
   color: uint,
@@ -41,9 +44,7 @@ export interface SwarmMember {
   readonly color: number
   /** A member says where it runs only once it has a widget open. */
   readonly place: 'you' | 'page' | 'tab' | 'device' | 'unknown'
-  /** Names the other page that the member shares with more peers, all of which leave when it closes. Otherwise empty. */
-  readonly host: string
-  /** False for a peer of this page that was taken offline, and for any other member while it is reconnecting. */
+  /** False for a peer that was taken offline, and for any other member while it is reconnecting. */
   readonly isOnline: boolean
   /** The kinds of widgets that the member's page has open. */
   readonly widgets: readonly string[]
@@ -78,12 +79,13 @@ export function viewOfSwarm(
   ownWidgets: MemberRecord['widgets'],
   sameBrowserPeers: SameBrowserPeers,
   previous: SwarmView,
+  formerMembers: ReadonlyMap<PeerId, SwarmMember>,
 ): SwarmView {
   const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
   for (const { id, name, color, number, isVisitor, isOnline, room } of localPeers.keys()) {
     const place = isVisitor ? 'you' : 'page'
     known.set(id, {
-      member: { id, name, color, place, host: '', isOnline, widgets: ownWidgets },
+      member: { id, name, color, place, isOnline, widgets: ownWidgets },
       number,
       links: linksOf(room),
     })
@@ -93,11 +95,17 @@ export function viewOfSwarm(
     for (const { id, name } of room.peers.values()) {
       if (known.has(id)) continue
       const published = records.get(id)
-      const { host = '', number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
+      const { number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
       const place = published === undefined ? 'unknown' : sameBrowserPeers.has(id) ? 'tab' : 'device'
       const isOnline = reachable.has(id)
-      const member = { id, name, color: color % colorCount, place, host, isOnline, widgets } as const
+      const member = { id, name, color: color % colorCount, place, isOnline, widgets } as const
       known.set(id, { member, number, links: isOnline ? links : [] })
+    }
+  for (const records of localPeers.values())
+    for (const id of [...reachable].flatMap(sibling => records.get(sibling)?.offline ?? [])) {
+      const [member, number] = [formerMembers.get(id), records.get(id)?.number ?? Infinity]
+      if (!known.has(id) && (member?.place === 'tab' || member?.place === 'device'))
+        known.set(id, { member: { ...member, isOnline: false }, number, links: [] })
     }
 
   const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)

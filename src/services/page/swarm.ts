@@ -15,8 +15,10 @@ import { SameBrowserPeers } from './same-browser-peers.ts'
 import {
   type LocalPeer,
   linksOf,
+  localPeersMax,
   type MemberRecord,
   memberRecord,
+  type SwarmMember,
   type SwarmView,
   viewOfSwarm,
 } from './swarm-members.ts'
@@ -24,8 +26,6 @@ import { load, save } from './web-storage.ts'
 
 /** A second tab hides the first, so a new swarm starts with enough peers on one page to tolerate a Byzantine fault. */
 const initialPeerCount = 4
-/** A full mesh of twelve takes 132 of the 500 peer connections that Chromium allows a process. */
-const localPeersMax = 12
 
 /** What a tab remembers about its peers across a reload. The first one is the visitor's. */
 const savedPeers = list(record({ number: uint, name: textOf(64), color: uint }), localPeersMax)
@@ -57,7 +57,8 @@ export class PageSwarm {
   readonly #peers = new Map<LocalPeer, Records<MemberRecord>>()
   readonly #sameBrowserPeers = new SameBrowserPeers(() => this.#scheduleRefresh())
   readonly #widgets: string[] = []
-  readonly #names = new Map<PeerId, string>()
+  /** Every member that the view has held, as it was last seen. */
+  readonly #seen = new Map<PeerId, SwarmMember>()
   readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #stopFollowingName = onProfileChange(() => this.#scheduleRefresh())
   #saved: readonly SavedPeer[] = []
@@ -101,7 +102,7 @@ export class PageSwarm {
 
   /** Also knows members that have left. */
   nameOf(id: PeerId): string | undefined {
-    return this.#names.get(id)
+    return this.#seen.get(id)?.name
   }
 
   subscribe(listener: () => void): () => void {
@@ -217,15 +218,15 @@ export class PageSwarm {
   /** Every pong causes a refresh, so this publishes and notifies only if something visible has changed. */
   #refresh(): void {
     const widgets = [...new Set(this.#widgets)]
-    const host = this.#saved.length > 1 ? (this.peers.find(({ isVisitor }) => isVisitor)?.name ?? '') : ''
+    const offline = this.peers.filter(({ isOnline }) => !isOnline).map(({ id }) => id)
     for (const [{ id, room, number, color }, records] of this.#peers) {
-      const current: MemberRecord = { widgets, host, number, color, links: linksOf(room) }
+      const current: MemberRecord = { widgets, offline, number, color, links: linksOf(room) }
       if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
     }
-    const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view)
+    const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view, this.#seen)
     if (deepEqual(view, this.view)) return
     this.view = view
-    for (const { id, name } of view.members) this.#names.set(id, name)
+    for (const member of view.members) this.#seen.set(member.id, member)
     this.#notify()
   }
 

@@ -29,7 +29,7 @@ test('the suggested experiments show a missed rumor, its repair, and gossipsub',
   await expect(captionOn(first)).toContainText('Fox is offline')
   await runExperiment(first, 'Spread another rumor')
   await expect(cardOn(second)).toContainText('“Free pizza at noon”')
-  await expect(captionOn(first)).toContainText('Fox is offline and missed the rumor')
+  for (const tab of [first, second]) await expect(captionOn(tab)).toContainText('Fox is offline and missed the rumor')
   await expectToFit(first)
 
   await runExperiment(first, 'Reconnect Fox')

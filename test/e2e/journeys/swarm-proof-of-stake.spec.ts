@@ -54,6 +54,7 @@ test('the suggested experiments finalize a payment, stall finality, resume it an
   await follow('Take Owl offline', /Without (Owl and Yak|Yak and Owl), only 50% of the stake attests/)
   await expect(overviewOn(second).locator('.band.bad')).toContainText('Not justified')
   await expect(verdictOn(second)).toContainText('Finality has stalled')
+  await expect(nextButtonOn(second)).toHaveText('Wait for finality')
   const stalledSlot = await finalizedSlotOn(second)
   await follow('Reconnect both', /Finality has resumed/)
   expect(await finalizedSlotOn(second)).toBeGreaterThan(stalledSlot)

@@ -63,7 +63,7 @@ export function renderConnections(swarm: PageSwarm, { width, height }: Size, t: 
     relay: t('Devices find each other through this site’s relay.'),
     public: t('Devices find each other through public servers.'),
   }
-  return html`<div class="graph" part="graph">${renderDrawing(size, t('Peers and their connections'), graph)}</div>
+  return html`<div class="graph">${renderDrawing(size, t('Peers and their connections'), graph)}</div>
     <p class="quiet">${swarm.pageRoom ? discovery[swarm.pageRoom.servers] : ''} ${limitationsText(swarm, t)}</p>`
 }
 

@@ -61,7 +61,7 @@ export class PeerDirectory {
     const member = this.get(id)
     if (member === undefined) return t('left', {}, 'peer')
     const { place, isOnline } = member
-    if (!isOnline) return place === 'you' || place === 'page' ? t('offline') : t('unreachable')
+    if (!isOnline) return t('offline')
     return place === 'tab' ? t('another tab') : place === 'device' ? t('another device') : ''
   }
 

@@ -15,7 +15,7 @@ export interface Consensus extends ChainView {
   readonly absent: readonly Voter[]
   /** The other voters hold less than two thirds of the stake. */
   readonly isStalled: boolean
-  /** Enough voters are connected to finalize blocks, even if some are still catching up. */
+  /** Enough voters are left to finalize blocks, even if some are offline or still catching up. */
   readonly canRecover: boolean
   /** Two peers have finalized different blocks, which the inactivity leak allows after a long partition. */
   readonly isSplit: boolean
@@ -52,7 +52,7 @@ export function consensusOf({ peers, reports }: Scene<StakeReport>): Consensus |
   const isAway = ({ peer }: Voter) => !(peers.get(peer)?.isOnline ?? !reports.has(peer))
   const absent = voters.filter(voter => voter.isSilent || isAway(voter))
   const present = voters.filter(voter => !absent.includes(voter))
-  const returning = absent.filter(({ peer }) => peers.get(peer)?.isOnline && reports.get(peer)?.chain?.isVoter)
+  const returning = absent.filter(({ peer }) => peers.get(peer) !== undefined && reports.get(peer)?.chain?.isVoter)
   return {
     ...chain,
     voters,
