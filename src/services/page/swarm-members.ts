@@ -14,6 +14,8 @@ export const localPeersMax = 12
 
 /** Every member publishes this, because a peer cannot see the links between two others. */
 export const memberRecord = record({
+  /** The name of the visitor's peer on a page that runs several peers, and otherwise empty. */
+  host: textOf(64),
   /** The peers of the same page that were taken offline. To the room, they look as if they had left. */
   offline: list(peer, localPeersMax),
   /** Orders the members. */
@@ -44,6 +46,8 @@ export interface SwarmMember {
   readonly color: number
   /** A member says where it runs only once it has a widget open. */
   readonly place: 'you' | 'page' | 'tab' | 'device' | 'unknown'
+  /** Names the other page that the member shares with more peers, all of which leave when it closes. Otherwise empty. */
+  readonly host: string
   /** False for a peer that was taken offline, and for any other member while it is reconnecting. */
   readonly isOnline: boolean
   /** The kinds of widgets that the member's page has open. */
@@ -85,7 +89,7 @@ export function viewOfSwarm(
   for (const { id, name, color, number, isVisitor, isOnline, room } of localPeers.keys()) {
     const place = isVisitor ? 'you' : 'page'
     known.set(id, {
-      member: { id, name, color, place, isOnline, widgets: ownWidgets },
+      member: { id, name, color, place, host: '', isOnline, widgets: ownWidgets },
       number,
       links: linksOf(room),
     })
@@ -95,18 +99,24 @@ export function viewOfSwarm(
     for (const { id, name } of room.peers.values()) {
       if (known.has(id)) continue
       const published = records.get(id)
-      const { number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
+      const { host = '', number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
       const place = published === undefined ? 'unknown' : sameBrowserPeers.has(id) ? 'tab' : 'device'
       const isOnline = reachable.has(id)
-      const member = { id, name, color: color % colorCount, place, isOnline, widgets } as const
+      const member = { id, name, color: color % colorCount, place, host, isOnline, widgets } as const
       known.set(id, { member, number, links: isOnline ? links : [] })
     }
-  for (const records of localPeers.values())
-    for (const id of [...reachable].flatMap(sibling => records.get(sibling)?.offline ?? [])) {
+  // Members stay in the view while they are offline, or while this whole page is.
+  const isCutOff = ![...localPeers.keys()].some(({ isOnline }) => isOnline)
+  for (const records of localPeers.values()) {
+    const away = isCutOff
+      ? previous.members.map(({ id }) => id)
+      : [...reachable].flatMap(sibling => records.get(sibling)?.offline ?? [])
+    for (const id of away) {
       const [member, number] = [formerMembers.get(id), records.get(id)?.number ?? Infinity]
       if (!known.has(id) && (member?.place === 'tab' || member?.place === 'device'))
         known.set(id, { member: { ...member, isOnline: false }, number, links: [] })
     }
+  }
 
   const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
   const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)

@@ -218,9 +218,10 @@ export class PageSwarm {
   /** Every pong causes a refresh, so this publishes and notifies only if something visible has changed. */
   #refresh(): void {
     const widgets = [...new Set(this.#widgets)]
+    const host = this.#saved.length > 1 ? (this.peers.find(({ isVisitor }) => isVisitor)?.name ?? '') : ''
     const offline = this.peers.filter(({ isOnline }) => !isOnline).map(({ id }) => id)
     for (const [{ id, room, number, color }, records] of this.#peers) {
-      const current: MemberRecord = { widgets, offline, number, color, links: linksOf(room) }
+      const current: MemberRecord = { widgets, host, offline, number, color, links: linksOf(room) }
       if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
     }
     const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view, this.#seen)

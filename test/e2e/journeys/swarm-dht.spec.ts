@@ -42,7 +42,7 @@ test('the suggested experiments find a value in two hops, and again without one 
   await expect(cardOn(first)).toContainText(/Friday 10:00\s*From .*, in 2 hops/)
   for (const tab of tabs) {
     await expect(captionOn(tab)).toContainText(/in 2 hops.*XOR distance: \d+ → \d+ → \d+/)
-    await expect(overviewOn(tab).locator('.step')).toContainText([/refers the lookup/, /returns the value/])
+    await expect(overviewOn(tab).locator('.step')).toContainText([/refers the lookup/, /returns “Friday 10:00”/])
     await expectToFit(tab)
   }
 

@@ -17,7 +17,7 @@ test('a second tab joins by itself, and peers can be added, disconnected and clo
   ])
   await expectFullMesh(second, 5)
   await expect(first.getByRole('img', { name: /^Bee, another tab/ })).toBeVisible()
-  await expect(second.getByRole('img', { name: /^(Elk|Fox|Owl|Yak), another tab/ })).toHaveCount(4)
+  await expect(second.getByRole('img', { name: /^(Elk|Fox|Owl|Yak), Elk’s tab/ })).toHaveCount(4)
   await second.close()
   await expectFullMesh(first, 4)
 
@@ -54,6 +54,6 @@ test('the swarm stays private until the visitor invites a device @ci', async ({ 
   await expect(host.getByText('1 peer has joined from another device.')).toBeVisible()
 
   await host.getByRole('button', { name: 'Make the swarm private' }).click()
-  await expectFullMesh(host, 4)
+  await expectPeers(host, 4)
   await expectFullMesh(guest, 1)
 })

@@ -111,7 +111,7 @@ function changeText({ change, closest, holders }: Story, key: string, { t, peers
   return old.length === 0 ? placement : `${placement} ${oldCopies}`
 }
 
-export function stepText(step: Step, { t, peers }: CardContext): string {
+export function stepText(step: Step, value: string, { t, peers }: CardContext): string {
   const names = peers.listOf(step.to)
   switch (step.type) {
     case 'search':
@@ -125,7 +125,7 @@ export function stepText(step: Step, { t, peers }: CardContext): string {
     case 'hop': {
       const { tookMs, hasValue, referrals } = step.call
       if (tookMs === null) return t('{name} does not reply', { name: names })
-      if (hasValue) return t('{name} returns the value', { name: names })
+      if (hasValue) return t('{name} returns “{value}”', { name: names, value })
       if (referrals.length === 0) return t('{name} knows no other peer', { name: names })
       return t('{name} refers the lookup to {next}', { name: names, next: peers.nameOf(referrals[0]!) })
     }

@@ -299,7 +299,7 @@ function renderLegend({ legend }: Layout, view: View): SVGTemplateResult[] {
         ? renderHopNumber(step.call.hop, { x: legend.x + 9, y })
         : svg`<path class="line" d="M${legend.x} ${y}h18"></path>`
     return svg`<g class="arc step ${styleOf(step, view)}">${marker}
-      <text class="start ${isMuted(step) ? 'quiet' : ''}" x=${legend.x + 26} y=${y + 4.5}>${fitText(stepText(step, view), 1.12 * (size.width - legend.x - 30))}</text></g>`
+      <text class="start ${isMuted(step) ? 'quiet' : ''}" x=${legend.x + 26} y=${y + 4.5}>${fitText(stepText(step, view.story.focus?.operation.value ?? '', view), 1.12 * (size.width - legend.x - 30))}</text></g>`
   })
 }
 

@@ -24,7 +24,8 @@ export const cardStyles = css`
   .internals :is(th, td) { inline-size: 33%; padding: 2px var(--space-2) 2px 0; border-block-end: 1px solid var(--line); text-align: start; }
   .internals th { color: var(--quiet); font-weight: 400; }
   @container (width < 37.5em) {
-    .editor { block-size: calc(3.25 * var(--text)); }
+    .editor { block-size: calc(4.375 * var(--text)); }
+    .editor .cm-editor .cm-scroller, .editor:empty { font-size: var(--text); }
   }
 `
 

@@ -11,6 +11,8 @@ export type Content = TemplateResult | string | typeof nothing
 export const namedPeersMax = 12
 /** A longer list of names would not fit a caption. */
 const listedNamesMax = 3
+/** Keeps “Puma’s tab” about as short as “another tab”. */
+const hostLengthMax = 6
 
 /** The peers that take part in an activity, and what to call them. */
 export class PeerDirectory {
@@ -61,8 +63,12 @@ export class PeerDirectory {
     const member = this.get(id)
     if (member === undefined) return t('left', {}, 'peer')
     const { place, isOnline } = member
-    if (!isOnline) return t('offline')
-    return place === 'tab' ? t('another tab') : place === 'device' ? t('another device') : ''
+    if (place === 'you' || place === 'page') return isOnline ? '' : t('offline')
+    // A page that is offline itself cannot tell whether the others are.
+    if (!isOnline) return this.members.some(other => other.isOnline) ? t('offline') : t('unreachable')
+    const host = member.host.split(' ')[0]!.slice(0, hostLengthMax)
+    if (place === 'tab') return host === '' ? t('another tab') : t('{host}’s tab', { host })
+    return place === 'device' ? t('another device') : ''
   }
 
   /** The class that sets `--hue` and `--on-hue` to the peer's color. A peer that has left is gray. */

@@ -100,7 +100,9 @@ export const frameStyles = css`
   .chips button.offline { border-style: dashed; text-decoration: line-through; }
   .chips button[aria-pressed='true'], .chips button[aria-pressed='true']:hover:not(:disabled) { background: var(--hue); color: var(--on-hue); font-weight: 700; }
   .chips select { flex: 1; }
-  .presence { justify-content: space-between; font-size: var(--small); }
+  .presence { justify-content: space-between; font-size: var(--small); white-space: nowrap; }
+  .presence > :first-child { flex: none; }
+  .presence > :last-child { overflow: hidden; text-overflow: ellipsis; }
 
   .caption-bar { grid-area: caption; display: flex; gap: var(--space-3); align-items: center; min-block-size: 0; padding-inline: var(--space-3); border-block-start: 1px solid var(--line); }
   .caption { flex: 1; max-block-size: 100%; overflow: auto; line-height: 1.35; overflow-wrap: anywhere; }

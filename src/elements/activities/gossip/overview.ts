@@ -76,7 +76,7 @@ function renderRing(picture: Picture, size: Size): SVGTemplateResult {
   const { peers, spread, shown, replay } = picture
   const ids = peers.members.map(({ id }) => id)
   // On a crowded ring, the notes of neighbors would touch.
-  const slots = [...ringLayout(ids, size, ids.length <= size.width / 48).values()]
+  const slots = [...ringLayout(ids, size, ids.length <= (size.height < 300 ? 6 : size.width / 48)).values()]
   // Before the first rumor, the ring keeps the order of the chips.
   if (spread !== null) slots.sort((a, b) => Math.round(a.x - b.x) || a.y - b.y)
   const byHop = ids.toSorted((a, b) => hopOf(picture, a) - hopOf(picture, b))

@@ -49,7 +49,7 @@ function absenceOf({ voters, absent }: Consensus, context: CardContext): { names
 
 function stallText(consensus: Consensus, history: ChainHistory, context: CardContext): string {
   const { t } = context
-  if (consensus.canRecover) return outageText(consensus, history, context)
+  if (consensus.isResuming) return outageText(consensus, history, context)
   if (consensus.isLeaking)
     return t(
       'Finality has stalled for so long that the absent validators are losing stake. This inactivity leak lasts until the others hold two thirds.',

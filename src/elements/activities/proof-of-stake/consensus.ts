@@ -15,7 +15,9 @@ export interface Consensus extends ChainView {
   readonly absent: readonly Voter[]
   /** The other voters hold less than two thirds of the stake. */
   readonly isStalled: boolean
-  /** Enough voters are left to finalize blocks, even if some are offline or still catching up. */
+  /** Enough voters are connected to finalize blocks, even if some are still catching up. */
+  readonly isResuming: boolean
+  /** Enough voters are left to finalize blocks, once those that are offline have returned. */
   readonly canRecover: boolean
   /** Two peers have finalized different blocks, which the inactivity leak allows after a long partition. */
   readonly isSplit: boolean
@@ -53,12 +55,14 @@ export function consensusOf({ peers, reports }: Scene<StakeReport>): Consensus |
   const absent = voters.filter(voter => voter.isSilent || isAway(voter))
   const present = voters.filter(voter => !absent.includes(voter))
   const returning = absent.filter(({ peer }) => peers.get(peer) !== undefined && reports.get(peer)?.chain?.isVoter)
+  const catchingUp = returning.filter(voter => !isAway(voter))
   return {
     ...chain,
     voters,
     awayCount: voters.filter(isAway).length,
     absent,
     isStalled: !isSupermajority(present, voters),
+    isResuming: isSupermajority([...present, ...catchingUp], voters),
     canRecover: isSupermajority([...present, ...returning], voters),
     isSplit: related.some(other => conflicts(chain, other)),
   }

@@ -69,7 +69,9 @@ export function renderOverview(
     : [18, hasKey ? 128 : 144, hasKey ? 194 : 224, hasKey ? 46 : 60]
   const bar = { x, y: barY, width, height: barHeight }
   const keyY = barY + barHeight + (isCompact ? 38 : 47)
-  const isShown = ({ peer, hasAttested }: Voter) => hasAttested && shownVotes.includes(peer)
+  // A validator that has just left may have voted in this slot, but a full bar would contradict the news of a stall.
+  const isShown = ({ peer, hasAttested }: Voter) =>
+    hasAttested && shownVotes.includes(peer) && (!consensus.isStalled || peers.get(peer)?.isOnline)
   const attested = voters.filter(isShown).sort((a, b) => shownVotes.indexOf(a.peer) - shownVotes.indexOf(b.peer))
   const body = [
     renderSlots({ x, y: stripY, width, height: stripHeight }, context),

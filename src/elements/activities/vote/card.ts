@@ -107,8 +107,11 @@ function renderOutcome(model: VoteModel, vote: CurrentVote, { t, peers }: CardCo
   }
   const count = result.choices.filter(({ choice }) => choice !== 'none').length
   const progress = t('Ballots committed: {count} of {all}.', { count, all: result.choices.length })
-  if (ownChoice !== null)
-    return box('neutral', t('Committed ballot: {option}.', { option: election.options[ownChoice]! }), progress)
+  if (ownChoice !== null) {
+    const isTraitor = election.traitors.includes(model.id)
+    const note = isTraitor ? t('A traitor sends two conflicting ballots, and either can win.') : progress
+    return box('neutral', t('Committed ballot: {option}.', { option: election.options[ownChoice]! }), note)
+  }
   if (vote.hasSendingFailed)
     return alert(t('The ballot was not confirmed. Vote again: only the first one to arrive counts.'))
   if (vote.isVoter) return box('neutral', vote.isSending ? t('Ballot sent') : t('No ballot yet'), progress)

@@ -109,7 +109,8 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
     super.updated(changes)
     const [visitor] = this.models.values()
     const vote = visitor?.canCast && !visitor.isFree ? visitor.session.vote : null
-    const chair = vote && !vote.isChair ? this.scene.peers.nameOf(vote.election.chair) : null
+    const isAsked = vote && !vote.isChair && visitor!.canReach(vote.election.chair)
+    const chair = isAsked ? this.scene.peers.nameOf(vote.election.chair) : null
     if (chair === this.#waitingChair) return
     this.#waitingChair = chair
     const detail: VoteEventMap['swarm-ballot-request']['detail'] = { chair }

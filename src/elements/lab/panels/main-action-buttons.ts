@@ -69,7 +69,8 @@ export class MainActionButtons {
     if (session.lab.mainActions === undefined) return nothing
     const result = this.#latest?.session === session ? this.#latest.result : true
     const sentences = typeof result === 'object' ? result.map(sent => describeOutcome(sent, context)?.sentence) : []
-    if (result === 'pending' && session.isLive) sentences.push(t('Waiting until a node can do that…'))
+    if (result === 'pending' && session.isLive)
+      sentences.push(t('Waiting until a node can do that. You may have to choose another action first.'))
     const refusal = this.#strandedNode
       ? restartHint(session, this.#strandedNode, t)
       : t('No node can do that right now.')

@@ -42,7 +42,7 @@ const sizes = [{ width: 890, height: 414 }, wide, { width: 430, height: 414 }, {
 it('shows only the hops that the replay has reached', () => {
   const stepsAt = (position: number) =>
     [...draw(lookupAmong(5), wide, position).querySelectorAll('.step > text')].map(({ textContent }) => textContent)
-  const [referral, value, check] = [/refers the lookup to/, /returns the value/, /also checks/].map(pattern =>
+  const [referral, value, check] = [/refers the lookup to/, /returns “/, /also checks/].map(pattern =>
     expect.stringMatching(pattern),
   )
   expect(stepsAt(0)).toEqual([referral])

@@ -38,7 +38,9 @@ function classOf(count: number, changes: (index: number) => Partial<ReportedVote
     ],
     ...changes(index),
   })
-  const members = ids.map(id => ({ id, name: '', color: 0, place: 'device', isOnline: true, widgets: [] }) as const)
+  const members = ids.map(
+    id => ({ id, name: '', color: 0, place: 'device', host: '', isOnline: true, widgets: [] }) as const,
+  )
   return {
     t: english,
     peers: new PeerDirectory(members, english, id => `Capybara ${ids.indexOf(id)}`),

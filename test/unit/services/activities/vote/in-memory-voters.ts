@@ -56,7 +56,7 @@ export class Voters {
   get scene(): Scene<VoteReport> {
     const members = [...this.#rooms].map(([name, { self: id, signal }]) => {
       const isOnline = !signal.aborted
-      return { id, name, color: 0, place: name === 'ann' ? 'you' : 'page', isOnline, widgets: [] } as const
+      return { id, name, color: 0, place: name === 'ann' ? 'you' : 'page', host: '', isOnline, widgets: [] } as const
     })
     return {
       t: english,
