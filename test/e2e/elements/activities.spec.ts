@@ -32,6 +32,7 @@ test.beforeAll(async () => {
   await writeFile(join(builtSiteFolder(), 'router.js'), `history.replaceState(null, '', '#/1')`)
   const deck = '<script src="./router.js"></script><swarm-lab protocol="ping"></swarm-lab>'
   await writeFile(join(builtSiteFolder(), 'deck.html'), pageWith(deck))
+  for (const tag of tags) await writeFile(join(builtSiteFolder(), `${tag}.html`), pageWith(`<${tag}></${tag}>`))
   site = await serveSite()
 })
 test.afterAll(() => site.close())
@@ -161,7 +162,6 @@ test('every activity can be reached by keyboard, fits a phone, and passes axe', 
 
 for (const tag of tags)
   test(`<${tag}> fits a slide, a text column and a phone, and keeps its height @ci`, async ({ page }) => {
-    await writeFile(join(builtSiteFolder(), `${tag}.html`), pageWith(`<${tag}></${tag}>`))
     await page.goto(`${site.origin}${tag}.html`)
     for (const width of [960, 680, 358]) {
       await page.setViewportSize({ width: width + 16, height: 900 }) // The body has a margin.
