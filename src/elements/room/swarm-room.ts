@@ -347,7 +347,7 @@ export class SwarmRoom extends LitElement {
       t,
     )
     // A failure explains why someone is missing, so it must not stay hidden.
-    return html`<details ?open=${failures.unreachedCount > 0}><summary>${t('Connections of this tab')}</summary>
+    return html`<details ?open=${failures.unreachedCount > 0 || room.incompatibilities.length > 0}><summary>${t('Connections of this tab')}</summary>
       <ol class="ladder" part="ladder">
         ${steps.map(
           ({ step, isReached, explanation }) => html`<li class=${isReached ? 'reached' : ''}>
