@@ -9,7 +9,7 @@ import { PeerProcess } from '../../support/peer-process.ts'
 import { enterName, runOn } from '../elements/lab-sections.ts'
 import { openWindow } from '../open-window.ts'
 import { openRoomsExample } from './rooms-example.ts'
-import { cardOn, expectFullMesh, inviteDevice, openActivity, overviewOn } from './swarm.ts'
+import { cardOn, expectFullMesh, inviteDevice, openActivity, overviewOn, runExperiment } from './swarm.ts'
 import { test, type Visit } from './visitor.ts'
 
 function recordSockets(page: Page): string[] {
@@ -51,6 +51,31 @@ test('inviting a device keeps the peers and the values of the DHT', async ({ new
   await cardOn(guest).getByRole('textbox', { name: 'Key' }).press('Enter')
   await expect(cardOn(guest)).toContainText('Room 101')
   expect(await rooms.evaluate(all => all.map((room: any) => room.signal.aborted))).toEqual([false, false, false, false])
+})
+
+test('an invited device joins both chains without restarting them', async ({ newTab, newDevice }) => {
+  test.slow()
+  const balanceOn = (page: Page) => cardOn(page).getByText(/^\s*\d+ coins\s*$/)
+  const afterSomeSlots = { timeout: 45_000 }
+  const host = await newTab()
+  await openActivity(host, 'Proof of work')
+  await runExperiment(host, 'Mine a block')
+  await expect(balanceOn(host)).toHaveText('50 coins')
+  await openActivity(host, 'Proof of stake')
+  await runExperiment(host, 'Pay Fox 10 coins')
+  await expect(cardOn(host)).toContainText('10 to Fox: finalized', afterSomeSlots)
+
+  const guest = await newDevice()
+  await guest.goto(await inviteToSwarm(host))
+  await openActivity(guest, 'Proof of stake')
+  await expect(balanceOn(guest)).toHaveText('200 coins', afterSomeSlots)
+  await expect(balanceOn(host)).toHaveText('90 coins')
+
+  for (const page of [host, guest]) await openActivity(page, 'Proof of work')
+  await expect(overviewOn(guest).getByRole('img', { name: 'Block 1, Elk' })).toBeVisible()
+  await cardOn(guest).getByRole('button', { name: 'Mine a block' }).click()
+  await expect(overviewOn(host).getByRole('img', { name: /height 2$/ })).toHaveCount(5)
+  for (const page of [host, guest]) await expect(balanceOn(page)).toHaveText('50 coins')
 })
 
 test('a live lab keeps its run when it goes from tabs to devices', async ({ newTab, newDevice }) => {
