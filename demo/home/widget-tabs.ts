@@ -29,6 +29,7 @@ export async function showWidgetTabs(t: Translator): Promise<void> {
   const started = new Set<string>()
   let selected = kinds[0]!
   let voteNotice = ''
+  let tabName = ''
   let title = ''
 
   const select = (kind: string) => {
@@ -71,11 +72,15 @@ export async function showWidgetTabs(t: Translator): Promise<void> {
       document.getElementById('swarm-switch')!,
     )
 
+  const updateTitle = () => {
+    title ||= document.title
+    document.title = [voteNotice, tabName, title].filter(Boolean).join(' · ')
+  }
+
   // The vote's panel, or this whole tab, may be hidden when another peer starts a vote.
   container.addEventListener('swarm-ballot-request', ({ detail: { chair } }) => {
-    if (voteNotice === '') title = document.title
     voteNotice = chair === null ? '' : t('{chair} started a vote', { chair })
-    document.title = voteNotice === '' ? title : `${voteNotice} · ${title}`
+    updateTitle()
     renderSwitch()
   })
   addEventListener('hashchange', followHash)
@@ -85,7 +90,15 @@ export async function showWidgetTabs(t: Translator): Promise<void> {
   const followSwarm = async () => {
     const { value: swarm, release } = await acquireSwarm('', uiTranslator)
     swarm.subscribe(() => {
-      for (const member of swarm.view.members) member.widgets.forEach(start)
+      const { members } = swarm.view
+      for (const member of members) member.widgets.forEach(start)
+      // Captions name the peers in other tabs, so the tab strip has to say which is which.
+      const name = members.some(({ place }) => place === 'tab')
+        ? members.find(({ place }) => place === 'you')?.name
+        : ''
+      if ((name ?? '') === tabName) return
+      tabName = name ?? ''
+      updateTitle()
     })
     return release
   }

@@ -32,10 +32,14 @@ let searching = Promise.resolve()
 const allHits = () => groups.flatMap(({ hits }) => hits)
 const selectedLink = () => dialog.querySelector<HTMLElement>('[aria-selected="true"]')
 
-export function openSearch(): void {
+export function showSearch(typed: string): void {
   update()
   if (!dialog.open) dialog.showModal()
-  dialog.querySelector('input')!.select()
+  const input = dialog.querySelector('input')!
+  input.select()
+  if (typed === '') return
+  input.value = typed
+  searching = search(typed.trim())
 }
 
 async function search(text: string): Promise<void> {

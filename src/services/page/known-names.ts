@@ -21,6 +21,12 @@ export class KnownNames {
   }
 
   nameOf(peer: PeerId): string | undefined {
+    this.remember(peer)
+    return this.#known.get(peer)
+  }
+
+  /** Saves the member's current name, if it is in the room. */
+  remember(peer: PeerId): void {
     const current = peer === this.#room.self ? this.#room.name : this.#room.peers.get(peer)?.name
     const name = current?.trim().slice(0, nameLengthMax)
     if (name && name !== this.#known.get(peer)) {
@@ -28,6 +34,5 @@ export class KnownNames {
       const latest = [...this.#known].slice(-savedNamesMax).map(([peer, name]) => ({ peer, name }))
       save('sessionStorage', this.#key, latest)
     }
-    return this.#known.get(peer)
   }
 }

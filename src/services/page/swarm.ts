@@ -8,6 +8,7 @@ import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { randomInteger } from '../../network/identity/random-id.ts'
 import type { Records } from '../../network/records/records.ts'
 import type { RoomWithServices } from '../join-room.ts'
+import { KnownNames } from './known-names.ts'
 import type { PageRoom } from './page-room.ts'
 import { generatedProfile, onProfileChange, type Profile, profileIn, showNameIn } from './person.ts'
 import { type CountedReference, ReferenceCountedMap } from './reference-counted.ts'
@@ -27,9 +28,12 @@ import { load, save } from './web-storage.ts'
 /** A second tab hides the first, so a new swarm starts with enough peers on one page to tolerate a Byzantine fault. */
 const initialPeerCount = 4
 
+const savedPeer = record({ number: uint, name: textOf(64), color: uint })
+type SavedPeer = Infer<typeof savedPeer>
 /** What a tab remembers about its peers across a reload. The first one is the visitor's. */
-const savedPeers = list(record({ number: uint, name: textOf(64), color: uint }), localPeersMax)
-type SavedPeer = Infer<typeof savedPeers>[number]
+const savedPeers = list(savedPeer, localPeersMax)
+/** The visitor's peer in each of the browser's tabs, by `tabIndex`. */
+const savedTabs = list(record({ tabIndex: uint, peer: savedPeer }), 256)
 
 const swarms = new ReferenceCountedMap<PageSwarm>(swarm => swarm.close())
 
@@ -61,6 +65,7 @@ export class PageSwarm {
   readonly #seen = new Map<PeerId, SwarmMember>()
   readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #stopFollowingName = onProfileChange(() => this.#scheduleRefresh())
+  #names: KnownNames | null = null
   #saved: readonly SavedPeer[] = []
   #peerCount = 0
   #isClosed = false
@@ -73,7 +78,10 @@ export class PageSwarm {
     pageRoom.subscribe(() => this.#notify())
     const saved = load('sessionStorage', `${pageRoom.key} peers`, savedPeers) ?? []
     const isNew = pageRoom.isNewVisit && saved.length === 0
-    if (isNew) save('localStorage', `${pageRoom.key} count`, 0)
+    if (isNew) {
+      save('localStorage', `${pageRoom.key} count`, 0)
+      save('localStorage', `${pageRoom.key} tabs`, [])
+    }
     this.#remember(
       saved.length > 0 ? saved : Array.from({ length: isNew ? initialPeerCount : 1 }, () => this.#newPeer()),
     )
@@ -100,9 +108,18 @@ export class PageSwarm {
     return this.pageRoom !== null && this.#saved.length < localPeersMax
   }
 
-  /** Also knows members that have left. */
+  /** The visitors whose pages ran several peers, all of which have left. */
+  get departedHosts(): SwarmMember[] {
+    const isGone = ({ id, host }: SwarmMember) =>
+      this.view.members.every(other => other.id !== id && other.host !== host)
+    return [...this.#seen.values()].filter(
+      member => member.host !== '' && member.host === member.name && isGone(member),
+    )
+  }
+
+  /** Also knows members that have left, even after a reload. */
   nameOf(id: PeerId): string | undefined {
-    return this.#seen.get(id)?.name
+    return this.#seen.get(id)?.name ?? this.#names?.nameOf(id)
   }
 
   subscribe(listener: () => void): () => void {
@@ -167,14 +184,27 @@ export class PageSwarm {
     save('sessionStorage', `${this.pageRoom!.key} peers`, peers)
   }
 
+  /** A new tab takes over the identity of one that was closed, with its coins and ballots. So it takes its name too. */
+  #peerOfTab(tabIndex: number, saved: SavedPeer): SavedPeer {
+    const key = `${this.pageRoom!.key} tabs`
+    const tabs = load('localStorage', key, savedTabs) ?? []
+    const known = tabs.find(tab => tab.tabIndex === tabIndex)
+    if (known !== undefined) return known.peer
+    // While this tab showed another page, a new one may have taken over its identity.
+    const peer = tabs.some(tab => tab.peer.number === saved.number) ? this.#newPeer() : saved
+    save('localStorage', key, [...tabs, { tabIndex, peer }])
+    return peer
+  }
+
   async #join(saved: SavedPeer): Promise<void> {
     const isVisitor = saved === this.#saved[0]
     try {
       const room = await this.pageRoom!.join({ identity: isVisitor ? 'swarm' : `swarm ${saved.number}` })
       if (this.#isClosed) return await room.leave()
-      const profile = () => (isVisitor ? profileIn(room, this.#animals, saved) : saved)
+      const own = isVisitor ? this.#peerOfTab(room.tabIndex, saved) : saved
+      const profile = () => (isVisitor ? profileIn(room, this.#animals, own) : own)
       showNameIn(room, () => profile().name)
-      this.#addPeer(room, saved.number, profile(), isVisitor)
+      this.#addPeer(room, own.number, profile(), isVisitor)
     } catch (error) {
       console.error(error)
       this.error = error
@@ -186,6 +216,7 @@ export class PageSwarm {
 
   #addPeer(room: RoomWithServices, number: number, { color }: Profile, isVisitor: boolean): void {
     this.#sameBrowserPeers.add(room.self)
+    if (isVisitor) this.#names = new KnownNames(room)
     const records = room.records('swarm member', memberRecord)
     const peer: LocalPeer = {
       room,
@@ -227,7 +258,10 @@ export class PageSwarm {
     const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view, this.#seen)
     if (deepEqual(view, this.view)) return
     this.view = view
-    for (const member of view.members) this.#seen.set(member.id, member)
+    for (const member of view.members) {
+      this.#seen.set(member.id, member)
+      this.#names?.remember(member.id)
+    }
     this.#notify()
   }
 

@@ -89,7 +89,7 @@ test('seven tabs agree despite a traitor, a closed tab and a reload, and four of
   await cast(gina, 'Sea')
   const honest = [ben, cleo, dan, finn, gina]
   for (const tab of honest) await expect(voteOn(tab)).toContainText(/Sea, with [56] of 7 votes/)
-  const results = await Promise.all(honest.map(tab => cardOn(tab).getByText('Practice vote, code').textContent()))
+  const results = await Promise.all(honest.map(tab => cardOn(tab).getByText('With traitors. Check code').textContent()))
   expect(new Set(results).size).toBe(1)
 
   for (const tab of [eve, finn]) await tab.close()

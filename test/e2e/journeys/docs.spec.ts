@@ -2,7 +2,7 @@
 
 // @module-tag ci
 
-import { expect, type Page } from '@playwright/test'
+import { expect, type Page, type Route } from '@playwright/test'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
 import { switchLanguage, test } from './visitor.ts'
 
@@ -39,6 +39,19 @@ test('open the quick start, copy a snippet, and search for a guide, a lab and a 
   await page.getByRole('combobox', { name: 'Search' }).fill('quick start')
   await page.keyboard.press('Enter')
   await page.waitForURL(/docs\/pages\/quick-start\.html$/)
+})
+
+test('search keeps what is typed while it loads', async ({ newTab }) => {
+  const page = await newTab('Developers')
+  await page.waitForLoadState()
+  const request = new Promise<Route>(resolve => void page.route(/search-dialog.*\.js/, resolve))
+  await page.getByRole('banner').getByRole('button', { name: 'Search' }).click()
+  const delayed = await request
+  await page.keyboard.type('quick stary')
+  await page.keyboard.press('Backspace')
+  await delayed.continue()
+  await page.getByRole('combobox', { name: 'Search' }).press('t')
+  await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('quick start')
 })
 
 test('on a phone, in Spanish, open a page from the drawer and search the English docs', async ({ newTab }) => {

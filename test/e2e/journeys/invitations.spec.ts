@@ -62,7 +62,7 @@ test('an invited device joins both chains without restarting them', async ({ new
   await runExperiment(host, 'Mine a block')
   await expect(balanceOn(host)).toHaveText('50 coins')
   await openActivity(host, 'Proof of stake')
-  await runExperiment(host, 'Pay Fox 10 coins')
+  await runExperiment(host, 'Pay 10 coins to Fox')
   await expect(cardOn(host)).toContainText('10 to Fox: finalized', afterSomeSlots)
 
   const guest = await newDevice()

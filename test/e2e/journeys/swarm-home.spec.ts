@@ -1,7 +1,7 @@
 // Journeys through the home page's swarm that do not depend on any one activity.
 
 import { expect } from '@playwright/test'
-import { activityOn, expectFullMesh, expectPeers, inviteDevice, selectPeer, setOnline } from './swarm.ts'
+import { activityOn, captionOn, expectFullMesh, expectPeers, inviteDevice, selectPeer, setOnline } from './swarm.ts'
 import { test } from './visitor.ts'
 
 test('a second tab joins by itself, and peers can be added, disconnected and closed', async ({ newTab }) => {
@@ -36,6 +36,26 @@ test('a second tab joins by itself, and peers can be added, disconnected and clo
   await first.reload()
   await expectFullMesh(first, 4)
   await expect(activityOn(first).locator('.chips button')).toHaveText(['You', 'Fox', 'Yak', 'Lynx', '+'])
+})
+
+test('a tab that replaces a closed one keeps its name, and learns when the first tab leaves @ci', async ({
+  newTab,
+}) => {
+  const first = await newTab()
+  await expectPeers(first, 4)
+  const closed = await newTab()
+  await expect(closed).toHaveTitle('Bee · Tabswarm')
+  await expect(first).toHaveTitle('Elk · Tabswarm')
+  await closed.close()
+  await expect(first).toHaveTitle('Tabswarm')
+
+  const second = await newTab()
+  await expectFullMesh(second, 5)
+  await expect(second).toHaveTitle('Bee · Tabswarm')
+  await first.getByRole('banner').getByRole('link', { name: 'Labs' }).click()
+  await expect(captionOn(second)).toContainText('Elk’s page has left the swarm')
+  await activityOn(second).getByRole('button', { name: 'Spread', exact: true }).click()
+  await expect(captionOn(second)).not.toContainText('has left', { timeout: 5000 })
 })
 
 test('the swarm stays private until the visitor invites a device @ci', async ({ newTab, newDevice }) => {

@@ -45,7 +45,7 @@ test('the suggested experiments finalize a payment, stall finality, resume it an
     await expectToFit(first)
   }
 
-  await follow('Pay Fox 10 coins', /The payment from Elk.* to Fox in slot \d+ is finalized/)
+  await follow('Pay 10 coins to Fox', /The payment from Elk.* to Fox in slot \d+ is finalized/)
   await expect(cardOn(first).locator('.balance')).toHaveText('90 coins')
   await follow('Take Yak offline', /Without Yak, 75% of the stake still attests/)
   const slot = await finalizedSlotOn(second)
@@ -94,4 +94,16 @@ test('a second tab stakes coins from the faucet and cheats, and can restart afte
   await runExperiment(second, 'Restart the chain')
   await expect(card).toContainText('100 staked. The last validator cannot unstake.')
   await expect(nextButtonOn(second)).toHaveText('Add 3 new peers')
+})
+
+test('a visitor who is already a validator stakes as a new peer', async ({ newTab }) => {
+  test.slow()
+  const page = await newTab()
+  await openActivity(page, 'Proof of stake')
+  await cardOn(page).getByRole('button', { name: 'Stake as a new peer' }).press('Enter')
+  await expect(activityOn(page).getByRole('button', { name: 'Bee', pressed: true })).toBeFocused()
+  await expect(cardOn(page).locator('.balance')).toHaveText('200 coins')
+  await cardOn(page).getByRole('button', { name: 'Stake', exact: true }).click()
+  await expect(cardOn(page)).toContainText('100 staked. You propose about 20% of the blocks.')
+  await expectToFit(page)
 })

@@ -35,7 +35,7 @@ test('the suggested experiments fork the chain, and a reorganization unconfirms 
   const tabs = [first, second]
   await expect(drawn(first, 'Bee, another tab, height 1')).toBeVisible()
 
-  await runExperiment(first, 'Pay Owl 10 coins')
+  await runExperiment(first, 'Pay 10 coins to Owl')
   await expect(drawn(second, 'Block 2, Fox, Elk → Owl 10')).toBeVisible()
   await runExperiment(first, 'Partition the network')
   await expect(captionOn(first)).toContainText('Elk (you) and Fox cannot reach Owl, Yak, and Bee')
@@ -80,7 +80,7 @@ test('the chain outlasts a reload, an offline miner and the tab that started it'
   await setOnline(second, 'You', false)
   await mine(second)
   await expect(cardOn(second)).toContainText('90 coins')
-  await runExperiment(second, 'Reconnect')
+  await runExperiment(second, 'Go back online')
   await expect(drawn(first, /height 3$/)).toHaveCount(5, { timeout: 30_000 })
 
   await first.close()
@@ -108,7 +108,7 @@ test('a chain that was started offline yields to the older one, and says so', as
     await expect(cardOn(second)).toContainText(`${coins} coins`)
   }
 
-  await runExperiment(second, 'Reconnect')
+  await runExperiment(second, 'Go back online')
   await expect(captionOn(second)).toContainText('gave it up and joined the older one', { timeout: 30_000 })
   for (const tab of [first, second]) await expect(drawn(tab, /height 1$/)).toHaveCount(5)
   await expect(drawn(second, 'You: 0 coins')).toBeVisible()

@@ -90,3 +90,21 @@ test('follow the experiments with a second tab, whose ballot the vote waits for'
   await runExperiment(first, 'Vote for Tabs')
   await expectVerdict(tabs, 'All 5 honest replicas have the same result.')
 })
+
+test('a reload keeps the picture of a vote, and the name of a voter that has left', async ({ newTab }) => {
+  const first = await newTab()
+  await openActivity(first, 'Byzantine vote')
+  await expect(activityOn(first)).toContainText('n = 4')
+  const second = await newTab()
+  await openActivity(second, 'Byzantine vote')
+  await expect(activityOn(first)).toContainText('n = 5')
+  await runExperiment(first, 'Hold a vote')
+  await runExperiment(second, 'Vote for Tabs')
+  await expectVerdict([first], 'All 5 honest replicas have the same result.')
+
+  await second.close()
+  await first.reload()
+  await expectVerdict([first], 'Agreement holds')
+  await expect(arrowsOn(first, 'PREPARE')).not.toHaveCount(0)
+  await expect(overviewOn(first)).toContainText(/Bee\s*left/)
+})

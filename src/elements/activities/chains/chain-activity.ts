@@ -6,17 +6,14 @@ import type { ModelOptions } from '../../../services/activities/activity-model.t
 import type { ChainModel, ChainOptions } from '../../../services/activities/chains/chain-model.ts'
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'
 import { ActivityElement } from '../frame/activity-element.ts'
+import type { Notice } from '../frame/notices.ts'
 import { payFormStyles } from './pay-form.ts'
 
 /** Of two competing chains, one is discarded. So only the first visitor's peer starts one, unless that takes too long. */
 const startTimeoutMs = 5000
-const noticeMs = 12_000
 
 export abstract class ChainActivity<Model extends ChainModel, Report> extends ActivityElement<Model, Report> {
   static override readonly styles = [ActivityElement.styles, payFormStyles]
-
-  #noticeTimer: ReturnType<typeof setTimeout> | null = null
-  #explainedRunId = ''
 
   protected abstract openChain(options: ChainOptions): Promise<Model>
 
@@ -39,18 +36,13 @@ export abstract class ChainActivity<Model extends ChainModel, Report> extends Ac
     return (models.find(([{ isOnline }]) => isOnline) ?? models[0]!)[1]
   }
 
-  /** Explains why the page's blocks and coins are gone, for a while after its chain has met an older one. */
-  protected get yieldedCaption(): string | null {
+  /** Explains why the page's blocks and coins are gone after its chain has met an older one. */
+  protected override notices(): Notice[] {
     const { hasYielded, manifest } = this.viewer.cluster
-    if (!hasYielded || this.#explainedRunId === manifest.id) return null
-    this.#noticeTimer ??= setTimeout(() => {
-      this.#noticeTimer = null
-      this.#explainedRunId = manifest.id
-      this.requestUpdate()
-    }, noticeMs)
-    return this.t(
+    const text = this.t(
       'Two chains that started separately have met. This page’s chain was younger, so its peers gave it up and joined the older one.',
     )
+    return [...(hasYielded ? [{ key: manifest.id, text }] : []), ...super.notices()]
   }
 
   protected override renderMenu(): TemplateResult {

@@ -53,7 +53,7 @@ export function renderPayForm(payer: Payer, { t, peers }: PayFormContext): Templ
           id => html`<option value=${id} .selected=${live(id === chosen)}>${peers.labelOf(id)}</option>`,
         )}
       </select>
-      <button>${t('Pay')}</button>
+      <button ?disabled=${present.length === 0}>${t('Pay')}</button>
     </div>
     <p class="payment small" role="status">${payment === null ? nothing : `${t('{amount} to {payee}', { amount: payment.amount, payee: peers.nameOf(payment.recipient) })}: ${statusText(payment, t)}`}</p>
   </form>`

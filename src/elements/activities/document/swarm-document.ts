@@ -117,8 +117,7 @@ export class SwarmDocument extends ActivityElement<DocumentModel, DocumentReport
       return { label: labelFor(online!), run: () => this.#edit(online!, offline, trunk.tie.length > 0) }
     if (!away.some(peer => this.models.get(peer)!.hasOfflineEdits))
       return { label: labelFor(offline), run: () => this.#edit(offline, online, true) }
-    const label = away.length > 1 ? t('Reconnect all peers') : this.presenceExperiment(offline, true).label
-    return { label, run: signal => this.#merge(away, signal) }
+    return { label: this.reconnectExperiment(away).label, run: signal => this.#merge(away, signal) }
   }
 
   /** Editing both sides takes two peers. If the page cannot run a second one, the visitor goes offline. */

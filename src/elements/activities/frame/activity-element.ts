@@ -27,6 +27,7 @@ import { siteUrl } from '../../shared/site-url.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { renderConnections } from './connections.ts'
 import { type Experiment, ExperimentRunner } from './experiments.ts'
+import { type Notice, Notices } from './notices.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
 import { renderChips, renderPresence } from './peer-controls.ts'
 import { type Card, type CardContext, type Content, PeerDirectory, type Scene, type Size } from './scene.ts'
@@ -62,6 +63,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   readonly #connection = new PageSwarmController(this, this.language, () => this.#followSwarm())
   readonly #experiments = new ExperimentRunner(this)
   readonly #topBar = new TopBar(this)
+  readonly #notices = new Notices(() => this.requestUpdate())
   readonly #resizeObserver = new ResizeObserver(() => this.#measure())
   #activity: PageActivity<Model, Report> | null = null
   #scene: Scene<Report> | null = null
@@ -97,6 +99,14 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   /** Secondary controls. A click on a top-level button closes the menu. */
   protected renderMenu(): Content {
     return nothing
+  }
+
+  /** Each replaces the caption for a while, or until the visitor's next click. */
+  protected notices(): Notice[] {
+    return this.swarm!.departedHosts.map(({ id, name }) => ({
+      key: id,
+      text: this.t('{name}’s page has left the swarm, along with all the peers that ran on it.', { name }),
+    }))
   }
 
   /** Called before a redraw with the latest reports, even while the element is hidden. */
@@ -168,6 +178,21 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     return { label: labels[Number(isOnline)]!, run: () => this.swarm!.setOnline(peer, isOnline) }
   }
 
+  /** The experiment that reconnects these peers of the page. */
+  protected reconnectExperiment(offline: readonly LocalPeer[]): Experiment {
+    const count = offline.length
+    return {
+      label:
+        count === 1
+          ? this.presenceExperiment(offline[0]!, true).label
+          : this.t('{count, plural, =2 {Reconnect both} other {Reconnect # peers}}', { count }),
+      run: signal => {
+        for (const peer of offline) this.swarm!.setOnline(peer, true)
+        return this.waitFor(() => this.isSettled, signal)
+      },
+    }
+  }
+
   /** Adds peers to this page until it runs `count` of them, if it can, and waits until they have joined the activity. */
   protected async growTo(count: number, signal: AbortSignal): Promise<void> {
     const swarm = this.swarm!
@@ -215,7 +240,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     const { t, swarm } = this
     const isLive = this.models.size > 0 && this.#size.width > 0
     const panel = this.#topBar.renderPanel(t)
-    return html`<div class="frame ${panel === nothing ? '' : 'has-panel'}" part="frame">
+    return html`<div class="frame ${panel === nothing ? '' : 'has-panel'}" part="frame" @click=${this.#notices.dismiss}>
       ${this.#topBar.render({
         t,
         swarm,
@@ -232,7 +257,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
         }),
         embedding: () => ({ title: t('Embed'), render: () => renderEmbedding(`swarm-${this.kind}`, this.t) }),
       })}
-      <div class="overview" part="overview">${this.#renderNotice() ?? (isLive ? this.renderOverview(this.#size) : nothing)}</div>
+      <div class="overview" part="overview">${this.#renderPlaceholder() ?? (isLive ? this.renderOverview(this.#size) : nothing)}</div>
       ${panel}
       <div class="side">${this.#size.width > 0 ? this.#renderSide() : nothing}</div>
       <div class="caption-bar">
@@ -242,7 +267,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     </div>`
   }
 
-  #renderNotice(): TemplateResult | null {
+  #renderPlaceholder(): TemplateResult | null {
     const { t, swarm } = this
     const { error } = this.#connection
     const notice = (content: Content) => html`<div class="notice">${content}</div>`
@@ -259,7 +284,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   }
 
   #renderCaption(): unknown {
-    const text = this.#experiments.failureText(this.t) ?? this.caption()
+    const text = this.#experiments.failureText(this.t) ?? this.#notices.choose(this.notices()) ?? this.caption()
     // The glossary must not compete with the code that the swarm needs to start.
     this.#hasSettled ||= this.isSettled
     return withTerms({ terms: this.#hasSettled ? this.terms : [] }, this.language.code, markTerms => markTerms(text))

@@ -93,7 +93,7 @@ export interface Scene<Report> extends CardContext {
 
 /** What one participant sees and does. */
 export interface Card {
-  /** The one obvious action. On a phone it directly follows the overview, so keep it short and its height constant. */
+  /** The one obvious action. On a phone it comes before the caption, so keep it short and its height constant. */
   readonly main: Content
   readonly details: Content
 }

@@ -122,7 +122,7 @@ export const frameStyles = css`
   /* The overview and the main action come first, and what is left of the card follows the caption. */
   @container (width < 37.5em) {
     .frame {
-      grid-template: 'top' 2.875em 'overview' 16.25em 'main' auto 'caption' 8.75em 'chips' auto 'details' minmax(0, 1fr) 'presence' auto / minmax(0, 1fr);
+      grid-template: 'top' 2.875em 'overview' 16.25em 'chips' auto 'main' auto 'caption' 8.75em 'details' minmax(0, 1fr) 'presence' auto / minmax(0, 1fr);
       block-size: 50em;
       reading-flow: grid-rows;
     }
@@ -130,8 +130,8 @@ export const frameStyles = css`
     .top button.invite { padding-inline: var(--space-2); border-color: transparent; }
     .side { display: contents; }
     .main, .chips, .details, .presence { margin: 0; padding: var(--space-2) calc(0.75 * var(--text)); background: var(--raised); }
-    .main { grid-area: main; }
-    .chips { grid-area: chips; flex-wrap: nowrap; overflow-x: auto; }
+    .main { grid-area: main; padding-block-start: var(--space-1); }
+    .chips { grid-area: chips; flex-wrap: nowrap; overflow-x: auto; padding-block-end: var(--space-1); }
     .chips button { flex: none; }
     .details { grid-area: details; padding-block: var(--space-1); }
     .presence { grid-area: presence; padding-block: 0; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
@@ -140,7 +140,7 @@ export const frameStyles = css`
     .caption { min-block-size: 0; }
     .next { max-inline-size: none; }
     .panel { grid-area: overview / 1 / caption / 1; }
-    .has-panel :is(.main, .caption-bar) { visibility: hidden; }
+    .has-panel :is(.chips, .main, .caption-bar) { visibility: hidden; }
     /* Smaller text makes iOS zoom in on a focused field. */
     input, select, textarea { font-size: var(--text); }
   }

@@ -207,7 +207,7 @@ function segmentLines({ peer, stake }: Voter, room: number, { peers }: Context):
   if (!hasLabel(name, room)) return []
   // The second line has a smaller font.
   if (note === '' || !fits(note, room * 1.15)) return [name, String(stake)]
-  return [bestFit(room, `${name} ${stake}`, name), note]
+  return [bestFit(room, `${name} · ${stake}`, name), note]
 }
 
 /** Names the validators whose segments are too narrow for that, or counts them if there are too many. */

@@ -20,6 +20,7 @@ const paymentCoins = 10
 const validatorsMin = 4
 /** Each round replaces a slashed validator with a new peer. Beyond this many, it restarts the chain instead. */
 const pagePeersMax = 6
+const joinTimeoutMs = 30_000
 
 const accountStyles = css`
   .accounts { border-collapse: collapse; }
@@ -70,12 +71,26 @@ export class SwarmProofOfStake extends ChainActivity<ValidatorModel, StakeReport
   }
 
   protected renderCard(model: ValidatorModel, context: CardContext): Card {
-    return renderCard(model, context)
+    const { main, details } = renderCard(model, context)
+    if (model.account?.status !== 'active' || !this.swarm!.canAddPeer) return { main, details }
+    const offer = html`<button type="button" class="plain" @click=${this.#addStaker}>${this.t('Stake as a new peer')}</button>`
+    return { main, details: html`${details}${offer}` }
+  }
+
+  /** The first peers are all validators, and a validator cannot add to its stake. */
+  readonly #addStaker = async (): Promise<void> => {
+    const known = new Set(this.swarm!.peers)
+    await this.growTo(known.size + 1, AbortSignal.timeout(joinTimeoutMs)).catch(console.warn)
+    const added = this.swarm?.peers.find(peer => !known.has(peer))
+    if (added === undefined) return
+    this.select(added)
+    await this.updateComplete // The card with the focused button is gone.
+    this.renderRoot.querySelector<HTMLElement>('.chips :is([aria-pressed="true"], select)')?.focus()
   }
 
   protected caption(): string {
     if (this.#consensus === null) return this.t('Joining the chain…')
-    return this.yieldedCaption ?? stakeCaption(this.#consensus, this.#history, this.scene)
+    return stakeCaption(this.#consensus, this.#history, this.scene)
   }
 
   protected override renderMenu(): TemplateResult {
@@ -115,7 +130,8 @@ export class SwarmProofOfStake extends ChainActivity<ValidatorModel, StakeReport
     if (consensus === null) return { label: t('Make a payment') }
     if (consensus.isSplit || consensus.voters.length === 0) return this.#restart(consensus)
     const offline = this.swarm!.peers.filter(({ isOnline }) => !isOnline)
-    if (offline.length > 0) return (stage === 'paid' ? this.#stall(consensus) : null) ?? this.#reconnect(offline)
+    if (offline.length > 0)
+      return (stage === 'paid' ? this.#stall(consensus) : null) ?? this.reconnectExperiment(offline)
     if (!consensus.canRecover) return this.#restart(consensus)
     if (consensus.isStalled || this.#history.isRecovering(consensus)) return { label: t('Wait for finality') }
 
@@ -167,7 +183,7 @@ export class SwarmProofOfStake extends ChainActivity<ValidatorModel, StakeReport
       return this.#restart(consensus)
     if (payer === undefined || recipient === undefined) return { label: t('Make a payment') }
     return {
-      label: t('Pay {name} {coins} coins', { name: recipient.name, coins: paymentCoins }),
+      label: t('Pay {coins} coins to {name}', { name: recipient.name, coins: paymentCoins }),
       run: () => {
         this.select(payer)
         return model!.pay(recipient.id, paymentCoins)
@@ -203,21 +219,6 @@ export class SwarmProofOfStake extends ChainActivity<ValidatorModel, StakeReport
       if (!isSupermajority(rest, voters)) return this.#takeOffline(chosen, consensus)
     }
     return null
-  }
-
-  #reconnect(offline: readonly LocalPeer[]): Experiment {
-    const { t } = this
-    const count = offline.length
-    return {
-      label:
-        count === 1
-          ? this.presenceExperiment(offline[0]!, true).label
-          : t('{count, plural, =2 {Reconnect both} other {Reconnect # peers}}', { count }),
-      run: signal => {
-        for (const peer of offline) this.swarm!.setOnline(peer, true)
-        return this.waitFor(() => this.isSettled, signal)
-      },
-    }
   }
 
   #cheat(peer: LocalPeer): Experiment {

@@ -66,7 +66,7 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
   }
 
   protected caption(): string {
-    return this.yieldedCaption ?? (this.#tree ? captionOf(this.#tree, this.scene) : this.t('Joining the chain…'))
+    return this.#tree ? captionOf(this.#tree, this.scene) : this.t('Joining the chain…')
   }
 
   protected override renderMenu(): TemplateResult {
@@ -83,14 +83,10 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
     const { t, swarm, viewer } = this
     const tree = this.#tree
     const models = [...this.models.values()]
-    const offline = swarm!.peers.find(({ isOnline }) => !isOnline)
-    if (offline !== undefined) {
-      const label = offline.isVisitor ? t('Reconnect') : t('Reconnect {name}', { name: offline.name })
-      const run = (signal: AbortSignal) => {
-        swarm!.setOnline(offline, true)
-        return this.#untilInSync(signal)
-      }
-      return { label, run }
+    const offline = swarm!.peers.filter(({ isOnline }) => !isOnline)
+    if (offline.length > 0) {
+      const { label, run } = this.reconnectExperiment(offline)
+      return { label, run: signal => Promise.all([run!(signal), this.#untilInSync(signal)]) }
     }
     if (tree === null || models.length < swarm!.peers.length) return { label: t('Mine a block') }
     if (viewer.isPartitioned) return this.#duringPartition(tree)
@@ -108,7 +104,10 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
         await sleep(2 * stepDurationMs) // Time to see it in the mempool.
         await (models.find(model => model !== payer && model.report.mempool.count > 0) ?? payer).mineBlock()
       }
-      return { label: t('Pay {name} {coins} coins', { coins: paidCoins, name: this.scene.peers.nameOf(payee) }), run }
+      return {
+        label: t('Pay {coins} coins to {name}', { coins: paidCoins, name: this.scene.peers.nameOf(payee) }),
+        run,
+      }
     }
     const run = async (signal: AbortSignal) => {
       await this.growTo(2, signal)

@@ -6,13 +6,19 @@ import { toleranceOf } from '../../../services/voting/limits.ts'
 import type { CardContext } from '../frame/scene.ts'
 import { isForked, type Story, sendersOf, storyOf, type VoteSummary } from './summary.ts'
 
-export const startCaption = (voterCount: number, t: Translator): string =>
-  voterCount < 2
-    ? t('A vote needs at least one more peer.')
-    : t(
-        'Pick an option to start a vote. PBFT needs 3f + 1 replicas to tolerate f traitors, so with n = {n}, f = {f}.',
-        { ...toleranceOf(voterCount) },
-      )
+export function startCaption(voterCount: number, { t, peers }: CardContext): string {
+  const offline = peers.members.filter(({ isOnline }) => !isOnline).map(({ id }) => id)
+  if (offline.length > 0)
+    return t('{names} {count, plural, one {is} other {are}} offline, and would miss a vote that starts now.', {
+      names: peers.listOf(offline),
+      count: offline.length,
+    })
+  if (voterCount < 2) return t('A vote needs at least one more peer.')
+  return t(
+    'Pick an option to start a vote. PBFT needs 3f + 1 replicas to tolerate f traitors, so with n = {n}, f = {f}.',
+    { ...toleranceOf(voterCount) },
+  )
+}
 
 /** While the replay is playing, the caption sets the scene and leaves the outcome open. */
 export function voteCaption(summary: VoteSummary, context: CardContext, isReplaying: boolean): string {
@@ -52,6 +58,8 @@ export function voteCaption(summary: VoteSummary, context: CardContext, isReplay
 }
 
 function waitingCaption({ vote, awaited }: VoteSummary, { t, peers }: CardContext): string {
+  if (awaited.some(id => peers.isYou(id) && vote.traitors.includes(id)))
+    return t('You are a traitor. Pick an option: some replicas will get that ballot, and the others a conflicting one.')
   if (awaited.some(id => peers.isYou(id)))
     return peers.isYou(vote.chair)
       ? t('The vote is waiting for your ballot. Pick an option.')

@@ -102,7 +102,9 @@ function renderOutcome(model: VoteModel, vote: CurrentVote, { t, peers }: CardCo
   if (phase === 'closed') {
     const code = checkCode.slice(0, 9)
     const note =
-      election.traitors.length > 0 ? t('Practice vote, code {code}', { code }) : t('Check code: {code}', { code })
+      election.traitors.length > 0
+        ? t('With traitors. Check code: {code}', { code })
+        : t('Check code: {code}', { code })
     return box('', outcomeText(election, result, t), note)
   }
   const count = result.choices.filter(({ choice }) => choice !== 'none').length

@@ -157,15 +157,15 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
   protected caption(): string {
     const { t } = this
     if (this.#local.some(({ isStarting }) => isStarting)) return t('Collecting the voters’ keys and signatures…')
-    if (this.#summary === null) return this.#isReady ? startCaption(this.#voterCount, t) : t('Starting peers…')
+    if (this.#summary === null) return this.#isReady ? startCaption(this.#voterCount, this.scene) : t('Starting peers…')
     return voteCaption(this.#summary, this.scene, this.#replay.isPlaying && this.#chosenKey === null)
   }
 
   protected nextExperiment(): Experiment {
     const { t, scene } = this
     const summary = this.#summary
-    const offline = [...this.models.keys()].find(({ isOnline }) => !isOnline)
-    if (offline !== undefined) return this.presenceExperiment(offline, true)
+    const offline = [...this.models.keys()].filter(({ isOnline }) => !isOnline)
+    if (offline.length > 0) return this.reconnectExperiment(offline)
     if (this.#local.some(({ isStarting }) => isStarting)) return { label: t('Voting…') }
     const [visitor] = this.#local as [VoteModel]
     // Unlike the other steps, the visitor's ballot does not wait for the replay, which can begin at any moment.

@@ -17,6 +17,7 @@ import {
 } from '../../../engine/core/schema.ts'
 import type { Pbft } from '../../../protocols/pbft/schemas.ts'
 import { digestOf } from '../../../protocols/shared/byzantine-replicas/signed-requests.ts'
+import { load, save } from '../../page/web-storage.ts'
 import { type VoteCommand, voteCommand } from '../../voting/ballot-box.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import { hash, votersMax } from '../../voting/election.ts'
@@ -80,16 +81,29 @@ export const voteReport = record({
 })
 export type VoteReport = Infer<typeof voteReport>
 
+/** PBFT does not keep the messages that it has sent, so a tab saves them to draw the same picture after a reload. */
+const savedBroadcasts = record({ id: hash, broadcasts: list(broadcast, broadcastsMax) })
+const saveDelayMs = 200
+
+const keyOf = ({ phase, view, sequenceNumber, digest }: Omit<Broadcast, 'to'>): string =>
+  [phase, view, sequenceNumber, digest].join()
+
 /** Describes one vote on behalf of one peer. */
 export class VoteReporter {
   readonly vote: CurrentVote
   readonly #self: PeerId
   readonly #replicas: readonly PeerId[]
   readonly #broadcasts = new Map<string, Broadcast>()
+  readonly #storageKey: string
+  #isSaveScheduled = false
 
-  constructor(vote: CurrentVote, self: PeerId) {
+  /** `instance` tells apart the activities in which this peer votes at the same time. */
+  constructor(vote: CurrentVote, self: PeerId, instance: string) {
     this.vote = vote
     this.#self = self
+    this.#storageKey = `tabswarm ${instance} sent by ${self}`
+    const saved = load('sessionStorage', this.#storageKey, savedBroadcasts)
+    if (saved?.id === vote.id) for (const sent of saved.broadcasts) this.#broadcasts.set(keyOf(sent), sent)
     this.#replicas = primaryOrderOf(vote.committee, vote.election.traitors)
   }
 
@@ -98,13 +112,14 @@ export class VoteReporter {
     const sent = describe(message)
     const recipient = this.#replicas.indexOf(to)
     if (sent === null || recipient < 0) return false
-    const { phase, view, sequenceNumber, digest } = sent
+    const { phase, view } = sent
     const isPrimary = this.#replicas[view % this.#replicas.length] === this.#self
     if ((phase === 'PRE-PREPARE' || phase === 'NEW-VIEW') && !isPrimary) return false
-    const key = [phase, view, sequenceNumber, digest].join()
+    const key = keyOf(sent)
     const known = this.#broadcasts.get(key)
     if (known ? known.to.includes(recipient) : this.#broadcasts.size === broadcastsMax) return false
     this.#broadcasts.set(key, { ...sent, to: [...(known?.to ?? []), recipient] })
+    this.#saveSoon()
     return true
   }
 
@@ -128,6 +143,15 @@ export class VoteReporter {
       isCasting,
       broadcasts: [...this.#broadcasts.values()],
     }
+  }
+
+  #saveSoon(): void {
+    if (this.#isSaveScheduled) return
+    this.#isSaveScheduled = true
+    setTimeout(() => {
+      this.#isSaveScheduled = false
+      save('sessionStorage', this.#storageKey, { id: this.vote.id, broadcasts: [...this.#broadcasts.values()] })
+    }, saveDelayMs)
   }
 }
 

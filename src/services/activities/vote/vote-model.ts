@@ -204,7 +204,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
     if (this.#options.signal.aborted || this.#room.signal.aborted) return
     const { vote } = this.session
     if (vote !== (this.#reporter?.vote ?? null)) {
-      this.#reporter = vote && new VoteReporter(vote, this.id)
+      this.#reporter = vote && new VoteReporter(vote, this.id, this.session.name)
       this.#problem = null
       // A peer keeps the role that the chair gave it until somebody changes it, even across a reload.
       if (vote?.isVoter) this.setTraitor(vote.election.traitors.includes(this.id))
