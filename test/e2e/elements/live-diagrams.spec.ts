@@ -25,15 +25,17 @@ test('keeps ping’s nodes and captions apart in three tabs', async ({ newTab, c
     { width: 375, height: 667 },
   ]) {
     await page.setViewportSize(viewport)
-    const overlapping = await network.locator('.node, .caption').evaluateAll(elements =>
-      elements.flatMap((one, index) =>
-        elements.slice(index + 1).flatMap(other => {
-          const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()]
-          const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
-          return overlaps ? [`${one.textContent.trim()} and ${other.textContent.trim()}`] : []
-        }),
-      ),
-    )
-    expect.soft(overlapping, `at a width of ${viewport.width}`).toEqual([])
+    const overlapping = () =>
+      network.locator('.node, .caption').evaluateAll(elements =>
+        elements.flatMap((one, index) =>
+          elements.slice(index + 1).flatMap(other => {
+            const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()]
+            const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+            return overlaps ? [`${one.textContent.trim()} and ${other.textContent.trim()}`] : []
+          }),
+        ),
+      )
+    // Nodes slide to their new places when a tab joins or the window is resized.
+    await expect.poll(overlapping, `at a width of ${viewport.width}`).toEqual([])
   }
 })

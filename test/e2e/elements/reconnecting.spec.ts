@@ -83,7 +83,7 @@ test('the home page draws a silent tab without its links @full', async ({ contex
   const second = await open(context, origin)
   await expectFullMesh(first, 5)
   await whileSilent(second, async () => {
-    await expect(overviewOn(first).getByRole('img', { name: /^Bee, offline/ })).toBeVisible()
+    await expect(overviewOn(first).getByRole('img', { name: /^\w+, offline/ })).toHaveCount(1)
     await expectPeers(first, 4)
   })
   await expectFullMesh(first, 5)

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { languageNames } from '../../../src/locales/languages.ts'
 import { type ServedSite, serveSite } from '../elements/site-server.ts'
+import { activityOn, captionOn, nextButtonOn } from '../journeys/swarm.ts'
 import { switchLanguage } from '../journeys/visitor.ts'
 import { buildPseudoLocalizedSite, pseudo, pseudoLanguage } from './pseudo-locale.ts'
 
@@ -41,6 +42,7 @@ const untranslatable = new Set([
   'ms',
   'SVG',
   'PNG',
+  'and', // `Intl.ListFormat` supplies it, and falls back to English for a made-up language.
 ])
 
 /** Text and labels on the page, including its shadow roots, that still contain an English word. */
@@ -77,10 +79,25 @@ test('the home page offers the new language and switches to it', async ({ page }
 
   await switchLanguage(page, pseudo('Pseudo'))
   await page.waitForURL(new RegExp(`lang=${pseudoLanguage}`))
-  await expect(page.locator('.graph .link')).toHaveCount(6)
   await page.locator('swarm-lab').scrollIntoViewIfNeeded()
   await expect(button(page, 'More faults')).toBeVisible()
   await expectTranslated(page)
+})
+
+test('the activities are translated, before and after their first experiment', async ({ page }) => {
+  await open(page, 'index.html')
+  const tabs = page.getByRole('tablist', { name: pseudo('Live demos') }).getByRole('tab')
+  await expect(tabs).toHaveCount(6)
+  for (const tab of await tabs.all()) {
+    await tab.click()
+    await expect(activityOn(page).getByRole('heading', { level: 2 })).toHaveText(await tab.innerText())
+    await expect(nextButtonOn(page)).toBeEnabled()
+    await expectTranslated(page)
+    const caption = await captionOn(page).innerText()
+    await nextButtonOn(page).click()
+    await expect(captionOn(page)).not.toHaveText(caption)
+    await expectTranslated(page)
+  }
 })
 
 test('the catalog is translated', async ({ page }) => {

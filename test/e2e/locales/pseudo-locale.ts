@@ -19,7 +19,7 @@ export const pseudo = (text: string): string => text.replace(/[a-z]/gi, letter =
 /** Returns the folder of the built site. */
 export async function buildPseudoLocalizedSite(folder: string): Promise<string> {
   const run = (command: string, ...args: string[]) => promisify(execFile)(command, args, { cwd: folder })
-  for (const name of ['src', 'demo', 'index.html', 'package.json', 'tsconfig.json', 'vite.config.ts'])
+  for (const name of ['src', 'demo', 'index.html', 'package.json', 'tsconfig.json', 'vite.config.ts', 'LICENSE'])
     await cp(join(root, name), join(folder, name), { recursive: true })
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
 

@@ -34,6 +34,7 @@ test('WebKit runs a lab, and chats with Chromium through the relay', async ({ we
   await webKit.type('swarm-room >> [name="room"]', 'engines')
   await webKit.type('swarm-room >> [name="name"]', 'Ann')
   await webKit.activate('swarm-room >> button.join')
+  await expect.poll(() => webKit.texts('swarm-room >> h2, button.join, .error')).toEqual(['engines'])
   const chromium = await joinRoom(newDevice, 'engines', 'Bob')
   await expect(chromium.locator('swarm-room .peers li', { hasText: 'Ann' })).toContainText('through the relay')
   await expect.poll(() => webKit.texts('swarm-room >> .peers .name')).toEqual(['Ann', 'Bob'])
