@@ -29,6 +29,8 @@ test.afterAll(async () => {
 /** The people and seats in scenarios, peers that were named before the language changed, and random class codes. */
 const data =
   /\b(Ana|Ben|Cleo|Dan|Emil|Finn|Otto|Elk|Fox|Owl|Yak|Bee|Lynx|Wolf|Seal|Wren|Frog|Ibis|Mole|Bear|Hare|Swan|Puma|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
+/** The activities' sample data, which peers of every language share, and PBFT's message types. */
+const sharedData = /hash\(|\b(exam|pizza|sushi|kiwi|PRE-PREPARE|PREPARE|COMMIT)\b/g
 /** Proper names and unit symbols, which are the same in every language. */
 const untranslatable = new Set([
   'Tabswarm',
@@ -62,6 +64,7 @@ async function untranslatedText(page: Page): Promise<string[]> {
   return [...new Set(texts)].filter(text =>
     text
       .replace(data, '')
+      .replace(sharedData, '')
       .split(/[^\p{L}\d]+/u)
       .some(isEnglish),
   )

@@ -18,8 +18,14 @@ test.skip(
 )
 test.slow()
 
-test('WebKit runs a lab, and chats with Chromium through the relay', async ({ webKit, homeUrl, newDevice }) => {
+test('WebKit runs a swarm and a lab, and chats with Chromium through the relay', async ({
+  webKit,
+  homeUrl,
+  newDevice,
+}) => {
   await webKit.goto(homeUrl)
+  // This must finish first. If WebKit caches a page while it creates a database, later pages cannot open that database.
+  await expect.poll(() => webKit.texts('swarm-gossip >> [part="status"]')).toEqual([expect.stringMatching(/^4 peers/)])
   await webKit.activate('header.site [data-page="labs"]')
   await webKit.activate('.card[data-lab="raft"] a')
   await webKit.activate('swarm-lab >> .player-track li + li:last-child button')

@@ -188,7 +188,7 @@ function renderDisc(peer: PeerId, layout: Layout, view: View): SVGTemplateResult
   const { t, story } = view
   const replica = replicaOf(peer, view)
   const notes = [
-    `ID ${story.ids.of(peer)}`,
+    t('ID {id}', { id: story.ids.of(peer) }),
     t('distance {distance}', { distance: story.ids.distance(peer, story.key) }),
     replica === 'current' ? t('stores “{key}”', { key: story.key }) : replica === 'idle' ? t('old copy') : '',
   ]
