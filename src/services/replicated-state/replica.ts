@@ -81,8 +81,8 @@ export class Replica {
   #leadership = new AbortController()
   /** Raft forgets its leader before it draws the random part of its election timeout. */
   #lastLeader: { readonly node: PeerId; readonly term: number } | null = null
-  /** Marks the commands that this replica appends in its current term as leader. */
-  #segment = 0
+  /** Marks the commands that this replica appends in one term as leader. */
+  #segment: { readonly term: number; readonly id: number } | null = null
   #outage: Outage
   /** Infinite while a step is in progress. */
   #nextLeaderStepMs = 0
@@ -296,7 +296,7 @@ export class Replica {
   #stopServer(): void {
     this.#server?.close()
     this.#server = null
-    this.#lastLeader = null
+    this.#lastLeader = this.#segment = null
     this.#setView(noView)
   }
 
@@ -340,7 +340,6 @@ export class Replica {
     // Until an entry from the current term commits, the server may be far behind.
     const isCurrent = index > 0 && commitTerm === term && this.#branches.current.known!.index >= index
     const leader = role.type === 'leader' ? id : role.type === 'follower' ? role.leader : null
-    if (leader === id && this.#lastLeader?.term !== term) this.#segment = randomInteger(32)
     if (leader !== null) this.#lastLeader = { node: leader, term }
     this.#setView({
       voters: configuration,
@@ -523,7 +522,10 @@ export class Replica {
   #proposal(operation: Extract<Operation, { type: 'propose' }>, sender: PeerId): Request<Raft> {
     const { session, sequenceNumber, version, commands } = operation
     const role = roleIn(this.#options.room, sender)
-    const command: MachineCommand = { type: 'batch', version, commands, segment: this.#segment, sender, role }
+    // A leader accepts commands before its election is durable, so this must not wait for `#observe`.
+    const { term } = this.#server!.node!
+    if (this.#segment?.term !== term) this.#segment = { term, id: randomInteger(32) }
+    const command: MachineCommand = { type: 'batch', version, commands, segment: this.#segment.id, sender, role }
     // This also keeps an abandoned batch from being applied after a later one.
     return { type: 'propose', session, sequenceNumber, lowestOutstanding: sequenceNumber, command }
   }

@@ -13,6 +13,7 @@ import {
   type Peers,
   peersWithFakeTimers,
   range,
+  slowStorage,
   until,
   untilRecoverable,
 } from './in-memory-peers.ts'
@@ -84,6 +85,20 @@ describe('two recoveries', () => {
     await peers.close('a')
     expect(archivesOf((await peers.start('a'))[0])).toEqual([])
   })
+})
+
+it('keeps one history if a command reaches a reloaded leader before its election is saved', async () => {
+  const disk = slowStorage(100)
+  peers.storages.set('ann', disk)
+  const [, bob] = await peers.start('ann', 'bob')
+  await settled(bob.dispatch('before'))
+  await peers.close('ann')
+  const dispatching = bob.dispatch('during')
+  const ann = await settled(peers.open('ann'))
+  await settled(dispatching)
+  await settled(bob.dispatch('after'))
+  await peers.settle()
+  for (const state of [ann, bob]) expect([state.state, archivesOf(state)]).toEqual([['before', 'during', 'after'], []])
 })
 
 describe('a recovery without new commands', () => {
