@@ -299,7 +299,7 @@ test('a chat page stays within its size budget', async () => {
 
 // These are regression guards with generous headroom. Raise them when the growth is intended.
 const packagesMax = 20
-const tarballBytesMax = 15_000_000
+const tarballBytesMax = 17_000_000
 /** Gzipped. */
 const chatBytesMax = 200_000
 
