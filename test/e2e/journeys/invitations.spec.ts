@@ -73,6 +73,8 @@ test('an invited device joins both chains without restarting them', async ({ new
 
   for (const page of [host, guest]) await openActivity(page, 'Proof of work')
   await expect(overviewOn(guest).getByRole('img', { name: 'Block 1, Elk' })).toBeVisible()
+  // The overview can hear of the block before the guest's own miner does, which would then mine a fork.
+  await expect(overviewOn(guest).getByRole('img', { name: 'You, height 1' })).toBeVisible()
   await cardOn(guest).getByRole('button', { name: 'Mine a block' }).click()
   await expect(overviewOn(host).getByRole('img', { name: /height 2$/ })).toHaveCount(5)
   for (const page of [host, guest]) await expect(balanceOn(page)).toHaveText('50 coins')
