@@ -204,7 +204,9 @@ test('the audience follows the instructor to a second tab and back @full', async
 test('a share link from a class opens its run for someone outside the class', async ({ context }) => {
   const instructor = await open(context, '?protocol=ping')
   await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
-  await instructor.getByRole('button', { name: 'Share' }).press('Enter')
+  const share = instructor.getByRole('button', { name: 'Share' })
+  await expect(share).toBeEnabled() // It is disabled while the lab loads, and `press` does not wait for that.
+  await share.press('Enter')
   const link = await instructor.getByLabel('Link to this point of the run').first().inputValue()
   const reader = await openWindow(context)
   await reader.goto(link)
