@@ -6,6 +6,7 @@ import { assignmentsPlugin } from './demo/tooling/assignment-pages.ts'
 import { chunksPlugin } from './demo/tooling/chunks-plugin.ts'
 import { coursePlugin } from './demo/tooling/course-pages.ts'
 import { docs } from './demo/tooling/docs-pages.ts'
+import { embeddingPlugin } from './demo/tooling/embedding-plugin.ts'
 import { searchPlugin } from './demo/tooling/search-plugin.ts'
 import { siteChromePlugins } from './demo/tooling/site-chrome-plugin.ts'
 import { devServerPlugin } from './src/tooling/dev-server-plugin.ts'
@@ -16,6 +17,7 @@ import { playgroundPlugin } from './src/tooling/playground-plugin.ts'
 import { pyodidePlugin } from './src/tooling/pyodide-plugin.ts'
 import { trimLibp2pPlugin } from './src/tooling/trim-libp2p-plugin.ts'
 import { compileHintsPlugin } from './src/tooling/v8-compile-hints-plugin.ts'
+import { workersPlugin } from './src/tooling/workers-plugin.ts'
 
 const demos = [
   'assignments',
@@ -63,7 +65,7 @@ export default defineConfig({
   plugins: [
     siteRootPlugin,
     localesPlugin(),
-    labCodePlugin({ hasPlayground: true }),
+    labCodePlugin(),
     coursePlugin,
     assignmentsPlugin,
     docs.plugin,
@@ -74,7 +76,9 @@ export default defineConfig({
     playgroundPlugin,
     pyodidePlugin,
     trimLibp2pPlugin,
+    workersPlugin,
     chunksPlugin(),
+    embeddingPlugin(),
     compileHintsPlugin(/\/(src\/(network|services)|node_modules\/(@?libp2p|yjs))\//, { except: 'core' }),
   ],
   optimizeDeps: {
@@ -94,7 +98,7 @@ export default defineConfig({
     sourcemap: true,
     reportCompressedSize: false,
     modulePreload: false,
-    license: { fileName: 'licenses.md' },
+    license: { fileName: 'licenses.txt' },
     rolldownOptions: {
       input,
       preserveEntrySignatures: 'exports-only',

@@ -11,7 +11,11 @@ import { showSampleDocuments } from './sample-documents.ts'
 upgradePageUrl()
 // Another link, or the Back button, changes only the fragment. It may name another room or carry other permissions.
 const fields = linkFields(location.href)
-addEventListener('hashchange', () => `${linkFields(location.href)}` !== `${fields}` && location.reload())
+addEventListener('hashchange', () => {
+  if (`${linkFields(location.href)}` === `${fields}`) return
+  scrollTo(0, 0) // A reload would keep the position, although these are other documents.
+  location.reload()
+})
 
 applyPageLanguage()
 showSampleDocuments()

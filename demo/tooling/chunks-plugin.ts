@@ -60,7 +60,7 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
   const atHome = (pattern: RegExp) => (id: string) => home.has(id) && pattern.test(id)
   const needs = (id: string, pattern: RegExp) => [...importedBy(id)].some(one => pattern.test(one))
   return {
-    loader: [anywhere(/preload-helper|element-loaders|registered-labs|page-room-options\.ts/)],
+    loader: [anywhere(/preload-helper|element-loaders|registered-labs|reserved-space|page-room-options\.ts/)],
     // It has a side effect, so it cannot share a chunk.
     autoloader: [anywhere(/src\/elements\/autoloader\.ts/)],
     core: [
@@ -172,10 +172,13 @@ function importWithoutFacade({ code }: Rolldown.OutputChunk): string | null {
   return `import(${file}).then(chunk=>({${properties}}))`
 }
 
-const withImports = (file: string, bundle: Rolldown.OutputBundle): ReadonlySet<string> =>
+export const withImports = (file: string, bundle: Rolldown.OutputBundle): ReadonlySet<string> =>
   reachableFrom([file], from => (bundle[from] as Rolldown.OutputChunk).imports)
 
-function reachableFrom(starts: readonly string[], next: (from: string) => readonly string[]): ReadonlySet<string> {
+export function reachableFrom(
+  starts: readonly string[],
+  next: (from: string) => readonly string[],
+): ReadonlySet<string> {
   const reached = new Set(starts)
   for (const from of reached) for (const to of next(from)) reached.add(to)
   return reached

@@ -77,7 +77,7 @@ const fontLicensePlugin: Plugin = {
   generateBundle: {
     order: 'post',
     handler(_, bundle) {
-      const licenses = bundle['licenses.md']
+      const licenses = bundle['licenses.txt']
       if (licenses?.type !== 'asset') return
       licenses.source += `\n## @fontsource-variable/inter (OFL-1.1)\n\n${read('node_modules/@fontsource-variable/inter/LICENSE')}`
     },

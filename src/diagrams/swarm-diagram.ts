@@ -137,10 +137,11 @@ export class SwarmDiagram extends LitElement {
     if (this.#places.size === 0) return
     if (this.offsetWidth !== this.#width) return
     const places = this.#measure()
+    const scale = this.getBoundingClientRect().width / this.#width || 1 // A slide or a lab may have scaled the diagram.
     for (const [key, node] of this.#nodes()) {
       const [before, now] = [this.#places.get(key), places.get(key)!]
       if (before === undefined) continue
-      const [x, y] = [before.x - now.x, before.y - now.y]
+      const [x, y] = [(before.x - now.x) / scale, (before.y - now.y) / scale]
       if (Math.hypot(x, y) < 2) continue
       node.animate([{ translate: `${x}px ${y}px` }, { translate: '0 0' }], { duration: moveMs, easing: 'ease-in-out' })
     }

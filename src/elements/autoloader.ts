@@ -2,25 +2,48 @@
 // effect on import, and it does nothing on a server. It does not observe shadow trees, so code that renders an element
 // inside one must call `loadElement`.
 
-import { elementNames, loadElement } from './element-loaders.ts'
+import { elementNames, isElementName, loadElement } from './element-loaders.ts'
+import { reservedSpaceCss } from './reserved-space.ts'
+import { slideSelector } from './shared/surroundings.ts'
 
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
 export { configureRooms, type PageRoomOptions } from './room/page-room-options.ts'
 
+/** The page's own scripts get this long to define an element whose name only looks like one of ours. */
+const unknownAfterMs = 1000
+
 function observeDocument(): void {
-  const undiscoveredNames = new Set(elementNames)
+  const discovered = new WeakSet<Element>()
   const discover = (): void => {
-    for (const name of undiscoveredNames) {
-      if (document.getElementsByTagName(name).length === 0) continue
-      undiscoveredNames.delete(name)
-      void loadElement(name)
+    for (const element of document.querySelectorAll<HTMLElement>(':not(:defined)')) {
+      if (!element.localName.startsWith('swarm-') || discovered.has(element)) continue
+      discovered.add(element)
+      if (isElementName(element.localName)) void loadElement(element.localName)
+      else setTimeout(() => void reportIfUnknown(element), unknownAfterMs)
     }
-    if (undiscoveredNames.size === 0) observer.disconnect()
   }
-  const observer = new MutationObserver(discover)
-  observer.observe(document, { childList: true, subtree: true })
+  new MutationObserver(discover).observe(document, { childList: true, subtree: true })
   discover()
 }
 
-if (typeof document !== 'undefined') observeDocument()
+async function reportIfUnknown(element: HTMLElement): Promise<void> {
+  if (customElements.get(element.localName) !== undefined) return
+  const { showUnknownElement } = await import('./shared/author-errors.ts')
+  await showUnknownElement(element, elementNames)
+}
+
+/** Our links put their fields after the page's own route. A deck cannot parse that, and would show its first slide. */
+function showLinkedSlide(): void {
+  const opened = performance.getEntriesByType('navigation')[0]?.name ?? ''
+  const route = /(#[^?]+)\?(?:room|swarm-lab)=/.exec(opened)?.[1]
+  if (route !== undefined && document.querySelector(slideSelector)) location.replace(route)
+}
+
+if (typeof document !== 'undefined') {
+  const reservedSpace = new CSSStyleSheet()
+  reservedSpace.replaceSync(reservedSpaceCss)
+  document.adoptedStyleSheets.push(reservedSpace)
+  observeDocument()
+  showLinkedSlide()
+}

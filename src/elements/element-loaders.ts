@@ -49,12 +49,15 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
 /** These elements are used only inside other elements' shadow trees, and take their data as properties. */
 const innerElementLoaders: typeof elementLoaders = {
   'swarm-diagram': () => import('./lab/lab-chunk.ts').then(module => module.SwarmDiagram),
+  'swarm-embed': () => import('./embed/swarm-embed.ts').then(module => module.SwarmEmbed),
   'swarm-miners': () => import('./lab/live-cluster/swarm-miners.ts').then(module => module.SwarmMiners),
   'swarm-own-node': () => import('./classroom/swarm-own-node.ts').then(module => module.SwarmOwnNode),
   'swarm-term': () => import('./lab/glossary/swarm-term.ts').then(module => module.SwarmTerm),
 }
 
 export const elementNames: readonly string[] = Object.keys(elementLoaders)
+
+export const isElementName = (name: string): boolean => name in elementLoaders || name in innerElementLoaders
 
 /** Defines the element, unless the page has already defined one with that name. */
 export async function loadElement(name: string): Promise<void> {

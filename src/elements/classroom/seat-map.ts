@@ -14,6 +14,7 @@ import type { PlayProgress } from '../../services/classroom/play-progress.ts'
 import { nameLengthMax } from '../../services/classroom/student-names.ts'
 import { nodeLabel } from '../lab/live-cluster/node-labels.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
+import { scaleOf } from '../shared/surroundings.ts'
 import { type Line, middleLine, type PlacedSeat, type Point, sidesOf } from './partition-line.ts'
 import { renderProgress } from './play-progress-view.ts'
 
@@ -128,9 +129,10 @@ export class SeatMap {
   get #placedSeats(): readonly PlacedSeat<PeerId>[] {
     const seats = this.#host.renderRoot.querySelectorAll<HTMLElement>('.seat')
     const origin = this.#host.renderRoot.querySelector('.seat-map')!.getBoundingClientRect()
+    const scale = scaleOf(this.#host)
     return [...seats].map(seat => {
       const { left, top, width, height } = seat.getBoundingClientRect()
-      const centre = { x: left - origin.left + width / 2, y: top - origin.top + height / 2 }
+      const centre = { x: (left - origin.left + width / 2) / scale, y: (top - origin.top + height / 2) / scale }
       return { id: seat.dataset.student as PeerId, centre }
     })
   }
@@ -216,7 +218,8 @@ const renderLine = ({ from, to }: Line): TemplateResult =>
 
 function pointIn({ clientX, clientY, currentTarget }: PointerEvent): Point {
   const { left, top } = (currentTarget as HTMLElement).getBoundingClientRect()
-  return { x: clientX - left, y: clientY - top }
+  const scale = scaleOf(currentTarget as HTMLElement)
+  return { x: (clientX - left) / scale, y: (clientY - top) / scale }
 }
 
 const isLong = ({ from, to }: Line): boolean => Math.hypot(to.x - from.x, to.y - from.y) >= lineLengthMin

@@ -2,10 +2,13 @@
 
 import { html, LitElement, nothing, type PropertyDeclarations, type TemplateResult } from 'lit'
 import type { Doc, UndoManager } from 'yjs'
+import { randomId } from '../../network/identity/random-id.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { rename } from '../../services/page/person.ts'
+import { openEmbedDialog } from '../embed/embed-button.ts'
 import type { LocalizeController } from '../shared/localize-controller.ts'
 import { type Tool, Toolbar, toolIcons } from '../shared/roving-tabindex-toolbar.ts'
+import { isSingleFile } from '../shared/site-url.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
 import { renderCollaboratorList } from './collaborator-list.ts'
 import { sanitizeDisplayName } from './collaborators.ts'
@@ -231,7 +234,18 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
       isPressed: this.panel === 'invite',
       run: () => this.#togglePanel('invite'),
     }
-    return room === null ? [versions] : [versions, invite]
+    const embed: Tool = {
+      name: 'embed',
+      label: t('Embed'),
+      icon: toolIcons.embed,
+      // The readers get a new room, because the name of this one may be all that protects it.
+      run: () =>
+        void openEmbedDialog(this, {
+          title: this.document,
+          attributes: { document: this.document, room: randomId() + randomId() },
+        }),
+    }
+    return [versions, ...(room === null ? [] : [invite]), ...(isSingleFile ? [] : [embed])]
   }
 
   #togglePanel(panel: OpenPanel): void {

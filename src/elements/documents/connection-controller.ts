@@ -14,8 +14,8 @@ import { takeInvitationFromLink } from '../room/invitation-controller.ts'
 import { joinErrorText, RoomSettingError } from '../room/join-error.ts'
 import { reachabilityAnnouncement } from '../room/reachability-announcement.ts'
 import { animalsIn } from '../shared/animal-names.ts'
-import { IntersectionController } from '../shared/intersection-controller.ts'
 import type { LocalizeController } from '../shared/localize-controller.ts'
+import { VisibilityController } from '../shared/visibility-controller.ts'
 import { type Collaborator, Collaborators, displayNameOf } from './collaborators.ts'
 import { dispatchDocumentEvent } from './events.ts'
 import type { DocumentReference, OpenedDocument } from './reference-counted-documents.ts'
@@ -59,7 +59,7 @@ const updateIntervalMsMax = 1000
 export class DocumentConnectionController implements ReactiveController {
   readonly notice: ConnectionNotice
   readonly #host: DocumentConnectionHost
-  readonly #intersection: IntersectionController
+  readonly #visibility: VisibilityController
   #state: DocumentConnectionState = { type: 'waiting' }
   #reference: DocumentReference | null = null
   #addressKey = ''
@@ -76,7 +76,7 @@ export class DocumentConnectionController implements ReactiveController {
 
   constructor(host: DocumentConnectionHost) {
     this.#host = host
-    this.#intersection = new IntersectionController(host)
+    this.#visibility = new VisibilityController(host)
     host.addController(this)
     this.notice = new ConnectionNotice(host, () => this.handle?.room)
   }
@@ -113,7 +113,7 @@ export class DocumentConnectionController implements ReactiveController {
     const permitKey = JSON.stringify(this.#host.permit)
     if (permitKey !== this.#permitKey && this.#state.type !== 'waiting') this.#changePermit()
     this.#permitKey = permitKey
-    if (this.#state.type === 'waiting' && this.#intersection.isVisible) void this.#open()
+    if (this.#state.type === 'waiting' && this.#visibility.isVisible) void this.#open()
   }
 
   /** Announces a text once to screen readers. */

@@ -19,7 +19,7 @@ export const topicOf = (protocol: string): (typeof labTopics)[number] | undefine
 
 export function renderBreadcrumb(protocol: string, labTexts: LabTexts | null, t: Translator): unknown {
   const topic = topicOf(protocol)
-  if (topic === undefined) return nothing
+  if (topic === undefined || siteUrl('') === null) return nothing
   const trail = (title: string): TemplateResult =>
     html`${renderSiteLink(`demo/labs.html?lang=${t.language}`, t('Labs'))} <span aria-hidden="true">›</span> ${title}`
   return html`<p class="breadcrumb">${labTexts === null ? nothing : trail(labTexts.t(topic.title))}</p>`

@@ -5,7 +5,7 @@ import { css } from 'lit'
 
 /** The header and the stage fit on one screen. */
 export const labStyles = css`
-  :host { max-inline-size: 100%; background: var(--ground); font: 400 var(--text) / 1.5 var(--font); }
+  :host { max-inline-size: 100%; scroll-margin-block-start: var(--space-6); font: 400 var(--text) / 1.5 var(--font); }
   .lab {
     --diagram-height: var(--projected-height, clamp(17rem, 100svh - 31rem, 36rem));
     --control: calc(0.875 * var(--text));
@@ -14,6 +14,9 @@ export const labStyles = css`
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
   }
+  .loading { min-block-size: 36rem; }
+  :host(:is([compact], [slide])) .loading { min-block-size: 26rem; }
+  .loading > :last-child { display: none; }
   .lab:focus-visible { outline: 3px solid var(--accent); outline-offset: var(--space-2); }
   a { color: inherit; text-underline-offset: 0.2em; }
   a:hover { color: var(--ink); }
@@ -29,7 +32,7 @@ export const labStyles = css`
   .run-on button[aria-pressed='true'], .run-on button[aria-pressed='true']:hover { background: var(--ink); color: var(--ground); }
 
   .columns, .stage, .side { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
-  .stage { --inset: var(--space-3); row-gap: var(--space-2); padding-inline: var(--inset); border: 1px solid var(--line); border-radius: var(--radius-surface); }
+  .stage { --inset: var(--space-3); row-gap: var(--space-2); padding-inline: var(--inset); border: 1px solid var(--line); border-radius: var(--radius-surface); background: var(--ground); }
   .settings, .try-it { margin-inline: calc(-1 * var(--inset)); padding: var(--space-1) var(--space-3); background: var(--raised); }
   .settings { min-block-size: 2.75rem; column-gap: var(--space-3); border-radius: var(--radius-surface) var(--radius-surface) 0 0; font-size: var(--control); }
   .settings select { field-sizing: content; max-inline-size: 100%; min-block-size: 2.25rem; padding: 0 var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-control); background: var(--ground); cursor: pointer; }
@@ -47,7 +50,7 @@ export const labStyles = css`
   .stage:where(:has(.badge:is(.tabs, .laptops))) { border-color: var(--green); box-shadow: 0 0 0 1px var(--green); }
   .side:not(:has(*)) { display: none; }
   @container (inline-size >= 68rem) {
-    :host(:not([compact], :fullscreen)) .columns:not(:has(.compared)) {
+    :host(:not([compact], :fullscreen)) .lab:where(:not(.fitted)) .columns:not(:has(.compared)) {
       grid-template-columns: minmax(0, 1fr) 25rem;
       /* The stage fills the screen, so a diagram can grow without moving the player. */
       min-block-size: calc(clamp(30rem, 100svh - 11.75rem, 48rem) - var(--diagram-trim, 0px));
@@ -143,19 +146,53 @@ export const labStyles = css`
   @media (pointer: coarse) { .player { --rail: calc(44 * var(--px)); } }
 
   :host([compact]) :is(header, slot, .settings, .try-it, footer) { display: none; }
-  :host(:is([compact], :fullscreen)) .stage { row-gap: var(--space-3); padding: 0; border: 0; box-shadow: none; }
+  :host(:is([compact], :fullscreen)) .stage { row-gap: var(--space-3); padding: 0; border: 0; background: none; box-shadow: none; }
   :host([compact]) .caption { font-size: var(--text); }
+  /* On a slide, the lab has the frame of an activity. The diagram is scaled down to fit; see diagram-height.ts. */
+  :host([slide]) { border-radius: var(--radius-surface); background: var(--ground); box-shadow: none !important; }
+  :host([slide]:not(:fullscreen)) .lab { --diagram-height: 17rem; block-size: 33.75em; grid-auto-rows: max-content; padding: var(--space-2) var(--space-3); overflow: hidden auto; border: 1px solid var(--line); border-radius: inherit; }
+  :host([slide]:not(:fullscreen)) .lab.fitted {
+    display: block;
+    padding: 0;
+    & :is(header, .side, footer, .node-hint) { display: none; }
+    & .columns { min-block-size: 100%; }
+    & .stage:not(:has(.compared)) { grid-template-rows: auto 1fr; }
+    & .stage { row-gap: var(--space-1); padding-inline: var(--space-3); overflow: clip; border: 0; }
+    & swarm-diagram { align-self: center; }
+    & h2, & .caption { font-size: var(--text); }
+    & .sentences { max-inline-size: none; }
+    & .player { margin-block-start: var(--space-1); }
+    &:is(.playing, :has(.opened)) {
+      & .side { display: flex; flex-direction: column; padding: var(--space-2); }
+      @container (inline-size >= 48rem) {
+        & .columns { grid-template-columns: minmax(0, 1fr) 22rem; gap: 0; }
+        & .side { contain: size; overflow-y: auto; border-inline-start: 1px solid var(--line); }
+        & :is(.parameters, .start-playing) { display: none; }
+        & .caption { font-size: var(--control); }
+      }
+    }
+  }
+  :host([slide][compact]:not(:fullscreen)) .lab.fitted .stage { grid-template-rows: 1fr; padding-block: var(--space-2); }
+  :host([slide]:not(:fullscreen)) .lab:not(.fitted) .columns { min-block-size: 0 !important; }
+  .fit { margin-inline-start: auto; border-color: var(--field); font-weight: 600; }
+  @media print {
+    :is(header > button, .run-on, .fit, .player > button, .about button, .node-hint, .try-it, .side, .loading > :first-child) { display: none !important; }
+    .loading { min-block-size: 0 !important; }
+    .loading > :last-child { display: inline; }
+  }
   /* A narrower header would wrap. The share dialog has the same button. */
   @container (inline-size < 68rem) { #section-captions { display: none; } }
+  @container (inline-size < 52rem) { .title { flex-basis: 11rem; } }
   @container (inline-size < 32rem) {
     .lab { --diagram-height: clamp(16rem, 50svh - 8rem, 24rem); }
+    :host([slide]:not(:fullscreen)) .lab { block-size: 50em; }
     .title { flex-basis: 10rem; }
     h2 { font-size: var(--large); }
     .run-on { flex-basis: 100%; }
     .run-on, .description { order: 1; }
     .run-on > span { position: absolute; clip-path: inset(50%); }
     .run-on button, header > button { padding: 0 var(--space-2); font-size: var(--small); }
-    .stage { --inset: 0px; border: 0; box-shadow: none; } /* The diagram needs the whole width. */
+    .stage { --inset: 0px; border: 0; background: none; box-shadow: none; } /* The diagram needs the whole width. */
     .settings, .try-it { padding-inline: var(--space-2); border-radius: var(--radius-surface); }
     .parameters { justify-content: start; }
     .parameters.declared { flex-basis: 100%; min-block-size: 2.25rem; }

@@ -21,9 +21,10 @@ import { onPageLinkChange, pageLinkFields } from '../../services/page/page-link.
 import { loadText, saveText } from '../../services/page/web-storage.ts'
 import { loadElement } from '../element-loaders.ts'
 import { baseStyles } from '../shared/base-styles.ts'
-import { IntersectionController } from '../shared/intersection-controller.ts'
 import { Lazy, nextPaint } from '../shared/lazy-loading.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
+import { slideSelector } from '../shared/surroundings.ts'
+import { VisibilityController } from '../shared/visibility-controller.ts'
 import type { MutantRequestEvent } from './code/events.ts'
 import { LabOverview } from './diagram-and-player.ts'
 import { LabErrorEvent, LiveLinkEvent, RunChangedEvent } from './events.ts'
@@ -91,6 +92,8 @@ export class SwarmLab extends LitElement {
     keys: { type: String },
     links: { type: String, reflect: true },
     compact: { type: Boolean, reflect: true },
+    slide: { type: Boolean, reflect: true },
+    isExpanded: { state: true },
     beside: { type: String, reflect: true },
     lab: { attribute: false },
     session: { state: true },
@@ -131,6 +134,10 @@ export class SwarmLab extends LitElement {
   declare links: string | null
   /** Shows only the diagram, caption and player. The lab opens at the scenario's most important moment. */
   declare compact: boolean
+  /** Fits the lab into a frame that is 540 px high, with its panels one click away. In reveal.js and Marp, this is automatic. */
+  declare slide: boolean
+  /** On a slide, the reader has asked for all the controls, which scroll inside the frame. */
+  declare private isExpanded: boolean
   /**
    * Shows other runs alongside this one. Give up to two space-separated names of scenarios, mutants or protocols, or a JSON
    * object of protocol options.
@@ -145,11 +152,11 @@ export class SwarmLab extends LitElement {
   isFollowing = false
   readonly #language = new LocalizeController(this)
   readonly #labTexts = new LabTextsController(this, () => ({ lab: this.session?.lab, language: this.#language.code }))
-  readonly #intersection = new IntersectionController(this)
+  readonly #visibility = new VisibilityController(this)
   readonly playback = new PlaybackController(
     this,
     () => this.session,
-    () => this.#intersection.isVisible,
+    () => this.#visibility.isVisible,
   )
   readonly #urlHash = new UrlHashController(this)
   readonly #overview = new LabOverview()
@@ -180,7 +187,7 @@ export class SwarmLab extends LitElement {
     this.scenario = this.seed = this.nodes = this.mutant = this.options = this.state = null
     this.heading = this.runOn = this.room = this.password = this.relays = this.meet = this.keys = this.beside = null
     this.links = null
-    this.hasRandomFaults = this.compact = false
+    this.hasRandomFaults = this.compact = this.slide = this.isExpanded = false
     this.lab = this.session = this.error = null
     this.addEventListener('swarm-mutant-request', event => {
       const [{ session }, { mutant }] = [this, event as MutantRequestEvent]
@@ -190,6 +197,7 @@ export class SwarmLab extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback()
+    this.slide ||= this.closest(slideSelector) !== null
     this.#connection = new AbortController()
     onPageLinkChange(() => this.#followLiveLink(), this.#connection.signal)
   }
@@ -217,7 +225,8 @@ export class SwarmLab extends LitElement {
       if (wasLive) this.dispatchEvent(new LiveLinkEvent(null))
     }
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
-    if (!this.#intersection.isVisible && this.getAttribute('loading') !== 'eager') return
+    // A slide has to be ready when the presenter gets to it, and when the deck is printed.
+    if (!this.#visibility.isVisible && !this.slide && this.getAttribute('loading') !== 'eager') return
     void loadElement('swarm-diagram') // in parallel with the lab
     const link = this.#takeLink()
     const attributesKey = this.#attributesKey
@@ -227,7 +236,7 @@ export class SwarmLab extends LitElement {
         import('./session/open-from-share-link-or-trace.ts').then(({ openFromShareLink, openFromTextLink }) =>
           link.type === 'share' ? openFromShareLink(link.fields) : openFromTextLink(link.fields, this.protocol),
         ),
-      ).then(() => link.type === 'text' && this.scrollIntoView({ block: 'nearest' })) // labs above it may have grown
+      ).then(() => link.fields !== this.state && this.#urlHash.scrollToLab()) // The elements above it may have grown.
     } else if (attributesKey !== this.#shownKey) {
       this.#shownKey = attributesKey
       void this.#openFromAttributes(attributesKey)
@@ -243,6 +252,22 @@ export class SwarmLab extends LitElement {
 
   get #hasSwitch(): boolean {
     return this.runOn !== 'off' && !this.compact
+  }
+
+  /** A live run needs the header's "Run on" switch. */
+  get #isFitted(): boolean {
+    return this.slide && !this.isExpanded && livePlaceOf(this.runOn) === null
+  }
+
+  #renderFitSwitch(t: Translator): TemplateResult | typeof nothing {
+    const isFitted = this.#isFitted
+    if (!this.slide || livePlaceOf(this.runOn) !== null) return nothing
+    const toggle = async () => {
+      this.isExpanded = isFitted
+      await this.updateComplete
+      this.renderRoot.querySelector<HTMLElement>('.fit')?.focus()
+    }
+    return html`<button type="button" class="fit" @click=${toggle}>${isFitted ? t('All controls') : t('Fit to slide')}</button>`
   }
 
   get #placeKey(): string {
@@ -262,7 +287,7 @@ export class SwarmLab extends LitElement {
     const isLinked = fields.has('room') && fields.get('lab') === this.protocol
     if (!isLinked || !this.#hasSwitch || this.getAttribute('links') === 'off') return
     this.runOn = fields.get('meet') === 'tabs' ? 'tabs' : 'devices'
-    this.scrollIntoView({ block: 'nearest' }) // A lab loads only once it is in view.
+    if (!this.slide) this.scrollIntoView({ block: 'nearest' }) // A lab loads only once it is in view.
   }
 
   #runOn(place: LivePlace | null): void {
@@ -368,7 +393,8 @@ export class SwarmLab extends LitElement {
     const title =
       this.heading ??
       ((session && walkthroughOf(session.run).title.trim()) || (introduction?.title ?? t(labTitleOf(this.protocol))))
-    return html`<div class="lab" part="lab" role="group" tabindex="-1" aria-label=${t('Lab: {title}', { title })}>
+    const isFitted = this.#isFitted && session !== null
+    return html`<div class="lab ${isFitted ? 'fitted' : ''} ${session?.run.playedNode === undefined ? '' : 'playing'}" part="lab" role="group" tabindex="-1" aria-label=${t('Lab: {title}', { title })}>
       <header class="bar" part="header">
         <div class="title">${renderBreadcrumb(this.protocol, labTexts, t)} <h2>${title}</h2></div>
         ${this.#hasSwitch ? renderRunOnSwitch(livePlaceOf(this.runOn), t, place => this.#runOn(place)) : nothing}
@@ -376,12 +402,18 @@ export class SwarmLab extends LitElement {
           @click=${() => this.#panels.load().then(panels => panels.openCaptions())}>${t('Add captions')}</button>
         <button type="button" id="section-share" aria-haspopup="dialog" ?disabled=${session === null}
           @click=${() => this.#panels.load().then(panels => panels.openShareDialog())}>${t('Share or embed')}</button>
+        ${isFitted ? nothing : this.#renderFitSwitch(t)}
         <p class="description">${introduction?.setup}</p>
       </header>
       <slot></slot>
       ${this.error === null ? nothing : html`<p class="error" part="error" role="alert">${t('This run could not be opened')}. ${this.error}</p>`}
-      ${session === null ? html`<p class="quiet">${this.error === null ? t('Loading…') : nothing}</p>` : this.#renderRun(session, t)}
+      ${session === null ? this.#renderLoading(t) : this.#renderRun(session, title, t)}
     </div>`
+  }
+
+  #renderLoading(t: Translator): TemplateResult | typeof nothing {
+    if (this.error !== null) return nothing
+    return html`<p class="loading quiet"><span>${t('Loading…')}</span><span>${t('Scroll to this lab before printing, so that it loads.')}</span></p>`
   }
 
   /** Returns a function that reverts the user's last change, or null if there is nothing to undo. */
@@ -396,7 +428,7 @@ export class SwarmLab extends LitElement {
     return isMutant ? () => this.#changeAttributes({ mutant: null }, null) : null
   }
 
-  #renderRun(session: LabSession, t: Translator): TemplateResult {
+  #renderRun(session: LabSession, title: string, t: Translator): TemplateResult {
     const labTexts = this.#labTexts.texts ?? englishLabTexts(session.lab)
     const { room, password, relays, meet, compact } = this
     const panels = this.#panels.value
@@ -428,10 +460,10 @@ export class SwarmLab extends LitElement {
         ${this.#isAwaitingLiveRun ? html`<p class="stage waiting quiet">${t('The live run appears here once this tab has joined it.')}</p>` : nothing}
         <div class="stage" part="stage" ?hidden=${this.#isAwaitingLiveRun}>
           <div class="bar settings">
-            ${renderBackendBadge(session, t)}
+            ${this.#isFitted ? html`<h2>${title}</h2>` : renderBackendBadge(session, t)}
             ${renderScenarioChoice(session, labTexts, t, change => this.#changeRun(session, change))}
             <div class="bar parameters ${session.lab.parameters ? 'declared' : ''}" part="parameters">${compact ? nothing : panels?.renderParameters(shown)}</div>
-            ${panels?.renderRestartNotice(shown)}
+            ${panels?.renderRestartNotice(shown)} ${this.#isFitted ? this.#renderFitSwitch(t) : nothing}
           </div>
           ${comparison?.renderTitle(overview)} ${this.#overview.render(overview)} ${comparison?.render(overview, this.#attributes)}
           <div class="try-it">${compact ? nothing : panels?.renderTryIt(shown)}</div>

@@ -1,8 +1,11 @@
 // Links to a lab in the URL hash, which is never sent to a server: share links, and links in the text around the lab. The
-// hash names the lab, so that several labs on a page have separate links. A lab with `links="off"` ignores them.
+// hash names the lab, so that several labs on a page have separate links. A share link follows the page's own
+// anchor or route, so that it opens on the same slide. A lab with `links="off"` ignores them.
 
 import type { LitElement, ReactiveController } from 'lit'
-import { linkFields } from '../../network/room/link.ts'
+import { linkFields, splitFragment } from '../../network/room/link.ts'
+import { openedUrl } from '../../services/page/page-link.ts'
+import { slideSelector } from '../shared/surroundings.ts'
 
 export const shareLinkPrefix = '#swarm-lab='
 
@@ -15,9 +18,11 @@ export interface LabLink {
 export class UrlHashController implements ReactiveController {
   readonly #host: LitElement
   #isUnread = true
+  /** A deck rewrites the hash long before the reader gets to the lab's slide. */
+  #firstUrl: string | null = null
   readonly #onHashChange = () => {
     this.#isUnread = true
-    if (this.#link?.type === 'text') this.#host.scrollIntoView({ block: 'nearest' }) // it loads only when visible
+    if (this.#link !== null) this.scrollToLab() // It loads only when it is visible.
     this.#host.requestUpdate()
   }
   /** A second click on the same link does not change the hash. */
@@ -32,6 +37,7 @@ export class UrlHashController implements ReactiveController {
   }
 
   hostConnected(): void {
+    if (!this.#host.hasUpdated && this.#host.closest(slideSelector)) this.#firstUrl = openedUrl()
     window.addEventListener('hashchange', this.#onHashChange)
     window.addEventListener('click', this.#onClick)
     this.#onHashChange()
@@ -46,21 +52,34 @@ export class UrlHashController implements ReactiveController {
   takeLink(): LabLink | null {
     if (!this.#isUnread) return null
     this.#isUnread = false
-    return this.#link
+    const link = this.#link
+    this.#firstUrl = null
+    return link
+  }
+
+  /** Does nothing if the lab starts in the upper half of the window, or if a deck decides what is shown. */
+  scrollToLab(): void {
+    const { top } = this.#host.getBoundingClientRect()
+    if ((top < 0 || top > innerHeight / 2) && !this.#host.closest(slideSelector)) this.#host.scrollIntoView()
   }
 
   urlWithShareLink(link: string): string {
-    return `${location.href.replace(/#.*$/s, '')}${shareLinkPrefix}${this.#labKey}&${link}`
+    const { route } = splitFragment(location.href)
+    return Object.assign(new URL(location.href), { hash: `${route && `${route}?`}${this.#shareStart}${link}` }).href
   }
 
   get #link(): LabLink | null {
-    if (this.#host.getAttribute('links') === 'off' || linkFields(location.href).has('room')) return null
-    const { hash } = location
-    const [shareStart, textStart] = [`${shareLinkPrefix}${this.#labKey}&`, `#${encodeURIComponent(this.#host.id)}?`]
-    if (hash.startsWith(shareStart)) return { type: 'share', fields: hash.slice(shareStart.length) }
-    if (this.#host.id !== '' && hash.startsWith(textStart))
-      return { type: 'text', fields: hash.slice(textStart.length) }
-    return null
+    const url = this.#firstUrl ?? location.href
+    if (this.#host.getAttribute('links') === 'off' || linkFields(url).has('room')) return null
+    const { route } = splitFragment(url)
+    const fields = new URL(url).hash.slice(route === '' ? 1 : route.length + 2)
+    if (fields.startsWith(this.#shareStart)) return { type: 'share', fields: fields.slice(this.#shareStart.length) }
+    const isTextLink = route !== '' && route === encodeURIComponent(this.#host.id) && fields !== ''
+    return isTextLink && !linkFields(url).has('swarm-lab') ? { type: 'text', fields } : null
+  }
+
+  get #shareStart(): string {
+    return `swarm-lab=${this.#labKey}&`
   }
 
   /** The element's ID, or its one-based index among the page's labs. */

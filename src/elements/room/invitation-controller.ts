@@ -9,6 +9,7 @@ import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import { pageLinkFields } from '../../services/page/page-link.ts'
 import { pageRoomOf } from '../../services/page/page-room.ts'
+import { copyFrom } from '../shared/copy-text.ts'
 import { qrCode } from '../shared/qr-code.ts'
 import { renderInvitation } from './invitation-view.ts'
 
@@ -145,7 +146,7 @@ export class InvitationController implements ReactiveController {
       <div class="row">
         ${
           navigator.clipboard
-            ? html`<button class="quiet" part="button" @click=${() => void this.#copySignalingText(signaling.type, text)}>
+            ? html`<button class="quiet" part="button" @click=${({ target }: Event) => void this.#copySignalingText(signaling.type, target as Element)}>
               ${isCopied ? t('Copied') : t('Copy')}</button>`
             : nothing
         }
@@ -170,9 +171,9 @@ export class InvitationController implements ReactiveController {
     await this.#attempt(async () => ({ type: 'invitation', text: await room.invite(), isCopied: false }))
   }
 
-  async #copySignalingText(type: 'invitation' | 'answer', text: string): Promise<void> {
-    await navigator.clipboard.writeText(text)
-    this.#setState({ type, text, isCopied: true })
+  async #copySignalingText(type: 'invitation' | 'answer', button: Element): Promise<void> {
+    const field = button.closest('.row')!.previousElementSibling!.querySelector('textarea')!
+    this.#setState({ type, text: field.value, isCopied: await copyFrom(field) })
   }
 
   async #attempt(run: () => Promise<ManualSignalingState>): Promise<void> {

@@ -4,6 +4,7 @@ import { css, html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import type { PageRoom } from '../../services/page/page-room.ts'
+import { copyFrom } from '../shared/copy-text.ts'
 import { qrCode } from '../shared/qr-code.ts'
 
 export const invitationStyles = css`
@@ -22,9 +23,10 @@ export const invitationStyles = css`
 
 /** `access` is a sentence that says what the link shares. */
 export function renderInvitation(link: string, access: string, t: Translator): TemplateResult {
+  if (!isHosted()) return renderNotHosted(t)
   const copy = async ({ target }: Event) => {
-    await navigator.clipboard.writeText(link)
-    Object.assign(target!, { textContent: t('Copied') })
+    const button = target as HTMLElement
+    if (await copyFrom(button.parentElement!.querySelector('input')!)) button.textContent = t('Copied')
   }
   return html`<div class="invitation">
     <p>${t('Scan the code or open the link on another device.')} ${access}</p>
@@ -32,19 +34,44 @@ export function renderInvitation(link: string, access: string, t: Translator): T
     <label>${t('Invitation link')}
       <input readonly .value=${link} @focus=${({ target }: Event) => (target as HTMLInputElement).select()}>
     </label>
-    ${
-      navigator.clipboard // only available in secure contexts
-        ? html`<button type="button" class="quiet" part="button" .textContent=${t('Copy link')} @click=${copy}></button>`
-        : nothing
-    }
+    <button type="button" class="quiet" part="button" .textContent=${t('Copy link')} @click=${copy}></button>
     <p class="note">${t('Participants can see each other’s IP addresses.')}
       ${isLocalUrl(link) ? t('This address only works on this computer. To invite other devices, open the page at an address that they can reach.') : nothing}</p>
   </div>`
 }
 
 export function renderPublicServerConsent(pageRoom: PageRoom, t: Translator): TemplateResult {
+  if (!isHosted()) return renderNotHosted(t)
   return html`<div class="invitation">
     <p>${t('Devices on this site find each other through public Nostr relays and STUN servers. Those servers are run by third parties and see your IP address, but not your messages.')}</p>
     <button type="button" class="primary" @click=${() => pageRoom.allowPublicServers()}>${t('Use public servers')}</button>
   </div>`
+}
+
+const isHosted = (): boolean => /^https?:$/.test(location.protocol)
+
+const renderNotHosted = (t: Translator): TemplateResult =>
+  html`<p class="invitation">${t('This page has no web address that another device could open. To invite one, put the file on a web server.')}</p>`
+
+/** Says what to do instead wherever a new tab would be blocked, or could not find this one. */
+export function renderAnotherTab(url: () => string, t: Translator): TemplateResult {
+  // Without `noopener`, the new tab would inherit this tab's session storage, and with it the names of its peers.
+  if (canOpenTab())
+    return html`<button type="button" class="primary" part="button" @click=${() => void open(url(), '_blank', 'noopener')}>${t('Open another tab')}</button>`
+  const text =
+    origin === 'null' && location.protocol !== 'file:'
+      ? t('This frame is sandboxed, so it cannot connect to your other tabs.')
+      : t('To add a tab, open this page again in another tab of your browser.')
+  return html`<span class="quiet">${text}</span>`
+}
+
+/** Browsers give a frame on another site its own storage and channels, apart from the tabs that show the same URL. */
+function canOpenTab(): boolean {
+  if (window === top) return location.protocol === 'file:' || origin !== 'null'
+  try {
+    const { sandbox } = frameElement as HTMLIFrameElement
+    return isHosted() && top!.origin === origin && (sandbox.length === 0 || sandbox.contains('allow-popups'))
+  } catch {
+    return false
+  }
 }

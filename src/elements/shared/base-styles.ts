@@ -31,6 +31,8 @@ export const baseStyles = css`
   /* A custom property, so that nested elements inherit the theme. */
   :host([theme='light']) { --tabswarm-theme: light; }
   :host([theme='dark']) { --tabswarm-theme: dark; }
+  /* The page's background may not suit a theme that the author has chosen. The shadow pads it without moving anything. */
+  :host([theme]:not([theme=''])) { border-radius: var(--radius-surface); background: var(--ground); box-shadow: 0 0 0 var(--space-2) var(--ground); }
   *, ::before, ::after { box-sizing: border-box; }
   button, input, select, textarea { font: inherit; color: inherit; }
   /* Only WebKit matches this. It paints a native control over a select's background, so we turn that off and draw the
@@ -68,11 +70,18 @@ export const baseStyles = css`
   :focus-visible { outline: 3px solid var(--accent); outline-offset: 2px; }
   h2, h3, h4, p, ul, ol, dl, dd, figure { margin: 0; padding: 0; }
   ul, ol { list-style: none; }
+  .heading { display: flex; gap: var(--space-2); align-items: center; justify-content: space-between; }
+  .heading > button { font-size: var(--small); }
   .quiet { color: var(--quiet); }
   .number { font-variant-numeric: tabular-nums; }
   .field-name { display: block; }
   .field-name::first-letter { text-transform: uppercase; }
   .unseen { position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%); }
+  /* Browsers leave out the page's background, so a dark theme's text would be unreadable. */
+  @media print {
+    :host { color-scheme: light !important; break-inside: avoid; print-color-adjust: exact; }
+    .heading > button { display: none; }
+  }
   @media (prefers-reduced-motion: reduce) {
     *, ::before, ::after { animation: none !important; transition: none !important; }
   }

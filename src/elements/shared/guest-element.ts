@@ -1,10 +1,21 @@
-// Makes an element a good guest on any page: it takes the page's theme, ignores the page's root font size, and keeps
-// the keys that it handles to itself. `loadElement` applies this to every element.
+// Makes an element a good guest on any page: it takes the page's theme, ignores the page's root font size, keeps the keys
+// and gestures that it handles to itself, copes with a sandbox, and reports invalid attributes. `loadElement` applies this to every element.
 
 import type { CSSResult, CSSResultGroup, LitElement } from 'lit'
 import { styleSheetOf } from '../../diagrams/style-sheet.ts'
-import { ancestorsOf } from './ancestors.ts'
-import { themeToImpose, watchPageTheme } from './page-theme.ts'
+import type { InvalidAttribute } from './author-errors.ts'
+import { themeToImpose } from './page-theme.ts'
+import { ancestorsOf, isHidden, slideSelector, watchSurroundings } from './surroundings.ts'
+
+/** The attributes that take one of a few values. An element validates its other attributes itself. */
+const allowedValues: Readonly<Record<string, readonly string[]>> = {
+  theme: ['light', 'dark'],
+  peers: Array.from({ length: 12 }, (_, index) => `${index + 1}`),
+  'run-on': ['tabs', 'devices', 'off'],
+  keys: ['on', 'off'],
+  links: ['on', 'off'],
+  loading: ['eager', 'lazy'],
+}
 
 const connectedGuests = new Set<LitElement>()
 const isGuest = (target: EventTarget | null): boolean => connectedGuests.has(target as LitElement)
@@ -14,6 +25,7 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
     readonly #states = this.attachInternals().states
     #connection: AbortController | null = null
     #ink: string | null = null
+    #invalid: InvalidAttribute | null = null
 
     protected static override finalizeStyles(styles?: CSSResultGroup): CSSStyleSheet[] {
       // biome-ignore lint/complexity/noThisInStatic: the base class is a parameter, and this method is protected.
@@ -35,7 +47,18 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
         }
         this.addEventListener(type, listenLast, { capture: true, signal })
       }
-      watchPageTheme(this, () => this.#followTheme(), signal)
+      for (const type of ['wheel', 'touchstart', 'touchmove', 'touchend'])
+        this.addEventListener(type, keepOwnGesture, { passive: true, signal })
+      // reveal.js swipes with pointer events, which our own menus need to see on the document.
+      if (this.closest(slideSelector)) this.setAttribute('data-prevent-swipe', '')
+      if (window !== top || origin === 'null')
+        void import('./sandbox.ts').then(({ workAroundSandbox }) => workAroundSandbox(this, signal))
+      const onChange = () => {
+        this.#followTheme()
+        this.#checkAttributes()
+        this.#closeDialogsIfHidden()
+      }
+      watchSurroundings(this, onChange, signal)
     }
 
     override disconnectedCallback(): void {
@@ -43,6 +66,24 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
       connectedGuests.delete(this)
       this.#connection?.abort()
       this.#states.clear()
+    }
+
+    /** A modal dialog on a hidden slide would block the whole deck. */
+    #closeDialogsIfHidden(): void {
+      for (const guest of connectedGuests) {
+        const dialog = guest.shadowRoot?.querySelector<HTMLDialogElement>('dialog:modal')
+        if (dialog && ancestorsOf(guest).includes(this) && isHidden(this)) dialog.close()
+      }
+    }
+
+    #checkAttributes(): void {
+      const invalid =
+        Object.entries(allowedValues)
+          .map(([name, allowed]) => ({ name, allowed, value: this.getAttribute(name) ?? '' }))
+          .find(({ value, allowed }) => value !== '' && !allowed.includes(value)) ?? null
+      if (JSON.stringify(invalid) === JSON.stringify(this.#invalid)) return
+      this.#invalid = invalid
+      void import('./author-errors.ts').then(({ showInvalidAttribute }) => showInvalidAttribute(this, this.#invalid))
     }
 
     #followTheme(): void {
@@ -65,6 +106,19 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
  */
 function keepOwnKey(event: KeyboardEvent): void {
   if (event.defaultPrevented || (isGuest(event.target) && isUsedByControl(event))) event.stopPropagation()
+}
+
+/** Some decks change slides on any wheel or swipe, even one that scrolls a panel or drags a slider. */
+function keepOwnGesture(event: Event): void {
+  const path = event.composedPath()
+  const usesGesture = (target: EventTarget): boolean => {
+    if (!(target instanceof Element)) return false
+    const { overflowX, overflowY, touchAction } = getComputedStyle(target)
+    if (event.type !== 'wheel' && (touchAction !== 'auto' || target.matches('[type=range]'))) return true
+    const canScroll = target.scrollHeight > target.clientHeight || target.scrollWidth > target.clientWidth
+    return target.matches('dialog') || (canScroll && /auto|scroll/.test(overflowX + overflowY))
+  }
+  if (path.slice(0, path.indexOf(event.currentTarget!) + 1).some(usesGesture)) event.stopPropagation()
 }
 
 const activationKeys = /^( |Enter)$/

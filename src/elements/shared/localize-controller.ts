@@ -6,7 +6,7 @@ import { type Language, matchLanguage } from '../../locales/languages.ts'
 import { loadTranslator } from '../../locales/load-translator.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { english } from '../../locales/translator.ts'
-import { ancestorsOf } from './ancestors.ts'
+import { ancestorsOf, languageOf } from './surroundings.ts'
 
 export class LocalizeController implements ReactiveController {
   readonly #host: LitElement
@@ -41,8 +41,7 @@ export class LocalizeController implements ReactiveController {
   }
 
   #updateLanguage(): void {
-    const tag = ancestorsOf(this.#host).find(ancestor => ancestor.lang !== '')?.lang ?? 'en'
-    const code = matchLanguage(tag)
+    const code = matchLanguage(languageOf(this.#host))
     if (code !== this.#code) this.loaded = this.#load(code).catch(reportError)
   }
 

@@ -1,11 +1,9 @@
 // Finds out whether the page around an element is light or dark. Many pages never declare a `color-scheme`, and a slide
 // or a banner can differ from the rest of its page, so the colors that the page really shows decide.
 
-import { ancestorsOf } from './ancestors.ts'
+import { ancestorsOf, darkSystemQuery } from './surroundings.ts'
 
 type Theme = 'light' | 'dark'
-
-const darkSystemQuery = '(prefers-color-scheme: dark)'
 
 /** Returns null if the `color-scheme` that the element inherits already matches its surroundings. */
 export function themeToImpose(element: HTMLElement): Theme | null {
@@ -46,32 +44,4 @@ function parseColor(color: string): { readonly lightness: number; readonly alpha
   if (color.startsWith('l')) return { lightness: first / 100, alpha }
   const luma = 0.3 * first + 0.59 * second + 0.11 * third
   return { lightness: color.startsWith('rgb') ? luma / 255 : luma, alpha }
-}
-
-/** Calls back before the next paint, and again whenever the colors around the element may have changed. */
-export function watchPageTheme(element: HTMLElement, onChange: () => void, signal: AbortSignal): void {
-  const ancestors = ancestorsOf(element).slice(1)
-  let frame = 0
-  const schedule = (): void => {
-    cancelAnimationFrame(frame)
-    frame = requestAnimationFrame(onChange)
-  }
-
-  // A theme switch sets an attribute on an ancestor, or swaps a style sheet.
-  const observer = new MutationObserver(schedule)
-  observer.observe(element, { attributeFilter: ['theme'] })
-  for (const ancestor of ancestors) observer.observe(ancestor, { attributes: true })
-  observer.observe(document.head, { attributes: true, childList: true, subtree: true })
-  // The new colors arrive later if the sheet has to load, or if the page fades to them.
-  const onSettled = ({ target }: Event): void => {
-    if (target instanceof HTMLLinkElement || ancestors.includes(target as HTMLElement)) schedule()
-  }
-  for (const type of ['load', 'transitionend']) document.addEventListener(type, onSettled, { capture: true, signal })
-  matchMedia(darkSystemQuery).addEventListener('change', schedule, { signal })
-
-  signal.addEventListener('abort', () => {
-    observer.disconnect()
-    cancelAnimationFrame(frame)
-  })
-  schedule()
 }

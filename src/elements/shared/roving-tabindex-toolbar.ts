@@ -88,4 +88,5 @@ export const toolIcons = {
   redo: 'M15 7l5 5-5 5M20 12H10a6 6 0 0 0-6 6',
   versions: 'M4 5v5h5M4.6 10a8 8 0 1 1-.4 4M12 8v4l3 2',
   invite: 'M15 19a5 5 0 0 0-10 0M10 11a3 3 0 1 0 0-6 3 3 0 0 0 0 6M18 8v6M15 11h6',
+  embed: 'M8 7l-5 5 5 5M16 7l5 5-5 5M13.5 5l-3 14',
 } as const

@@ -1,7 +1,7 @@
 // A pool of workers that search nonces, with all processor cores but one: the page keeps that. Several searches take turns.
 
 import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
-import { allNonces } from '../../algorithms/blockchain/nonce-search.ts'
+import { allNonces, findNonce } from '../../algorithms/blockchain/nonce-search.ts'
 import { sleep } from '../../network/async/sleep.ts'
 import type { MiningWorkerRequest, MiningWorkerResponse } from './mining-worker.ts'
 
@@ -15,7 +15,6 @@ export interface MiningOptions {
 interface NonceSearch extends MiningOptions {
   readonly header: BlockHeader
   readonly resolve: (found: BlockHeader | null) => void
-  readonly reject: (error: Error) => void
   readonly found: BlockHeader[]
   nextNonce: number
   triedNonces: number
@@ -26,17 +25,15 @@ interface NonceSearch extends MiningOptions {
 const nonceRangeSize = 2 ** 16
 
 export class MiningPool {
-  readonly #workers: readonly Worker[]
-  readonly #idleWorkers: Worker[]
+  readonly #workers: readonly MiningWorker[]
+  readonly #idleWorkers: MiningWorker[]
   /** The next one in turn first. */
   #searches: readonly NonceSearch[] = []
   readonly #restFactor: () => number
-  /** A worker has failed. */
-  #error: Error | null = null
 
   /** `restFactor`: after each range, a worker rests for so many times as long as the range has taken. */
   constructor(workerCount = Math.max(1, navigator.hardwareConcurrency - 1), restFactor: () => number = () => 0) {
-    this.#workers = Array.from({ length: workerCount }, startWorker)
+    this.#workers = Array.from({ length: workerCount }, () => new MiningWorker())
     this.#idleWorkers = [...this.#workers]
     this.#restFactor = restFactor
   }
@@ -45,34 +42,24 @@ export class MiningPool {
     return this.#workers.length
   }
 
-  /**
-   * The header with the first nonce whose hash meets the target. Null if there is none, or if the search was stopped.
-   * Rejects if the browser does not start the workers.
-   */
+  /** The header with the first nonce whose hash meets the target. Null if there is none, or if the search was stopped. */
   mine(header: BlockHeader, options: MiningOptions = {}): Promise<BlockHeader | null> {
-    if (this.#error !== null) return Promise.reject(this.#error)
-    return new Promise((resolve, reject) => {
+    return new Promise(resolve => {
       const progress = { found: [], nextNonce: allNonces.first, triedNonces: 0, rangesInProgress: 0 }
-      this.#searches = [...this.#searches, { header, resolve, reject, ...options, ...progress }]
+      this.#searches = [...this.#searches, { header, resolve, ...options, ...progress }]
       for (const worker of this.#idleWorkers.splice(0)) void this.#searchRanges(worker)
     })
   }
 
   /** A search that is under way never ends. */
   close(): void {
-    for (const worker of this.#workers) worker.terminate()
+    for (const worker of this.#workers) worker.close()
   }
 
-  async #searchRanges(worker: Worker): Promise<void> {
+  async #searchRanges(worker: MiningWorker): Promise<void> {
     for (let search = this.#takeTurn(); search !== undefined; search = this.#takeTurn()) {
       const startedMs = performance.now()
-      try {
-        await searchRange(worker, search)
-      } catch (error) {
-        this.#error = error as Error
-        for (const { reject } of [search, ...this.#searches]) reject(this.#error)
-        return
-      }
+      await searchRange(worker, search)
       resolveIfOver(search)
       const restMs = this.#restFactor() * (performance.now() - startedMs)
       if (restMs > 0) await sleep(restMs)
@@ -99,22 +86,48 @@ function resolveIfOver(search: NonceSearch): void {
 const firstFound = ({ found }: NonceSearch): BlockHeader | null =>
   found.toSorted((left, right) => left.nonce - right.nonce)[0] ?? null
 
-async function searchRange(worker: Worker, search: NonceSearch): Promise<void> {
+async function searchRange(worker: MiningWorker, search: NonceSearch): Promise<void> {
   const range = { first: search.nextNonce, count: nonceRangeSize }
   search.nextNonce += range.count
   search.rangesInProgress++
-  const result = await requestFromWorker(worker, { header: search.header, range })
+  const result = await worker.search({ header: search.header, range })
   search.rangesInProgress--
   if (result !== null) search.found.push(result)
   search.triedNonces += result === null ? range.count : result.nonce - range.first + 1
   search.onProgress?.(search.triedNonces)
 }
 
-const startWorker = (): Worker => new Worker(new URL('./mining-worker.js', import.meta.url), { type: 'module' })
+/** Searches on the page's own thread if the browser refuses the worker, as a Content Security Policy can make it do. */
+class MiningWorker {
+  #worker: Worker | null = null
+  #pending: (() => void) | null = null
+  #isClosed = false
 
-const requestFromWorker = (worker: Worker, request: MiningWorkerRequest): Promise<MiningWorkerResponse> =>
-  new Promise((resolve, reject) => {
-    worker.onmessage = ({ data }: MessageEvent<MiningWorkerResponse>) => resolve(data)
-    worker.onerror = ({ message }) => reject(new Error(message || 'the browser does not start the worker'))
-    worker.postMessage(request)
-  })
+  constructor() {
+    try {
+      this.#worker = new Worker(new URL('./mining-worker.js', import.meta.url), { type: 'module' })
+      this.#worker.onerror = () => {
+        this.#worker = null
+        this.#pending?.()
+      }
+    } catch {
+      // Some browsers throw, and others fire `error`.
+    }
+  }
+
+  /** Never resolves after `close`. */
+  search(request: MiningWorkerRequest): Promise<MiningWorkerResponse> {
+    return new Promise(resolve => {
+      const searchHere = () => setTimeout(() => this.#isClosed || resolve(findNonce(request.header, request.range)))
+      if (this.#worker === null) return void searchHere()
+      this.#pending = searchHere
+      this.#worker.onmessage = ({ data }: MessageEvent<MiningWorkerResponse>) => resolve(data)
+      this.#worker.postMessage(request)
+    })
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#worker?.terminate()
+  }
+}

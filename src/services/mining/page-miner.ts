@@ -8,12 +8,11 @@ import { MiningPool } from './mining-pool.ts'
 const restFactorInBackground = 3
 
 /** Kept apart, so that the instructor of a class cannot undo the choice of the user. */
-type MinerStopReason = 'user' | 'role'
+type MinerStopReason = 'user' | 'role' | 'hidden'
 
 interface CurrentSearch {
   readonly header: BlockHeader
   readonly resolve: (header: BlockHeader) => void
-  readonly reject: (error: Error) => void
   readonly stop: AbortController
 }
 
@@ -28,6 +27,8 @@ export class PageMiner {
   #pool: MiningPool | null = null
   #battery: Battery | null = null
   readonly #stopReasons = new Set<MinerStopReason>()
+  /** Whether each element that shows the mining is hidden. */
+  readonly #views = new Map<object, boolean>()
   #triedNonces = 0
 
   /** Since the page was loaded. */
@@ -54,8 +55,8 @@ export class PageMiner {
    */
   findNonce(node: object, header: BlockHeader): Promise<BlockHeader> {
     this.#searches.get(node)?.stop.abort()
-    return new Promise((resolve, reject) => {
-      this.#search(node, { header, resolve, reject, stop: new AbortController() })
+    return new Promise(resolve => {
+      this.#search(node, { header, resolve, stop: new AbortController() })
     })
   }
 
@@ -77,10 +78,18 @@ export class PageMiner {
     for (const [node, search] of this.#searches) this.#search(node, { ...search, stop: new AbortController() })
   }
 
+  /** Mining pauses while all the elements that show it are hidden, as on another slide. Null removes the view. */
+  setViewHidden(view: object, isHidden: boolean | null): void {
+    if (isHidden === null) this.#views.delete(view)
+    else this.#views.set(view, isHidden)
+    if (this.#views.size > 0 && [...this.#views.values()].every(Boolean)) this.stop('hidden')
+    else this.resume('hidden')
+  }
+
   #search(node: object, search: CurrentSearch): void {
     this.#searches.set(node, search)
     if (this.isStopped) return
-    const { header, resolve, reject, stop } = search
+    const { header, resolve, stop } = search
     let triedBefore = 0
     const onProgress = (tried: number) => {
       this.#triedNonces += tried - triedBefore
@@ -88,9 +97,9 @@ export class PageMiner {
     }
     if (this.#pool === null) void this.#findBattery()
     this.#pool ??= new MiningPool(undefined, () => (this.isThrottled ? restFactorInBackground : 0))
-    this.#pool.mine(header, { signal: stop.signal, onProgress }).then(found => {
+    void this.#pool.mine(header, { signal: stop.signal, onProgress }).then(found => {
       if (!stop.signal.aborted) resolve(found ?? header)
-    }, reject)
+    })
   }
 
   async #findBattery(): Promise<void> {

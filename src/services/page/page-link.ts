@@ -3,25 +3,41 @@
 
 import { parseRoomLink, type RoomAddress, splitFragment } from '../../network/room/link.ts'
 import { convertOldLink } from './old-links.ts'
+import { loadText, saveText } from './web-storage.ts'
 
 /** What a page uses a room for: its activities, a `<swarm-room>`, its documents, a class, or the live run of a named lab. */
 export type RoomPurpose = 'swarm' | 'room' | 'documents' | 'class' | `lab ${string}`
 
+const namesRoom = (url: string) => URL.canParse(url) && splitFragment(convertOldLink(url)).fields.has('room')
+const isOfThisPage = (url: string) => new URL(url).pathname === new URL(location.href).pathname
+
 /** A slide deck or a router may rewrite the fragment before any element has loaded, but the navigation entry keeps it. */
+export const openedUrl = (): string => performance.getEntriesByType('navigation')[0]?.name || location.href
+
+const linkKey = 'tabswarm page link'
 let latestLink: string | null | undefined
 
 function linkedUrl(): URL {
-  if (latestLink === undefined) latestLink = performance.getEntriesByType('navigation')[0]?.name ?? null
-  const namesRoom = (url: string) => URL.canParse(url) && splitFragment(convertOldLink(url)).fields.has('room')
-  const isOfThisPage = (url: string) => new URL(url).pathname === new URL(location.href).pathname
+  if (latestLink === undefined) latestLink = linkBeforeReload() || openedUrl()
   // Following an anchor does not take the visitor out of their room.
   if (latestLink === null || namesRoom(location.href) || !namesRoom(latestLink) || !isOfThisPage(latestLink))
     latestLink = location.href
+  saveText('sessionStorage', linkKey, namesRoom(latestLink) ? latestLink : '')
   return new URL(latestLink)
 }
 
+/** Nor does a reload, although a deck has replaced the link with the number of the slide by then. */
+function linkBeforeReload(): string {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  const hasRoute = splitFragment(location.href).route !== ''
+  return navigation?.type === 'reload' && hasRoute ? loadText('sessionStorage', linkKey) : ''
+}
+
 /** A page calls this when it removes the link from its URL on purpose. */
-export const forgetPageLink = (): void => void (latestLink = null)
+export function forgetPageLink(): void {
+  latestLink = null
+  saveText('sessionStorage', linkKey, '')
+}
 
 export const pageLinkFields = (): URLSearchParams => splitFragment(convertOldLink(linkedUrl())).fields
 

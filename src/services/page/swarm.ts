@@ -26,7 +26,7 @@ import {
 import { load, save } from './web-storage.ts'
 
 /** A second tab hides the first, so a new swarm starts with enough peers on one page to tolerate a Byzantine fault. */
-const initialPeerCount = 4
+const defaultPeerCount = 4
 
 const savedPeer = record({ number: uint, name: textOf(64), color: uint })
 type SavedPeer = Infer<typeof savedPeer>
@@ -37,12 +37,14 @@ const savedTabs = list(record({ tabIndex: uint, peer: savedPeer }), 256)
 
 const swarms = new ReferenceCountedMap<PageSwarm>(swarm => swarm.close())
 
-/** Widgets with the same `key` share a swarm. New peers are named after `animals`. */
+/** Widgets with the same `key` share a swarm. New peers are named after `animals`. The first widget sets `peerCount`. */
 export const acquirePageSwarm = (
   key: string,
   openRoom: () => Promise<PageRoom>,
   animals: readonly string[],
-): Promise<CountedReference<PageSwarm>> => swarms.acquire(key, async () => new PageSwarm(await openRoom(), animals))
+  peerCount?: number,
+): Promise<CountedReference<PageSwarm>> =>
+  swarms.acquire(key, async () => new PageSwarm(await openRoom(), animals, peerCount))
 
 /** Shows a room that the page has joined by other means. The page's member is the only local peer. */
 export const acquireSwarmOfRoom = (
@@ -71,12 +73,14 @@ export class PageSwarm {
   #isClosed = false
   #isRefreshScheduled = false
 
-  constructor(pageRoom: PageRoom | null, animals: readonly string[]) {
+  constructor(pageRoom: PageRoom | null, animals: readonly string[], peerCount = defaultPeerCount) {
+    const initialPeerCount =
+      Number.isInteger(peerCount) && peerCount >= 1 && peerCount <= localPeersMax ? peerCount : defaultPeerCount
     this.pageRoom = pageRoom
     this.#animals = animals
     if (pageRoom === null) return
     pageRoom.subscribe(() => this.#notify())
-    const saved = load('sessionStorage', `${pageRoom.key} peers`, savedPeers) ?? []
+    const saved = load('sessionStorage', this.#savedPeersKey, savedPeers) ?? []
     const isNew = pageRoom.isNewVisit && saved.length === 0
     if (isNew) {
       save('localStorage', `${pageRoom.key} count`, 0)
@@ -181,7 +185,13 @@ export class PageSwarm {
 
   #remember(peers: readonly SavedPeer[]): void {
     this.#saved = peers
-    save('sessionStorage', `${this.pageRoom!.key} peers`, peers)
+    save('sessionStorage', this.#savedPeersKey, peers)
+  }
+
+  /** A frame shares its tab's session storage, and a popup copies it. A deck's speaker view must not run the same peers again. */
+  get #savedPeersKey(): string {
+    const isOtherView = globalThis.window !== globalThis.top || Boolean(globalThis.opener)
+    return `${this.pageRoom!.key} peers${isOtherView ? ` in ${location.search}` : ''}`
   }
 
   /** A new tab takes over the identity of one that was closed, with its coins and ballots. So it takes its name too. */

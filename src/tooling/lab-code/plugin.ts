@@ -13,8 +13,7 @@ const protocolsFolder = join(import.meta.dirname, '../../protocols').replaceAll(
 const coverageModule = posix.join(protocolsFolder, '../elements/lab/code/coverage.ts')
 const labModule = /virtual:lab-code\/([\w-]+)-code$/
 
-/** Only the site has a playground to link to. */
-export const labCodePlugin = ({ hasPlayground = false } = {}): Plugin => ({
+export const labCodePlugin = (): Plugin => ({
   name: 'lab-code',
   resolveId: { filter: { id: /^virtual:lab-code\// }, handler: id => `\0${id}` },
   load: {
@@ -27,7 +26,7 @@ export const labCodePlugin = ({ hasPlayground = false } = {}): Plugin => ({
         return { code, map, moduleType: 'ts' }
       }
       const name = labModule.exec(id)?.[1]
-      if (name === undefined) return { code: loaders(hasPlayground), map, moduleType: 'js' }
+      if (name === undefined) return { code: loaders(), map, moduleType: 'js' }
       const sources = readLabSources(name)
       for (const path of Object.keys(sources)) this.addWatchFile(`${protocolsFolder}/${path}`)
       return { code: labCode(name, sources), map, moduleType: 'js' }
@@ -35,15 +34,12 @@ export const labCodePlugin = ({ hasPlayground = false } = {}): Plugin => ({
   },
 })
 
-function loaders(hasPlayground: boolean): string {
+function loaders(): string {
   const imports = labNames().map(name => `['${name}', () => import('virtual:lab-code/${name}-code')]`)
-  // The built site keeps its chunks in assets/, and the dev server serves the site at its root.
-  const playground = `new URL((import.meta.env.DEV ? '/' : '../') + 'demo/playground.html', import.meta.url)`
   return `import { labSources } from 'virtual:lab-sources'
 const copies = new Map([${imports}])
 export const loadLabSources = async name => (await labSources.get(name)?.())?.default ?? null
-export const loadInstrumentedLab = async name => (await copies.get(name)?.())?.default ?? null
-export const playgroundUrl = () => ${hasPlayground ? playground : 'null'}`
+export const loadInstrumentedLab = async name => (await copies.get(name)?.())?.default ?? null`
 }
 
 /** Importing the lab also keeps the bundler from splitting the lab's own chunk to share a part of it with the copy. */

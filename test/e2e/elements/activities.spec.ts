@@ -188,7 +188,11 @@ test('the menu and the panels open and close by keyboard, and return the focus',
 
   const embed = activityOn(page).getByRole('button', { name: 'Embed' })
   await embed.press('Enter')
-  await expect(page.getByRole('region', { name: 'Embed' })).toContainText(`src="${site.origin}elements.js"`)
+  await expect(page.getByRole('dialog', { name: 'Embed “Gossip”' })).toBeVisible()
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('ArrowRight')
+  await expect(page.getByLabel('Code to paste')).toHaveValue(new RegExp(`src="${site.origin}elements.js"`))
   await page.keyboard.press('Escape')
   await expect(embed).toBeFocused()
 })

@@ -443,7 +443,7 @@ test('an iframe reports its height to the parent page', async ({ page }) => {
   const lab = page.frameLocator('iframe').locator('swarm-lab')
   await expect(lab.locator('.player')).toBeVisible()
   // Its panels come a moment later, and it grows once more.
-  const heightOfLab = () => lab.evaluate(element => Math.ceil(element.getBoundingClientRect().height))
+  const heightOfLab = () => lab.evaluate(element => Math.ceil(element.closest('main')!.getBoundingClientRect().height))
   const latestOf = (name: string) =>
     page.evaluate(
       name => (window as unknown as { heard: Record<string, unknown>[] }).heard.findLast(said => name in said),

@@ -2,6 +2,7 @@
 
 import { readFile, writeFile } from 'node:fs/promises'
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { embedCode } from '../embedding/embed-dialog.ts'
 import { findAccessibilityViolations, languagesAndColorSchemes } from './accessibility-checks.ts'
 import { openSection, openShareDialog } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -168,8 +169,8 @@ test('an invalid trace is rejected with its line and field, and the current run 
 test('the tag and the iframe open the same step of a changed run', async ({ page }) => {
   await openLab(page, 'protocol=raft&scenario=split-vote&seed=7')
   await openShareDialog(page)
-  await expect(page.getByLabel('HTML tag')).toHaveValue(
-    `<script type="module" src="${pages.origin}elements.js"></script>\n<swarm-lab protocol="raft" scenario="split-vote" seed="7"></swarm-lab>`,
+  expect(await embedCode(page, 'Web page')).toContain(
+    `<script type="module" src="${pages.origin}elements.js"></script>\n<swarm-lab protocol="raft" scenario="split-vote" seed="7" lang="en"></swarm-lab>`,
   )
   await page.keyboard.press('Escape')
   await move(page, 'Next key event')
@@ -177,7 +178,7 @@ test('the tag and the iframe open the same step of a changed run', async ({ page
   await move(page, 'Crash node')
   const caption = await page.locator('.sentences > p').first().innerText()
   await openShareDialog(page)
-  const code = `${await page.getByLabel('HTML tag').inputValue()}${await page.getByLabel('Iframe').inputValue()}`
+  const code = (await embedCode(page, 'Web page')) + (await embedCode(page, 'iframe'))
 
   await page.route('**/lesson', route => route.fulfill({ contentType: 'text/html', body: `<!doctype html>${code}` }))
   await page.goto(`${pages.origin}lesson`)

@@ -235,5 +235,5 @@ test('options that do not fit on a ballot are refused, and so is a second elemen
   await voteOn(ann).evaluate((first: SwarmVote) =>
     first.after(Object.assign(document.createElement('swarm-vote'), { joinedRoom: first.joinedRoom })),
   )
-  await expect(voteOn(ann).last().getByRole('alert')).toContainText('this page already shows this vote elsewhere.')
+  await expect(voteOn(ann).last()).toContainText('This activity is already running elsewhere on this page.')
 })

@@ -4,6 +4,7 @@
 
 import { expect, type Page } from '@playwright/test'
 import { openShareDialog } from '../elements/lab-sections.ts'
+import { embedCode } from '../embedding/embed-dialog.ts'
 import { test } from './visitor.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
@@ -47,9 +48,7 @@ test('caption a run, reload, and share it with a student', async ({ newTab, newD
   await button(author, 'Next').click()
   await openShareDialog(author)
   const link = await author.getByRole('textbox', { name: 'Link to this walkthrough' }).inputValue()
-  const embeds = await Promise.all(
-    ['HTML tag', 'Iframe'].map(name => author.getByRole('textbox', { name }).inputValue()),
-  )
+  const embeds = [await embedCode(author, 'Web page'), await embedCode(author, 'iframe')]
 
   const student = await newDevice()
   await student.goto(link)

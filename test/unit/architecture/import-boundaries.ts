@@ -160,7 +160,7 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'site tooling',
     path: 'demo/tooling',
-    mayImport: ['demo', 'diagrams', 'locales', 'lab', 'assignments', 'tooling'],
+    mayImport: ['demo', 'elements', 'diagrams', 'locales', 'lab', 'assignments', 'tooling'],
     packages: ['platform'],
   },
   // Users copy these, so they reach the library only by its package name.

@@ -18,6 +18,7 @@ import type { RoomWithServices } from '../../../services/join-room.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { openEmbedDialog } from '../../embed/embed-button.ts'
 import { withTerms } from '../../lab/glossary/with-terms.ts'
 import { invitationStyles, renderPublicServerConsent } from '../../room/invitation-view.ts'
 import { joinErrorText } from '../../room/join-error.ts'
@@ -25,6 +26,7 @@ import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { siteUrl } from '../../shared/site-url.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
+import { VisibilityController } from '../../shared/visibility-controller.ts'
 import { renderConnections } from './connections.ts'
 import { type Experiment, ExperimentRunner } from './experiments.ts'
 import { type Notice, Notices } from './notices.ts'
@@ -32,23 +34,29 @@ import { PageSwarmController } from './page-swarm-controller.ts'
 import { renderChips, renderPresence } from './peer-controls.ts'
 import { type Card, type CardContext, type Content, PeerDirectory, type Scene, type Size } from './scene.ts'
 import { frameStyles } from './styles.ts'
-import { type Panel, renderEmbedding, TopBar } from './top-bar.ts'
+import { type Panel, TopBar } from './top-bar.ts'
 
 /** One message makes every peer on the page change within a few milliseconds. They share a redraw. */
 const redrawIntervalMs = 100
 /** Narrower frames have no room for a setting in the top bar. */
 const wideFrameMin = 600
 
+/** The elements that have a swarm, whether they run their activity or wait for a copy of it to stop. */
+const attached = new Set<ActivityElement<any, any>>()
+
 export abstract class ActivityElement<Model extends ActivityModel<Report>, Report> extends LitElement {
   static override readonly styles: CSSResultGroup = [baseStyles, invitationStyles, frameStyles]
   static override readonly properties: PropertyDeclarations = {
     room: textAttribute,
+    peers: { type: Number },
     joinedRoom: { attribute: false },
     noInvite: { type: Boolean, attribute: 'no-invite' },
   }
 
   /** Puts all visitors with the same room name into one swarm. By default, the swarm is private to the browser. */
   declare room: string
+  /** How many peers a new private swarm starts with, from 1 to 12. Defaults to 4. The first activity to load sets it for the page. */
+  declare peers: number | null
   /** A room from `joinRoom` to use instead of the page's swarm. */
   declare joinedRoom: RoomWithServices | null
   /** Hides the Invite button. Use it if the page has its own `<swarm-invite>`. */
@@ -64,8 +72,11 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   readonly #experiments = new ExperimentRunner(this)
   readonly #topBar = new TopBar(this)
   readonly #notices = new Notices(() => this.requestUpdate())
+  readonly #visibility = new VisibilityController(this)
   readonly #resizeObserver = new ResizeObserver(() => this.#measure())
   #activity: PageActivity<Model, Report> | null = null
+  /** The `instance` that `#activity` was opened for. */
+  #openedInstance = ''
   #scene: Scene<Report> | null = null
   #selected: LocalPeer | null = null
   #size: Size = { width: 0, height: 0 }
@@ -77,7 +88,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   constructor() {
     super()
     this.room = ''
-    this.joinedRoom = null
+    this.peers = this.joinedRoom = null
     this.noInvite = false
   }
 
@@ -109,12 +120,26 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     }))
   }
 
+  /** What the Embed dialog publishes, apart from the number of peers. */
+  protected embeddedAttributes(): Record<string, string> {
+    return {}
+  }
+
   /** Called before a redraw with the latest reports, even while the element is hidden. */
   protected sceneChanged(): void {}
 
   /** Selects which members this element takes part with. Call `reopenModels` when it changes. */
   protected get group(): string {
     return ''
+  }
+
+  /** Elements of one kind can run side by side if this differs between them. */
+  protected get instance(): string {
+    return this.group
+  }
+
+  protected get isHidden(): boolean {
+    return this.#visibility.isHidden
   }
 
   protected get t(): Translator {
@@ -213,8 +238,7 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
 
   /** Call this when an attribute that the models depend on has changed. */
   protected reopenModels(): void {
-    this.#activity?.close()
-    this.#activity = null
+    this.#stop()
     this.#followSwarm()
   }
 
@@ -232,13 +256,15 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
 
   protected override willUpdate(changes: PropertyValues): void {
     super.willUpdate(changes)
-    this.#scene = null
+    this.#followSwarm()
+    if (this.#activity !== null && this.isHidden) this.#wakeCopies()
+    this.#activity?.setShowsOverview(this.#isDrawn)
     if (this.models.size > 0) this.sceneChanged()
   }
 
   protected override render(): TemplateResult {
     const { t, swarm } = this
-    const isLive = this.models.size > 0 && this.#size.width > 0
+    const isLive = this.models.size > 0 && this.#isDrawn
     const panel = this.#topBar.renderPanel(t)
     return html`<div class="frame ${panel === nothing ? '' : 'has-panel'}" part="frame" @click=${this.#notices.dismiss}>
       ${this.#topBar.render({
@@ -255,16 +281,24 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
           title: t('Connections'),
           render: () => (this.swarm ? renderConnections(this.swarm, this.#size, this.t) : nothing),
         }),
-        embedding: () => ({ title: t('Embed'), render: () => renderEmbedding(`swarm-${this.kind}`, this.t) }),
+        embed: () =>
+          openEmbedDialog(this, {
+            title: this.titleText(),
+            attributes: { ...this.embeddedAttributes(), peers: `${this.peers || 4}` },
+          }),
       })}
       <div class="overview" part="overview">${this.#renderPlaceholder() ?? (isLive ? this.renderOverview(this.#size) : nothing)}</div>
       ${panel}
-      <div class="side">${this.#size.width > 0 ? this.#renderSide() : nothing}</div>
+      <div class="side">${this.#isDrawn && this.#activity !== null ? this.#renderSide() : nothing}</div>
       <div class="caption-bar">
         <p class="caption" part="caption" aria-live="polite">${isLive ? this.#renderCaption() : nothing}</p>
         ${isLive ? this.#experiments.renderButton(this.nextExperiment()) : nothing}
       </div>
     </div>`
+  }
+
+  get #isDrawn(): boolean {
+    return this.#size.width > 0 && !this.isHidden
   }
 
   #renderPlaceholder(): TemplateResult | null {
@@ -274,6 +308,9 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     if (swarm?.pageRoom?.needsConsent && !this.noInvite) return notice(renderPublicServerConsent(swarm.pageRoom, t))
     if (this.models.size > 0) return null
     if (error !== null) return notice(this.#renderError(error))
+    if (this.#runningCopy !== undefined)
+      return notice(html`<div class="stack"><p>${t('This activity is already running elsewhere on this page.')}</p>
+        <button type="button" @click=${() => this.#takeOver()}>${t('Run it here')}</button></div>`)
     const hasFailed = this.selected !== undefined && this.#activity?.errorOf(this.selected) !== undefined
     return hasFailed ? null : notice(html`<p class="quiet">${t('Starting peers…')}</p>`)
   }
@@ -310,24 +347,53 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     const scale = Number.parseFloat(getComputedStyle(overview).fontSize) / 16 || 1
     this.#size = { width: Math.round(overview.clientWidth / scale), height: Math.round(overview.clientHeight / scale) }
     this.#isNarrow = this.clientWidth / scale < wideFrameMin
-    this.#activity?.setShowsOverview(this.#size.width > 0)
     this.requestUpdate()
   }
 
   #followSwarm(): void {
     const { swarm } = this
     this.#scene = null
+    if (swarm === null) attached.delete(this)
+    else attached.add(this)
     if ((this.#activity?.swarm ?? null) === swarm) return
-    this.#activity?.close()
-    this.#activity = null
+    this.#stop()
     if (swarm === null) return
-    this.#activity = new PageActivity(swarm, {
+    const copy = this.#runningCopy
+    if (copy === undefined || (copy.isHidden && this.#isDrawn)) this.#takeOver()
+  }
+
+  /** A peer can run an activity only once, but a deck may show it on two slides, or copy its slides for an overview. */
+  get #runningCopy() {
+    const { swarm, kind, instance } = this
+    return [...attached].find(
+      other =>
+        other !== this && other.#activity?.swarm === swarm && other.kind === kind && other.#openedInstance === instance,
+    )
+  }
+
+  #wakeCopies(): void {
+    for (const other of attached) if (other.#activity === null) other.requestUpdate()
+  }
+
+  #stop(): void {
+    if (this.#activity === null) return
+    this.#activity.close()
+    this.#activity = null
+    this.#wakeCopies()
+  }
+
+  #takeOver(): void {
+    const copy = this.#runningCopy
+    if (copy !== undefined) copy.#stop()
+    this.#openedInstance = this.instance
+    this.requestUpdate()
+    this.#activity = new PageActivity(this.swarm!, {
       kind: this.kind,
       group: this.group,
       openModel: (options, peer) => this.openModel(options, peer),
       onChange: () => this.#redrawSoon(),
     })
-    this.#activity.setShowsOverview(this.#size.width > 0)
+    this.#activity.setShowsOverview(this.#isDrawn)
     if (!this.noInvite) void loadElement('swarm-invite')
   }
 

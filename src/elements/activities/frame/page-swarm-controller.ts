@@ -10,17 +10,22 @@ import { openPageRoom } from '../../room/room-from-attributes.ts'
 import { animalsIn } from '../../shared/animal-names.ts'
 import type { LocalizeController } from '../../shared/localize-controller.ts'
 
-type Host = LitElement & { readonly room: string; readonly joinedRoom?: RoomWithServices | null }
+type Host = LitElement & {
+  readonly room: string
+  readonly peers?: number | null
+  readonly joinedRoom?: RoomWithServices | null
+}
 
 /** An empty `room` selects the swarm in the page's link, or else the visitor's own. */
 export async function acquireSwarm(
   room: RoomWithServices | string,
   t: Translator,
+  peerCount?: number,
 ): Promise<CountedReference<PageSwarm>> {
   const { acquirePageSwarm, acquireSwarmOfRoom } = await import('../../../services/page/swarm.ts')
   if (typeof room !== 'string') return await acquireSwarmOfRoom(room, animalsIn(t))
   const key = room || (pageLinkFor('swarm')?.room ?? '')
-  return await acquirePageSwarm(key, () => openPageRoom({ purpose: 'swarm', room }), animalsIn(t))
+  return await acquirePageSwarm(key, () => openPageRoom({ purpose: 'swarm', room }), animalsIn(t), peerCount)
 }
 
 export class PageSwarmController implements ReactiveController {
@@ -76,7 +81,7 @@ export class PageSwarmController implements ReactiveController {
     try {
       void import('../../../services/join-room.ts').catch(() => {}) // This only starts the download. Joining reports errors.
       await this.#language.loaded
-      const { value: swarm, release } = await acquireSwarm(room, this.#language.t)
+      const { value: swarm, release } = await acquireSwarm(room, this.#language.t, this.#host.peers ?? undefined)
       if (signal.aborted) return release()
       signal.addEventListener('abort', swarm.subscribe(this.#changed))
       signal.addEventListener('abort', release)

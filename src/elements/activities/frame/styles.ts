@@ -43,6 +43,7 @@ export const frameStyles = css`
   ${personColorStyles}
   ${drawingStyles}
   ${controlStyles}
+  :host { box-shadow: none !important; }
   .frame {
     --control-text: calc(0.875 * var(--text));
     position: relative;
@@ -88,7 +89,6 @@ export const frameStyles = css`
   .panel { z-index: 1; padding: var(--space-2) var(--space-3); overflow: auto; background: var(--ground); font-size: var(--control-text); }
   .panel h3 { flex: 1; font-size: var(--text); }
   .panel > .row > button { border-color: transparent; }
-  .panel pre { margin: 0; padding: var(--space-3); border-radius: var(--radius-control); background: var(--raised); font: var(--small) / 1.6 var(--mono); white-space: pre-wrap; overflow-wrap: anywhere; }
   .has-panel > .overview { visibility: hidden; }
   .graph .link:not([data-route='direct']) { stroke-dasharray: 6 4; }
 
@@ -111,10 +111,13 @@ export const frameStyles = css`
   .next[aria-busy='true'] { background: linear-gradient(90deg, transparent, var(--info-ground), transparent) -100% 0 / 50% 100% no-repeat; animation: working 1.2s linear infinite; }
   @keyframes working { to { background-position: 200% 0; } }
 
+  @media print {
+    .top > :is(button:not(.status), .popup), .next, .presence { display: none; }
+  }
   @container (width < 52em) {
     .caption { font-size: var(--control-text); line-height: 1.3; }
     .next { max-inline-size: 12em; }
-    .top .embed { display: none; }
+    .top > .embed { display: none; }
   }
   @container (width >= 52em) {
     .popup > .embed { display: none; }

@@ -4,7 +4,7 @@ import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
 import type { PageRoom } from '../../../services/page/page-room.ts'
 import type { SwarmView } from '../../../services/page/swarm-members.ts'
 import { ConnectionNotice, connectionNoticeStyles } from '../../room/connection-notice.ts'
-import { renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
+import { renderAnotherTab, renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
@@ -56,7 +56,7 @@ export class SwarmInvite extends LitElement {
     const { t } = this.#language
     const { swarm } = this.#connection
     const pageRoom = swarm?.pageRoom
-    const tabButton = html`<button type="button" class="primary" part="button" @click=${this.#openTab}>${t('Open another tab')}</button>`
+    const tabButton = renderAnotherTab(this.#tabUrl, t)
     if (this.tabOnly) return tabButton
     if (pageRoom?.needsConsent) return renderPublicServerConsent(pageRoom, t)
     return html`<div class="buttons">
@@ -86,11 +86,10 @@ export class SwarmInvite extends LitElement {
       <p role="status">${t('{count, plural, =0 {No other device has joined yet.} one {# peer has joined from another device.} other {# peers have joined from other devices.}}', { count })}</p>`
   }
 
-  /** Without `noopener`, the new tab would inherit this tab's session storage, and with it the names of its peers. */
-  readonly #openTab = (): void => {
+  readonly #tabUrl = (): string => {
     const pageRoom = this.#connection.swarm?.pageRoom
     // The new tab finds the visitor's own swarm in storage, which keeps its secret out of the address bar.
-    open(!pageRoom || (pageRoom.isOwn && pageRoom.hasStorage) ? location.href : pageRoom.tabLink, '_blank', 'noopener')
+    return !pageRoom || (pageRoom.isOwn && pageRoom.hasStorage) ? location.href : pageRoom.tabLink
   }
 
   readonly #invite = (): void => {

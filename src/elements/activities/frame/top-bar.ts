@@ -4,7 +4,7 @@
 import { html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
 import type { Translator } from '../../../locales/translator.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
-import { siteUrl } from '../../shared/site-url.ts'
+import { isSingleFile } from '../../shared/site-url.ts'
 import { connectedCountOf, limitationsText, statusText } from './connections.ts'
 import type { Content } from './scene.ts'
 
@@ -26,7 +26,7 @@ export interface TopBarOptions {
   readonly labUrl: URL | null
   renderMenu(): Content
   connections(): Panel
-  embedding(): Panel
+  embed(): void
 }
 
 type Popup = 'invite' | 'menu'
@@ -66,7 +66,7 @@ export class TopBar implements ReactiveController {
   }
 
   render(options: TopBarOptions): TemplateResult {
-    const { t, title, setting, isNarrow, invitationRoom, embedding } = options
+    const { t, title, setting, isNarrow, invitationRoom } = options
     const popupButton = (popup: Popup, content: string, label?: string) =>
       html`<button type="button" class="${popup} ${label ? 'quiet-button' : ''}" aria-label=${label ?? nothing} aria-expanded=${this.#popup === popup}
         @click=${() => this.#setPopup(this.#popup === popup ? null : popup)}>${content}</button>`
@@ -76,7 +76,7 @@ export class TopBar implements ReactiveController {
       ${this.#renderStatus(options)}
       ${invitationRoom === null ? nothing : popupButton('invite', t('Invite'))}
       ${this.#popup === 'invite' ? html`<div class="popup"><swarm-invite .room=${invitationRoom ?? ''}></swarm-invite></div>` : nothing}
-      <button type="button" class="embed" @click=${() => this.showPanel(embedding())}>${t('Embed')}</button>
+      ${renderEmbedButton(options)}
       ${popupButton('menu', '⋯', t('More'))}
       ${this.#popup === 'menu' ? this.#renderMenu(options) : nothing}
     </div>`
@@ -101,7 +101,8 @@ export class TopBar implements ReactiveController {
     </button>`
   }
 
-  #renderMenu({ t, setting, isNarrow, renderMenu, embedding, labUrl }: TopBarOptions): TemplateResult {
+  #renderMenu(options: TopBarOptions): TemplateResult {
+    const { t, setting, isNarrow, renderMenu, labUrl } = options
     const closeAfterCommand = ({ target, currentTarget }: Event) => {
       if ((target as Element).closest('button, a')?.parentElement === currentTarget) this.#closePopup()
     }
@@ -109,7 +110,7 @@ export class TopBar implements ReactiveController {
       ${isNarrow && setting !== nothing ? html`<div class="setting">${setting}</div>` : nothing}
       ${renderMenu()}
       <hr>
-      <button type="button" class="embed" @click=${() => this.showPanel(embedding())}>${t('Embed')}</button>
+      ${renderEmbedButton(options)}
       ${labUrl === null ? nothing : html`<a href=${labUrl.href} target="_blank">${t('Study it in the lab')}</a>`}
     </div>`
   }
@@ -144,12 +145,7 @@ export class TopBar implements ReactiveController {
   }
 }
 
-/** Without a site, the elements come from the app's own bundle. */
-export function renderEmbedding(tag: string, t: Translator): TemplateResult {
-  const script = siteUrl('elements.js')
-  const loading = script === null ? '' : `<script type="module" src="${script.href}"></script>\n`
-  const guide = siteUrl('demo/docs/pages/embedding.html')
-  return html`<p>${t('Paste this into your page. Each reader gets a swarm of their own.')}</p>
-    <pre>${`${loading}<${tag}></${tag}>`}</pre>
-    ${guide === null ? nothing : html`<a href=${guide.href} target="_blank">${t('Read the embedding guide')}</a>`}`
-}
+const renderEmbedButton = ({ t, embed }: TopBarOptions): Content =>
+  isSingleFile
+    ? nothing
+    : html`<button type="button" class="embed" aria-haspopup="dialog" @click=${embed}>${t('Embed')}</button>`

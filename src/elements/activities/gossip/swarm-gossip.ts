@@ -50,6 +50,10 @@ export class SwarmGossip extends ActivityElement<GossipModel, GossipReport> {
     this.autoplay = false
   }
 
+  protected override embeddedAttributes(): Record<string, string> {
+    return this.autoplay ? { autoplay: '' } : {}
+  }
+
   protected titleText(): string {
     return this.t('Gossip')
   }

@@ -5,6 +5,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { sleep } from '../../../network/async/sleep.ts'
 import type { ChainOptions } from '../../../services/activities/chains/chain-model.ts'
 import type { MinerModel, MinerReport } from '../../../services/activities/chains/miner-model.ts'
+import { pageMiner } from '../../../services/mining/page-miner.ts'
 import { ChainActivity } from '../chains/chain-activity.ts'
 import type { Experiment } from '../frame/experiments.ts'
 import { stepDurationMs } from '../frame/replay.ts'
@@ -43,6 +44,8 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
   protected readonly lab = 'proof-of-work'
   protected override readonly terms = ['nonce', 'fork', 'reorganization', 'partition']
   #tree: BlockTree | null = null
+  /** The peers that were mining when the element was hidden. They resume when it returns. */
+  #pausedMiners: readonly MinerModel[] = []
 
   protected titleText(): string {
     return this.t('Proof of work')
@@ -55,6 +58,16 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
 
   protected override sceneChanged(): void {
     this.#tree = blockTreeOf(this.scene)
+    if (this.isConnected) pageMiner.setViewHidden(this, this.isHidden)
+    const models = [...this.models.values()]
+    const toggled = models.filter(model => (this.isHidden ? model.isMining : this.#pausedMiners.includes(model)))
+    this.#pausedMiners = this.isHidden ? [...this.#pausedMiners, ...toggled] : []
+    for (const model of toggled) model.setMining(!this.isHidden)
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback()
+    pageMiner.setViewHidden(this, null)
   }
 
   protected renderOverview(size: Size): Content {

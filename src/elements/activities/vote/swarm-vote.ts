@@ -8,7 +8,6 @@ import type { BallotQueue, Question, VoteModel } from '../../../services/activit
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'
 import type { CurrentVote } from '../../../services/voting/current-vote.ts'
 import { toleranceOf } from '../../../services/voting/limits.ts'
-import { RoomSettingError } from '../../room/join-error.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { ActivityElement } from '../frame/activity-element.ts'
 import { fitText } from '../frame/drawing.ts'
@@ -79,12 +78,16 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
     options.signal.throwIfAborted()
     this.#queue ??= new BallotQueue()
     const presetChoice = isVisitor ? null : (number + 1) % 2
-    try {
-      return new VoteModel({ ...options, question: this.question, presetChoice, queue: this.#queue })
-    } catch (error) {
-      console.warn(error) // its channel is taken
-      throw new RoomSettingError(t => t('this page already shows this vote elsewhere.'))
-    }
+    return new VoteModel({ ...options, question: this.question, presetChoice, queue: this.#queue })
+  }
+
+  protected override get instance(): string {
+    return this.question
+  }
+
+  protected override embeddedAttributes(): Record<string, string> {
+    const { question, options } = this
+    return { ...(question && { question }), ...(options && { options }) }
   }
 
   protected override willUpdate(changes: PropertyValues): void {

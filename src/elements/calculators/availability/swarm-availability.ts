@@ -4,6 +4,7 @@ import { html, LitElement, type TemplateResult } from 'lit'
 import type { WeightedVotesPart } from '../../../diagrams/model/parts.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { atLeastWorking, hoursPerYear, inSeries, machineAvailability } from './availability.ts'
@@ -74,7 +75,7 @@ export class SwarmAvailability extends LitElement {
       })),
     }
     return html`<section part="availability" aria-labelledby="title">
-      <h3 id="title">${t('Availability and redundancy')}</h3>
+      ${renderHeading(this, t('Availability and redundancy'), t)}
       <p>${t('An online shop is available only while all three of its components are. Each component needs a minimum number of working machines, and machines fail independently.')}</p>
       <div class="sliders">
         ${this.#renderSlider(t('Mean time between failures (days)'), this.daysBetweenFailures, 365, value => (this.daysBetweenFailures = value))}

@@ -3,6 +3,7 @@
 import { html, LitElement, type TemplateResult } from 'lit'
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import { msg } from '../../../engine/core/text.ts'
+import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import {
@@ -79,7 +80,7 @@ export class SwarmConsistency extends LitElement {
     const { t } = this.#language
     const allowed = allowedBy(this.#lanes.operations)
     return html`<section part="consistency" aria-labelledby="title">
-      <h3 id="title">${t('Consistency models')}</h3>
+      ${renderHeading(this, t('Consistency models'), t)}
       <p>${t('Three clients read and write two registers, x and y, which both start at 0. Each bar spans one operation, from request to response. The stronger a consistency model is, the fewer histories it allows.')}</p>
       ${this.#lanes.render(t, ({ key, value }) => ({ [key]: value }))}
       ${this.#renderComparison()}

@@ -2,6 +2,7 @@
 
 import { html, LitElement, type TemplateResult } from 'lit'
 import { msg } from '../../../engine/core/text.ts'
+import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { OperationLanes } from './operation-lanes.ts'
@@ -57,7 +58,7 @@ export class SwarmTransactions extends LitElement {
     const { linearizable, serializable, strictlySerializable } = analysis
     const current = regionOf(analysis)
     return html`<section part="transactions" aria-labelledby="title">
-      <h3 id="title">${t('Serializable or linearizable?')}</h3>
+      ${renderHeading(this, t('Serializable or linearizable?'), t)}
       <p>${t('Each bar is a transaction on two registers, x and y, which both start at 0. Linearizability considers one register at a time and respects real time. Serializability considers whole transactions and ignores real time.')}</p>
       ${this.#lanes.render(t, ({ values }) => values)}
       <p id="regions-title">${t('This history belongs to the highlighted region. Select another region to see its smallest example.')}</p>

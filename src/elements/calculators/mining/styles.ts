@@ -3,6 +3,7 @@
 import { css } from 'lit'
 
 export const miningStyles = css`
+  swarm-diagram { --diagram-height: 19rem; }
   section { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
   h3, h4 { font-size: var(--text); }
   label { display: grid; gap: var(--space-1); font-size: var(--small); }

@@ -5,6 +5,7 @@ import { doubleSpendProbability, isPaymentUndone } from '../../../algorithms/blo
 import type { ChartPart, SwarmPart } from '../../../diagrams/model/parts.ts'
 import { SeededRandom } from '../../../engine/core/seeded-random.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { miningStyles } from './styles.ts'
@@ -48,7 +49,7 @@ export class SwarmDoubleSpend extends LitElement {
     )
     const average = Math.round(100 * doubleSpendProbability(share, this.confirmations))
     return html`<section part="double-spend" aria-labelledby="title">
-      <h3 id="title">${t('Double-spend attack')}</h3>
+      ${renderHeading(this, t('Double-spend attack'), t)}
       <p>${t('Ben pays Ana for a bicycle while secretly mining a fork without that payment. If his fork overtakes the public chain, he publishes it and the payment is reversed. How many confirmations should Ana wait for?')}</p>
       <div class="sliders">
         <label>${t('Ben’s share of the hash power')}

@@ -4,8 +4,10 @@ import { html, LitElement, nothing, type TemplateResult } from 'lit'
 import { hashOfHeader } from '../../../algorithms/blockchain/block-header.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { MiningPool } from '../../../services/mining/mining-pool.ts'
+import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
+import { VisibilityController } from '../../shared/visibility-controller.ts'
 import { headerToMine, initialChain, type PracticeBlock, problemOf, withPayment } from './practice-chain.ts'
 import { miningStyles } from './styles.ts'
 
@@ -17,7 +19,7 @@ const payments = ['Ana → Ben: 5', 'Ben → Cleo: 3', 'Cleo → Dan: 2', 'Dan �
 
 type MiningResult =
   | { readonly type: 'found'; readonly index: number; readonly hashes: number; readonly seconds: number }
-  | { readonly type: 'stopped' | 'noWorkers' }
+  | { readonly type: 'stopped' }
 
 interface CurrentSearch {
   readonly index: number
@@ -30,11 +32,6 @@ const problemMessages = {
   tooLittleWork: msg('Invalid: its hash is above the target.'),
   wrongPreviousHash: msg('Invalid: the previous block’s hash has changed.'),
   invalidAncestor: msg('Invalid: it builds on an invalid block.'),
-}
-
-const resultMessages = {
-  stopped: msg('Stopped.'),
-  noWorkers: msg('Mining is unavailable because this page could not start a Web Worker.'),
 }
 
 /**
@@ -57,6 +54,7 @@ export class SwarmMining extends LitElement {
   declare private search: CurrentSearch | null
   declare private result: MiningResult | null
   readonly #language = new LocalizeController(this)
+  readonly #visibility = new VisibilityController(this)
 
   constructor() {
     super()
@@ -70,10 +68,14 @@ export class SwarmMining extends LitElement {
     this.search?.stop.abort()
   }
 
+  protected override willUpdate(): void {
+    if (this.#visibility.isHidden) this.search?.stop.abort()
+  }
+
   protected override render(): TemplateResult {
     const { t } = this.#language
     return html`<section part="mining" aria-labelledby="title">
-      <h3 id="title">${t('Mine a block yourself')}</h3>
+      ${renderHeading(this, t('Mine a block yourself'), t)}
       <p>${t('As in Bitcoin, mining searches for a nonce that puts the block’s hash below the target. Mine the last block, then edit an earlier payment to see which blocks must be mined again.')}</p>
       <label class="difficulty">${t('Difficulty of the next block')}
         <input type="range" min=${workBits.min} max=${workBits.max} .value=${`${this.workBits}`}
@@ -127,7 +129,7 @@ export class SwarmMining extends LitElement {
   get #resultText(): string {
     const { t } = this.#language
     if (this.result === null) return ''
-    if (this.result.type !== 'found') return t(resultMessages[this.result.type])
+    if (this.result.type !== 'found') return t('Stopped.')
     const { index, hashes, seconds } = this.result
     return t('Block {block} found after {hashes} hashes, in {seconds} seconds.', {
       block: index + 1,
@@ -167,8 +169,6 @@ export class SwarmMining extends LitElement {
       const seconds = (performance.now() - startedMs) / 1_000
       this.result =
         header === null ? { type: 'stopped' } : { type: 'found', index, hashes: this.search.hashes, seconds }
-    } catch {
-      this.result = { type: 'noWorkers' }
     } finally {
       pool.close()
       this.search = null

@@ -4,10 +4,11 @@ import { html, LitElement, type TemplateResult } from 'lit'
 import { anyServer, shorterOfTwo } from '../../../algorithms/load-balancing/strategies.ts'
 import type { ChartPart } from '../../../diagrams/model/parts.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
-import { IntersectionController } from '../../shared/intersection-controller.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { TimeSlicingController } from '../../shared/time-slicing-controller.ts'
+import { VisibilityController } from '../../shared/visibility-controller.ts'
 import { queuesStyles } from './styles.ts'
 import { measureTimesByLoad, serverCount, type TimeAtLoad } from './times-by-load.ts'
 
@@ -27,7 +28,7 @@ export class SwarmQueues extends LitElement {
   declare private anyQueue: readonly TimeAtLoad[]
   declare private shorterQueue: readonly TimeAtLoad[]
   readonly #language = new LocalizeController(this)
-  readonly #viewport = new IntersectionController(this)
+  readonly #viewport = new VisibilityController(this)
   readonly #timeSlicing = new TimeSlicingController(this)
 
   override connectedCallback(): void {
@@ -56,7 +57,7 @@ export class SwarmQueues extends LitElement {
             },
           )
     return html`<section part="queues" aria-labelledby="title">
-      <h3 id="title">${t('The power of two choices')}</h3>
+      ${renderHeading(this, t('The power of two choices'), t)}
       <p>${t('Requests arrive at random at {tillCount} servers, and their service times vary. Each request joins either a random queue or the shorter of two random queues. The higher the load, the more the second choice helps.', { tillCount: serverCount })}</p>
       <swarm-diagram .diagram=${this.#chart()} .t=${t}></swarm-diagram>
       <p class="result" role="status">${this.#timeSlicing.isBusy ? t('Simulating requests…') : result}</p>

@@ -3,6 +3,7 @@
 import { html, LitElement, type TemplateResult } from 'lit'
 import { styled } from '../../../diagrams/style-map.ts'
 import { msg } from '../../../engine/core/text.ts'
+import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { askedShards, ordersOfToday, type ShardKey, shardKeys, writeShares } from './shard-keys.ts'
@@ -46,7 +47,7 @@ export class SwarmShardKeys extends LitElement {
     const orders = ordersOfToday(this.bestsellerPercent)
     const busiestByProduct = Math.max(...writeShares(orders, 'product'))
     return html`<section part="shard-keys" aria-labelledby="title">
-      <h3 id="title">${t('Choosing a shard key')}</h3>
+      ${renderHeading(this, t('Choosing a shard key'), t)}
       <p>${t('A shop stores its orders on four shards, drawn as boxes. A good shard key spreads writes evenly and lets a query go to a single shard.')}</p>
       <table aria-labelledby="title">
         <thead><tr>${shardKeys.map(key => html`<th scope="col">${t(keyMessages[key])}</th>`)}</tr></thead>

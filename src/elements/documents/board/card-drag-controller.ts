@@ -2,6 +2,7 @@
 // scroll.
 
 import type { LitElement, ReactiveController } from 'lit'
+import { scaleOf } from '../../shared/surroundings.ts'
 import type { CardPosition } from './card-and-column-edits.ts'
 
 /** Smaller movements are clicks. */
@@ -121,14 +122,15 @@ export class CardDragController implements ReactiveController {
   #updateDrag({ card, pointerOffset, width }: PointerGrab): void {
     const board = this.#host.renderRoot.querySelector('.board')!.getBoundingClientRect()
     const { x, y } = this.#pointer
+    const scale = scaleOf(this.#host)
     const target = this.#dropPositionAt(card, x, y) ?? this.#draggedCard?.dropPosition
     if (target !== undefined)
       this.#draggedCard = {
         card,
         dropPosition: target,
-        x: x - board.x - pointerOffset.x,
-        y: y - board.y - pointerOffset.y,
-        width,
+        x: (x - board.x - pointerOffset.x) / scale,
+        y: (y - board.y - pointerOffset.y) / scale,
+        width: width / scale,
       }
     this.#host.requestUpdate()
   }

@@ -28,6 +28,3 @@ export interface InstrumentedLab {
 export const loadLabSources = async (_name: string): Promise<LabSources | null> => null
 
 export const loadInstrumentedLab = async (_name: string): Promise<InstrumentedLab | null> => null
-
-/** Returns null outside the site, because an application that bundles the package has no playground. */
-export const playgroundUrl = (): URL | null => null

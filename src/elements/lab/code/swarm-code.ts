@@ -10,9 +10,10 @@ import type { Run } from '../../../lab/run-interface.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
+import { siteUrl } from '../../shared/site-url.ts'
 import { LabViewElement } from '../view/base-element.ts'
 import { LabTextsController } from '../view/texts-controller.ts'
-import { loadInstrumentedLab, loadLabSources, playgroundUrl, type SourceRange } from './built-in-labs.ts'
+import { loadInstrumentedLab, loadLabSources, type SourceRange } from './built-in-labs.ts'
 import { MutantRequestEvent } from './events.ts'
 import { type SourceLine, sourceLines } from './source-lines.ts'
 import { type CalledFunction, functionsCalledIn, inputNameOf, type LabCode } from './step-code.ts'
@@ -199,7 +200,7 @@ function lastStepBefore(events: readonly TraceEvent[], position: number): Step |
 }
 
 function editUrlOf({ lab, header }: Run, edited: Omit<CalledFunction, 'name'> | undefined): URL | null {
-  const url = playgroundUrl()
+  const url = siteUrl('demo/playground.html')
   if (url === null) return null
   const place = edited && { file: edited.path, line: `${edited.lines.find(line => !isComment(line))!.number}` }
   url.search = `${new URLSearchParams({ protocol: lab.name, scenario: header.scenario, ...place })}`

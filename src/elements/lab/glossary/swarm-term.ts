@@ -1,6 +1,7 @@
 // A glossary term in running text, which shows its definition on hover, focus or tap.
 
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
+import { scaleOf } from '../../shared/surroundings.ts'
 
 /** Minimum distance between the tooltip and the edges of the window. */
 const marginPx = 8
@@ -71,10 +72,11 @@ export class SwarmTerm extends LitElement {
     if (tooltip === null || !this.isConnected) return
     tooltip.togglePopover(true)
     const { left, top, bottom } = this.getBoundingClientRect()
-    const { offsetWidth, offsetHeight } = tooltip
-    const leftMax = document.documentElement.clientWidth - offsetWidth - marginPx
-    tooltip.style.left = `${Math.max(marginPx, Math.min(left, leftMax))}px`
-    tooltip.style.top = `${top - offsetHeight > marginPx ? top - offsetHeight : bottom}px`
+    const { width, height } = tooltip.getBoundingClientRect()
+    const zoom = scaleOf(tooltip)
+    const leftMax = document.documentElement.clientWidth - width - marginPx
+    tooltip.style.left = `${Math.max(marginPx, Math.min(left, leftMax)) / zoom}px`
+    tooltip.style.top = `${(top - height > marginPx ? top - height : bottom) / zoom}px`
   }
 
   protected override updated(): void {

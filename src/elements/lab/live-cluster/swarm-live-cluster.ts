@@ -18,7 +18,7 @@ import type { PageRoom } from '../../../services/page/page-room.ts'
 import { onProfileChange, rename } from '../../../services/page/person.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { ConnectionNotice } from '../../room/connection-notice.ts'
-import { renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
+import { renderAnotherTab, renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
 import { joinErrorText, RoomSettingError } from '../../room/join-error.ts'
 import { openPageRoom, showUserIn } from '../../room/room-from-attributes.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
@@ -410,7 +410,7 @@ export class SwarmLiveCluster extends LitElement {
       <div role="status">${this.#renderNotice(joined, t)}</div>
       ${this.#renderWorkloadSwitch(live, t)} ${this.#renderInvitation(joined, t)}
       <p class="row">
-        <button type="button" class="primary" @click=${() => void open(pageRoom.tabLink, '_blank', 'noopener')}>${t('Open another tab')}</button>
+        ${renderAnotherTab(() => pageRoom.tabLink, t)}
         <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
           @click=${() => this.#toggleConfirmation()}>${t('Restart for everyone…')}</button></p>
       ${

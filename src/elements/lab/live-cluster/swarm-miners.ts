@@ -11,6 +11,7 @@ import { pageMiner } from '../../../services/mining/page-miner.ts'
 import { type Payer, payFormStyles, renderPayForm } from '../../activities/chains/pay-form.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
+import { VisibilityController } from '../../shared/visibility-controller.ts'
 
 const redrawIntervalMs = 1_000
 
@@ -90,6 +91,7 @@ export class SwarmMiners extends LitElement {
   /** Whether this participant is allowed to mine. */
   declare mayMine: boolean
   readonly #language = new LocalizeController(this)
+  readonly #visibility = new VisibilityController(this)
   #payer: NodePayer | null = null
   #redrawTimer: ReturnType<typeof setInterval> | undefined
   #hashes = { atMs: performance.now(), tried: pageMiner.triedNonces, perSecond: 0 }
@@ -109,6 +111,11 @@ export class SwarmMiners extends LitElement {
   override disconnectedCallback(): void {
     super.disconnectedCallback()
     clearInterval(this.#redrawTimer)
+    pageMiner.setViewHidden(this, null)
+  }
+
+  protected override willUpdate(): void {
+    if (this.isConnected) pageMiner.setViewHidden(this, this.#visibility.isHidden)
   }
 
   #measureAndRedraw(): void {

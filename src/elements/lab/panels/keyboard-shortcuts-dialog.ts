@@ -37,7 +37,7 @@ const shortcuts = (t: Translator) => [
   ['V', t('first violated property')],
   ['.', t('open the faults panel')],
   ['1 … 9', t('select a node')],
-  ['F', t('full screen, for presenting')],
+  ...(document.fullscreenEnabled ? [['F', t('full screen, for presenting')]] : []),
   ['?', t('this list')],
   [t('Esc'), t('leave the lab')],
 ]

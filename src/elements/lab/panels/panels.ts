@@ -160,7 +160,9 @@ export class LabPanels {
       playback: this.#playback,
       showActions: () => this.#sidePanel.show('faults'),
       toggleFullScreen: () =>
-        void (document.fullscreenElement ? document.exitFullscreen() : this.#host.requestFullscreen()),
+        void (document.fullscreenElement
+          ? document.exitFullscreen()
+          : document.fullscreenEnabled && this.#host.requestFullscreen()),
       showHelp: () => (this.#query('dialog.help') as HTMLDialogElement | null)?.showModal(),
       releaseFocus: () => this.#query('.lab')?.blur(),
     })

@@ -11,13 +11,16 @@ import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import { walkthroughOf } from '../../../lab/walkthrough.ts'
 import type { Translator } from '../../../locales/translator.ts'
+import { loadElement } from '../../element-loaders.ts'
+import { copyFrom } from '../../shared/copy-text.ts'
 import { downloadFile } from '../../shared/download-file.ts'
 import { adoptStyles } from '../../shared/lazy-loading.ts'
 import { qrCode } from '../../shared/qr-code.ts'
+import { isSingleFile } from '../../shared/site-url.ts'
 import { openFromTraceFile, openResimulated } from '../session/open-from-share-link-or-trace.ts'
 import type { UrlHashController } from '../url-hash-controller.ts'
-import { iframeCode, sharedPositionOf, tagCode } from './embed-code.ts'
 import { closeOnBackdropClick } from './keyboard-shortcuts-dialog.ts'
+import { labWidget, sharedPositionOf } from './lab-widget.ts'
 import { diagramImage, spaceTimeImage, toPng } from './svg-and-png-export.ts'
 
 /** Longer QR codes are too fine for a phone camera across a room. */
@@ -44,6 +47,7 @@ export class ShareDialog {
   }
 
   async open(): Promise<void> {
+    if (!isSingleFile) await loadElement('swarm-embed')
     this.#isOpen = true
     this.#copiedText = null
     this.#hasExportFailed = false
@@ -71,7 +75,6 @@ export class ShareDialog {
     const { title } = introductionOf(session, labTexts)
     const { run } = session
     const walkthrough = walkthroughOf(run)
-    const embedded = { session, beside: this.#host.beside }
     const url =
       run instanceof SimulatedRun
         ? this.#urlHash.urlWithShareLink(serializeShareLink(run, sharedPositionOf(session)))
@@ -82,13 +85,8 @@ export class ShareDialog {
       this.#dialog.close()
       this.#editCaptions()
     }
-    return html`<div>
-      <form method="dialog"><h3>${t('Share or embed')}</h3> <button class="close" aria-label=${t('Close')}>✕</button></form>
-      <div class="snippets">
-        ${this.#renderSnippet(linkLabel, url, t)}
-        ${this.#renderSnippet(t('HTML tag'), tagCode(embedded), t)}
-        ${this.#renderSnippet(t('Iframe, for pages that do not allow scripts'), iframeCode(embedded, walkthrough.title || title, t.language), t)}
-      </div>
+    const link = html`<div class="link">
+      ${url === null ? nothing : this.#renderLink(linkLabel, url, t)}
       ${url !== null && url.length <= qrCodeLengthMax ? qrCode(url, t('QR code of the link')) : nothing}
       <div class="files">
         ${url === null ? nothing : html`<div><span>${t('Walkthrough')}</span> <button type="button" @click=${editCaptions}>${t('Add captions')}</button></div>`}
@@ -98,22 +96,20 @@ export class ShareDialog {
         ${this.#hasExportFailed ? html`<p class="error" role="alert">${t('This browser could not create the image.')}</p>` : nothing}
       </div>
     </div>`
+    const widget = labWidget(session, this.#host.beside, walkthrough.title || title)
+    return html`<div>
+      <form method="dialog"><h3>${t('Share or embed')}</h3> <button class="close" aria-label=${t('Close')}>✕</button></form>
+      ${isSingleFile ? link : html`<swarm-embed .widget=${widget}>${link}</swarm-embed>`}
+    </div>`
   }
 
-  #renderSnippet(label: string, text: string | null, t: Translator): TemplateResult | typeof nothing {
-    if (text === null) return nothing
-    const copy = async ({ target }: Event) => {
-      try {
-        await navigator.clipboard.writeText(text)
-        this.#copiedText = text
-        this.#host.requestUpdate()
-      } catch {
-        // Frames and insecure pages have no clipboard access, so select the text for the reader to copy.
-        ;(target as HTMLElement).parentElement!.querySelector('textarea')!.focus()
-      }
+  #renderLink(label: string, text: string, t: Translator): TemplateResult {
+    const copy = async () => {
+      if (await copyFrom(this.#dialog.querySelector('textarea')!)) this.#copiedText = text
+      this.#host.requestUpdate()
     }
     return html`<div class="snippet">
-      <label>${label} <textarea readonly rows=${text.includes('\n') ? 4 : 2} .value=${text} @focus=${({ target }: Event) => (target as HTMLTextAreaElement).select()}></textarea></label>
+      <label>${label} <textarea readonly rows="4" .value=${text} @focus=${({ target }: Event) => (target as HTMLTextAreaElement).select()}></textarea></label>
       <button type="button" aria-live="polite" aria-description=${label} @click=${copy}>${this.#copiedText === text ? t('Copied') : t('Copy')}</button>
     </div>`
   }
@@ -165,13 +161,13 @@ function save({ run: { header } }: LabSession, ending: string, content: BlobPart
 }
 
 const shareStyles = css`
-  dialog.share { inline-size: 50rem; max-inline-size: 94vw; padding: 0; }
-  .share > div { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-3) var(--space-4); padding: var(--space-3) var(--space-4) var(--space-4); }
-  .share form { display: flex; flex-basis: 100%; align-items: center; }
+  dialog.share { inline-size: 50rem; max-inline-size: 94vw; margin-block-start: calc(clamp(var(--space-3), 50vh - 23rem, 2 * var(--space-6))); padding: 0; }
+  .share > div { padding: var(--space-2) var(--space-3) var(--space-3); }
+  .share .link { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-3) var(--space-4); }
+  .share form { display: flex; align-items: center; }
   .share h3 { font-size: var(--large); }
   .share svg[part='qr'] { inline-size: 13rem; margin-inline: auto; border-radius: var(--radius-cell); }
-  .snippets { flex: 1 1 22rem; display: grid; gap: var(--space-2); min-inline-size: 0; }
-  .snippet { display: flex; align-items: end; gap: var(--space-2); }
+  .snippet { flex: 1 1 22rem; min-inline-size: 0; display: flex; align-items: end; gap: var(--space-2); }
   .snippet label { flex: 1; display: grid; gap: var(--space-1); min-inline-size: 0; font-size: var(--small); font-weight: 600; }
   .snippet textarea { inline-size: 100%; padding: var(--space-1) var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-cell); background: var(--raised); font: var(--small) / 1.5 var(--mono); word-break: break-all; resize: none; }
   .snippet button { min-inline-size: 5.5rem; }

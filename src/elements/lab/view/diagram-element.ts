@@ -1,7 +1,7 @@
 // This base class renders a diagram view at the element's width, again after each resize, and only while it is in the
 // viewport.
 
-import { IntersectionController } from '../../shared/intersection-controller.ts'
+import { VisibilityController } from '../../shared/visibility-controller.ts'
 import { LabViewElement } from './base-element.ts'
 
 export abstract class DiagramElement extends LabViewElement {
@@ -12,7 +12,7 @@ export abstract class DiagramElement extends LabViewElement {
 
   /** In pixels; 0 until measured. */
   declare protected width: number
-  readonly #intersection = new IntersectionController(this)
+  readonly #visibility = new VisibilityController(this)
   readonly #resizeObserver = new ResizeObserver(([entry]) => {
     this.width = Math.round(entry!.contentRect.width)
   })
@@ -33,6 +33,6 @@ export abstract class DiagramElement extends LabViewElement {
   }
 
   protected override shouldUpdate(): boolean {
-    return this.#intersection.isVisible && this.width > 0
+    return this.#visibility.isVisible && this.width > 0
   }
 }

@@ -1,7 +1,8 @@
-// Searches of a mining pool settle when its workers fail, or when they are stopped before their turn.
+// Searches of a mining pool settle when its workers are blocked, or when they are stopped before their turn.
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { blockHeader } from '../../../../src/algorithms/blockchain/block-header.ts'
+import { allNonces, findNonce } from '../../../../src/algorithms/blockchain/nonce-search.ts'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import { MiningPool } from '../../../../src/services/mining/mining-pool.ts'
 
@@ -21,11 +22,12 @@ function poolWhoseWorker(behaviour: 'works' | 'fails'): MiningPool {
   return new MiningPool(1)
 }
 
-it('a worker failure rejects all current and future searches', async () => {
+it('searches on the page if its worker fails to load', async () => {
   const pool = poolWhoseWorker('fails')
-  const results = await Promise.allSettled([pool.mine(header), pool.mine(header)])
-  expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected'])
-  await expect(pool.mine(header)).rejects.toThrow('blocked')
+  const easy = { ...header, bits: 0x2000ffff }
+  const expected = findNonce(easy, allNonces)
+  expect(expected).not.toBeNull()
+  expect(await Promise.all([pool.mine(easy), pool.mine(easy)])).toEqual([expected, expected])
 })
 
 it('a search that is stopped before its turn has no result', async () => {

@@ -8,6 +8,7 @@ import type { LabSession } from '../../../../lab/interactive/session.ts'
 import type { RecordedMessage } from '../../../../lab/recording/message-history.ts'
 import { adoptStyles } from '../../../shared/lazy-loading.ts'
 import type { LocalizeController } from '../../../shared/localize-controller.ts'
+import { scaleOf } from '../../../shared/surroundings.ts'
 import { FormatterController } from '../../view/formatter-controller.ts'
 import { contextMenuStyles } from './context-menu-styles.ts'
 import { renderMessageMenu } from './message-menu.ts'
@@ -62,8 +63,9 @@ export class ContextMenu {
     if (popover === null) return
     popover.showPopover()
     const { width, height } = popover.getBoundingClientRect()
-    popover.style.left = `${Math.max(8, Math.min(x + 8, window.innerWidth - width - 8))}px`
-    popover.style.top = `${Math.max(8, Math.min(y + 8, window.innerHeight - height - 8))}px`
+    const zoom = scaleOf(popover) // The top layer escapes the page's transforms, but not its `zoom`.
+    popover.style.left = `${Math.max(8, Math.min(x + 8, window.innerWidth - width - 8)) / zoom}px`
+    popover.style.top = `${Math.max(8, Math.min(y + 8, window.innerHeight - height - 8)) / zoom}px`
     popover.querySelector<HTMLElement>('.verbs button, input')?.focus()
   }
 

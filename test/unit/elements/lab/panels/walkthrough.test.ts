@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, test } from 'vitest'
 import { captionOf, mentionedIn } from '../../../../../src/elements/lab/caption.ts'
-import { sharedPositionOf } from '../../../../../src/elements/lab/panels/embed-code.ts'
+import { sharedPositionOf } from '../../../../../src/elements/lab/panels/lab-widget.ts'
 import {
   type Drafts,
   newestFirst,

@@ -1,0 +1,73 @@
+// Writes the HTML and the URLs that embed an element in another page.
+
+import { relayMetaName } from '../../network/room/site.ts'
+import { shareLinkPrefix } from '../lab/url-hash-controller.ts'
+
+/** An element as its readers will get it. */
+export interface Widget {
+  readonly tag: string
+  readonly title: string
+  /** These are published, so they must not include the author's room or keys. */
+  readonly attributes: Readonly<Record<string, string>>
+  /** The built-in labs that it can show. */
+  readonly labs?: readonly string[]
+}
+
+export interface Appearance {
+  /** Empty to match the page. */
+  readonly theme: '' | 'light' | 'dark'
+  readonly language: string
+}
+
+export const escapeHtml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
+
+const attributesCode = (attributes: Readonly<Record<string, string>>): string =>
+  Object.entries(attributes)
+    .map(([name, value]) => (value === '' ? ` ${name}` : ` ${name}="${escapeHtml(value)}"`))
+    .join('')
+
+export const tagCode = ({ tag, attributes }: Widget, { theme, language }: Appearance): string =>
+  `<${tag}${attributesCode({ ...attributes, ...(theme && { theme }), lang: language })}></${tag}>`
+
+export const relayCode = (relay: string): string =>
+  relay === '' ? '' : `<meta${attributesCode({ name: relayMetaName, content: relay })}>\n`
+
+/** `root` is the folder of `elements.js`, with a trailing slash. */
+export const loaderCode = (root: string): string =>
+  `<link${attributesCode({ rel: 'stylesheet', href: `${root}elements.css` })}>
+<script${attributesCode({ type: 'module', src: `${root}elements.js` })}></script>\n`
+
+/** A saved run and a room's name go in the fragment, which the browser never sends to a server. */
+export function frameUrl(root: URL, { tag, attributes }: Widget, { theme, language }: Appearance): URL {
+  const { state, room, ...parameters } = attributes
+  const element = tag === 'swarm-lab' ? {} : { element: tag.slice('swarm-'.length) }
+  const url = new URL('demo/embed.html', root)
+  url.search = `${new URLSearchParams({ ...element, ...parameters, ...(theme && { theme }), lang: language })}`
+  if (state !== undefined) url.hash = `${shareLinkPrefix}1&${state}`
+  if (room !== undefined) url.hash = `${new URLSearchParams({ room })}`
+  return url
+}
+
+const framePermissions = {
+  allow: 'clipboard-write; fullscreen; local-network',
+  sandbox: 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox',
+}
+
+/** An activity has one of two heights, depending on its width. The other frames post theirs to platforms that listen. */
+export function iframeCode(url: URL, { tag, title, attributes }: Widget): string {
+  const isActivity = 'peers' in attributes
+  const style = isActivity ? 'border: 0; min-height: clamp(0px, (640px - 100vw) * 999, 800px)' : 'border: 0'
+  const height = isActivity ? '540' : tag === 'swarm-lab' ? '900' : '720'
+  return `<iframe${attributesCode({ src: url.href, title, width: '100%', height, style, ...framePermissions })}></iframe>`
+}
+
+/** Whether the host is this computer or on a private network, so that readers elsewhere cannot reach it. */
+export function isPrivateAddress({ hostname }: URL): boolean {
+  if (hostname.startsWith('[')) return /^\[(::|f[cde])/.test(hostname)
+  if (/^[\d.]+$/.test(hostname))
+    return /^(0|10|127|169\.254|192\.168|172\.(1[6-9]|2\d|3[01])|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\./.test(
+      hostname,
+    )
+  return /^[^.]*$|\.(localhost|local|lan|internal|home\.arpa)$/.test(hostname)
+}

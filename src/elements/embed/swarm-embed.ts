@@ -1,0 +1,298 @@
+// The contents of the Embed dialog: one tab for each way to publish a widget, with a preview and the settings.
+
+import { html, LitElement, nothing, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
+import { msg } from '../../engine/core/text.ts'
+import { languageNames } from '../../locales/languages.ts'
+import type { Translator } from '../../locales/translator.ts'
+import { baseUrlOfPage, relaysOfPage } from '../../network/room/site.ts'
+import { baseStyles } from '../shared/base-styles.ts'
+import { copyFrom } from '../shared/copy-text.ts'
+import { downloadFile } from '../shared/download-file.ts'
+import { LocalizeController } from '../shared/localize-controller.ts'
+import { elementsUrl, siteUrl } from '../shared/site-url.ts'
+import type { PackOptions } from './pack.ts'
+import {
+  type Appearance,
+  frameUrl,
+  iframeCode,
+  isPrivateAddress,
+  loaderCode,
+  relayCode,
+  tagCode,
+  type Widget,
+} from './snippets.ts'
+import { embedStyles } from './styles.ts'
+
+const tabTitles = {
+  link: msg('Link'),
+  file: msg('One file'),
+  iframe: msg('Canvas, Moodle (iframe)'),
+  page: msg('Web page'),
+  slides: msg('Slides'),
+  npm: msg('npm'),
+}
+type Tab = keyof typeof tabTitles
+
+const peersMax = 12
+
+interface Choices {
+  readonly tab?: Tab
+  readonly theme?: Appearance['theme']
+  readonly language?: string
+  readonly peers?: string
+  readonly relay?: string
+  readonly isSelfHosted?: boolean
+}
+
+type Download =
+  | { readonly type: 'packing'; readonly done: number; readonly canceled: AbortController }
+  | { readonly type: 'saved'; readonly name: string; readonly bytes: number }
+  | { readonly type: 'failed'; readonly reason: string }
+
+/** Slotted content becomes a first tab, named "Link". */
+export class SwarmEmbed extends LitElement {
+  static override readonly styles = [baseStyles, embedStyles]
+  static override readonly properties = {
+    widget: { attribute: false },
+    choices: { state: true },
+    download: { state: true },
+    copied: { state: true },
+  }
+
+  declare widget: Widget
+  declare private choices: Choices
+  declare private download: Download | null
+  declare private copied: string | null
+  readonly #language = new LocalizeController(this)
+
+  constructor() {
+    super()
+    this.choices = {}
+    this.download = this.copied = null
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback()
+    this.#cancel()
+  }
+
+  /** Null if only the app's own bundle has the element's code: it uses the npm library, or the lab is not a built-in one. */
+  get #root(): URL | null {
+    return this.widget.labs?.length === 0 ? null : elementsUrl('')
+  }
+
+  get #tabs(): readonly Tab[] {
+    const hosted = this.#root === null ? [] : (['file', 'iframe', 'page', 'slides'] as const)
+    return [...(this.childElementCount > 0 ? (['link'] as const) : []), ...hosted, 'npm']
+  }
+
+  get #tab(): Tab {
+    return this.choices.tab ?? this.#tabs[0]!
+  }
+
+  get #appearance(): Appearance {
+    return { theme: this.choices.theme ?? '', language: this.choices.language ?? this.#language.code }
+  }
+
+  get #configured(): Widget {
+    const { widget } = this
+    const { peers } = this.choices
+    const needsFrame = this.#tab === 'slides' && !('peers' in widget.attributes) // Activities always have one.
+    return {
+      ...widget,
+      attributes: { ...widget.attributes, ...(peers && { peers }), ...(needsFrame && { slide: '' }) },
+    }
+  }
+
+  /** Calculators never connect to anything. */
+  get #hasPeers(): boolean {
+    return ['peers', 'protocol', 'room'].some(name => name in this.widget.attributes)
+  }
+
+  /** Defaults to this page's relay, if readers can reach it. */
+  get #typedRelay(): string {
+    const own = relaysOfPage().flatMap(relay =>
+      URL.canParse(relay, baseUrlOfPage()) ? [new URL(relay, baseUrlOfPage())] : [],
+    )
+    return this.choices.relay ?? own.find(url => !isPrivateAddress(url))?.href.replace(/^http/, 'ws') ?? ''
+  }
+
+  /** Empty unless it is valid. */
+  get #relay(): string {
+    const relay = this.#typedRelay
+    return this.#hasPeers && /^(ws|http)s?:\/\//.test(relay) && URL.canParse(relay) ? relay : ''
+  }
+
+  #choose(change: Choices): void {
+    this.choices = { ...this.choices, ...change }
+    this.#cancel()
+  }
+
+  protected override render(): TemplateResult {
+    const { t } = this.#language
+    const current = this.#tab
+    return html`<div role="tablist" aria-label=${t('Ways to embed')} @keydown=${this.#moveBetweenTabs}>
+        ${this.#tabs.map(
+          tab => html`<button type="button" role="tab" id=${tab} aria-selected=${tab === current} tabindex=${tab === current ? 0 : -1}
+            @click=${() => this.#choose({ tab })}>${t(tabTitles[tab])}</button>`,
+        )}
+      </div>
+      <div role="tabpanel" aria-labelledby=${current}>
+        ${current === 'link' ? html`<slot></slot>` : html`${this.#renderPreview(t)} ${this.#renderSettings(t)} ${this.#renderTab(t)}`}
+      </div>`
+  }
+
+  readonly #moveBetweenTabs = (event: KeyboardEvent): void => {
+    const tabs = this.#tabs
+    const index = tabs.indexOf(this.#tab)
+    const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key]
+    if (next === undefined) return
+    event.preventDefault()
+    const tab = tabs.at(next % tabs.length)!
+    this.#choose({ tab })
+    this.renderRoot.querySelector<HTMLElement>(`#${tab}`)!.focus()
+  }
+
+  #renderPreview(t: Translator): unknown {
+    const root = this.#root
+    if (root === null) return nothing
+    const { room: _, ...attributes } = this.#configured.attributes // A preview contacts no server.
+    const { href } = frameUrl(root, { ...this.widget, attributes: { ...attributes, preview: '' } }, this.#appearance)
+    // Changing a frame's `src` would add to the page's history.
+    return html`<div class="preview" inert>${keyed(href, html`<iframe src=${href} title=${t('Preview')}></iframe>`)}</div>`
+  }
+
+  #renderSettings(t: Translator): TemplateResult {
+    const { theme, language } = this.#appearance
+    const { peers } = this.#configured.attributes
+    const select = (name: keyof Choices, label: string, current: string, options: Readonly<Record<string, string>>) =>
+      html`<label>${label} <select @change=${({ target }: Event) => this.#choose({ [name]: (target as HTMLSelectElement).value })}>
+        ${Object.entries(options).map(([value, text]) => html`<option value=${value} .selected=${value === current}>${text}</option>`)}
+      </select></label>`
+    // A frame or a file cannot see the page around it.
+    const automatic = ['file', 'iframe'].includes(this.#tab) ? t('Match the reader’s system') : t('Match the page')
+    const counts = Object.fromEntries(Array.from({ length: peersMax }, (_, index) => [index + 1, `${index + 1}`]))
+    return html`<div class="row">
+      ${select('theme', t('Theme'), theme, { '': automatic, light: t('Light'), dark: t('Dark') })}
+      ${select('language', t('Language'), language, languageNames)}
+      ${peers === undefined ? nothing : select('peers', t('Peers'), peers, counts)}
+    </div>`
+  }
+
+  #renderTab(t: Translator): TemplateResult {
+    const [root, tab, widget] = [this.#root, this.#tab, this.#configured]
+    const tag = tagCode(widget, this.#appearance)
+    const sharing =
+      'room' in widget.attributes
+        ? html`<p>${t('Your readers share a new, empty document. Nothing that you have written here is included.')}</p>`
+        : nothing
+    if (root === null || tab === 'npm')
+      return html`<p>${t('Run “npm install tabswarm”, and import the elements once in your app.')}</p> ${sharing}
+        ${this.#renderCode(`<script type="module">import 'tabswarm/elements'</script>\n${tag}`, t)}`
+    if (tab === 'file') return html`${sharing} ${this.#renderFile(root, t)}`
+    if (tab === 'iframe')
+      return html`<p>${t('Paste this into the HTML view of your course page’s editor.')}</p> ${sharing} ${renderWarning(root, t)}
+        ${this.#renderCode(iframeCode(frameUrl(root, widget, this.#appearance), widget), t)}`
+
+    const { isSelfHosted = false } = this.choices
+    const loader = relayCode(this.#relay) + loaderCode(isSelfHosted ? './tabswarm/' : root.href)
+    const saveFolder = () => this.#save('tabswarm.zip', root, ({ packFolder }, options) => packFolder(options))
+    return html`<p>${tab === 'page' ? t('Paste this into your page. The lines above the element are needed only once per page.') : t('Paste this among the slides of a reveal.js deck. For other tools, see the guide.')}</p>
+      ${sharing}
+      <div class="row"><label><input type="checkbox" .checked=${isSelfHosted} @change=${() => this.#choose({ isSelfHosted: !isSelfHosted })}>
+        ${t('Host the elements on my own site')}</label></div>
+      ${
+        isSelfHosted
+          ? html`<p>${t('Unzip this next to your page. It contains all the activities, labs and calculators.')}</p>
+            ${this.#renderDownload('tabswarm.zip', saveFolder, t)}`
+          : renderWarning(root, t)
+      }
+      ${this.#renderCode(tab === 'page' ? loader + tag : `<section>\n${loader}${tag}\n</section>`, t)} ${this.#renderRelay(t)}`
+  }
+
+  #renderFile(root: URL, t: Translator): TemplateResult {
+    const widget = this.#configured
+    const name = `${widget.attributes.protocol ?? widget.tag.slice('swarm-'.length)}.html`
+    const settings = { ...this.#appearance, relay: this.#relay }
+    const save = () =>
+      this.#save(name, root, ({ packSingleFile }, options) => packSingleFile(widget, settings, options))
+    return html`<p>${t('One HTML file that works offline. Upload it to your course, or send it to your students.')}</p>
+      ${this.#renderDownload(name, save, t)} ${this.#renderRelay(t)}`
+  }
+
+  #renderRelay(t: Translator): TemplateResult | typeof nothing {
+    if (!this.#hasPeers) return nothing
+    const [typed, relay] = [this.#typedRelay, this.#relay]
+    const isInvalid = typed !== '' && relay === ''
+    return html`<details><summary>${t('Inviting other devices')}</summary>
+        <label class="field">${t('Relay address. Without one, readers are asked before public servers are used.')}
+          <input type="url" placeholder="wss://school.example/relay" aria-invalid=${isInvalid} .value=${typed}
+            @input=${({ target }: Event) => this.#choose({ relay: (target as HTMLInputElement).value.trim() })}></label>
+      </details>
+      ${isInvalid ? html`<p class="warning">${t('The relay is left out, because its address must start with wss:// or ws://.')}</p>` : nothing}
+      ${relay === '' ? nothing : renderWarning(new URL(relay), t, t('Use a relay that they can reach.'))}`
+  }
+
+  #renderCode(code: string, t: Translator): TemplateResult {
+    const copy = async () => {
+      if (await copyFrom(this.renderRoot.querySelector('textarea')!)) this.copied = code
+    }
+    const guide = siteUrl('demo/docs/pages/publishing-tools.html')
+    return html`<div class="field"><textarea readonly rows="4" aria-label=${t('Code to paste')} .value=${code}
+        @focus=${({ target }: Event) => (target as HTMLTextAreaElement).select()}></textarea></div>
+      <div class="row"><button type="button" class="primary" aria-live="polite" @click=${copy}>${this.copied === code ? t('Copied') : t('Copy')}</button>
+        ${guide === null ? nothing : html`<a href=${guide.href} target="_blank">${t('Guide for reveal.js, MkDocs, Quarto, VitePress and course platforms')}</a>`}</div>`
+  }
+
+  /** One button both starts and cancels, so that it keeps the focus. */
+  #renderDownload(name: string, save: () => void, t: Translator): TemplateResult {
+    const { download } = this
+    const isPacking = download?.type === 'packing'
+    const megabytes = download?.type === 'saved' ? t.number(Number((download.bytes / 1e6).toFixed(1))) : ''
+    return html`<div class="row">
+        <button type="button" class=${isPacking ? '' : 'primary'} @click=${isPacking ? this.#cancel : save}>${isPacking ? t('Cancel') : t('Download {name}', { name })}</button>
+        ${isPacking ? html`<progress aria-label=${t('Preparing the download')} .value=${download.done}></progress>` : nothing}
+        <span role="status" class="quiet">${download?.type === 'saved' ? t('{name} is ready ({megabytes} MB).', { name: download.name, megabytes }) : nothing}</span>
+      </div>
+      ${download?.type === 'failed' ? html`<p class="warning" role="alert">${t('The download failed: {reason}', { reason: download.reason })}</p>` : nothing}`
+  }
+
+  async #save(
+    name: string,
+    root: URL,
+    pack: (module: typeof import('./pack.ts'), options: PackOptions) => Promise<Blob>,
+  ): Promise<void> {
+    const canceled = new AbortController()
+    const { signal } = canceled
+    const onProgress = (done: number) => {
+      if (!signal.aborted) this.download = { type: 'packing', done, canceled }
+    }
+    onProgress(0)
+    const site = siteUrl('')
+    try {
+      const options = { root, site: site && !isPrivateAddress(site) ? site.href : null, signal, onProgress }
+      const file = await pack(await import('./pack.ts'), options)
+      if (signal.aborted) return
+      downloadFile(name, file)
+      this.download = { type: 'saved', name, bytes: file.size }
+    } catch (error) {
+      if (!signal.aborted) this.download = { type: 'failed', reason: (error as Error).message }
+      canceled.abort()
+    }
+  }
+
+  readonly #cancel = (): void => {
+    if (this.download?.type === 'packing') this.download.canceled.abort()
+    this.download = null
+  }
+}
+
+function renderWarning(
+  url: URL,
+  t: Translator,
+  advice = t('Download one file instead, or host the elements on your own site.'),
+): TemplateResult | typeof nothing {
+  if (!isPrivateAddress(url)) return nothing
+  return html`<p class="warning">${t('{host} is on this computer or its local network, so readers elsewhere cannot reach it.', { host: url.host })} ${advice}</p>`
+}

@@ -1,0 +1,22 @@
+// Holds each element's place in the page until its code has loaded, and keeps it within its column or slide. The autoloader adopts these rules, and the site also
+// serves them as `elements.css`, which a page can link to have them from its first paint.
+
+import { slideSelector } from './shared/surroundings.ts'
+
+const tags = (kinds: string): string => kinds.replace(/\S+/g, 'swarm-$&').replaceAll(' ', ', ')
+
+const framed = `${tags('gossip dht document proof-of-work proof-of-stake vote lab[slide]')}, ${slideSelector} swarm-lab`
+const others = tags('editor board mining double-spend queues consistency transactions availability shard-keys')
+
+/** Only a frame's height is exact. Padding in percent follows the element's width, which a media query cannot. */
+export const reservedSpaceCss = `
+:where(swarm-lab, ${framed}, ${others}) { inline-size: -moz-available; inline-size: -webkit-fill-available; inline-size: stretch }
+:where(:is(${others}):is([slide], ${slideSelector} *)) { max-block-size: 540px; overflow: auto }
+:where(:is(swarm-lab, ${framed}, ${others}):not(:defined, [hidden])) { display: block; min-block-size: 480px }
+:where(swarm-lab:not(:defined, [compact], ${framed})) { min-block-size: 704px }
+:where(:is(${framed}):not(:defined))::before {
+  content: '';
+  display: block;
+  padding-block-start: clamp(540px, (600px - 100%) * 999, 800px);
+}
+`

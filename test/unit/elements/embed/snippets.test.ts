@@ -1,0 +1,37 @@
+// Embed code escapes its values, keeps secrets out of query strings, and recognizes addresses that readers cannot reach.
+
+import { expect, test } from 'vitest'
+import { frameUrl, isPrivateAddress, tagCode } from '../../../../src/elements/embed/snippets.ts'
+
+test.each([
+  'localhost:8080',
+  '127.0.0.1',
+  '10.1.2.3',
+  '172.16.0.1',
+  '172.31.255.1',
+  '192.168.1.20',
+  '100.64.0.1',
+  '[::1]',
+  '[fd00::1]',
+  'laptop',
+  'laptop.local',
+])('%s is private', host => expect(isPrivateAddress(new URL(`http://${host}/`))).toBe(true))
+
+test.each(['school.example', 'localhost.example', '10.example', '172.15.0.1', '172.32.0.1', '[2001:db8::1]'])(
+  '%s is public',
+  host => expect(isPrivateAddress(new URL(`http://${host}/`))).toBe(false),
+)
+
+test('a tag escapes its attributes', () => {
+  const widget = { tag: 'swarm-vote', title: 'Vote', attributes: { question: '"A" <b> & B?', 'no-invite': '' } }
+  expect(tagCode(widget, { theme: 'dark', language: 'es' })).toBe(
+    '<swarm-vote question="&quot;A&quot; &lt;b> &amp; B?" no-invite theme="dark" lang="es"></swarm-vote>',
+  )
+})
+
+test('a frame’s URL has the room in its fragment', () => {
+  const widget = { tag: 'swarm-editor', title: 'Notes', attributes: { document: 'a&b', room: 'secret' } }
+  expect(frameUrl(new URL('https://school.example/t/'), widget, { theme: '', language: 'en' }).href).toBe(
+    'https://school.example/t/demo/embed.html?element=editor&document=a%26b&lang=en#room=secret',
+  )
+})
