@@ -32,7 +32,10 @@ export const docsSections: readonly DocsSection[] = [
     title: 'Example source',
     slugs: ['example-rooms', 'example-cursors', 'example-seats', 'example-notes', 'example-shared'],
   },
-  { title: 'Embedding and teaching', slugs: ['embedding', 'theming', 'teaching', 'play-the-node', 'grading'] },
+  {
+    title: 'Embedding and teaching',
+    slugs: ['embedding', 'publishing-tools', 'theming', 'teaching', 'play-the-node', 'grading'],
+  },
   { title: 'Protocols', slugs: ['writing-a-protocol', 'protocol-reference', 'playground', 'clusters', 'cli'] },
   { title: 'Concepts', slugs: ['how-peers-connect', 'identity', 'choosing-a-data-model', 'security', 'simulator'] },
   { title: 'Deployment', slugs: ['static-hosting', 'relay', 'tls', 'turn', 'csp', 'upgrading'] },
