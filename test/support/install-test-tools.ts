@@ -24,13 +24,16 @@ interface Tool {
   readonly service?: string
 }
 
+/** The only one that the CI tier needs. */
+export const firefox: Tool = { programs: ['firefox-esr'], packages: ['firefox-esr'] }
+
 /** Each tool is installed separately, because one package that a distribution lacks would fail the whole command. */
 const testTools: readonly Tool[] = [
   { programs: ['ip', 'nft'], packages: ['iproute2', 'nftables'] },
   { programs: ['turnserver'], packages: ['coturn'], service: 'coturn' },
   { programs: ['nginx'], packages: ['nginx'], service: 'nginx' },
   { programs: ['openssl'], packages: ['openssl'] },
-  { programs: ['firefox-esr'], packages: ['firefox-esr'] },
+  firefox,
   { programs: ['WebKitWebDriver', 'Xvfb'], packages: ['webkit2gtk-driver', 'xvfb'] },
 ]
 

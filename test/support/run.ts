@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { findOrInstallChromium } from './install-chromium.ts'
-import { installTestTools } from './install-test-tools.ts'
+import { firefox, installTestTools } from './install-test-tools.ts'
 import { type Step, selectSteps } from './steps.ts'
 import { type Outcome, outcomesOfStep, summarize } from './summary.ts'
 import { tiers, tiersAfter } from './tiers.ts'
@@ -32,8 +32,9 @@ try {
   console.error(error) // The steps that need a browser will fail, but the others can still run.
 }
 
-if (tier === 'full' && steps.some(({ name }) => ['unit', 'e2e', 'exclusive'].includes(name))) {
-  const missing = installTestTools()
+const stepsWithTools = { quick: [], ci: ['e2e'], full: ['unit', 'e2e', 'exclusive'] }[tier] as readonly string[]
+if (steps.some(({ name }) => stepsWithTools.includes(name))) {
+  const missing = tier === 'full' ? installTestTools() : installTestTools(undefined, [firefox])
   if (missing.length > 0) console.log(`Some tests may be skipped. To run them: apt-get install ${missing.join(' ')}`)
 }
 

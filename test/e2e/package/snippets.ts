@@ -7,10 +7,10 @@ import { codeBlocksOf } from '../../../demo/docs/render-markdown.ts'
 const root = join(import.meta.dirname, '../../..')
 const blocksIn = (path: string) => codeBlocksOf(readFileSync(join(root, path), 'utf8'))
 
-/** Returns the first code block under a heading of the embedding guide. */
-export function embeddingSnippet(heading: string): string {
-  const block = blocksIn('demo/docs/pages/embedding.md').find(block => block.heading === heading)
-  if (block === undefined) throw new Error(`The embedding guide has no code under "${heading}".`)
+/** Returns the first code block under a heading of the embedding guide, or of another page. */
+export function embeddingSnippet(heading: string, page = 'embedding'): string {
+  const block = blocksIn(`demo/docs/pages/${page}.md`).find(block => block.heading === heading)
+  if (block === undefined) throw new Error(`${page}.md has no code under "${heading}".`)
   return block.code
 }
 

@@ -1,0 +1,232 @@
+// One checklist for every kind of host page. A spec describes how its host publishes the widgets, and gets these tests.
+
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { type BrowserContext, test as base, expect, type Locator, type Page } from '@playwright/test'
+import { PNG } from 'pngjs'
+import { findFirefox, launchFirefox } from '../../support/find-firefox.ts'
+import { openWindow } from '../open-window.ts'
+import { type Published, type Takeaways, visitAsAuthor } from './author.ts'
+import type { WidgetName } from './embed-dialog.ts'
+
+export interface Host {
+  /** Builds the host's pages in an empty folder, and serves them. */
+  publish(takeaways: Takeaways, folder: string): Promise<Published>
+  /** Relative to the published URL. Defaults to `WIDGET.html`. */
+  pathOf?(widget: WidgetName): string
+  /** Switches the page to its dark or light theme. Omit it if the page is the widget itself. */
+  setTheme?(page: Page, theme: 'light' | 'dark'): Promise<unknown>
+  /** Goes to a page without elements, in the host's own way. Defaults to loading a blank page. */
+  leave?(page: Page): Promise<unknown>
+  readonly isFramed?: true
+  readonly isDeck?: true
+  /** How a reader adds a tab: with our button, by opening the host's page again, or not at all. */
+  readonly secondTab: 'button' | 'reopen' | 'none'
+  readonly browser?: 'firefox'
+}
+
+const viewport = { width: 1280, height: 720 }
+/** These are shortcuts in reveal.js, MkDocs Material, Quarto or VitePress. */
+const typedText = 'exam on friday / b.s?'
+
+const mainActions: Readonly<Record<string, (card: Locator, page: Page) => Promise<void>>> = {
+  async gossip(card, page) {
+    await typeInto(card.getByRole('textbox', { name: 'Rumor' }), page)
+    await card.getByRole('button', { name: 'Spread' }).click()
+    await expect(card).toContainText(`“${typedText}”`)
+  },
+  async dht(card, page) {
+    await card.getByRole('group', { name: 'Operation' }).getByRole('button', { name: 'Store' }).click()
+    await typeInto(card.getByRole('textbox', { name: 'Value' }), page)
+    await page.keyboard.press('Enter')
+    await expect(card.locator('.result')).toContainText('Stored')
+  },
+  async document(card, page) {
+    await expect(card).toContainText('In sync with 3 peers')
+    await typeInto(card.getByRole('textbox'), page)
+    await card.locator('..').getByRole('group', { name: 'Peers on this page' }).getByRole('button').nth(1).click()
+    await expect(card.getByRole('textbox')).toContainText(typedText)
+  },
+  async 'proof-of-work'(card) {
+    await expect(card.getByLabel('Pay to').locator('option')).toHaveCount(3)
+    await card.getByRole('button', { name: 'Mine a block' }).click()
+    await expect(card).toContainText('50 coins')
+    await card.getByRole('button', { name: 'Pay' }).click()
+    await expect(card).toContainText(/10 to .*: pending/)
+  },
+  async 'proof-of-stake'(card) {
+    await expect(card.getByLabel('Pay to').locator('option')).toHaveCount(3)
+    await card.getByRole('button', { name: 'Pay' }).click()
+    await expect(card).toContainText(/10 to .*: (\d+ confirmation|finalized)/)
+  },
+  async vote(card) {
+    await card.getByRole('button', { name: 'Tabs' }).click()
+    await expect(card).toContainText('Check code')
+  },
+}
+
+async function typeInto(field: Locator, page: Page): Promise<void> {
+  await field.click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.type(typedText) // Unlike `fill`, this sends the key events that a host listens for.
+}
+
+export function runChecklist(host: Host): void {
+  let published: Published
+  let folder: string
+  const test = base.extend<{ tabs: BrowserContext }>({
+    async tabs({ context }, use) {
+      const program = host.browser && findFirefox()
+      const firefox = program ? await launchFirefox(program) : null
+      base.skip(host.browser !== undefined && firefox === null, 'needs a recent Firefox: apt-get install firefox-esr')
+      const tabs = (await firefox?.newContext({ permissions: [], viewport })) ?? context
+      const errors: string[] = []
+      tabs.on('weberror', error => errors.push(`${error.error().stack}`))
+      await use(tabs)
+      await firefox?.close()
+      expect(errors, 'uncaught errors').toEqual([])
+    },
+  })
+  test.use({ viewport })
+  test.beforeAll(async ({ browser }) => {
+    test.setTimeout(15 * 60_000) // A tool may have to be installed first.
+    folder = await mkdtemp(join(tmpdir(), 'tabswarm-host-'))
+    published = await host.publish(await visitAsAuthor(browser), folder)
+  })
+  test.afterAll(async () => {
+    await published?.close()
+    await rm(folder, { recursive: true, force: true })
+  })
+
+  const urlOf = (widget: WidgetName) => published.url + (host.pathOf?.(widget) ?? `${widget}.html`)
+  const elementIn = (page: Page, widget: WidgetName) =>
+    (host.isFramed ? page.frameLocator('iframe') : page).locator(`swarm-${widget === 'raft' ? 'lab' : widget}`)
+  const expectPeers = (element: Locator, count: number) =>
+    expect(element.locator('[part=status]')).toHaveText(new RegExp(`^\\s*${count} peers`), { timeout: 30_000 })
+
+  async function open(tabs: BrowserContext, widget: WidgetName, page?: Page) {
+    page ??= host.browser ? await tabs.newPage() : await openWindow(tabs)
+    await page.goto(urlOf(widget))
+    return { page, element: elementIn(page, widget) }
+  }
+
+  /** Nothing scrolls sideways, and nothing on a slide or in a frame of a fixed height is cut off. */
+  async function expectToFit(element: Locator): Promise<void> {
+    const overflow = (element: HTMLElement, isFixed: boolean) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect()
+      const frame = element.shadowRoot!.querySelector('.frame, .lab')!
+      const vertical = isFixed ? [-top, bottom - innerHeight, frame.scrollHeight - frame.clientHeight] : []
+      return Math.max(-left, right - innerWidth, frame.scrollWidth - frame.clientWidth, ...vertical)
+    }
+    const isActivity = (await element.locator('[part=frame]').count()) > 0
+    const isFixed = host.isDeck ?? (isActivity && host.isFramed) ?? false
+    await expect.poll(() => element.evaluate(overflow, isFixed)).toBeLessThanOrEqual(1)
+    expect((await element.boundingBox())!.width).toBeGreaterThan(600)
+  }
+
+  for (const [name, perform] of Object.entries(mainActions))
+    test(`${name} fits, and its main action works without driving the host`, async ({ tabs }) => {
+      const { page, element } = await open(tabs, name as WidgetName)
+      await expectPeers(element, 4)
+      const url = page.url()
+      await perform(element.locator('[part=card]'), page)
+      expect(page.url()).toBe(url)
+      await expectToFit(element)
+    })
+
+  test('a lab fits, steps, and opens a menu next to its node', async ({ tabs }) => {
+    const { element } = await open(tabs, 'raft')
+    const caption = element.locator('.sentences > p').first()
+    await expect(element.getByText('Try it')).toBeVisible()
+    const setup = await caption.innerText()
+    await element.getByRole('button', { name: 'Next', exact: true }).click()
+    await expect(caption).not.toHaveText(setup)
+    await expectToFit(element)
+
+    const node = element.locator('swarm-diagram .node[data-node=n2]').first()
+    await node.click()
+    const menu = element.locator('[part=menu]')
+    await expect(menu).toBeVisible()
+    const [from, to] = [(await node.boundingBox())!, (await menu.boundingBox())!]
+    expect(Math.abs(to.x - from.x - from.width)).toBeLessThan(80)
+    await menu.getByRole('button', { name: /^Crash/ }).click()
+    await expect(node).toHaveAccessibleName(/down|crashed/)
+  })
+
+  test('mining runs in a worker', async ({ tabs }) => {
+    const { element } = await open(tabs, 'mining')
+    // Without one, the page would mine on its own thread and look the same.
+    const replies = await element.evaluateHandle(() => {
+      const replies = { count: 0 }
+      globalThis.Worker = class extends Worker {
+        constructor(...options: ConstructorParameters<typeof Worker>) {
+          super(...options)
+          this.addEventListener('message', () => replies.count++)
+        }
+      }
+      return replies
+    })
+    await element.getByRole('listitem').last().getByRole('button', { name: 'Mine' }).click()
+    await expect(element.getByRole('status')).toContainText('Block 4 found')
+    expect(await replies.evaluate(({ count }) => count)).toBeGreaterThan(0)
+  })
+
+  test('text is readable with each theme of the page and of the system', async ({ tabs }) => {
+    const texts = { mining: 'h3', gossip: 'h2', raft: '.sentences > p >> nth=0' } as const
+    for (const [widget, text] of Object.entries(texts)) {
+      const { page, element } = await open(tabs, widget as WidgetName)
+      await expect(element.locator(text)).toBeVisible()
+      for (const theme of host.setTheme ? (['dark', 'light'] as const) : [null]) {
+        if (theme !== null) await host.setTheme!(page, theme)
+        for (const colorScheme of ['dark', 'light'] as const) {
+          await page.emulateMedia({ colorScheme })
+          const message = `${widget} on a ${theme} page and a ${colorScheme} system`
+          await expect.poll(() => contrastOf(element.locator(text)), { message }).toBeGreaterThan(4.5)
+        }
+      }
+      await page.close()
+    }
+  })
+
+  const tabTitle = 'a second tab joins the swarm, and its peer is gone once it navigates away'
+  test(host.secondTab === 'none' ? 'says that other tabs cannot join' : tabTitle, async ({ tabs }) => {
+    const { element } = await open(tabs, 'gossip')
+    await expectPeers(element, 4)
+    await element.getByRole('button', { name: 'Invite', exact: true }).click()
+    const button = element.getByRole('button', { name: 'Open another tab' })
+    if (host.secondTab !== 'button') {
+      await expect(element).toContainText(
+        host.secondTab === 'none' ? 'cannot connect to your other tabs' : 'open this page again',
+      )
+      await expect(button).toHaveCount(0)
+    }
+    if (host.secondTab === 'none') return
+
+    const second =
+      host.secondTab === 'button'
+        ? (await Promise.all([tabs.waitForEvent('page'), button.click()]))[0]
+        : (await open(tabs, 'gossip')).page
+    await expectPeers(elementIn(second, 'gossip'), 5)
+    await expect(elementIn(second, 'gossip').locator('[part=card]')).toBeVisible()
+    await expectPeers(element, 5)
+    await (host.leave?.(second) ?? second.goto('about:blank'))
+    await expectPeers(element, 4)
+  })
+}
+
+/** The WCAG contrast between the background of a screenshot and the pixel that differs most from it. */
+async function contrastOf(text: Locator): Promise<number> {
+  const { data } = PNG.sync.read(await text.screenshot())
+  const linear = (value: number) => (value <= 10 ? value / 3294.6 : ((value / 255 + 0.055) / 1.055) ** 2.4)
+  const luminances = Array.from(
+    { length: data.length / 4 },
+    (_, pixel) =>
+      0.05 +
+      0.2126 * linear(data[4 * pixel]!) +
+      0.7152 * linear(data[4 * pixel + 1]!) +
+      0.0722 * linear(data[4 * pixel + 2]!),
+  ).sort((a, b) => a - b)
+  const background = luminances[luminances.length >> 1]!
+  return Math.max(background / luminances[0]!, luminances.at(-1)! / background)
+}
