@@ -215,7 +215,7 @@ test('a script tag shows a lab, under any path', async () => {
     cpSync(join(project.folder, 'node_modules/tabswarm/dist/pages'), join(site, 'courses/tabswarm'), {
       recursive: true,
     })
-    const snippet = embeddingSnippet('One script tag').replace('https://example.org/', './')
+    const snippet = embeddingSnippet('One script tag').replaceAll('https://example.org/', './')
     project.write({ 'site/courses/index.html': `<!doctype html><html lang="en">${snippet}</html>` })
     await withPage(site, 'courses/', expectLab)
   })
