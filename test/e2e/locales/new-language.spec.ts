@@ -6,6 +6,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { sampleKeys } from '../../../src/elements/activities/dht/plan.ts'
 import { languageNames } from '../../../src/locales/languages.ts'
 import { type ServedSite, serveSite } from '../elements/site-server.ts'
 import { activityOn, captionOn, nextButtonOn } from '../journeys/swarm.ts'
@@ -31,6 +32,8 @@ const data =
   /\b(Ana|Ben|Cleo|Dan|Emil|Finn|Otto|Elk|Fox|Owl|Yak|Bee|Lynx|Wolf|Seal|Wren|Frog|Ibis|Mole|Bear|Hare|Swan|Puma|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
 /** The activities' sample data, which peers of every language share, and PBFT's message types. */
 const sharedData = /hash\(|\b(exam|pizza|sushi|kiwi|PRE-PREPARE|PREPARE|COMMIT)\b/g
+/** The DHT picks one of these to suit its peers' random IDs. */
+const quotedKey = new RegExp(`“(${sampleKeys.join('|')})( \\d+)?”`, 'g')
 /** Proper names and unit symbols, which are the same in every language. */
 const untranslatable = new Set([
   'Tabswarm',
@@ -64,6 +67,7 @@ async function untranslatedText(page: Page): Promise<string[]> {
   return [...new Set(texts)].filter(text =>
     text
       .replace(data, '')
+      .replace(quotedKey, '')
       .replace(sharedData, '')
       .split(/[^\p{L}\d]+/u)
       .some(isEnglish),

@@ -11,7 +11,7 @@ import { byDistance, type DhtReport, replicaCount } from '../../../services/acti
 export const peersForTwoHops = 5
 
 /** They are not translated, so that peers in different languages look up the same keys. */
-const words = [
+export const sampleKeys = [
   'exam',
   'quiz',
   'lab',
@@ -26,7 +26,7 @@ const words = [
   'meeting',
 ]
 const candidateKeys = Array.from({ length: 16 }, (_, round) =>
-  words.map(word => (round === 0 ? word : `${word} ${round + 1}`)),
+  sampleKeys.map(word => (round === 0 ? word : `${word} ${round + 1}`)),
 ).flat()
 
 export interface Tables {
