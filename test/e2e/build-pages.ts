@@ -12,6 +12,8 @@ const pagesFolder = resolve(root, process.env.TABSWARM_PAGES || 'test-results/pa
 
 export const builtSiteFolder = (): string => join(pagesFolder, 'site')
 export const builtTestPagesFolder = (): string => join(pagesFolder, 'tests')
+/** What the embedding tests have downloaded from this build. */
+export const downloadsFolder = (): string => join(pagesFolder, 'downloads')
 
 const testPages = {
   documents: ['document'],
@@ -22,7 +24,7 @@ const testPages = {
 export default async function buildPages(): Promise<void> {
   if (process.env.TABSWARM_PAGES && existsSync(builtTestPagesFolder())) return
   await build({ root, logLevel: 'error', build: { outDir: builtSiteFolder(), emptyOutDir: true } })
-  await rm(builtTestPagesFolder(), { recursive: true, force: true })
+  for (const folder of [builtTestPagesFolder(), downloadsFolder()]) await rm(folder, { recursive: true, force: true })
   for (const [module, pages] of Object.entries(testPages)) {
     await buildTestPages({ root: join(import.meta.dirname, module, 'pages'), pages, folder: builtTestPagesFolder() })
   }

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
 import type { Browser } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import sirv from 'sirv'
-import { builtSiteFolder } from '../build-pages.ts'
+import { downloadsFolder } from '../build-pages.ts'
 import { serveSite } from '../elements/site-server.ts'
 import {
   downloadFolder,
@@ -32,9 +32,9 @@ interface Snippets {
   readonly widgets: Readonly<Record<string, { readonly iframe: string; readonly page: string }>>
 }
 
-/** The results are kept inside the built site's folder, so that all specs of a run share them. */
+/** All specs of a run share the results. */
 export async function visitAsAuthor(browser: Browser): Promise<Takeaways> {
-  const folder = join(builtSiteFolder(), '.takeaways')
+  const folder = join(downloadsFolder(), 'complete')
   if (!existsSync(folder)) {
     const draft = `${folder}-${process.pid}`
     await collect(browser, draft)
