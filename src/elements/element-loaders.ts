@@ -48,8 +48,16 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
 
 /** These elements are used only inside other elements' shadow trees, and take their data as properties. */
 const innerElementLoaders: typeof elementLoaders = {
+  'swarm-class-activity': () =>
+    import('./classroom/activities/swarm-class-activity.ts').then(module => module.SwarmClassActivity),
+  'swarm-class-console': () => import('./classroom/swarm-class-console.ts').then(module => module.SwarmClassConsole),
+  'swarm-class-projector': () =>
+    import('./classroom/swarm-class-projector.ts').then(module => module.SwarmClassProjector),
+  'swarm-class-stage': () => import('./classroom/swarm-class-stage.ts').then(module => module.SwarmClassStage),
+  'swarm-class-student': () => import('./classroom/swarm-class-student.ts').then(module => module.SwarmClassStudent),
   'swarm-diagram': () => import('./lab/lab-chunk.ts').then(module => module.SwarmDiagram),
   'swarm-embed': () => import('./embed/swarm-embed.ts').then(module => module.SwarmEmbed),
+  'swarm-lesson-editor': () => import('./classroom/swarm-lesson-editor.ts').then(module => module.SwarmLessonEditor),
   'swarm-miners': () => import('./lab/live-cluster/swarm-miners.ts').then(module => module.SwarmMiners),
   'swarm-own-node': () => import('./classroom/swarm-own-node.ts').then(module => module.SwarmOwnNode),
   'swarm-term': () => import('./lab/glossary/swarm-term.ts').then(module => module.SwarmTerm),

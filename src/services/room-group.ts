@@ -27,7 +27,8 @@ export class RoomGroup<Status> {
   readonly self: PeerId
   readonly #room: Room
   readonly #name: string
-  readonly #records: Records<Status | null>
+  /** Null if the group includes everyone. */
+  readonly #records: Records<Status | null> | null
   readonly #events = new EventEmitter<GroupEvents>()
   readonly #leaveHandlers = new CleanupStack()
   /** Each member as of its latest event. */
@@ -36,16 +37,17 @@ export class RoomGroup<Status> {
   #cancelPublish: (() => void) | null = null
   #hasLeft = false
 
-  constructor(room: Room, name: string, schema: Schema<Status>, status: Status) {
+  /** A group that `includesEveryone` needs no records, so its members learn no status but their own. */
+  constructor(room: Room, name: string, schema: Schema<Status>, status: Status, includesEveryone = false) {
     this.self = room.self
     this.#room = room
     this.#name = name
     this.#status = status
-    this.#records = room.records(name, nullable(schema))
-    this.#records.publish(status)
+    this.#records = includesEveryone ? null : room.records(name, nullable(schema))
+    this.#records?.publish(status)
     for (const id of room.peers.keys()) this.#update(id)
     this.onLeave(watchReachability(room, id => this.#update(id)))
-    this.onLeave(this.#records.subscribe(author => author !== this.self && this.#update(author)))
+    if (this.#records) this.onLeave(this.#records.subscribe(author => author !== this.self && this.#update(author)))
     this.onLeave(room.onLeave(() => this.leave()))
   }
 
@@ -62,7 +64,7 @@ export class RoomGroup<Status> {
   /** Every known status, including this peer's and the last ones of peers that are no longer in the room. */
   get statuses(): ReadonlyMap<PeerId, Status> {
     const statuses = new Map<PeerId, Status>()
-    for (const [author, status] of this.#records.all) if (status !== null) statuses.set(author, status)
+    for (const [author, status] of this.#records?.all ?? []) if (status !== null) statuses.set(author, status)
     return statuses.set(this.self, this.#status)
   }
 
@@ -71,7 +73,7 @@ export class RoomGroup<Status> {
     this.#status = { ...this.#status, ...changes }
     this.#cancelPublish ??= startTimeout(publishDelayMs, () => {
       this.#cancelPublish = null
-      this.#records.publish(this.#status)
+      this.#records?.publish(this.#status)
     })
     this.#events.emit('change', undefined)
   }
@@ -115,13 +117,13 @@ export class RoomGroup<Status> {
     this.#hasLeft = true
     this.#cancelPublish?.()
     this.#events.clear()
-    if (!this.#room.signal.aborted) this.#records.publish(null)
+    if (!this.#room.signal.aborted) this.#records?.publish(null)
     await this.#leaveHandlers.run()
   }
 
   #update(id: PeerId): void {
     const known = this.#peers.get(id)
-    const peer = this.#records.get(id) == null ? undefined : this.#room.peers.get(id)
+    const peer = this.#records && this.#records.get(id) == null ? undefined : this.#room.peers.get(id)
     if (known === undefined && peer !== undefined) {
       this.#peers.set(id, peer)
       this.#events.emit('peer-join', peer)

@@ -17,6 +17,8 @@ export interface ModelOptions {
   readonly room: RoomWithServices
   /** Only the members that open an activity with the same group take part in it. Empty for a page's whole swarm. */
   readonly group: string
+  /** Every member of the room takes part, as in a class, so nobody has to announce that. */
+  readonly includesEveryone?: boolean
   /** Closes the model. */
   readonly signal: AbortSignal
   /** Called whenever the report, or anything else that a card shows, may have changed. */

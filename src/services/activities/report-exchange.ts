@@ -20,9 +20,12 @@ export interface ReportExchangeOptions<Report> {
   onReport(author: PeerId, report: Report): void
 }
 
+/** A peer that only watches has no report of its own. */
+type Reporter<Report> = Pick<ActivityModel<Report>, 'reportSchema'> & { readonly report?: Report }
+
 export class ReportExchange<Report> {
   readonly #room: Room
-  readonly #model: ActivityModel<Report>
+  readonly #model: Reporter<Report>
   readonly #options: ReportExchangeOptions<Report>
   readonly #channel
   /** A watcher publishes a random number, so that it gets the reports again after a reload. */
@@ -31,7 +34,7 @@ export class ReportExchange<Report> {
   #isWatching = false
   #cancelSending: (() => void) | null = null
 
-  constructor(room: Room, model: ActivityModel<Report>, options: ReportExchangeOptions<Report>) {
+  constructor(room: Room, model: Reporter<Report>, options: ReportExchangeOptions<Report>) {
     this.#room = room
     this.#model = model
     this.#options = options
@@ -80,6 +83,7 @@ export class ReportExchange<Report> {
   #send(): void {
     if (this.#room.signal.aborted) return
     const { report } = this.#model
+    if (report === undefined) return
     for (const watcher of this.#recipients) {
       if (this.#sent.has(watcher) && deepEqual(this.#sent.get(watcher), report)) continue
       this.#sent.set(watcher, report)

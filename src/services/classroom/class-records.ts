@@ -2,13 +2,14 @@
 // The records are written to disk, so students are stored by peer ID and never by a name that they chose.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { bool, type Infer, list, nullable, peer, record, text, uint } from '../../engine/core/schema.ts'
+import { bool, type Infer, list, nullable, peer, record, text, textOf, uint } from '../../engine/core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import { StorageError } from '../../storage/storage.ts'
 import { Attendance, seatsMax } from './attendance.ts'
 import { type Prediction, prediction } from './class-session.ts'
-import { contentOf, emptyLesson, type Lesson, type LessonContent, lessonContent } from './lesson.ts'
+import { contentOf, emptyLesson, firstLessonFields, type Lesson, type LessonContent, lessonContent } from './lesson.ts'
+import { planBytesMax } from './lesson-plan.ts'
 
 /** Text that a tab keeps across reloads. */
 export interface ClassStorage {
@@ -24,27 +25,41 @@ export interface ClassRecords {
   readonly storedLesson: LessonContent & Pick<Lesson, 'revision'>
   /** A page that reopens on the projector must not show the seats and controls. */
   isProjecting: boolean
+  /** The source of the plan that the class follows. Empty without one. */
+  planSource: string
 }
 
-const storedRecords = record({
+const firstFields = {
   classCode: text,
-  lesson: lessonContent,
+  lesson: record(firstLessonFields),
   revision: uint,
   isProjecting: bool,
   seats: list(record({ student: peer, joinedMs: uint, leftMs: nullable(uint) }), seatsMax),
   questions: list(record({ id: text, predictions: list(record({ student: peer, option: uint })) })),
-})
+}
+const firstRecords = record(firstFields)
+const storedRecords = record({ ...firstFields, lesson: lessonContent, planSource: textOf(planBytesMax) })
 type StoredRecords = Infer<typeof storedRecords>
+
+const fromFirstVersion = (saved: Infer<typeof firstRecords>): StoredRecords => ({
+  ...saved,
+  lesson: contentOf({ ...emptyLesson, ...saved.lesson }),
+  planSource: '',
+})
+
 /** @public */
-export const recordsFormat = new SavedFormat('class record', 1, storedRecords)
+export const recordsFormat = new SavedFormat('class record', 2, storedRecords, {
+  1: from => fromFirstVersion(firstRecords.read(from)),
+})
 
 export function storeRecords(storage: ClassStorage, classCode: string, records: ClassRecords, latest: Lesson): void {
-  const { attendance, predictions, isProjecting } = records
+  const { attendance, predictions, isProjecting, planSource } = records
   const stored: StoredRecords = {
     classCode,
     lesson: contentOf(latest),
     revision: latest.revision,
     isProjecting,
+    planSource,
     seats: attendance.all.slice(0, seatsMax).map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
     questions: [...predictions].map(([id, options]) => ({
       id,
@@ -57,6 +72,7 @@ export function storeRecords(storage: ClassStorage, classCode: string, records: 
 export const emptyRecords = (): ClassRecords => ({
   storedLesson: emptyLesson,
   isProjecting: false,
+  planSource: '',
   attendance: new Attendance(),
   predictions: new Map(),
 })
@@ -66,10 +82,11 @@ export function loadRecords(storage: ClassStorage, classCode: string): ClassReco
   const saved = storage.get('records')
   const stored = saved ? decodeRecords(saved) : null
   if (stored?.classCode !== classCode) return emptyRecords()
-  const { seats, questions, lesson, revision, isProjecting } = stored
+  const { seats, questions, lesson, revision, isProjecting, planSource } = stored
   return {
     storedLesson: { ...lesson, revision },
     isProjecting,
+    planSource,
     attendance: new Attendance(seats),
     predictions: new Map(
       questions.map(({ id, predictions }) => [
@@ -83,7 +100,7 @@ export function loadRecords(storage: ClassStorage, classCode: string): ClassReco
 function decodeRecords(saved: string): StoredRecords {
   try {
     // Earlier releases saved version 1 as JSON.
-    if (saved.startsWith('{')) return storedRecords.check(JSON.parse(saved), 'records')
+    if (saved.startsWith('{')) return fromFirstVersion(firstRecords.check(JSON.parse(saved), 'records'))
     return recordsFormat.decode(fromBase64Url(saved))
   } catch (cause) {
     if (cause instanceof StorageError) throw cause

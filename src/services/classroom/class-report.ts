@@ -23,10 +23,10 @@ export interface ClassReport {
  * device.
  */
 export const countPredictions = (
-  { phase, options, counts }: Question,
+  { options, counts }: Question,
   predictions: ReadonlyMap<PeerId, number>,
 ): readonly number[] =>
-  phase === 'open' ? options.map((_, option) => [...predictions.values()].filter(one => one === option).length) : counts
+  counts.length === 0 ? options.map((_, option) => [...predictions.values()].filter(one => one === option).length) : counts
 
 /** Writes one row per option, or one row per prediction if names are included. */
 export function serializePredictions({ questions, seats }: ClassReport): string {

@@ -1,5 +1,5 @@
 // One member's view of a class. The instructor owns the room, and publishes the lesson and the run summary as records.
-// Students join as its audience, with one link each, and are peers only while they take part in a run.
+// Students join as its audience, with one link each, and become peers only for a live run or an activity.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { empty, type Infer, nullable, record, textOf, uint } from '../../engine/core/schema.ts'
@@ -249,7 +249,6 @@ export class ClassSession {
     if (!this.isLeading) return
     const { lesson } = this
     const isLive = lesson.shown?.type === 'live'
-    const before = this.#room.peers
     const groups = isSplit(lesson) ? groupsOf(lesson).map(membersOf) : []
     const grouped = new Set(groups.flat())
     // Peers of one run all gossip with each other, which a lecture hall cannot do. Later arrivals watch the summary.
@@ -260,6 +259,12 @@ export class ClassSession {
       groups.length > 0
         ? grouped.has(student)
         : isLive && (isHost(student) || (mayUseLab(lesson, student) && hasPlace(student)))
+    this.setPeers(isPeer, groups)
+  }
+
+  /** Makes these students peers, and all others the audience. A peer connects only to the instructor and its own group. */
+  setPeers(isPeer: (student: PeerId) => boolean, groups: readonly (readonly PeerId[])[]): void {
+    const before = this.#room.peers
     // In this order, no version of the roster lets a student dial the whole class in between.
     if (groups.length > 0) this.roster.setGroups(groups)
     this.roster.setAudience(student => !isPeer(student))
@@ -275,6 +280,14 @@ export class ClassSession {
   /** Like `room.peers`, which drops a student for one round trip when it moves into or out of the audience. */
   get present(): ReadonlyMap<PeerId, RoomPeer> {
     return new Map([...this.#rejoining, ...this.#room.peers])
+  }
+
+  /** The students who are reachable. Only the instructor's page knows them all. */
+  get students(): readonly PeerId[] {
+    const { present, lesson, roster } = this
+    return [...present.keys()].filter(
+      id => present.get(id)!.isReachable && !lesson.instructors.includes(id) && !roster.removed.includes(id),
+    )
   }
 
   /** The group whose run this page shows: a student's own, or the one that the instructor is projecting. */

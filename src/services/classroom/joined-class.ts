@@ -1,6 +1,9 @@
-// One page's part in a class, as its instructor or as a student: the lesson, the runs, and the records that survive a reload.
+// One page's part in a class, as its instructor or as a student: the lesson, the members, and the records that survive a reload.
+// It includes neither labs nor activities, so that a student can join before they have been downloaded.
 
+import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
+import { EventEmitter } from '../../network/async/event-emitter.ts'
 import type { Room, RoomPeer } from '../../network/room/room.ts'
 import { shortIdOf } from '../../network/roster/owner-key.ts'
 import { SameBrowserPeers } from '../page/same-browser-peers.ts'
@@ -12,10 +15,11 @@ import {
   storeRecords,
 } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
-import { LabSynchronizer, type LabSynchronizerOptions } from './lab-synchronizer.ts'
-import { mayMine } from './lesson.ts'
+import { StudentActivity } from './student-activity.ts'
+import { type ClassWords, studentNameOf } from './student-names.ts'
 
-export interface JoinedClassOptions extends Omit<LabSynchronizerOptions, 'session'> {
+export interface JoinedClassOptions {
+  readonly room: Room
   /** Only a prefix of the hash if the student typed the class code. */
   readonly keyHash: string
   /** Null for students. */
@@ -23,6 +27,7 @@ export interface JoinedClassOptions extends Omit<LabSynchronizerOptions, 'sessio
   /** Empty unless the instructor is resuming the class. */
   readonly records: ClassRecords
   readonly storage: ClassStorage
+  readonly words: () => ClassWords
   /** The instructor's records have been written to `storage`. */
   readonly onSave: (recoveryCode: string) => void
 }
@@ -34,21 +39,26 @@ export class JoinedClass {
   readonly room: Room
   readonly records: ClassRecords
   readonly session: ClassSession
-  readonly synchronizer: LabSynchronizer
+  /** Null for the instructor. */
+  readonly activity: StudentActivity | null
+  readonly words: () => ClassWords
   readonly #options: JoinedClassOptions
   readonly #sameBrowserPeers: SameBrowserPeers
+  readonly #events = new EventEmitter<{ change: undefined }>()
+  readonly #leaveTasks: (() => Promise<void> | void)[] = []
+  readonly #chosenNames = new Map<PeerId, string>()
   #isOpen = false
   #isUpdateScheduled = false
 
   constructor(options: JoinedClassOptions) {
     const { room, storage } = options
-    const onChange = () => this.#scheduleUpdate()
     this.#options = options
     this.classCode = shortIdOf(options.keyHash)
     this.keyHash = options.keyHash
     this.recoveryCode = options.recoveryCode
     this.room = room
     this.records = options.records
+    this.words = options.words
     this.session = new ClassSession({
       room,
       predictions: this.records.predictions,
@@ -56,13 +66,13 @@ export class JoinedClass {
       save: () => this.save(),
       storedPrediction: loadOwnPrediction(storage),
       savePrediction: own => storeOwnPrediction(storage, own),
-      changed: onChange,
+      changed: this.changed,
     })
-    this.synchronizer = new LabSynchronizer({ ...options, session: this.session, onChange })
-    this.#sameBrowserPeers = new SameBrowserPeers(onChange).add(room.self)
+    this.activity = this.session.isInstructor ? null : new StudentActivity(room, this.session, this.changed)
+    this.#sameBrowserPeers = new SameBrowserPeers(this.changed).add(room.self)
     room.onLeave(() => this.#sameBrowserPeers.close())
     this.#isOpen = true
-    this.#scheduleUpdate()
+    this.changed()
     this.save()
   }
 
@@ -71,9 +81,34 @@ export class JoinedClass {
     return [...this.session.present.values()].filter(({ id }) => !this.#sameBrowserPeers.has(id))
   }
 
-  /** Whether any node of the current run is on this page. */
-  get isHosting(): boolean {
-    return (this.synchronizer.run?.nodesOf(this.room.self).length ?? 0) > 0
+  /** What to call a student on this page, even one who has left. */
+  readonly nameOf = (student: PeerId): string => {
+    const { room, session } = this
+    // The name may be the reason for the removal.
+    if (session.roster.removed.includes(student)) return this.words().removedStudent
+    const chosen = (student === room.self ? room : room.peers.get(student))?.name
+    if (chosen) this.#chosenNames.set(student, chosen)
+    return studentNameOf(session.lesson, student, this.#chosenNames.get(student))
+  }
+
+  /** Calls the listener whenever anything about the class may have changed. Returns a function that unsubscribes. */
+  subscribe(listener: () => void): () => void {
+    return this.#events.on('change', listener)
+  }
+
+  /** Notifies the listeners, once for all the changes in the current task. */
+  readonly changed = (): void => {
+    if (this.#isUpdateScheduled) return
+    this.#isUpdateScheduled = true
+    queueMicrotask(() => {
+      this.#isUpdateScheduled = false
+      if (!this.#isOpen) return
+      const { session, records } = this
+      if (session.isInstructor) records.attendance.update(session.present, session.lesson, Date.now())
+      this.#replaceTakenNames()
+      this.activity?.update()
+      this.#events.emit('change', undefined)
+    })
   }
 
   /** Does nothing on a student's page, or after `leave`, when the page may have forgotten the class. */
@@ -83,32 +118,25 @@ export class JoinedClass {
     this.#options.onSave(this.recoveryCode)
   }
 
+  /** Adds a task that runs while the other members are still connected. */
+  beforeLeave(task: () => Promise<void> | void): void {
+    if (this.#isOpen) this.#leaveTasks.push(task)
+    else void task()
+  }
+
   async leave(): Promise<void> {
     this.#isOpen = false
     this.session.close()
-    await this.synchronizer.close()
+    this.activity?.close()
+    await Promise.allSettled(this.#leaveTasks.splice(0).map(task => task()))
     await this.room.leave()
-  }
-
-  #scheduleUpdate(): void {
-    if (this.#isUpdateScheduled) return
-    this.#isUpdateScheduled = true
-    queueMicrotask(() => {
-      this.#isUpdateScheduled = false
-      if (!this.#isOpen) return
-      const { session, records, room } = this
-      if (session.isInstructor) records.attendance.update(session.present, session.lesson, Date.now())
-      this.#replaceTakenNames()
-      this.synchronizer.run?.allowMining(mayMine(session.lesson, room))
-      this.#options.onChange()
-    })
   }
 
   /** Only the instructor's page sees every student's name. */
   #replaceTakenNames(): void {
     const { session, records } = this
     if (!session.isLeading || session.isProvisional) return
-    const replacedNames = records.attendance.replacedNames(session.lesson, this.#options.words())
+    const replacedNames = records.attendance.replacedNames(session.lesson, this.words())
     if (!deepEqual(replacedNames, session.lesson.replacedNames)) session.change({ replacedNames })
   }
 }

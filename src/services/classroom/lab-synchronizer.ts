@@ -12,6 +12,7 @@ import type { ClassSession } from './class-session.ts'
 import { faultsFor, type GroupFault, type SkippedGroups } from './group-faults.ts'
 import { groupSizeMax, groupSizeMin, groupsOf, isSplit, membersOf, splitIntoGroups, withLatecomers } from './groups.ts'
 import { isHandedBack, type LessonGroup, type LiveRuns, mayUseLab, type ShownRun } from './lesson.ts'
+import type { DevicesSubject } from './lesson-plan.ts'
 import { isBeforeFirstQuestion } from './node-player.ts'
 import { OpenRuns, type OpenRunsOptions } from './open-runs.ts'
 import {
@@ -59,7 +60,10 @@ export class LabSynchronizer {
   #recording: LabSession | null = null
   #previousRecording: LabSession | null = null
   #playsNextRun: boolean | null = null
-  #isBusy = false
+  /** Settles when the page has finished opening a run. */
+  #work: Promise<unknown> | null = null
+  /** The latest lab that has been made to show the lesson's run. */
+  #followingLab: ClassLab | null = null
   #isClosed = false
   /** When any of this changes, the page follows the lesson from scratch. */
   #part = ''
@@ -114,31 +118,42 @@ export class LabSynchronizer {
   }
 
   get isBusy(): boolean {
-    return this.#isBusy
+    return this.#work !== null
+  }
+
+  /** A new lab starts with its default scenario, which could be mistaken for the class's run or give away an answer. */
+  get isLabReady(): boolean {
+    return this.#lab === this.#followingLab && !this.isJoiningRun
+  }
+
+  /** A resumed run may have ended while the instructor was away, so the page joins it only once a student is back in it. */
+  get isAwaitingRun(): boolean {
+    const { session } = this.#options
+    return session.isInstructor && this.#shown === null && this.#run === null && session.isRunUnattended
   }
 
   /** While this is true, the lab still shows a simulation that could be mistaken for the class's run. */
   get isJoiningRun(): boolean {
-    return this.#options.session.lesson.shown?.type === 'live' && this.#run === null && this.#isBusy
+    return this.#options.session.lesson.shown?.type === 'live' && this.#run === null && this.isBusy
   }
 
-  /** Brings back a student who has opened a different run. */
+  /** Shows the lesson's run again, after a student has opened another one or the instructor has moved to another step. */
   returnToLesson(): void {
     this.#shown = null
+    this.#published.clear()
     this.#options.onChange()
   }
 
-  /** Called after each update of the page. A student's page has no lab while it shows the summary. */
+  /** Called after each update of the page. It has no lab while the lesson shows none, or while a student sees the summary. */
   update(lab: ClassLab | null): void {
     const { room, session } = this.#options
     const { isInstructor, isLeading, lesson } = session
-    if (isInstructor && lab === null) return
-    if (isInstructor && lab !== this.#lab) this.#watch(lab!)
+    if (isInstructor && lab !== null && lab !== this.#lab) this.#watch(lab)
     this.#lab = lab
     const runId = session.group?.runId ?? null
     const part = JSON.stringify(
       isInstructor
-        ? [isLeading, session.hasAdoptedLesson]
+        ? [lab === null, isLeading, session.hasAdoptedLesson]
         : [lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
     )
     if (part !== this.#part) {
@@ -146,9 +161,11 @@ export class LabSynchronizer {
       this.#published.clear()
     }
     this.#part = part
+    if (lesson.shown === null) this.#shown = null
+    if (this.isAwaitingRun) return
     // A run that the lesson no longer names may still be opening, which would hold up the next one.
     if (!isInstructor || this.#shown === null) void this.#keepRuns(lesson.shown)
-    // An instructor's tab follows only once, to pick up the lesson from the tab that led before it.
+    // Once an instructor's lab shows the lesson's run, it leads instead of following.
     if (!isInstructor || this.#shown === null) void this.#follow()
     if (isInstructor) this.#applyLesson()
     this.#run?.player?.handBack(isHandedBack(lesson, this.#run.runId, room.self))
@@ -158,38 +175,20 @@ export class LabSynchronizer {
     const { session } = this.#options
     for (const run of this.#runs.all) if (!run.applyLesson(session.lesson)) session.change({ sides: [] })
     if (session.isLeading && this.#shown?.type === 'live') {
-      const groups = withLatecomers(this.#shown.groups, this.#students)
+      const groups = withLatecomers(this.#shown.groups, session.students)
       if (groups !== null) this.#announce({ ...this.#shown, groups })
     }
     // An outdated lesson would send the hosts of the current run back to the audience.
     if (session.isProvisional) return
     const [run, { lesson, group }] = [this.#run, session]
     // After a reload, the lesson and the run come back from the hosts, so they must stay peers until both are here.
-    if (lesson.shown?.type === 'simulated' || isSplit(lesson)) session.assignPeers(() => false)
+    if (isSplit(lesson)) session.assignPeers(() => false)
     else if (run !== null && run.runId === group?.runId) session.assignPeers(student => run.isHost(student))
-  }
-
-  /** The students who are reachable. */
-  get #students(): readonly PeerId[] {
-    const { present, lesson, roster } = this.#options.session
-    return [...present.keys()].filter(
-      id => present.get(id)!.isReachable && !lesson.instructors.includes(id) && !roster.removed.includes(id),
-    )
   }
 
   /** Starts the lab's current setup as a live run on the first of these students' devices. Instructor only. */
   startRun(students: readonly PeerId[], nodes: number | null): Promise<void> {
-    return this.#startLab((lab, attributes) => {
-      const size = nodes?.toString() ?? null
-      return [
-        {
-          runId: randomId(),
-          hosts: chooseHosts(lab, { ...attributes, nodes: size }, students),
-          latecomers: [],
-          nodes: size,
-        },
-      ]
-    })
+    return this.#startLab((lab, attributes) => [wholeClass(lab, attributes, students, nodes)])
   }
 
   /**
@@ -197,14 +196,28 @@ export class LabSynchronizer {
    * a smaller group up to that size. Instructor only.
    */
   startGroups(students: readonly PeerId[], size: number): Promise<void> {
-    return this.#startLab((lab, attributes) =>
-      splitIntoGroups(students, size).map(members => newGroup(lab, attributes, members, size)),
-    )
+    return this.#startLab((lab, attributes) => newGroups(lab, attributes, students, size))
+  }
+
+  /** Starts the live run of a lesson's step, unless the signal aborts first. Instructor only. */
+  async startStep({ attributes, nodes, groupSize }: DevicesSubject, signal: AbortSignal): Promise<void> {
+    const lab = await this.#options.loadLab(attributes.protocol)
+    while (this.#work !== null) await this.#work
+    if (signal.aborted) return
+    const { students } = this.#options.session
+    this.#playsNextRun = null
+    await this.#lead(() => {
+      const groups =
+        groupSize === null || students.length < 2
+          ? [wholeClass(lab, attributes, students, nodes ?? groupSize)]
+          : newGroups(lab, attributes, students, groupSize)
+      return { type: 'live', attributes, groups, projected: 0, atMs: null }
+    })
   }
 
   /** Gives one group a new run, with a node for each of its students who is present. Instructor only. */
   async restartGroup(index: number): Promise<void> {
-    const [shown, lab, students] = [this.#shown, this.#liveLab, this.#students]
+    const [shown, lab, students] = [this.#shown, this.#liveLab, this.#options.session.students]
     if (shown?.type !== 'live' || lab === undefined) return
     const members = membersOf(shown.groups[index]!).filter(member => students.includes(member))
     if (members.length === 0) return
@@ -215,11 +228,11 @@ export class LabSynchronizer {
     })
   }
 
-  /** Carries out a command in every group's run. Instructor only. */
-  injectIntoGroups(command: GroupFault): SkippedGroups {
+  /** Carries out a command in these runs, or in every group's. Instructor only. */
+  injectIntoGroups(command: GroupFault, only?: readonly string[]): SkippedGroups {
     const { session } = this.#options
     const runIds: string[] = []
-    for (const group of groupsOf(session.lesson)) {
+    for (const group of groupsOf(session.lesson).filter(({ runId }) => only?.includes(runId) ?? true)) {
       const cluster = this.runOf(group)?.cluster
       const faults = cluster === undefined ? [] : faultsFor(command, cluster.nodes, session.summaryOf(group))
       for (const fault of faults) cluster?.injectFault(fault)
@@ -252,7 +265,7 @@ export class LabSynchronizer {
   /** Moves the class to the planned runs, and creates those that are new. */
   async #lead(plan: () => LiveRuns): Promise<void> {
     const { session } = this.#options
-    if (this.#isBusy) return
+    if (this.isBusy) return
     await this.#attempt(async () => {
       const shown = plan()
       const existing = groupsOf(session.lesson).map(({ runId }) => runId)
@@ -291,7 +304,7 @@ export class LabSynchronizer {
       onRun: session => {
         const { protocol, scenario, backend } = session.run.header
         const opened = `${protocol} ${scenario} ${backend}`
-        if (opened !== previous && !this.#isBusy) goToFirstKeyMoment(session)
+        if (opened !== previous && !this.isBusy) goToFirstKeyMoment(session)
         previous = opened
       },
       onChange: () => {
@@ -305,7 +318,7 @@ export class LabSynchronizer {
 
   #publish(lab: ClassLab): void {
     const { session } = lab
-    const shown = this.#isBusy ? null : shownRunOf(lab, this.#run, this.#shown)
+    const shown = this.isBusy || this.#shown === null ? null : shownRunOf(lab, this.#run, this.#shown)
     if (session === null || shown === null || !isNews(shown, this.#shown, session)) return
     this.#shown = shown
     this.#published.receive('shown', shown)
@@ -332,7 +345,7 @@ export class LabSynchronizer {
   #summarize(): void {
     const { session, summaryDrawer } = this.#options
     const [run, lab, draw] = [this.#run, this.#lab, summaryDrawer()]
-    if (run === null || draw === null || this.#isBusy) return
+    if (run === null || draw === null || this.isBusy) return
     const isRecorder = isSplit(session.lesson)
       ? !session.isInstructor && run.isFirstHost
       : session.isLeading && isShownIn(lab, run)
@@ -363,7 +376,7 @@ export class LabSynchronizer {
 
   async #follow(): Promise<void> {
     const { shown } = this.#options.session.lesson
-    if (this.#isClosed || this.#isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown))
+    if (this.#isClosed || this.isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown))
       return
     this.#shown = shown
     const isDone = await this.#attempt(() => this.#show(shown))
@@ -379,7 +392,9 @@ export class LabSynchronizer {
     const { onChange, session } = this.#options
     if (shown.type === 'simulated') {
       await this.#keepRuns(shown)
-      if (this.#lab !== null) await followSimulatedRun(this.#lab, shown, session.isInstructor)
+      const lab = this.#lab
+      if (lab !== null) await followSimulatedRun(lab, shown, session.isInstructor)
+      this.#followingLab = lab
       return
     }
     this.#liveLab = await this.#options.loadLab(shown.attributes.protocol)
@@ -396,6 +411,7 @@ export class LabSynchronizer {
     if (lab === null) return
     const isShown = isShownIn(lab, run)
     if (!isShown) await showRun(lab, run)
+    this.#followingLab = lab
     if (session.isInstructor || !isSplit({ shown })) followClassRun(lab, shown.atMs)
     else if (!isShown) followClassRun(lab, null)
   }
@@ -424,7 +440,8 @@ export class LabSynchronizer {
   }
 
   async #attempt(work: () => Promise<void>): Promise<boolean> {
-    this.#isBusy = true
+    let finish = () => {}
+    this.#work = new Promise<void>(resolve => (finish = resolve))
     this.#options.onError(null)
     this.#options.onChange()
     try {
@@ -438,7 +455,8 @@ export class LabSynchronizer {
       console.warn(message.slice(0, errorLengthMax))
       return false
     } finally {
-      this.#isBusy = false
+      this.#work = null
+      finish()
       this.#options.onChange()
     }
   }
@@ -449,7 +467,20 @@ export class LabSynchronizer {
   }
 }
 
-/** Throws if the attributes are invalid. */
+/** Like the next two functions, this throws if the attributes are invalid. */
+function wholeClass(
+  lab: Lab,
+  attributes: LiveRuns['attributes'],
+  students: readonly PeerId[],
+  size: number | null,
+): LessonGroup {
+  const nodes = size?.toString() ?? null
+  return { runId: randomId(), hosts: chooseHosts(lab, { ...attributes, nodes }, students), latecomers: [], nodes }
+}
+
+const newGroups = (lab: Lab, attributes: LiveRuns['attributes'], students: readonly PeerId[], size: number) =>
+  splitIntoGroups(students, size).map(members => newGroup(lab, attributes, members, size))
+
 function newGroup(lab: Lab, attributes: LiveRuns['attributes'], members: readonly PeerId[], size: number): LessonGroup {
   const candidates = members.slice(0, groupSizeMax)
   const nodes = groupNodesFor(lab, attributes, Math.max(candidates.length, size))

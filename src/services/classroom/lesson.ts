@@ -17,6 +17,7 @@ import {
 import { nameBytesMax } from '../../network/messaging/messages.ts'
 import type { Room } from '../../network/room/room.ts'
 import { listedMax } from '../../network/roster/roster-state.ts'
+import { classActivity } from './class-activity.ts'
 
 /** A share link includes the instructor's manual actions, so it can be long. */
 export const linkBytesMax = 100_000
@@ -25,6 +26,7 @@ export const questionsMax = 50
 export const questionBytesMax = 300
 export const optionBytesMax = 100
 export const optionsMax = 8
+export const stepTextBytesMax = 2000
 /** Enough for the largest class in groups of seven. */
 export const groupsMax = Math.ceil(listedMax / 7)
 export const latecomersMax = listedMax
@@ -76,17 +78,33 @@ const question = record({
   options: list(textOf(optionBytesMax), optionsMax),
   /** `open`: students predict. `counted`: they see the distribution. `closed`: the lesson goes on. */
   phase: enumOf('open', 'counted', 'closed'),
-  /** How many chose each option; empty while the question is open. */
+  /** How many chose each option; empty unless the class has been shown that. */
   counts: list(uint, optionsMax),
   /** What happened: the index of an option, once the instructor has marked it. */
   outcome: nullable(uint),
 })
 export type Question = Infer<typeof question>
 
-export const lessonContent = record({
+/** What every screen may show of the current step. Notes never leave the instructor's page. */
+const shownStep = record({
+  /** The title of the lesson's plan. Empty without one. */
+  lesson: textOf(questionBytesMax),
+  /** Step 1 shows the class code. */
+  number: uint,
+  /** The instructor is improvising, and will return to that step. */
+  isAside: bool,
+  title: textOf(questionBytesMax),
+  text: textOf(stepTextBytesMax),
+  /** Empty until the answer to the step's question is revealed. */
+  explanation: textOf(stepTextBytesMax),
+})
+export type ShownStep = Infer<typeof shownStep>
+
+/** Class records of version 1 hold only these. */
+export const firstLessonFields = {
   shown: nullable(shownRun),
   questions: list(question, questionsMax),
-  /** The two sides of a partition in a live run. */
+  /** The two sides of a partition in a live run or an activity. */
   sides: list(list(peer, listedMax), sideNames.length),
   /** Whether students may use the lab on their own. */
   mayExplore: bool,
@@ -100,6 +118,14 @@ export const lessonContent = record({
   generatedNameStems: list(textOf(nameBytesMax), 64),
   /** Every page leaves a class that has ended. */
   hasEnded: bool,
+}
+
+export const lessonContent = record({
+  ...firstLessonFields,
+  step: shownStep,
+  activity: nullable(classActivity),
+  /** If false, an activity offers only preset text. */
+  mayType: bool,
 })
 export type LessonContent = Infer<typeof lessonContent>
 
@@ -125,6 +151,9 @@ export const emptyLesson: Lesson = {
   handedBack: [],
   generatedNameStems: [],
   hasEnded: false,
+  step: { lesson: '', number: 1, isAside: false, title: '', text: '', explanation: '' },
+  activity: null,
+  mayType: true,
 }
 
 export const contentOf = (lesson: LessonContent): LessonContent => ({
@@ -137,6 +166,9 @@ export const contentOf = (lesson: LessonContent): LessonContent => ({
   handedBack: lesson.handedBack,
   generatedNameStems: lesson.generatedNameStems,
   hasEnded: lesson.hasEnded,
+  step: lesson.step,
+  activity: lesson.activity,
+  mayType: lesson.mayType,
 })
 
 /** The question that is shown now. */
@@ -144,6 +176,16 @@ export function currentQuestionOf({ questions }: Lesson): Question | null {
   const latest = questions.at(-1)
   return latest === undefined || latest.phase === 'closed' ? null : latest
 }
+
+export const protocolOf = (shown: ShownRun): string =>
+  shown.type === 'live' ? shown.attributes.protocol : (new URLSearchParams(shown.link).get('protocol') ?? '')
+
+/** While this is true, views leave out captions and anything else that could give the answer away. */
+export const isAsking = (lesson: Lesson): boolean => currentQuestionOf(lesson)?.phase === 'open'
+
+/** Whether the class has nothing to look at yet, so that the projector shows how to join. */
+export const isInLobby = (lesson: Lesson): boolean =>
+  lesson.step.title === '' && lesson.shown === null && lesson.activity === null && currentQuestionOf(lesson) === null
 
 /** The instructor has paused or rewound the whole class's recording. Groups do not follow the instructor's player. */
 export const isRecordingPaused = ({ shown }: Lesson): boolean =>
@@ -155,6 +197,9 @@ export const isHandedBack = ({ handedBack }: Lesson, runId: string, student: Pee
 /** `A` or `B`; null while the network is not cut. */
 export const sideOf = ({ sides }: Lesson, student: PeerId): string | null =>
   sideNames[sides.findIndex(students => students.includes(student))] ?? null
+
+/** A student who arrives during a partition joins the first side. */
+export const sideIndexOf = ({ sides }: Lesson, student: PeerId): number => Number(sides[1]?.includes(student) ?? false)
 
 export const roleOf = ({ roles }: Lesson, student: string): StudentRole | null =>
   roles.find(assigned => assigned.student === student)?.role ?? null

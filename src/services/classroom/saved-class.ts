@@ -29,7 +29,7 @@ export function saveClass(recoveryCode: string): void {
 
 /** Removes the class from this tab and from the browser. */
 export async function forgetClass(recoveryCode: string): Promise<void> {
-  for (const key of ['recovery code', 'records'] as const) remember(key, null)
+  for (const key of ['recovery code', 'records', 'rehearsal'] as const) remember(key, null)
   const saved = await loadSavedClass().catch(() => null)
   if (saved?.recoveryCode === recoveryCode) savedClasses().delete(storageKeyOf('saved class'))
 }

@@ -55,9 +55,6 @@ export function isNews(shown: ShownRun, previous: ShownRun | null, session: LabS
   return !isSameRun || momentsOf(session.run).some(({ position }) => position === session.position)
 }
 
-export const protocolOf = (shown: ShownRun): string =>
-  shown.type === 'live' ? shown.attributes.protocol : (new URLSearchParams(shown.link).get('protocol') ?? '')
-
 /** A lab may open at its highlight, which would give away the outcome that the class is meant to predict. */
 export function goToFirstKeyMoment(session: LabSession): void {
   const [first] = keyMomentsOf(session.run).declared

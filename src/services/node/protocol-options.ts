@@ -36,6 +36,14 @@ export const gossipOptions = {
   catchUpDelayMs: 300,
 } as const satisfies OptionsOf<typeof gossip>
 
+/** For a class that watches a rumor cross the room. Anti-entropy slows down too, or it would overtake the pushes. */
+export const pacedGossipOptions = (paceMs: number) =>
+  ({
+    ...gossipOptions,
+    cycleMs: Math.max(gossipOptions.cycleMs, paceMs),
+    antiEntropyIntervalMs: Math.max(gossipOptions.antiEntropyIntervalMs, 5 * paceMs),
+  }) as const satisfies OptionsOf<typeof gossip>
+
 /**
  * Bytes in flight from all members together: the bandwidth-delay product of 30 ms at 30 MB/s. A larger window builds queues
  * at slow uplinks, where pieces wait that other members could already supply.

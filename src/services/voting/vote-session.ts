@@ -36,7 +36,7 @@ import {
 import { certifiedBytesMax } from './result-certificate.ts'
 import { RollCall, type VoteDraft } from './roll-call.ts'
 import { type LoadedVote, SavedVote } from './saved-vote.ts'
-import { TwoFacedReplica } from './two-faced-replica.ts'
+import { type FaceChoice, TwoFacedReplica } from './two-faced-replica.ts'
 import { VoteRecords } from './vote-records.ts'
 import { type Replica, VoteReplica, type VoteReplicaOptions } from './vote-replica.ts'
 
@@ -50,6 +50,8 @@ export interface VoteSessionOptions {
   /** Only pages in the same group vote together. */
   readonly group?: string
   readonly changed: () => void
+  /** Applies when this page is a traitor. */
+  readonly faceFor?: FaceChoice | undefined
   /** Called with every PBFT message that this page sends. */
   readonly sent?: (vote: CurrentVote, to: PeerId, message: Message<Pbft>) => void
 }
@@ -258,7 +260,8 @@ export class VoteSession {
         this.#options.sent?.(vote, to, sent.message)
         void this.#channel.send(to, sent)
       }
-      this.#replica = createReplica({ vote, self, secretKey: own.secretKey, send, durable, save })
+      const { faceFor } = this.#options
+      this.#replica = createReplica({ vote, self, secretKey: own.secretKey, send, durable, save, faceFor })
     }
     this.#options.changed()
   }
@@ -323,10 +326,11 @@ type ReplicaMessage = Exclude<VoteMessage, { readonly type: 'opening' }>
 
 interface CreateReplicaOptions extends Pick<VoteReplicaOptions, 'self' | 'secretKey' | 'durable' | 'save'> {
   readonly vote: CurrentVote
+  readonly faceFor: FaceChoice | undefined
   readonly send: (to: PeerId, message: ReplicaMessage) => void
 }
 
-function createReplica({ vote, send, ...node }: CreateReplicaOptions): Replica {
+function createReplica({ vote, send, faceFor, ...node }: CreateReplicaOptions): Replica {
   const { signed, id: electionId } = vote
   const options: VoteReplicaOptions = {
     ...node,
@@ -337,6 +341,7 @@ function createReplica({ vote, send, ...node }: CreateReplicaOptions): Replica {
   if (!signed.election.traitors.includes(node.self)) return new VoteReplica(options)
   return new TwoFacedReplica({
     ...options,
+    faceFor,
     conspire: (to, face, message) => send(to, { type: 'conspiracy', electionId, face, message }),
   })
 }

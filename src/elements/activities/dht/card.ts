@@ -25,8 +25,7 @@ export function renderDhtCard(model: DhtModel, context: CardContext, options: Ca
 }
 
 function renderForm(model: DhtModel, { t }: CardContext, { mode, key, chooseMode }: CardOptions): TemplateResult {
-  const { mayStore } = model.settings
-  const isPut = mayStore && mode === 'put'
+  const isPut = mode === 'put'
   const submit = (event: SubmitEvent) => {
     event.preventDefault()
     const [key, value] = (event.target as HTMLFormElement).querySelectorAll('input')
@@ -44,7 +43,7 @@ function renderForm(model: DhtModel, { t }: CardContext, { mode, key, chooseMode
     <button type="button" aria-pressed=${isPut} @click=${() => chooseMode('put')}>${t('Store', {}, 'verb')}</button>
   </div>`
   const valueField = html`<input name="value" aria-label=${t('Value')} placeholder=${t('Value')} required maxlength="60" autocomplete="off" value=${t('Friday 10:00')} @focus=${hold}>`
-  return html`${mayStore ? modes : nothing}
+  return html`${modes}
     <form @submit=${submit}>
       <div class="row">
         <input name="key" aria-label=${t('Key')} placeholder=${t('Key')} required maxlength="20" autocomplete="off" autocapitalize="none" value=${key} @focus=${hold}>
@@ -54,7 +53,7 @@ function renderForm(model: DhtModel, { t }: CardContext, { mode, key, chooseMode
     </form>`
 }
 
-function renderResult({ isBusy, report: { operation } }: DhtModel, { t, peers }: CardContext): Content {
+export function renderResult({ isBusy, report: { operation } }: DhtModel, { t, peers }: CardContext): Content {
   const result = (style: string, title: string, text: string) =>
     html`<p class="result ${style}"><b>${title}</b><span>${text}</span></p>`
   if (isBusy) return result('neutral', t('Looking up…'), '')

@@ -40,8 +40,6 @@ export class SwarmDht extends ActivityElement<DhtModel, DhtReport> {
   /** When each peer's latest known operation ended. */
   readonly #seen = new Map<PeerId, number>()
   #focus: Focus | null = null
-  /** Identifies what the replay shows. */
-  #replayed = ''
   /** Set before every redraw. */
   #story!: Story
   /** Null while the card follows the experiments. */
@@ -61,9 +59,7 @@ export class SwarmDht extends ActivityElement<DhtModel, DhtReport> {
     this.#followLatestOperation()
     this.#story = storyOf(this.scene, this.#focus ?? chooseKey(this.#tables).key)
     const { steps } = this.#story
-    const replayed = JSON.stringify([this.#focus?.operation.endedAtMs, steps])
-    if (replayed !== this.#replayed) this.#replay.show(steps)
-    this.#replayed = replayed
+    this.#replay.follow(JSON.stringify([this.#focus?.operation.endedAtMs, steps]), steps)
   }
 
   /** Clocks differ between devices, so a new operation on this page wins even if another seems to be later. */

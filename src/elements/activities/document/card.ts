@@ -6,6 +6,7 @@ import type { Translator } from '../../../locales/translator.ts'
 import type { DocumentModel } from '../../../services/activities/document/document-model.ts'
 import { codeMirrorStyles } from '../../documents/editor/codemirror-styles.ts'
 import type { Card, CardContext } from '../frame/scene.ts'
+import type { EditorContext } from './editor.ts'
 
 export const cardStyles = css`
   ${codeMirrorStyles}
@@ -34,7 +35,7 @@ const previewLength = 200
 
 let editorModule: Promise<typeof import('./editor.ts') | undefined> | undefined
 
-export function renderCard(model: DocumentModel, context: CardContext): Card {
+export function renderCard(model: DocumentModel, context: EditorContext): Card {
   const { t, peers } = context
   const attachEditor = async (container?: Element) => {
     if (container === undefined) return

@@ -7,10 +7,12 @@ import { type Collaborator, Collaborators } from '../../documents/collaborators.
 import { CodeMirrorEditor } from '../../documents/editor/codemirror-editor.ts'
 import type { CardContext } from '../frame/scene.ts'
 
+export type EditorContext = CardContext & { readonly isReadOnly?: boolean }
+
 /** An editor outlives its card, so that the peer keeps its cursor and its undo history. */
 const editors = new WeakMap<DocumentModel, ReplicaEditor>()
 
-export function showEditor(container: Element, model: DocumentModel, context: CardContext): void {
+export function showEditor(container: Element, model: DocumentModel, context: EditorContext): void {
   if (!container.isConnected || model.signal.aborted) return
   const editor = editors.get(model) ?? new ReplicaEditor(model, context, container.getRootNode() as ShadowRoot)
   editors.set(model, editor)
@@ -47,12 +49,12 @@ class ReplicaEditor {
     model.signal.addEventListener('abort', () => this.#editor.close())
   }
 
-  showIn(container: Element, context: CardContext): void {
-    const { t, peers } = context
+  showIn(container: Element, context: EditorContext): void {
+    const { t, peers, isReadOnly = false } = context
     const { element } = this.#editor
     this.#context = context
     if (element.parentNode !== container) container.replaceChildren(element)
-    this.#editor.configure(t, false)
+    this.#editor.configure(t, isReadOnly)
     const legend = JSON.stringify(peers.members.map(({ id, name, color }) => [id, name, color]))
     if (legend === this.#legend) return
     this.#legend = legend

@@ -71,6 +71,17 @@ export function stepsBetween(before: History, after: History): Step[] {
   return [step, step] // One step is too short to read the caption.
 }
 
+/** Returns the current history, and replays what has happened since `before`. */
+export function followHistory(scene: Scene<DocumentReport>, before: History | null, replay: Replay<Step>): History | null {
+  const after = historyOf(scene)
+  if (before === null || after === null) return after
+  const steps = stepsBetween(before, after)
+  // Keystrokes that follow each other quickly share one step.
+  const isTyping = replay.isPlaying && before.phase === 'line' && after.phase === 'line'
+  if (steps.length > 0 && !isTyping) replay.show(steps)
+  return after
+}
+
 /** The history as far as the replay has got. */
 export function replayed(history: History, { steps, position }: ReplayState): History {
   const step = steps[position]

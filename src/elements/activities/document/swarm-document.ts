@@ -4,6 +4,7 @@ import { html } from 'lit'
 import type { ModelOptions } from '../../../services/activities/activity-model.ts'
 import type { DocumentModel } from '../../../services/activities/document/document-model.ts'
 import type { DocumentReport } from '../../../services/activities/document/report.ts'
+import { words } from '../../../services/activities/document/words.ts'
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'
 import { ActivityElement } from '../frame/activity-element.ts'
 import type { Experiment } from '../frame/experiments.ts'
@@ -11,11 +12,8 @@ import { Replay } from '../frame/replay.ts'
 import type { Card, CardContext, Content, Size } from '../frame/scene.ts'
 import { captionOf } from './captions.ts'
 import { cardStyles, renderCard, renderInternals } from './card.ts'
-import { baseOf, type History, historyOf, replayed, type Step, stepsBetween } from './history.ts'
+import { baseOf, followHistory, type History, replayed, type Step } from './history.ts'
 import { overviewStyles, renderOverview } from './overview.ts'
-
-/** Like the starter text, these are the same in every language, and they make a list in any order. */
-const words = ['kiwi', 'taco', 'curry', 'tofu', 'pesto', 'bacon', 'nachos', 'banana', 'muffin', 'quinoa']
 
 /**
  * A text that every peer in the swarm can edit, even while it is offline. It shows how the replicas diverge and merge.
@@ -51,13 +49,7 @@ export class SwarmDocument extends ActivityElement<DocumentModel, DocumentReport
   }
 
   protected override sceneChanged(): void {
-    const before = this.#history
-    this.#history = historyOf(this.scene)
-    if (before === null || this.#history === null) return
-    const steps = stepsBetween(before, this.#history)
-    // Keystrokes that follow each other quickly share one step.
-    const isTyping = this.#replay.isPlaying && before.phase === 'line' && this.#history.phase === 'line'
-    if (steps.length > 0 && !isTyping) this.#replay.show(steps)
+    this.#history = followHistory(this.scene, this.#history, this.#replay)
   }
 
   protected renderOverview(size: Size): Content {

@@ -11,6 +11,7 @@ export class Replay<Step> {
   /** Increases whenever a step starts. Use it as a render key, so that each step restarts the animation. */
   frame = 0
   readonly #changed: () => void
+  #key: string | null = null
   #timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(changed: () => void) {
@@ -32,6 +33,13 @@ export class Replay<Step> {
     this.steps = [...this.steps, ...steps]
     const position = Math.max(this.position, this.steps.length - Math.max(steps.length, backlogMax) - 1)
     if (!isPlaying || position !== this.position) this.#play(position)
+  }
+
+  /** Plays the steps of a story that may still grow. Another `key` starts another story. */
+  follow(key: string, steps: readonly Step[]): void {
+    if (key !== this.#key) this.show(steps)
+    else if (steps.length > this.steps.length) this.append(steps.slice(this.steps.length))
+    this.#key = key
   }
 
   readonly restart = (): void => this.#play(0)

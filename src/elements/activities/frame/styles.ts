@@ -5,7 +5,7 @@ import { css } from 'lit'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import { drawingStyles } from './drawing.ts'
 
-const controlStyles = css`
+export const controlStyles = css`
   .row { display: flex; gap: var(--space-2); align-items: center; }
   .row > input:not([type='checkbox'], [type='radio'], [type='number']), .grow { flex: 1; min-inline-size: 0; }
   .stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); align-content: start; }

@@ -11,14 +11,16 @@ export const gossipCardStyles = css`
   }
 `
 
+export const presetRumors = (t: Translator): readonly string[] => [
+  t('The exam is on Friday'),
+  t('Free pizza at noon'),
+  t('The lab has moved'),
+  t('No homework this week'),
+]
+
 /** With the same text every time, a peer that missed a rumor would look as if it had heard it. */
 export function suggestedRumor({ rumors }: GossipModel, t: Translator): string {
-  const texts = [
-    t('The exam is on Friday'),
-    t('Free pizza at noon'),
-    t('The lab has moved'),
-    t('No homework this week'),
-  ]
+  const texts = presetRumors(t)
   return texts[(texts.indexOf(rumors.at(-1)?.text ?? '') + 1) % texts.length]!
 }
 

@@ -32,7 +32,7 @@ export function renderCard(model: MinerModel, context: CardContext): Card {
   }
 }
 
-function renderAttempt({ attempt, target }: MinerModel, { t }: CardContext): TemplateResult {
+export function renderAttempt({ attempt, target }: MinerModel, { t }: CardContext): TemplateResult {
   const height = attempt?.minedHeight ?? null
   return html`<dl class="attempt">
     <dt>${t('Nonce')}</dt><dd>${attempt?.nonce.toLocaleString(t.language) ?? '–'}</dd>

@@ -28,19 +28,20 @@ export const overviewStyles = css`
   .balance .bar { fill: var(--hue); transition: width 0.6s ease-in-out; }
 `
 
-export function renderOverview(scene: Scene<MinerReport>, size: Size): Content {
+/** A class leaves the ledger out, because it has a leaderboard. */
+export function renderOverview(scene: Scene<MinerReport>, size: Size, hasLedger = true): Content {
   const tree = blockTreeOf(scene)
   if (tree === null) return nothing
   const hasOneRow = tree.reports.size <= balanceColumnsMax(size)
   const ledgerHeight = size.height < shortHeightMax ? (hasOneRow ? 72 : 88) : hasOneRow ? 102 : 124
-  const treeHeight = size.height - ledgerHeight
+  const treeHeight = size.height - (hasLedger ? ledgerHeight : 0)
   const layout = layOutTree(tree, { width: size.width, height: treeHeight })
   const margin = size.width < 600 ? 10 : 20
   return renderDrawing(
     size,
     scene.t('The latest blocks, each peer’s tip, and the balances'),
     svg`<g class=${layout.block.width < 110 ? 'narrow' : ''}>${renderTree(scene, tree, layout, size.width)}</g>
-      <g transform="translate(${margin} ${treeHeight})">${renderLedger(scene, tree, size, { width: size.width - 2 * margin, height: ledgerHeight })}</g>`,
+      <g transform="translate(${margin} ${treeHeight})">${hasLedger ? renderLedger(scene, tree, size, { width: size.width - 2 * margin, height: ledgerHeight }) : nothing}</g>`,
   )
 }
 

@@ -61,7 +61,8 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
   #summary: VoteSummary | null = null
   /** The round that the visitor has picked from the table. */
   #chosenKey: string | null = null
-  #replayedKey = ''
+  /** Picking a round replays it, even if it is the current one. */
+  #pickCount = 0
   #waitingChair: string | null = null
 
   constructor() {
@@ -100,11 +101,7 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
     if (summary?.vote.id !== this.#summary?.vote.id) this.#chosenKey = null
     this.#summary = summary
     const story = summary && storyOf(summary, this.#chosenKey)
-    const [key, steps] = [`${summary?.vote.id} ${story?.key}`, story?.steps ?? []]
-    const known = this.#replay.steps.length
-    if (key !== this.#replayedKey) this.#replay.show(steps)
-    else if (steps.length > known) this.#replay.append(steps.slice(known))
-    this.#replayedKey = key
+    this.#replay.follow(`${summary?.vote.id} ${story?.key} ${this.#pickCount}`, story?.steps ?? [])
   }
 
   /** Another member may start a vote while this element is out of sight. */
@@ -293,7 +290,7 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
 
   readonly #showRound = ({ key }: Round): void => {
     this.#chosenKey = key
-    this.#replayedKey = ''
+    this.#pickCount++
     this.closePanel()
   }
 }

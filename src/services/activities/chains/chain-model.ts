@@ -22,6 +22,8 @@ export interface ChainOptions extends Omit<ModelOptions, 'room'>, Pick<ClusterOp
   readonly discoveryMs: number
   /** Whether the peer is opening this chain too. A new genesis block waits for it. */
   readonly isExpected: (peer: PeerId) => boolean
+  /** How many peers a new genesis block names at most. */
+  readonly foundersMax?: number
 }
 
 export interface Spending {
@@ -46,10 +48,10 @@ export type Step<V extends ProtocolSchema> = Extract<TraceEvent<V>, { type: 'ste
 
 export function openChainCluster<V extends ProtocolSchema, Node>(
   protocol: Protocol<V, Node>,
-  { room, group, storage, signal, discoveryMs, isExpected }: ChainOptions,
+  { room, group, storage, signal, discoveryMs, isExpected, foundersMax = genesisNodesMax }: ChainOptions,
 ): Promise<RoomCluster<V, Node>> {
   const name = nameInGroup(`widget ${protocol.name}`, group)
-  const nodes = (participantCount: number) => Math.min(participantCount, genesisNodesMax)
+  const nodes = (participantCount: number) => Math.min(participantCount, foundersMax)
   const options = { ...(storage && { storage }), signal, discoveryMs, isExpected }
   return joinOrCreateCluster(room, { ...options, name, protocol, isOpen: true, nodes })
 }

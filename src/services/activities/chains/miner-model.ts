@@ -33,7 +33,7 @@ const owner = nullable(peer)
 const payments = record({ count: uint, first: nullable(record({ payer: owner, payee: owner, amount })) })
 const reportedBlock = record({ hash: blockHash, parent: blockHash, height: uint, miner: owner, payments })
 
-const minerReport = record({
+export const minerReport = record({
   runId: runIdSchema,
   /** The end of its chain, starting with the tip. */
   blocks: list(reportedBlock, reportedBlocksMax),

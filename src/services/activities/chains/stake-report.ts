@@ -77,7 +77,7 @@ const chainView = record({
 })
 
 /** The chain is null until the peer's node has started. */
-export const stakeReport = record({ chain: nullable(chainView) })
+export const stakeReport = record({ chain: nullable(chainView), balance: amount })
 
 export type StakeReport = Infer<typeof stakeReport>
 export type ChainView = Infer<typeof chainView>

@@ -78,12 +78,12 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
 
   get report(): StakeReport {
     const { node, cluster } = this
-    if (node === undefined) return { chain: null }
+    if (node === undefined) return { chain: null, balance: 0 }
     if (this.#report !== null) return this.#report
     const peerOf = (name: string) => this.peerOf(name) ?? unknownPeer
     const slashings = [...this.#slashings].map(([name, slashing]) => ({ ...slashing, peer: peerOf(name) }))
     const context = { id: cluster.manifest.id, self: cluster.ownNode!, parameters, peerOf, slashings }
-    return (this.#report = { chain: viewOfChain(node, context) })
+    return (this.#report = { chain: viewOfChain(node, context), balance: this.balance })
   }
 
   /** Null until this peer's node has started. */

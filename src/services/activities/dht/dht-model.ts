@@ -31,11 +31,6 @@ import {
 /** How many members that have gone away a peer remembers. */
 const absentMax = 64
 
-interface DhtSettings {
-  /** If false, this peer only looks values up. It still keeps replicas for the others. */
-  readonly mayStore: boolean
-}
-
 interface DhtBucket {
   /** How many leading bits its IDs share with this peer's. */
   readonly prefixLength: number
@@ -61,18 +56,19 @@ export class DhtModel implements ActivityModel<DhtReport> {
   readonly self: PeerId
   report: DhtReport = { contacts: [], replicas: [], operation: null }
   latestVisit: DhtVisit | null = null
-  settings: DhtSettings = { mayStore: true }
   readonly #group: RoomGroup<object>
   readonly #table: RoomKademlia
   readonly #onChange: () => void
   #absent: readonly PeerId[] = []
   #node: KademliaNode | undefined
   #trace: Trace | null = null
+  /** The latest value that this peer has stored, and the other peers that confirmed it. */
+  #published: { readonly key: string; readonly value: string; holders: readonly PeerId[] } | null = null
 
-  constructor({ room, group, signal, onChange }: ModelOptions) {
+  constructor({ room, group, includesEveryone, signal, onChange }: ModelOptions) {
     this.self = room.self
     this.#onChange = onChange
-    this.#group = new RoomGroup(room, nameInGroup('tabswarm dht', group), record({}), {})
+    this.#group = new RoomGroup(room, nameInGroup('tabswarm dht', group), record({}), {}, includesEveryone)
     const channel = this.#group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
     this.#table = new RoomKademlia(this.#group, channel, {
       options: dhtWidgetOptions,
@@ -82,14 +78,10 @@ export class DhtModel implements ActivityModel<DhtReport> {
     watchReachability(this.#group, (peer, isReachable) => {
       const others = this.#absent.filter(other => other !== peer)
       this.#absent = isReachable ? others : [...others, peer].slice(-absentMax)
+      if (!isReachable && includesEveryone) this.#republishIfLost()
       onChange()
     })
     signal.addEventListener('abort', () => void this.#group.leave())
-  }
-
-  configure(settings: DhtSettings): void {
-    this.settings = settings
-    this.#onChange()
   }
 
   /** The other members that this peer can reach. */
@@ -123,12 +115,22 @@ export class DhtModel implements ActivityModel<DhtReport> {
   }
 
   async put(key: string, fullValue: string): Promise<void> {
-    if (!this.settings.mayStore) return
     const value = truncateText(fullValue, valueBytesMax)
     await this.#run('put', key, async key => {
-      await this.#table.put(key, utf8Encode(value))
+      this.#published = { key, value, holders: await this.#table.put(key, utf8Encode(value)) }
       return value
     })
+  }
+
+  /** In a class, many peers leave at once, and a key can lose both replicas before either has been copied. */
+  #republishIfLost(): void {
+    const [published, { peers }] = [this.#published, this]
+    if (!published?.holders.length || published.holders.some(holder => peers.includes(holder))) return
+    published.holders = []
+    this.#table.put(published.key, utf8Encode(published.value)).then(
+      holders => (published.holders = holders),
+      () => {}, // No other peer is reachable.
+    )
   }
 
   async #run(type: DhtOperation['type'], fullKey: string, run: (key: string) => Promise<string | null>): Promise<void> {

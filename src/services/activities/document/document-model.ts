@@ -209,7 +209,8 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
     this.#current = snapshotOf(this.#text, focus, this.authorOf)
     this.#edit = local ? { author: this.self, bytes: 0 } : null
     this.#awaitsTransfer = !local
-    if (local && this.#fork?.state === 'open') this.#fork.own = this.#current
+    // In a partition, the peers on this side still send their edits.
+    if (this.#fork?.state === 'open' && (local || !this.#options.room.isConnected)) this.#fork.own = this.#current
     else if (local || this.#fork?.state === 'outdated') this.#fork = null
     this.#changed()
   }
@@ -221,7 +222,7 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
       this.#awaitsTransfer = false
       if (kind === 'update') {
         this.#edit = { author: from, bytes }
-        this.#fork = null
+        if (this.#options.room.isConnected) this.#fork = null
       }
     }
     this.#changed()

@@ -4,15 +4,16 @@
 import { encode, schemasOf } from '../../../engine/core/codec.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Durable, Message } from '../../../engine/core/protocol.ts'
-import { record, uintMax } from '../../../engine/core/schema.ts'
+import { list, nullable, record, uint, uintMax } from '../../../engine/core/schema.ts'
 import { decodeOrNull } from '../../../network/encoding/schema-codec.ts'
 import { randomId } from '../../../network/identity/random-id.ts'
 import { truncateText } from '../../../network/messaging/messages.ts'
+import { viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../../network/room/room.ts'
 import { type GossipNode, gossip } from '../../../protocols/gossip/protocol.ts'
-import { type Gossip, schema } from '../../../protocols/gossip/schemas.ts'
-import { gossipOptions } from '../../node/protocol-options.ts'
-import { type RunningNode, reachableMembers, runNode } from '../../node/run-node.ts'
+import { type Gossip, keysMax, schema } from '../../../protocols/gossip/schemas.ts'
+import { gossipOptions, pacedGossipOptions } from '../../node/protocol-options.ts'
+import { type NodeMembers, type RunningNode, runNode } from '../../node/run-node.ts'
 import { reachablePeers } from '../../reachability.ts'
 import { RoomGroup } from '../../room-group.ts'
 import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
@@ -35,7 +36,12 @@ export interface Rumor {
   readonly copies: readonly GossipCopy[]
   /** The peers that this one has pushed it to. Gossipsub does not say. */
   readonly told: readonly PeerId[]
+  /** The length of the first copy's path, if its sender has said. */
+  readonly hop: number | null
 }
+
+/** `hops` gives the sender's hop for each update in the message. */
+const envelope = record({ message: schemasOf(schema).message, hops: list(nullable(uint), keysMax) })
 
 const published = record(rumorFields)
 
@@ -48,22 +54,23 @@ export class GossipModel implements ActivityModel<GossipReport> {
   readonly #onChange: () => void
   readonly #channel
   #node: RunningNode<Gossip, GossipNode>
+  #paceMs = 0
   #saved: Durable<Gossip> | undefined
   #rumors: readonly Rumor[] = []
   #mesh: readonly PeerId[] = []
   #topic: ReturnType<typeof openGossipsubTopic> | null = null
   #closeTopic = new AbortController()
 
-  constructor({ room, group, signal, onChange }: ModelOptions) {
+  constructor({ room, group, includesEveryone, signal, onChange }: ModelOptions) {
     this.#room = room
     this.#onChange = onChange
     const settings = { version: 0, router: 'rumors', fanout: 2 } as const
-    this.#group = new RoomGroup(room, nameInGroup('gossip', group), gossipSettings, settings)
+    this.#group = new RoomGroup(room, nameInGroup('gossip', group), gossipSettings, settings, includesEveryone)
     signal.addEventListener('abort', () => void this.#group.leave())
-    this.#channel = this.#group.channel('rumors', { message: schemasOf(schema).message })
+    this.#channel = this.#group.channel('rumors', { message: envelope })
     this.#node = this.#startNode(settings.fanout)
     this.#group.onLeave(() => this.#node.close())
-    this.#channel.onMessage((from, message) => this.#receive(from, message))
+    this.#channel.onMessage((from, { message, hops }) => this.#receive(from, message, hops))
     this.#group.on('change', () => {
       this.#adoptNewestSettings()
       onChange()
@@ -99,6 +106,13 @@ export class GossipModel implements ActivityModel<GossipReport> {
     this.#applySettings({ ...this.settings, ...changes, version: timestampAfter(this.settings.version) })
   }
 
+  /** Makes this peer wait before it passes a rumor on, so that people can watch the rumor travel. */
+  setPace(paceMs: number): void {
+    if (paceMs === this.#paceMs) return
+    this.#paceMs = paceMs
+    this.#restartNode(this.settings.fanout)
+  }
+
   /** Applies settings that another peer has chosen, unless this peer has newer ones. */
   adopt(settings: GossipSettings): void {
     if (isNewer(settings, this.settings)) this.#applySettings(settings)
@@ -109,7 +123,7 @@ export class GossipModel implements ActivityModel<GossipReport> {
     const timestamp = timestampAfter(Number.parseInt(this.#rumors.at(-1)?.id ?? '', 10) || 0)
     const id = `${String(timestamp).padStart(16, '0')} ${randomId()}`
     const topic = this.#topic
-    this.#recordCopy({ id, text }, null, topic === null ? 'push' : 'gossipsub')
+    this.#recordCopy({ id, text }, null, topic === null ? 'push' : 'gossipsub', 0)
     if (topic === null) await this.#node.request({ type: 'write', key: id, value: text })
     else await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
   }
@@ -117,11 +131,13 @@ export class GossipModel implements ActivityModel<GossipReport> {
   /** The node saves only to memory, so that it keeps its rumors when it restarts with another fanout. */
   #startNode(fanout: number): RunningNode<Gossip, GossipNode> {
     return runNode({
-      protocol: gossip({ ...gossipOptions, fanout }),
-      members: reachableMembers(this.#group),
+      protocol: gossip({ ...pacedGossipOptions(this.#paceMs), fanout }),
+      members: this.#overlayNeighbors(),
       send: (to, message) => {
         if (message.type === 'rumors') for (const { key } of message.updates) this.#recordPush(key, to)
-        void this.#channel.send(to, message)
+        const updates = 'updates' in message ? message.updates : []
+        const hops = updates.map(({ key }) => this.#rumors.find(({ id }) => id === key)?.hop ?? null)
+        void this.#channel.send(to, { message, hops })
       },
       storage: {
         durable: this.#saved,
@@ -133,15 +149,51 @@ export class GossipModel implements ActivityModel<GossipReport> {
     })
   }
 
-  #receive(from: PeerId, message: Message<Gossip>): void {
-    if ('updates' in message)
-      for (const { key, value } of message.updates)
-        this.#recordCopy({ id: key, text: value }, from, message.type === 'rumors' ? 'push' : 'anti-entropy')
+  #restartNode(fanout: number): void {
+    if (this.#node.state === undefined) return
+    this.#node.close()
+    this.#node = this.#startNode(fanout)
+  }
+
+  /** In a large room, a message to any other member would first have to open a connection. That is only the last resort. */
+  #overlayNeighbors(): NodeMembers {
+    const { self } = this.#room
+    const all = () => {
+      const { neighbors } = this
+      const linked = neighbors.filter(id => this.#room.peers.get(id)?.route !== viaOtherPeers)
+      return [self, ...(linked.length > 0 ? linked : neighbors)]
+    }
+    const watch = (listener: () => void) => {
+      let known = all().join()
+      const check = () => {
+        const [before, after] = [known, all().join()]
+        known = after
+        if (after !== before) listener()
+      }
+      const stops = [this.#group.on('change', check), this.#room.on('peer-change', check)]
+      return () => {
+        for (const stop of stops) stop()
+      }
+    }
+    return { self, all, watch }
+  }
+
+  #receive(from: PeerId, message: Message<Gossip>, hops: readonly (number | null)[]): void {
+    const via = message.type === 'rumors' ? 'push' : 'anti-entropy'
+    for (const [index, { key, value }] of ('updates' in message ? message.updates : []).entries()) {
+      const hop = hops[index] ?? null
+      this.#recordCopy({ id: key, text: value }, from, via, hop === null ? null : Math.min(hop + 1, uintMax))
+    }
     this.#node.receive(from, message)
   }
 
-  #recordCopy({ id, text }: Pick<Rumor, 'id' | 'text'>, from: PeerId | null, via: GossipCopy['via']): void {
-    const known = this.#rumors.find(rumor => rumor.id === id) ?? { id, text, copies: [], told: [] }
+  #recordCopy(
+    { id, text }: Pick<Rumor, 'id' | 'text'>,
+    from: PeerId | null,
+    via: GossipCopy['via'],
+    hop: number | null = null,
+  ): void {
+    const known = this.#rumors.find(rumor => rumor.id === id) ?? { id, text, copies: [], told: [], hop }
     if (known.copies.length === copiesMax) return
     const updated = { ...known, copies: [...known.copies, { from, via, atMs: Date.now() }] }
     this.#rumors = [...this.#rumors.filter(rumor => rumor !== known), updated]
@@ -169,10 +221,7 @@ export class GossipModel implements ActivityModel<GossipReport> {
 
   /** Every version of the settings gets a topic of its own, so that peers never mix old and new meshes. */
   #applySettings(settings: GossipSettings): void {
-    if (settings.fanout !== this.settings.fanout && this.#node.state !== undefined) {
-      this.#node.close()
-      this.#node = this.#startNode(settings.fanout)
-    }
+    if (settings.fanout !== this.settings.fanout) this.#restartNode(settings.fanout)
     this.#closeTopic.abort()
     this.#closeTopic = new AbortController()
     this.#topic = null

@@ -14,6 +14,8 @@ import {
 } from '../../../engine/core/schema.ts'
 
 export const fanoutMax = 6
+/** How long a peer in a class may hold a rumor before it passes it on, so that people can watch it spread. */
+export const pacesMs = [0, 1000, 2000, 4000] as const
 export const textBytesMax = 256
 export const copiesMax = 32
 export const meshPeersMax = 128

@@ -11,7 +11,7 @@ import { canReach, reachablePeers, watchReachability } from '../../reachability.
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import { optionBytesMax, optionsMax } from '../../voting/limits.ts'
 import type { VoteDraft } from '../../voting/roll-call.ts'
-import { areTraitorsSilent } from '../../voting/two-faced-replica.ts'
+import { areTraitorsSilent, type FaceChoice } from '../../voting/two-faced-replica.ts'
 import { VoteSession } from '../../voting/vote-session.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 import { type VoteReport, VoteReporter, voteReport } from './report.ts'
@@ -51,6 +51,7 @@ export interface VoteModelOptions extends ModelOptions {
   /** The option that this peer votes for on its own, as soon as a vote starts. Null if it waits for a person. */
   readonly presetChoice: number | null
   readonly queue: BallotQueue
+  readonly faceFor?: FaceChoice
 }
 
 export class VoteModel implements ActivityModel<VoteReport> {
@@ -79,6 +80,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
     this.session = new VoteSession(room, {
       question,
       group,
+      faceFor: options.faceFor,
       changed: () => this.#followVote(),
       sent: (vote, to, message) => {
         if (vote === this.#reporter?.vote && canReach(room, to) && this.#reporter.add(to, message)) this.#changed()

@@ -1,0 +1,131 @@
+// One run of an activity in a class: a student's card, or the overview on the projector. Another run needs a new element.
+
+import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
+import type { Translator } from '../../../locales/translator.ts'
+import { type ActivityKind, groupIndexOf } from '../../../services/classroom/class-activity.ts'
+import type { JoinedClass } from '../../../services/classroom/joined-class.ts'
+import { isAsking } from '../../../services/classroom/lesson.ts'
+import type { StageState } from '../../../services/classroom/projector-link.ts'
+import { canReach } from '../../../services/reachability.ts'
+import { drawingStyles } from '../../activities/frame/drawing.ts'
+import type { Size } from '../../activities/frame/scene.ts'
+import { controlStyles } from '../../activities/frame/styles.ts'
+import { baseStyles } from '../../shared/base-styles.ts'
+import { adoptStyles } from '../../shared/lazy-loading.ts'
+import { personColorStyles } from '../../shared/person-colors.ts'
+import { type ActivityViews, ClassDirectory, membersOf } from './activity-views.ts'
+
+const viewLoaders: Readonly<Record<ActivityKind, () => Promise<{ readonly views: ActivityViews }>>> = {
+  gossip: () => import('./gossip.ts'),
+  dht: () => import('./dht.ts'),
+  document: () => import('./document.ts'),
+  'proof-of-work': () => import('./proof-of-work.ts'),
+  'proof-of-stake': () => import('./proof-of-stake.ts'),
+  vote: () => import('./vote.ts'),
+}
+
+const styles = css`
+  :host { --control-text: calc(0.875 * var(--text)); display: flex; flex-direction: column; gap: var(--space-3); overflow-wrap: anywhere; }
+  .picture { position: relative; flex: 1; min-block-size: 0; contain: size; overflow: hidden; }
+  .caption { block-size: 2lh; overflow: auto; line-height: 1.35; }
+  .card { gap: var(--space-3); }
+  .card :is(button:not(.plain), select, input:not([type='checkbox'])) { min-block-size: 2.75rem; }
+  .card .result.neutral { background: var(--raised); }
+  .card label:not(.check, .row) { display: grid; gap: var(--space-1); font-size: var(--small); font-weight: 600; }
+  .card label > :is(input, select) { font-size: var(--text); font-weight: 400; }
+  .inside { margin-block-start: auto; font-size: var(--small); }
+  .inside > summary { min-block-size: 2.75rem; align-content: center; color: var(--quiet); cursor: pointer; }
+  [role='status']:empty { position: absolute; }
+`
+
+export class SwarmClassActivity extends LitElement {
+  static override readonly styles = [baseStyles, personColorStyles, drawingStyles, controlStyles, styles]
+  static override readonly properties = {
+    joined: { attribute: false },
+    stage: { attribute: false },
+    t: { attribute: false },
+  }
+
+  /** Set this for a student's card. */
+  declare joined: JoinedClass | undefined
+  /** Set this for the overview. */
+  declare stage: StageState | undefined
+  declare t: Translator
+  readonly #resizeObserver = new ResizeObserver(() => this.#measure())
+  #card: ReturnType<ActivityViews['createCard']> | undefined
+  #overview: ReturnType<ActivityViews['createOverview']> | undefined
+  #size: Size = { width: 0, height: 0 }
+  #hasFailed = false
+  #unsubscribe: (() => void) | undefined
+
+  override connectedCallback(): void {
+    super.connectedCallback()
+    this.requestUpdate()
+    void this.updateComplete.then(() => this.#start())
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback()
+    this.#resizeObserver.disconnect()
+    this.#unsubscribe?.()
+  }
+
+  async #start(): Promise<void> {
+    const activity = (this.stage ?? this.joined?.session)?.lesson.activity
+    if (!this.isConnected || !activity) return
+    const redraw = () => this.requestUpdate()
+    this.#unsubscribe = this.joined?.subscribe(redraw)
+    if (this.stage) this.#resizeObserver.observe(this.renderRoot.querySelector('.picture')!)
+    try {
+      const { views } = await viewLoaders[activity.settings.kind]()
+      for (const sheet of views.styles) adoptStyles(this, sheet)
+      this.#card ??= views.createCard(redraw)
+      this.#overview ??= views.createOverview(redraw)
+    } catch (error) {
+      console.error(error)
+      this.#hasFailed = true
+    }
+    redraw()
+  }
+
+  #measure(): void {
+    const picture = this.renderRoot.querySelector<HTMLElement>('.picture')!
+    const scale = Number.parseFloat(getComputedStyle(picture).fontSize) / 16 || 1
+    this.#size = { width: Math.round(picture.clientWidth / scale), height: Math.round(picture.clientHeight / scale) }
+    this.requestUpdate()
+  }
+
+  protected override render(): TemplateResult | typeof nothing {
+    const hasFailed = this.#hasFailed || this.joined?.activity?.hasFailed
+    return html`${hasFailed ? html`<p class="problem" role="alert">${this.t('This activity could not start. Reload the page to try again.')}</p>` : nothing}
+      ${this.stage ? this.#renderOverview(this.stage) : this.joined && !hasFailed ? this.#renderCard(this.joined) : nothing}`
+  }
+
+  #renderOverview({ lesson, students, reports }: StageState): TemplateResult {
+    const [{ t }, activity] = [this, lesson.activity!]
+    const names = new Map(students.map(({ id, name }) => [id, name]))
+    const shown = students.filter(({ id, isPresent }) => isPresent && groupIndexOf(activity, id) === activity.projected)
+    const peers = new ClassDirectory(membersOf(shown, lesson, null), lesson, t, id => names.get(id))
+    const isDrawn = this.#size.width > 0 && shown.length > 0
+    const overview = isDrawn ? this.#overview?.({ t, peers, reports, lesson, activity }, this.#size) : undefined
+    const caption = shown.length === 0 ? t('The activity starts as soon as students join.') : overview?.caption
+    return html`<div class="picture">${overview?.picture}</div>
+      <p class="caption" aria-live="polite">${isAsking(lesson) ? nothing : caption}</p>`
+  }
+
+  #renderCard({ room, session: { lesson }, activity: own, nameOf }: JoinedClass): TemplateResult | typeof nothing {
+    const [{ t }, { activity }, { self }] = [this, lesson, room]
+    if (activity === null) return nothing
+    if (activity.crashed.includes(self))
+      return html`<p class="result bad" role="status"><b>${t('Your node has crashed.')}</b><br>
+        ${t('It sends and receives nothing until the instructor restarts it. Watch how the others cope.')}</p>`
+    if (!own?.model || this.#card === undefined) return html`<p class="quiet" role="status">${t('Connecting to your classmates…')}</p>`
+    const group = activity.groups[groupIndexOf(activity, self)]
+    const ids = group ?? [self, ...room.peers.keys()].filter(id => !lesson.instructors.includes(id))
+    const students = ids.map(id => ({ id, name: nameOf(id), isPresent: canReach(room, id) }))
+    const peers = new ClassDirectory(membersOf(students, lesson, self), lesson, t, nameOf)
+    const { main, details } = this.#card(own.model, { t, peers, self, lesson, activity })
+    return html`<div class="card stack ${peers.hueOf(self)}">${main}</div>
+      <details class="inside"><summary>${t('Inside your node')}</summary><div class="stack">${details}</div></details>`
+  }
+}

@@ -1,0 +1,119 @@
+// The Byzantine vote in a class. Until the instructor reveals the traitors, the projector numbers the replicas instead of naming them.
+
+import { css, html, nothing, type TemplateResult } from 'lit'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { VoteReport } from '../../../services/activities/vote/report.ts'
+import type { GroupVote } from '../../../services/classroom/group-vote.ts'
+import { colorCount } from '../../../services/page/person.ts'
+import type { CurrentVote } from '../../../services/voting/current-vote.ts'
+import { toleranceOf } from '../../../services/voting/limits.ts'
+import { Replay } from '../../activities/frame/replay.ts'
+import { PeerDirectory } from '../../activities/frame/scene.ts'
+import { voteCaption } from '../../activities/vote/captions.ts'
+import { renderOverview } from '../../activities/vote/overview.ts'
+import { outcomeText } from '../../activities/vote/result-view.ts'
+import { voteStyles } from '../../activities/vote/styles.ts'
+import { type Column, storyOf, summarize } from '../../activities/vote/summary.ts'
+import type { ActivityViews, ClassScene, StudentContext } from './activity-views.ts'
+
+const styles = css`
+  .faces { margin: 0; padding: 0; border: 0; }
+  .faces legend { padding: 0 0 var(--space-2); }
+  .faces select { flex: none; inline-size: 50%; }
+`
+
+export const views: ActivityViews<GroupVote, VoteReport> = {
+  styles: [voteStyles, styles],
+  createCard: () => (model, context) => {
+    const { t, peers, activity } = context
+    const { vote, isTraitor, decision } = model
+    const { n, f } = toleranceOf(vote?.committee.length ?? peers.members.length)
+    const action = isTraitor ? renderTreason(model, context) : renderBallot(model, context)
+    return {
+      main: html`<p id="question" class="long">${activity.settings.text}</p>${action}
+        <div class="stack" role="status">${vote === null ? (decision === null ? nothing : html`<p class="quiet">${t('The vote starts when your group has chosen.')}</p>`) : renderOutcome(vote, context)}
+          ${activity.isRevealed ? renderRevelation(context) : nothing}</div>
+        ${vote === null && model.secondsLeft > 0 ? html`<p class="quiet small" role="timer">${t('At most {seconds} s until the vote starts', { seconds: model.secondsLeft })}</p>` : nothing}`,
+      details: html`<p>${t('Your device is a PBFT replica. With n = {n} replicas, the vote tolerates f = {f} traitors.', { n, f })}</p>
+        ${vote?.phase === 'closed' ? html`<p>${t('Check code: {code}', { code: vote.checkCode })}</p>` : nothing}`,
+    }
+  },
+  createOverview(redraw) {
+    const replay = new Replay<Column>(redraw)
+    return (named, size) => {
+      const { t, activity } = named
+      const summary = summarize(named)
+      const scene = activity.isRevealed ? named : withoutNames(named, summary?.vote.replicas ?? [])
+      const story = summary && storyOf(summary)
+      replay.follow(`${summary?.vote.id} ${story?.key}`, story?.steps ?? [])
+      const { position, frame, isPlaying } = replay
+      return {
+        picture: renderOverview(scene, size, { chosenKey: null, position, frame }),
+        caption:
+          summary === null
+            ? t('The group is choosing its ballots: “{question}”', { question: activity.settings.text })
+            : voteCaption(summary, scene, isPlaying),
+      }
+    }
+  },
+}
+
+/** The colors and the order of the students would give the traitor away too. */
+function withoutNames(scene: ClassScene<VoteReport>, replicas: readonly PeerId[]): ClassScene<VoteReport> {
+  const { t, peers } = scene
+  const ids = [...new Set([...replicas, ...peers.members.map(({ id }) => id)])]
+  const members = ids.flatMap((id, index) => {
+    const member = peers.get(id)
+    return member === undefined ? [] : { ...member, color: index % colorCount, place: 'unknown' as const }
+  })
+  return { ...scene, peers: new PeerDirectory(members, t, id => `R${ids.indexOf(id) + 1}`) }
+}
+
+function renderBallot(model: GroupVote, { activity }: StudentContext): TemplateResult {
+  const isOpen = model.decision === null && (model.vote?.phase ?? 'voting') === 'voting'
+  return html`<div class="choices" role="group" aria-labelledby="question">${activity.settings.choices.map(
+    (option, choice) =>
+      html`<button type="button" class="choice ${isOpen ? 'primary' : ''}" aria-pressed=${choice === model.decision?.choice}
+        aria-disabled=${!isOpen} @click=${() => isOpen && model.decide({ choice, faces: [] })}>${option}</button>`,
+  )}</div>`
+}
+
+function renderTreason(model: GroupVote, { t, peers, activity }: StudentContext): TemplateResult {
+  const { settings, traitors, isRevealed } = activity
+  const honest = peers.members.map(({ id }) => id).filter(id => !traitors.includes(id))
+  const options = [...settings.choices, t('Nothing', {}, 'ballot')]
+  const role = html`<p class="result bad"><b>${t('You are a traitor.')}</b> ${isRevealed ? nothing : t('Your group does not know.')}</p>`
+  if (model.decision !== null) {
+    const sent = model.decision.faces.map(({ voter, face }) => `${peers.nameOf(voter)}: ${options[face ?? 2]}`)
+    return html`${role}<p>${sent.length === 0 ? t('Time ran out, so each half of your group got a different ballot from you.') : sent.join(' · ')}</p>`
+  }
+  const send = (event: SubmitEvent) => {
+    event.preventDefault()
+    const fields = new FormData(event.target as HTMLFormElement)
+    const faceOf = (voter: PeerId) => [0, 1, null][Number(fields.get(voter))] ?? null
+    model.decide({ choice: 0, faces: honest.map(voter => ({ voter, face: faceOf(voter) })) })
+  }
+  const renderRow = (id: PeerId, row: number) => html`<label class="row"><span class="grow">${peers.nameOf(id)}</span>
+    <select name=${id}>${options.map((option, index) => html`<option value=${index} ?selected=${index === row % 2}>${option}</option>`)}</select></label>`
+  return html`${role}<form class="stack" @submit=${send}>
+    <fieldset class="faces stack"><legend>${t('Which ballot does each peer get from you?')}</legend>${honest.map(renderRow)}</fieldset>
+    <button class="primary">${t('Send')}</button>
+  </form>`
+}
+
+function renderOutcome(vote: CurrentVote, { t }: StudentContext): TemplateResult {
+  const box = (style: string, title: string, text: string) => html`<p class="result ${style}"><b>${title}</b><br>${text}</p>`
+  const { choices } = vote.result
+  const count = choices.filter(({ choice }) => choice !== 'none').length
+  if (vote.provenTraitors.length > 0)
+    return box('bad', t('Do not trust this vote'), t('Too many traitors got two conflicting results signed.'))
+  if (vote.phase === 'closed')
+    return box('', outcomeText(vote.election, vote.result, t), t('Compare screens. Does your whole group have this result?'))
+  return box('neutral', t('Voting…'), t('Ballots committed: {count} of {all}.', { count, all: choices.length }))
+}
+
+function renderRevelation({ t, peers, activity }: StudentContext): TemplateResult {
+  const traitors = peers.members.map(({ id }) => id).filter(id => activity.traitors.includes(id))
+  const values = { count: traitors.length, names: peers.listOf(traitors) }
+  return html`<p class="revelation"><b>${t('{count, plural, =0 {Your group had no traitor.} one {The traitor was {names}.} other {The traitors were {names}.}}', values)}</b></p>`
+}

@@ -1,0 +1,271 @@
+// Plays a lesson's plan. Its position is part of the lesson, so it survives a reload, and every step can be entered from any other.
+
+import { utf8Encode } from '../../engine/core/bytes.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
+import { sleep } from '../../network/async/sleep.ts'
+import { hashOf } from '../../network/records/store.ts'
+import type { ActivityDirector } from './activity-director.ts'
+import type { ActivitySettings } from './class-activity.ts'
+import type { ClassRecords } from './class-records.ts'
+import { countPredictions } from './class-report.ts'
+import type { ClassSession } from './class-session.ts'
+import type { LabSynchronizer } from './lab-synchronizer.ts'
+import { currentQuestionOf, type LessonContent, type Question, questionsMax, type ShownRun } from './lesson.ts'
+import {
+  type ActivitySubject,
+  type DevicesSubject,
+  type LabSubject,
+  type LessonPlan,
+  type PlanStep,
+  parseLessonPlan,
+  stepNumberOf,
+} from './lesson-plan.ts'
+
+type Subject = PlanStep['subject']
+
+const faultCommands = {
+  partition: ['partition', 'heal'],
+  crash: ['crashNode', 'restart'],
+  'crash-leader': ['crashLeader', 'restart'],
+} as const
+/** A group may not have a leader to crash yet. */
+const faultRetryMs = 500
+
+export interface LessonPlayerOptions {
+  readonly session: ClassSession
+  readonly records: Pick<ClassRecords, 'planSource'>
+  readonly director: ActivityDirector
+  readonly synchronizer: Pick<LabSynchronizer, 'returnToLesson' | 'startStep' | 'injectIntoGroups'>
+  /** Simulates the lab up to the step's moment. Rejects if the step is invalid. */
+  simulate(subject: LabSubject): Promise<ShownRun>
+  /** Fills in the texts that a step has left out, in the instructor's language. */
+  withDefaults(settings: ActivitySettings): ActivitySettings
+  onError(error: unknown): void
+}
+
+/** What the Next button is going to do. */
+export type NextMove =
+  | { readonly type: 'reveal' | 'closeQuestion' | 'return' | 'end' }
+  | { readonly type: 'step'; readonly step: PlanStep }
+
+export class LessonPlayer {
+  readonly #options: LessonPlayerOptions
+  #plan: LessonPlan | null
+  /** A lab takes a moment to load, so moves take turns. */
+  #moves = Promise.resolve()
+  /** Aborts when the class leaves the current step. */
+  #visit = new AbortController()
+
+  constructor(options: LessonPlayerOptions) {
+    this.#options = options
+    const { planSource } = options.records
+    this.#plan = planSource === '' ? null : parseLessonPlan(planSource)
+  }
+
+  get plan(): LessonPlan | null {
+    return this.#plan
+  }
+
+  get stepCount(): number {
+    return 1 + (this.#plan?.steps.length ?? 0)
+  }
+
+  /** Null in the first step, and while the instructor improvises. */
+  get step(): PlanStep | null {
+    const { number, isAside } = this.#lesson.step
+    return isAside ? null : this.#stepAt(number)
+  }
+
+  get nextMove(): NextMove {
+    const [question, { number, isAside }] = [currentQuestionOf(this.#lesson), this.#lesson.step]
+    const next = this.#stepAt(number + 1)
+    if (question?.phase === 'open') return { type: 'reveal' }
+    if (question !== null && question.id !== questionIdOf(this.step)) return { type: 'closeQuestion' }
+    if (isAside) return { type: this.#plan === null ? 'end' : 'return' }
+    return next === null ? { type: 'end' } : { type: 'step', step: next }
+  }
+
+  /** Whether the next activity is for the whole class. A live run before it would undo any preparation. */
+  get isOverlayNeeded(): boolean {
+    const { number } = this.#lesson.step
+    const upcoming = this.#plan?.steps.slice(number - 1).find(({ subject }) => subject && subject.type !== 'lab')?.subject
+    return number > 1 && upcoming?.type === 'activity' && ['gossip', 'dht'].includes(upcoming.settings.kind)
+  }
+
+  /** Begins another plan at its first step. */
+  start(plan: LessonPlan | null): Promise<void> {
+    this.#setPlan(plan)
+    return this.#move(() => this.#enter(1, false))
+  }
+
+  /** Replaces the plan with an edited one, and stays at the same step number. The class notices only if that step has changed. */
+  revise(plan: LessonPlan): Promise<void> {
+    const shown = ({ title, text, question, subject }: Partial<PlanStep>) => ({ title, text, question, subject })
+    const before = this.step
+    this.#setPlan(plan)
+    return this.#move(async () => {
+      const { step } = this.#lesson
+      const number = Math.min(step.number, this.stepCount)
+      const isSame = step.isAside || before === null || deepEqual(shown(before), shown(this.step ?? {}))
+      if (isSame) this.#options.session.change({ step: { ...step, number, lesson: plan.title } })
+      else await this.#enter(number, false)
+    })
+  }
+
+  /** Takes the current view to be this step of the plan, after the instructor has added it. */
+  adoptView(plan: LessonPlan, number: number): void {
+    this.#setPlan(plan)
+    const { title, text } = this.#stepAt(number)!
+    const step = { lesson: plan.title, number, isAside: false, title, text, explanation: '' }
+    const id = questionIdOf(this.#stepAt(number))
+    const isCurrent = (question: Question) => id !== null && question === currentQuestionOf(this.#lesson)
+    const questions = this.#lesson.questions.map(one => (isCurrent(one) ? { ...one, phase: 'closed' as const } : one))
+    this.#options.session.change({ step, questions })
+  }
+
+  next(): Promise<void> {
+    return this.#move(async () => {
+      const [move, { number }] = [this.nextMove, this.#lesson.step]
+      if (move.type === 'reveal') this.#reveal()
+      if (move.type === 'closeQuestion') this.#options.session.change({ questions: this.#withQuestionOf(this.step) })
+      if (move.type === 'return' || move.type === 'step') await this.#enter(number + Number(move.type === 'step'))
+    })
+  }
+
+  back(): Promise<void> {
+    return this.#move(async () => {
+      const { number, isAside } = this.#lesson.step
+      if (isAside || number > 1) await this.#enter(isAside ? number : number - 1)
+    })
+  }
+
+  goTo(number: number): Promise<void> {
+    return this.#move(() => this.#enter(number))
+  }
+
+  /** Shows something that is not in the plan. */
+  improvise(subject: NonNullable<Subject>): Promise<void> {
+    return this.#move(() => {
+      const step = { ...this.#lesson.step, isAside: true, title: '', text: '', explanation: '' }
+      return this.#show(subject, null, () => ({ step, questions: this.#withQuestionOf(null) }))
+    })
+  }
+
+  /** Asks a question next to whatever the class is looking at. */
+  ask(question: Pick<Question, 'id' | 'text' | 'options'>): void {
+    const asked = { ...question, phase: 'open', counts: [], outcome: null } as const
+    this.#options.session.change({ questions: [...this.#withQuestionOf(null), asked].slice(-questionsMax) })
+  }
+
+  changeQuestion(change: Partial<Question>): void {
+    const current = currentQuestionOf(this.#lesson)
+    const questions = this.#lesson.questions.map(one => (one === current ? { ...one, ...change } : one))
+    this.#options.session.change({ questions })
+  }
+
+  close(): void {
+    this.#visit.abort()
+  }
+
+  get #lesson() {
+    return this.#options.session.lesson
+  }
+
+  #setPlan(plan: LessonPlan | null): void {
+    this.#plan = plan
+    this.#options.records.planSource = plan?.source ?? ''
+  }
+
+  #stepAt(number: number): PlanStep | null {
+    return this.#plan?.steps[number - stepNumberOf(0)] ?? null
+  }
+
+  #move(move: () => Promise<void>): Promise<void> {
+    this.#moves = this.#moves.then(move).catch(this.#options.onError)
+    return this.#moves
+  }
+
+  /** The predictions are counted only now, because some may have arrived since the page was drawn. */
+  #reveal(): void {
+    const { session } = this.#options
+    const question = currentQuestionOf(this.#lesson)!
+    const planned = question.id === questionIdOf(this.step) ? this.step!.question : null
+    const counts = countPredictions(question, session.predictions)
+    const revealed = { ...question, phase: 'counted', counts, outcome: planned?.answer ?? null } as const
+    session.change({
+      questions: [...this.#lesson.questions.slice(0, -1), revealed],
+      step: { ...this.#lesson.step, ...(planned && { explanation: planned.explanation }) },
+    })
+  }
+
+  #enter(number: number, mayContinue = true): Promise<void> {
+    const step = this.#stepAt(number)
+    return this.#show(step?.subject ?? null, mayContinue ? (this.step?.subject ?? null) : null, () => {
+      const questions = this.#withQuestionOf(step)
+      const explanation = questions.at(-1)?.phase === 'counted' ? step!.question!.explanation : ''
+      const { title = '', text = '' } = step ?? {}
+      return { questions, step: { lesson: this.#plan?.title ?? '', number, isAside: false, title, text, explanation } }
+    })
+  }
+
+  /** Closes the current question and asks the step's. One that the class has seen the answer to stays revealed. */
+  #withQuestionOf(step: PlanStep | null): readonly Question[] {
+    const id = questionIdOf(step)
+    const { questions } = this.#lesson
+    const others = questions.filter(one => one.id !== id).map(one => ({ ...one, phase: 'closed' as const }))
+    if (id === null) return others
+    const { counts = [], outcome = null } = questions.find(one => one.id === id) ?? {}
+    const phase = counts.length > 0 ? 'counted' : 'open'
+    const asked = { id, text: step!.title, options: step!.question!.options, phase, counts, outcome } as const
+    return [...others, asked].slice(-questionsMax)
+  }
+
+  /** Every screen changes at once, because the step and its subject are published together. */
+  async #show(subject: Subject, previous: Subject, position: () => Partial<LessonContent>): Promise<void> {
+    const { session, synchronizer, simulate } = this.#options
+    const shown = subject?.type === 'lab' ? await simulate(subject) : null
+    this.#visit.abort()
+    this.#visit = new AbortController()
+    const isSameRun =
+      subject !== null &&
+      subject.type !== 'lab' &&
+      previous?.type === subject.type &&
+      previous.firstStep === subject.firstStep
+    if (subject?.type === 'devices' && isSameRun && this.#lesson.shown?.type === 'live') {
+      session.change(position())
+      void this.#changeFault((previous as DevicesSubject).fault, subject.fault, this.#visit.signal)
+      return
+    }
+    const running = subject?.type === 'activity' ? this.#activityFor(subject, isSameRun) : { activity: null, sides: [] }
+    session.change({ ...position(), shown, ...running })
+    synchronizer.returnToLesson()
+    if (subject?.type === 'devices') this.#startOnDevices(subject, this.#visit.signal).catch(this.#options.onError)
+  }
+
+  #activityFor({ settings, fault, isRevealed }: ActivitySubject, isSameRun: boolean) {
+    const { director, withDefaults } = this.#options
+    const activity = (isSameRun && this.#lesson.activity) || director.create(withDefaults(settings))
+    const changes = { settings: withDefaults(settings), isRevealed: isRevealed || activity.isRevealed }
+    return director.withFault({ ...activity, ...changes }, fault)
+  }
+
+  async #startOnDevices(subject: DevicesSubject, signal: AbortSignal): Promise<void> {
+    await this.#options.synchronizer.startStep(subject, signal)
+    await this.#changeFault(null, subject.fault, signal)
+  }
+
+  async #changeFault(from: DevicesSubject['fault'], to: DevicesSubject['fault'], signal: AbortSignal): Promise<void> {
+    const { synchronizer } = this.#options
+    if (from === to) return
+    if (from !== null) synchronizer.injectIntoGroups(faultCommands[from][1])
+    let runIds: readonly string[] | undefined
+    while (to !== null && !signal.aborted && runIds?.length !== 0) {
+      runIds = synchronizer.injectIntoGroups(faultCommands[to][0], runIds).runIds
+      await sleep(faultRetryMs, signal)
+    }
+  }
+}
+
+/** A step's question keeps its predictions when the instructor comes back to it, unless it has been edited. */
+const questionIdOf = (step: PlanStep | null): string | null =>
+  step?.question ? hashOf(utf8Encode(JSON.stringify([step.title, step.question.options]))).slice(0, 16) : null
