@@ -21,16 +21,21 @@ export const chapterNames = [
 
 export const isChapter = (name: string): boolean => (chapterNames as readonly string[]).includes(name)
 
-export const lessonNames = [
-  'lesson-preparation',
-  'lesson-raft',
-  'lesson-gossip',
-  'lesson-clocks',
-  'lesson-failure-detection',
-  'lesson-quorums',
-  'lesson-transactions',
-  'lesson-kademlia',
-  'lesson-byzantine-generals',
-  'lesson-proof-of-work',
-  'lesson-load-balancing',
+/** The lessons that the classroom can play. The source of each is `lesson-NAME.md`. */
+export const playableLessons = [
+  'gossip',
+  'kademlia',
+  'shared-documents',
+  'proof-of-work',
+  'proof-of-stake',
+  'byzantine-generals',
+  'raft',
+  'clocks',
+  'failure-detection',
+  'quorums',
+  'transactions',
+  'load-balancing',
 ] as const
+
+/** The pages for instructors. */
+export const lessonNames: readonly string[] = ['preparation', ...playableLessons].map(name => `lesson-${name}`)

@@ -4,12 +4,14 @@ import { labTitleOf, labTopics } from '../../src/lab/catalog.ts'
 import type { Term } from '../../src/lab/glossary-terms.ts'
 import type { Language } from '../../src/locales/languages.ts'
 import type { Translator } from '../../src/locales/translator.ts'
+import { parseLessonPlan } from '../../src/services/classroom/lesson-plan.ts'
 import { listedAssignments } from '../assignments/listed-assignments.ts'
 import { escapeHtml } from '../shared/escape-html.ts'
 import { renderSitePage } from '../shared/site-page.ts'
-import { chapterNames, isChapter, lessonNames } from './chapters.ts'
+import { chapterNames, isChapter, lessonNames, playableLessons } from './chapters.ts'
 import { defineEmphasizedTerms, renderGlossary } from './glossary.ts'
 import { renderChapter, titleOf } from './render-chapter.ts'
+import { renderLessonPlan } from './render-lesson-plan.ts'
 import { renderOverview } from './render-overview.ts'
 
 const contentsName = 'index'
@@ -42,6 +44,9 @@ export function renderCoursePage(
   const isContents = name === contentsName
   const renderContent = () => {
     if (isContents) return renderContents(page, sources, t)
+    const lesson = playableLessons.find(lesson => name === `lesson-${lesson}`)
+    if (lesson !== undefined)
+      return renderLessonPlan(lesson, parseLessonPlan(source), t) + neighborLinks(name, sources, t)
     const text = defineEmphasizedTerms(renderChapter(source), name, glossary)
     if (name === glossaryName)
       return text + renderGlossary(glossary, language, chapter => titleOf(sources.get(chapter)!))
@@ -123,6 +128,6 @@ function neighborLinks(name: string, sources: ReadonlyMap<string, string>, t: Tr
     neighbor === undefined
       ? ''
       : `<a rel="${relation}" href="./${neighbor}.html">${titleOf(sources.get(neighbor)!)}</a>`
-  return `<button type="button" class="button print" data-pagefind-ignore>${escapeHtml(t('Print with all diagrams'))}</button>
+  return `<button type="button" class="button print" data-pagefind-ignore>${escapeHtml(isChapter(name) ? t('Print with all diagrams') : t('Print this page'))}</button>
     <nav class="neighbors" aria-label="${escapeHtml(isChapter(name) ? t('Chapters') : t('Lesson plans'))}">${link(names[at - 1], 'prev')}${link(names[at + 1], 'next')}</nav>`
 }

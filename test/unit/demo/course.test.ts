@@ -6,8 +6,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { chapterNames, lessonNames } from '../../../demo/course/chapters.ts'
+import { chapterNames, lessonNames, playableLessons } from '../../../demo/course/chapters.ts'
 import { chapterParser } from '../../../demo/course/render-chapter.ts'
+import { renderLessonPlan } from '../../../demo/course/render-lesson-plan.ts'
+import { escapeHtml } from '../../../demo/shared/escape-html.ts'
 import { openFromAttributes } from '../../../src/elements/lab/session/open-from-attributes.ts'
 import { openFromTextLink } from '../../../src/elements/lab/session/open-from-share-link-or-trace.ts'
 import { labTopics } from '../../../src/lab/catalog.ts'
@@ -16,10 +18,13 @@ import { experimentFromAttributes } from '../../../src/lab/experiment-from-attri
 import { type ChallengeGoal, challengeProgress } from '../../../src/lab/interactive/challenge.ts'
 import type { LabSession } from '../../../src/lab/interactive/session.ts'
 import { languages } from '../../../src/locales/languages.ts'
+import { createTranslator } from '../../../src/locales/translator.ts'
+import { durationOf, type PlanStep, parseLessonPlan } from '../../../src/services/classroom/lesson-plan.ts'
+import { LabClusterConfigReader } from '../../../src/services/live-lab/cluster-config.ts'
 import { labFolders } from '../protocols/all-labs.ts'
 
-/** Two printed pages. */
-const lessonWordsMax = 750
+/** A task sits above the student's card on a phone. */
+const taskLengthMax = 120
 
 /** Loaded before the first test, and so outside of its time limit. */
 const allLabs = labFolders.map(({ lab }) => lab)
@@ -114,37 +119,89 @@ describe.each(chapterNames)('%s', name => {
 })
 
 describe.each(lessonNames)('%s', name => {
-  const source = sourceOf('en', name)
-
-  test.each(languages)('has the same outline in every language, and is short: %s', language => {
+  test.each(languages)('has the same outline in every language, and links only to pages that exist: %s', language => {
     const translated = sourceOf(language, name)
-    expect(outlineOf(translated.replaceAll(`?lang=${language}&`, '?lang=en&'))).toEqual(outlineOf(source))
-    expect(translated.split(/\s+/).length).toBeLessThan(lessonWordsMax)
+    expect(outlineOf(translated.replaceAll(`?lang=${language}`, '?lang=en'))).toEqual(outlineOf(sourceOf('en', name)))
+    const pages = [...chapterNames, ...lessonNames]
+    for (const [, page] of translated.matchAll(/\]\(([\w-]+)\.md\)/g)) expect(pages).toContain(page)
+  })
+})
+
+const planOf = (language: string, name: string) => parseLessonPlan(sourceOf(language, `lesson-${name}`))
+
+const runsOnDevices = ({ subject }: PlanStep) => subject !== null && subject.type !== 'lab'
+
+/** Everything but the words. */
+const structureOf = ({ minutes, subject, question }: PlanStep) => ({
+  minutes,
+  question: question && { optionCount: question.options.length, answer: question.answer },
+  subject:
+    subject?.type === 'activity'
+      ? {
+          ...subject,
+          settings: {
+            ...subject.settings,
+            text: subject.settings.text !== '',
+            choices: subject.settings.choices.length,
+          },
+        }
+      : subject,
+})
+
+test('the position of an option does not give the answer away in a lesson', () => {
+  const answers = playableLessons.flatMap(name => planOf('en', name).steps.flatMap(step => step.question?.answer ?? []))
+  for (const position of [0, 1, 2]) {
+    expect(answers.filter(answer => answer === position).length / answers.length).toBeGreaterThan(0.25)
+  }
+})
+
+describe.each(playableLessons)('the playable lesson %s', name => {
+  const plan = planOf('en', name)
+
+  test('takes 25 to 45 minutes, asks a question and uses the students’ devices', () => {
+    expect(plan.steps.map(({ minutes }) => minutes)).not.toContain(0)
+    expect(durationOf(plan)).toBeGreaterThanOrEqual(25)
+    expect(durationOf(plan)).toBeLessThanOrEqual(45)
+    expect(plan.steps.some(({ question }) => question !== null)).toBe(true)
+    expect(plan.steps.some(runsOnDevices)).toBe(true)
   })
 
-  test.each(languages)('has a schedule with no gaps: %s', language => {
-    const translated = sourceOf(language, name)
-    const schedule = [...translated.matchAll(/^\| (\d+)–(\d+) /gm)].map(([, start, end]) => [
-      Number(start),
-      Number(end),
-    ])
-    const duration = schedule.at(-1)![1]!
-    expect(schedule.map(([start]) => start)).toEqual([0, ...schedule.slice(0, -1).map(([, end]) => end)])
-    expect(duration).toBeGreaterThanOrEqual(20)
-    expect(duration).toBeLessThanOrEqual(45)
-    for (const [, stated] of translated.matchAll(/\*\*(\d+) min/g)) expect(Number(stated)).toBe(duration)
+  test.each(languages)('has the same steps and answers in every language: %s', language => {
+    expect(planOf(language, name).steps.map(structureOf)).toEqual(plan.steps.map(structureOf))
   })
 
-  test('names only labs, scenarios, moments, options and chapters that exist', () => {
-    for (const link of outlineOf(source).filter(line => /^\.\.\/\.\.\/(lab|classroom)\.html\?/.test(line))) {
-      const { protocol, moment, ...attributes } = Object.fromEntries(new URLSearchParams(link.split('?')[1]))
-      const lab = findByName(allLabs, 'protocol', protocol!)
-      const { scenario } = experimentFromAttributes(lab, attributes)
-      const { keyMoments = [] } = findByName(lab.scenarios, 'scenario', scenario!)
-      if (moment !== undefined) expect(keyMoments.map(({ name }) => name)).toContain(moment)
+  test.each(languages)('has short tasks, and no links in its summary or steps: %s', language => {
+    const { introduction, steps, source } = planOf(language, name)
+    for (const { text } of steps.filter(runsOnDevices)) expect(text.length, text).toBeLessThanOrEqual(taskLengthMax)
+    expect(introduction.split('\n\n')[0]).not.toContain('](')
+    expect(source.slice(source.indexOf('\n## '))).not.toContain('](')
+  })
+
+  test('shows only moments that happen in their runs', async () => {
+    for (const { title, subject } of plan.steps) {
+      if (subject?.type !== 'lab') continue
+      const session = await openFromAttributes(subject.protocol, subject.attributes)
+      expect(session.goToKeyMoment(subject.moment!), title).toBe(true)
     }
-    const pages: readonly string[] = [...chapterNames, ...lessonNames]
-    for (const [, page] of source.matchAll(/\]\(([\w-]+)\.md\)/g)) expect(pages).toContain(page)
+  })
+
+  test('runs only valid setups on devices', () => {
+    for (const { subject } of plan.steps) {
+      if (subject?.type !== 'devices') continue
+      const { attributes, nodes } = subject
+      const reader = new LabClusterConfigReader(findByName(allLabs, 'protocol', attributes.protocol))
+      expect(() => reader.write({ ...attributes, nodes: nodes?.toString() ?? null })).not.toThrow()
+    }
+  })
+
+  test('prints every step, with links to the classroom and to each lab’s moment', () => {
+    const html = renderLessonPlan(name, plan, createTranslator('en'))
+    expect(html).toContain(`classroom.html?lang=en&amp;lesson=${name}"`)
+    expect(html).toContain(`–${durationOf(plan)}</td>`)
+    for (const { title, subject } of plan.steps) {
+      expect(html).toContain(escapeHtml(title))
+      if (subject?.type === 'lab') expect(html).toContain(`moment=${subject.moment}"`)
+    }
   })
 })
 
