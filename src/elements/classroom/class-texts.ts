@@ -1,24 +1,16 @@
-// Supplies the classroom service with what depends on the page's language: names, and the diagram of a run's summary.
+// Supplies the classroom service with the diagram of a run's summary, whose labels depend on the page's language.
 
 import { limitText } from '../../diagrams/limit-text.ts'
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { Lab } from '../../lab/define-lab.ts'
 import type { ClusterMoment } from '../../lab/protocol-diagram.ts'
 import type { LabTexts } from '../../lab/texts.ts'
-import { english, type Translator } from '../../locales/translator.ts'
+import type { Translator } from '../../locales/translator.ts'
 import { diagramBytesMax } from '../../services/classroom/run-summary.ts'
-import type { ClassWords } from '../../services/classroom/student-names.ts'
 import type { DrawSummary } from '../../services/classroom/summarize-run.ts'
 import { clusterMomentOf } from '../lab/diagram/cluster-moment.ts'
 import { drawLiveMoment, genericDiagram } from '../lab/diagram/draw-moment.ts'
 import { MessageArrivalTimes } from '../lab/network/state/message-arrival-times.ts'
-import { animalsIn } from '../shared/animal-names.ts'
-
-export const classWordsIn = (t: Translator): ClassWords => ({
-  removedStudent: t('Removed student'),
-  reserved: [english, t].flatMap(t => [t('Instructor'), t('Bot'), t('Removed student')]),
-  nameStems: animalsIn(t),
-})
 
 export function summaryDrawerFor(labTexts: LabTexts, t: Translator): DrawSummary {
   return (session, isPaused) => {

@@ -81,33 +81,20 @@ export function renderGroupName({
     ${isInstructor || names === '' ? names : t('Your group also includes {names}.', { names })}</p>`
 }
 
-export function renderGroups(options: GroupsViewOptions & GroupCommandOptions): TemplateResult | typeof nothing {
+export function renderGroups(options: GroupsViewOptions): TemplateResult | typeof nothing {
   const { session, t } = options
   if (!isSplit(session.lesson) || !session.isLeading) return nothing
   return html`<section class="groups" aria-labelledby="groups"><h3 id="groups">${t('Groups')}</h3>
-    ${renderCommands(options)}
     <div class="group-grid">${groupsOf(session.lesson).map((group, index) => renderGroup(group, index, options))}</div>
   </section>`
 }
 
-/** The projector's version of the grid, which shows no names. */
-export function renderGroupTools(options: GroupsViewOptions & GroupCommandOptions): TemplateResult | typeof nothing {
+export function renderCommands(options: GroupsViewOptions & GroupCommandOptions): TemplateResult {
   const { session, labSynchronizer, t } = options
-  if (!isSplit(session.lesson) || !session.isLeading) return nothing
-  const buttons = groupsOf(session.lesson).map((group, index) => {
-    const isOpen = labSynchronizer.runOf(group) !== null
-    return html`<button type="button" aria-pressed=${group === session.group} aria-disabled=${labSynchronizer.isBusy || !isOpen}
-      @click=${() => isOpen && labSynchronizer.project(index)}>${t('Group {number}', { number: index + 1 })}</button>`
-  })
-  return html`<div class="row" role="group" aria-label=${t('Groups')}>${buttons}</div>${renderCommands(options)}`
-}
-
-function renderCommands(options: GroupsViewOptions & GroupCommandOptions): TemplateResult {
-  const { labSynchronizer, t } = options
   const forms = Object.values(labSynchronizer.liveLab?.requestForms ?? {})
   const hasLeader = forms.some(form => form.leaderKnownTo !== undefined)
   const commands = (Object.keys(faultMessages) as GroupFault[]).filter(name => hasLeader || name !== 'crashLeader')
-  return html`<div class="row" role="group" aria-labelledby="all-groups"><span id="all-groups">${t('In every group:')}</span>
+  return html`<div class="commands" role="group" aria-labelledby="all-groups"><h3 id="all-groups">${isSplit(session.lesson) ? t('In every group:') : t('Faults')}</h3>
       ${commands.map(command => html`<button type="button" @click=${() => options.reportSkipped(labSynchronizer.injectIntoGroups(command))}>${t(faultMessages[command])}</button>`)}
     </div>
     <p class="news" role="status">${skippedText(options)}</p>`

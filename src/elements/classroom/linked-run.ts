@@ -2,11 +2,9 @@
 // tab can change its URL.
 
 import type { LitElement, ReactiveController } from 'lit'
-import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
-import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { shareLinkPrefix } from '../lab/url-hash-controller.ts'
 
-/** The key is always 1, since the classroom's shadow root holds a single lab. */
+/** The key is always 1, since a class's page holds a single lab. */
 const linkStart = `${shareLinkPrefix}1&`
 
 export class LinkedRun implements ReactiveController {
@@ -35,13 +33,11 @@ export class LinkedRun implements ReactiveController {
     return linkInUrl() === this.#openedLink ? null : new URLSearchParams(linkInUrl()).get('protocol')
   }
 
-  /** Opens the run in the host's lab. */
-  async open(): Promise<void> {
-    const link = linkInUrl()
-    this.#openedLink = link
+  /** Returns the link, and stops offering it. */
+  take(): string {
+    this.#openedLink = linkInUrl()
     this.#host.requestUpdate()
-    await this.#host.updateComplete
-    await this.#host.renderRoot.querySelector<SwarmLab>('swarm-lab')?.openSession(openFromShareLink(link))
+    return this.#openedLink
   }
 }
 

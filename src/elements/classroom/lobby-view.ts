@@ -1,28 +1,36 @@
 // Renders the lobby, which shows the class code, link and QR code large enough to read from the back row.
 
-import { html, nothing, render, type TemplateResult } from 'lit'
+import { css, html, nothing, render, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
-import { formatCode, shortIdOf } from '../../network/roster/owner-key.ts'
-import type { PageRoom } from '../../services/page/page-room.ts'
-import { renderPublicServerConsent } from '../room/invitation-view.ts'
+import { formatCode } from '../../network/roster/owner-key.ts'
+import type { StageState } from '../../services/classroom/projector-link.ts'
 import { qrCode } from '../shared/qr-code.ts'
-import { classLink, typedAddress } from './join-link.ts'
 
-export function renderLobby(keyHash: string, pageRoom: PageRoom, t: Translator): TemplateResult {
-  const link = classLink(pageRoom)
+export const lobbyStyles = css`
+  .lobby { flex: 1; grid-template-columns: auto minmax(0, auto); place-content: center; align-items: center; gap: var(--space-4); }
+  .lobby svg { display: block; inline-size: min(38cqi, 70cqb); border-radius: var(--radius-cell); }
+  .lobby p { overflow-wrap: anywhere; }
+  .address { font-size: clamp(var(--text), 3cqi, var(--display)); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
+  .class-code { font: 700 8cqi / 1.2 var(--mono); letter-spacing: 0.02em; white-space: nowrap; }
+  .lobby .arrived { margin-block-start: var(--space-3); font-size: var(--large); font-weight: 600; }
+`
+
+/** It shows no names, because nobody has moderated them yet. */
+export function renderLobby(
+  { link, address, classCode, students, isRehearsal }: StageState,
+  t: Translator,
+): TemplateResult {
+  const count = students.filter(({ isPresent }) => isPresent).length
   return html`<section class="lobby" part="lobby" aria-label=${t('Class code')}>
     <a href=${link} target="_blank" rel="noopener">${qrCode(link, t('QR code for joining this class'))}</a>
     <div>
-      <p class="lead">${t('Scan this code to join.')}</p>
-      <p class="lead">${t('Or open this address')}</p>
-      <p class="address">${typedAddress(pageRoom)
-        .split(/(?=[/#])/)
-        .map(part => html`<wbr />${part}`)}</p>
-      <p class="lead">${t('and type the class code:')}</p>
-      <p class="class-code">${formatCode(shortIdOf(keyHash))}</p>
-      ${isLocalUrl(link) ? html`<p class="error">${t('This link works only on this computer. To let students join, open this page at the network address that the relay printed.')}</p>` : nothing}
-      ${pageRoom.servers === 'none' ? html`<p class="no-relay">${t('This site has no relay, so only tabs of this browser can join for now.')}</p>${renderPublicServerConsent(pageRoom, t)}` : nothing}
+      <p>${t('Scan this code to join.')} ${t('Or open this address')}</p>
+      <p class="address">${address.split(/(?=[/#])/).map(part => html`<wbr />${part}`)}</p>
+      <p>${t('and type the class code:')}</p>
+      <p class="class-code">${formatCode(classCode)}</p>
+      <p class="arrived">${t('{count, plural, =0 {Nobody has joined yet.} one {# student has joined.} other {# students have joined.}}', { count })}</p>
+      ${isRehearsal ? html`<p class="news small">${t('This is a rehearsal, so other devices cannot join.')}</p>` : isLocalUrl(link) ? html`<p class="error small">${t('This link works only on this computer. To let students join, open this page at the network address that the relay printed.')}</p>` : nothing}
     </div>
   </section>`
 }

@@ -1,15 +1,17 @@
-// The <swarm-classroom> element.
+// The <swarm-classroom> element. It gets the user into a class, and then hands over to the console or the student's view.
 
-import { html, LitElement, nothing, type TemplateResult } from 'lit'
+import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
 import { msg } from '../../engine/core/text.ts'
+import { labTitleOf } from '../../lab/catalog.ts'
+import type { Translator } from '../../locales/translator.ts'
 import type { Room } from '../../network/room/room.ts'
-import { isLocalUrl } from '../../network/room/shared-page-url.ts'
 import { ownerKey, parseOwnerId, shortIdOf } from '../../network/roster/owner-key.ts'
 import { type ClassRecords, emptyRecords, loadRecords } from '../../services/classroom/class-records.ts'
 import { classRoomName } from '../../services/classroom/class-session.ts'
-import type { SkippedGroups } from '../../services/classroom/group-faults.ts'
 import { JoinedClass } from '../../services/classroom/joined-class.ts'
-import { mayUseLab } from '../../services/classroom/lesson.ts'
+import { type LessonPlan, parseLessonPlan, stepSourceOf } from '../../services/classroom/lesson-plan.ts'
+import { isProjectorWindow } from '../../services/classroom/projector-link.ts'
 import {
   claimClass,
   forgetClass,
@@ -17,78 +19,72 @@ import {
   restoreSavedClass,
   saveClass,
 } from '../../services/classroom/saved-class.ts'
-import { protocolOf } from '../../services/classroom/shown-run.ts'
-import { generatedNameOf } from '../../services/classroom/student-names.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
 import { onPageLinkChange, pageLinkFields } from '../../services/page/page-link.ts'
-import { pageRoomOf } from '../../services/page/page-room.ts'
-import { rename, setClientAlias } from '../../services/page/person.ts'
+import { rename } from '../../services/page/person.ts'
+import { loadText, saveText } from '../../services/page/web-storage.ts'
 import { isUnreadable } from '../../storage/saved-values.ts'
 import { StorageError } from '../../storage/storage.ts'
 import { loadElement } from '../element-loaders.ts'
-import { defaultRun } from '../lab/scenario-choice.ts'
-import { requireLab } from '../lab/session/open-from-attributes.ts'
-import type { SwarmLab } from '../lab/swarm-lab.ts'
-import { LabTextsController } from '../lab/view/texts-controller.ts'
-import { ConnectionNotice } from '../room/connection-notice.ts'
+import { shareLinkPrefix } from '../lab/url-hash-controller.ts'
+import { ConnectionNotice, connectionNoticeStyles } from '../room/connection-notice.ts'
 import { joinErrorText } from '../room/join-error.ts'
 import { joinRoomOfElement, showUserIn } from '../room/room-from-attributes.ts'
-import { animalsIn } from '../shared/animal-names.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
-import { classLabOf } from './class-lab.ts'
-import { type FirstLab, renderClassLab, renderSharedRun } from './class-lab-view.ts'
-import { classWordsIn, summaryDrawerFor } from './class-texts.ts'
-import type { ClassConnections } from './connection-check.ts'
+import { ClassController } from './class-controller.ts'
+import { classWordsIn } from './class-words.ts'
 import { ClassJoinedEvent } from './events.ts'
 import { initialClass } from './initial-class.ts'
-import { renderInstructorView } from './instructor-view.ts'
-import { classLink } from './join-link.ts'
-import { LabChoice } from './lab-choice.ts'
-import { LinkedRun } from './linked-run.ts'
-import { renderRunSummary } from './run-summary-view.ts'
-import { SeatMap } from './seat-map.ts'
-import { renderEntrance, type WayIn } from './start-or-join-view.ts'
-import { renderStudentView } from './student-view.ts'
+import { landingStyles, renderLanding } from './landing-view.ts'
+import { checkLesson, chooseLessonFile, LessonLibrary, type ListedLesson, lessonErrorText } from './lesson-library.ts'
 import { classroomStyles } from './styles.ts'
-import { WakeLock } from './wake-lock.ts'
+import './swarm-class-student.ts' // A student should not need another round trip for it.
 
-const errorMessages = {
-  badClassCode: msg('A class code has eight letters and digits.'),
-  badRecoveryCode: msg('A recovery code has twenty letters and digits.'),
-  unreadableClass: msg(
-    'Your saved class could not be loaded. It has not been changed. Reload the page to try again, or start a new class.',
-  ),
-  runNotFound: msg('Could not find the live run.'),
-  runNotOpened: msg(
-    'Could not open the run. Reload the page. If it fails again, the instructor can choose another scenario or node count. See the browser console for details.',
-  ),
-  onlyInstructor: msg('Only the instructor can do this.'),
-  runProblem: msg('Part of the run failed, so this view may be incomplete. See the browser console for details.'),
+const joiningMessages = {
+  start: msg('Starting the class. Its code will appear in a moment…'),
+  resume: msg('Resuming your class…'),
+  join: msg('Joining the class…'),
 }
 
 const tabStorage = { get: remembered, set: remember }
 
+const styles = css`
+  :host { --height: var(--swarm-classroom-height, min(100svh, 45rem)); container-type: normal; }
+  .classroom { display: flex; flex-direction: column; gap: var(--space-2); }
+  .classroom:not(:has(swarm-class-projector)) { container-type: inline-size; }
+  .classroom:has(swarm-class-console) { block-size: var(--height); }
+  .classroom:has(swarm-class-student) { min-block-size: var(--height); }
+  swarm-class-console, swarm-class-student { flex: 1; }
+  swarm-class-console { min-block-size: 0; }
+`
+
+/** An edited copy is kept under the title of its original. */
+const copyKeyOf = ({ title }: LessonPlan): string => `tabswarm lesson copy ${title}`
+
 /**
- * Hosts a live class. The instructor controls the students' labs, runs protocols on their devices and asks for
- * predictions.
+ * Hosts a live class. The instructor plays a lesson of labs, questions and activities, and the students' devices are the nodes.
  *
  * @tag swarm-classroom
  * @fires {CustomEvent} swarm-class-joined - The user started or joined a class. `detail` has `classCode` and `isInstructor`.
  * @fires {CustomEvent} swarm-run - The class's lab opened a run. `detail.session` holds it.
  * @slot - Content that is shown until the user starts or joins a class.
+ * @slot lesson-1 - A picture for the first of the `lessons`. The second uses `lesson-2`, and so on.
  * @csspart button
  * @csspart classroom
+ * @csspart lessons
  * @csspart lobby
  * @csspart qr
  * @csspart seats
  */
 export class SwarmClassroom extends LitElement {
-  static override readonly styles = [baseStyles, classroomStyles]
+  static override readonly styles = [baseStyles, classroomStyles, connectionNoticeStyles, landingStyles, styles]
   static override readonly properties = {
     code: textAttribute,
+    lessons: textAttribute,
+    lesson: textAttribute,
     protocol: textAttribute,
     scenario: textAttribute,
     seed: textAttribute,
@@ -101,26 +97,29 @@ export class SwarmClassroom extends LitElement {
     meet: textAttribute,
     joined: { state: true },
     joining: { state: true },
-    isLobbyOpen: { state: true },
-    skippedGroups: { state: true },
+    edited: { state: true },
     errorText: { state: true },
   }
 
   /** The code of the class to join. Defaults to the class in the page's link. */
   declare code: string
-  /** The name of the lab that a new class starts with. */
+  /** Space-separated URLs of the lesson files to offer. */
+  declare lessons: string
+  /** The URL of a lesson file to offer first. */
+  declare lesson: string
+  /** The name of a lab to offer first, as a lesson with a single step. */
   declare protocol: string
-  /** The initial lab's scenario. */
+  /** That lab's scenario. */
   declare scenario: string
-  /** The initial lab's seed. */
+  /** That lab's seed. */
   declare seed: string
-  /** The number of nodes in the initial lab. */
+  /** The number of nodes in that lab. */
   declare nodes: string
-  /** The name of a buggy variant to run in the initial lab. */
+  /** The name of a buggy variant to run in that lab. */
   declare mutant: string
-  /** The initial lab's protocol options, as a JSON object. */
+  /** That lab's protocol options, as a JSON object. */
   declare options: string
-  /** Other runs to show alongside the initial lab, as for `<swarm-lab>`. */
+  /** Other runs to show alongside that lab, as for `<swarm-lab>`. */
   declare beside: string
   /** A student's display name. Defaults to their saved name, or a generated one. */
   declare name: string
@@ -129,41 +128,32 @@ export class SwarmClassroom extends LitElement {
   /** Set to `anywhere` to find peers on other networks through public third-party servers. */
   declare meet: string
   declare private joined: JoinedClass | null
-  declare private joining: WayIn | null
-  declare private isLobbyOpen: boolean
-  declare private skippedGroups: SkippedGroups | null
-  declare private errorText: (() => string) | null
+  declare private joining: keyof typeof joiningMessages | null
+  /** The lesson whose copy is open in the editor. */
+  declare private edited: LessonPlan | null
+  declare private errorText: ((t: Translator) => string) | null
   readonly #language = new LocalizeController(this)
-  readonly #labTexts = new LabTextsController(this, () => ({
-    lab: this.joined?.synchronizer.liveLab,
-    language: this.#language.code,
-  }))
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
-  readonly #seatMap = new SeatMap(this)
-  readonly #labChoice = new LabChoice(this)
-  readonly #linkedRun = new LinkedRun(this)
-  readonly #wakeLock = new WakeLock()
-  /** The lab element's initial attributes. After that, the element manages its own state. */
-  #firstLab: FirstLab | null = null
-  /**
-   * An instructor who follows a link from another lesson plan rejoins the class in progress, and is offered that plan's
-   * lab.
-   */
-  #isNamedLabOffered = true
+  readonly #library = new LessonLibrary(this)
+  /** The lesson file that the user has opened. */
+  #opened: ListedLesson | null = null
   #joinCount = 0
   #connection = new AbortController()
   #hasClassEnded = false
+  /** An instructor who follows a link to another lesson rejoins the class in progress, and is offered that lesson. */
+  #isFeaturedOffered = true
 
   constructor() {
     super()
     this.protocol = this.scenario = this.seed = this.nodes = this.mutant = this.options = this.beside = ''
-    this.code = this.name = this.relays = this.meet = ''
-    this.joined = this.joining = this.skippedGroups = this.errorText = null
-    this.isLobbyOpen = false
+    this.code = this.lessons = this.lesson = this.name = this.relays = this.meet = ''
+    this.joined = this.joining = this.edited = this.errorText = null
+    new ClassController(this, () => this.joined)
   }
 
   override connectedCallback(): void {
     super.connectedCallback()
+    if (isProjectorWindow()) return void loadElement('swarm-class-projector')
     addEventListener('pagehide', this.#storeRecords)
     this.#connection = new AbortController()
     onPageLinkChange(() => void this.#followLink(), this.#connection.signal)
@@ -191,10 +181,12 @@ export class SwarmClassroom extends LitElement {
 
   #showJoinError(error: unknown): void {
     console.warn(error)
-    this.errorText = () =>
+    this.errorText = t =>
       error instanceof StorageError && isUnreadable(error)
-        ? this.#language.t(errorMessages.unreadableClass)
-        : this.#language.t('Could not join: {reason}', { reason: joinErrorText(error, this.#language.t) })
+        ? t(
+            'Your saved class could not be loaded. It has not been changed. Reload the page to try again, or start a new class.',
+          )
+        : t('Could not join: {reason}', { reason: joinErrorText(error, t) })
   }
 
   override disconnectedCallback(): void {
@@ -217,14 +209,30 @@ export class SwarmClassroom extends LitElement {
     else await this.#lead(recoveryCode)
   }
 
-  #lead(recoveryCode: string): Promise<void> {
+  async #start(plan: LessonPlan | null, isRehearsal: boolean): Promise<void> {
+    this.#isFeaturedOffered = false
+    this.joining = 'start'
+    await this.#lead(ownerKey().recoveryCode, { plan, isRehearsal })
+    // A recovered class keeps its admission mode and its step, so only a new one is opened.
+    const session = this.joined?.session
+    session?.setAdmission('open')
+    session?.change({ step: { ...session.lesson.step, lesson: plan?.title ?? '' } })
+  }
+
+  #lead(recoveryCode: string, start?: { plan: LessonPlan | null; isRehearsal: boolean }): Promise<void> {
     // Another class replaces the tab's records, so it does not matter whether they can be read.
     if (![null, recoveryCode].includes(remembered('recovery code'))) remember('records', null)
     remember('recovery code', recoveryCode)
-    return this.#join(ownerKey(recoveryCode).id, recoveryCode)
+    remember('rehearsal', start?.isRehearsal ? recoveryCode : null)
+    return this.#join(ownerKey(recoveryCode).id, recoveryCode, start?.plan, start?.isRehearsal)
   }
 
-  async #join(keyHash: string, recoveryCode: string | null): Promise<void> {
+  async #join(
+    keyHash: string,
+    recoveryCode: string | null,
+    plan: LessonPlan | null = null,
+    isRehearsal = recoveryCode !== null && remembered('rehearsal') === recoveryCode,
+  ): Promise<void> {
     const [classCode, attempt] = [shortIdOf(keyHash), ++this.#joinCount]
     this.errorText = null
     this.joining ??= recoveryCode === null ? 'join' : 'resume'
@@ -232,23 +240,26 @@ export class SwarmClassroom extends LitElement {
     remember('class code', keyHash)
     try {
       const records = recoveryCode === null ? emptyRecords() : loadRecords(tabStorage, classCode)
+      if (plan !== null) records.planSource = plan.source
       await this.#language.loaded
       const { relays, meet } = this
       const owner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
       // A link decides nothing about the instructor's room, nor about a class other than its own.
       const ignoresLink = recoveryCode !== null || parseOwnerId(pageLinkFields().get('owner') ?? keyHash) !== keyHash
-      const joining = joinRoomOfElement({ purpose: 'class', room: classRoomName, owner, relays, meet, ignoresLink })
+      const address = { room: classRoomName, owner, relays, meet, ignoresLink, startsPrivate: isRehearsal }
+      const joining = joinRoomOfElement({ purpose: 'class', ...address })
       // The name is set at once, before the instructor's page connects.
       if (recoveryCode === null)
         joining.then(
           room => showUserIn(room, this, this.#language.t),
           () => {},
         )
-      const [room] = await Promise.all([joining, loadElement('swarm-lab')])
+      const view = recoveryCode === null ? loadElement('swarm-class-student') : loadElement('swarm-class-console')
+      const [room] = await Promise.all([joining, view])
       const release = recoveryCode === null ? null : await claimClass(recoveryCode)
       if (release !== null) room.onLeave(release)
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
-      this.joined = this.#openClass(room, keyHash, recoveryCode, records)
+      this.joined = this.#openClass(room, keyHash, recoveryCode, records, isRehearsal)
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {
       this.#showJoinError(error)
@@ -256,231 +267,163 @@ export class SwarmClassroom extends LitElement {
     this.joining = null
   }
 
-  #openClass(room: Room, keyHash: string, recoveryCode: string | null, records: ClassRecords): JoinedClass {
-    const onChange = () => this.requestUpdate()
-    connectionStatusOf(room).addEventListener('change', onChange)
-    return new JoinedClass({
+  #openClass(
+    room: Room,
+    keyHash: string,
+    recoveryCode: string | null,
+    records: ClassRecords,
+    isRehearsal: boolean,
+  ): JoinedClass {
+    const words = () => classWordsIn(this.#language.t)
+    // A rehearsal survives a reload, but must not greet the visitor in their next tab.
+    const onSave = isRehearsal ? () => {} : saveClass
+    const joined = new JoinedClass({
       room,
       keyHash,
       recoveryCode,
       records,
+      isRehearsal,
       storage: tabStorage,
-      loadLab: requireLab,
-      words: () => classWordsIn(this.#language.t),
-      summaryDrawer: () => this.#labTexts.texts && summaryDrawerFor(this.#labTexts.texts, this.#language.t),
-      onChange,
-      onSave: saveClass,
-      onError: key => (this.errorText = key === null ? null : () => this.#language.t(errorMessages[key])),
+      words,
+      onSave,
     })
+    connectionStatusOf(room).addEventListener('change', joined.changed)
+    return joined
   }
 
   async #leave(): Promise<void> {
     const { joined } = this
-    this.joined = this.#firstLab = null
-    this.#wakeLock.set(false)
-    if (joined === null) return
-    setClientAlias(null)
-    await joined.leave()
+    this.joined = null
+    await joined?.leave()
   }
 
   /** Leaves permanently, unlike a reload, which rejoins the class. */
-  #leaveAndForget(): void {
+  readonly #leaveAndForget = (): void => {
     if (this.joined?.recoveryCode) void forgetClass(this.joined.recoveryCode)
     remember('class code', null)
     remember('prediction', null)
     void this.#leave()
   }
 
-  get #lab(): SwarmLab | null {
-    return this.renderRoot.querySelector('swarm-lab')
+  get #listed(): readonly (ListedLesson | null)[] {
+    return (this.lessons.match(/\S+/g) ?? []).map(url => this.#library.get(url))
   }
 
-  /** Instructor only. */
-  #chooseLab(chosen: FirstLab): void {
-    this.#prepareLab(chosen)
-    const given = Object.entries(chosen).filter(([, value]) => value !== '')
-    if (this.#lab !== null)
-      Object.assign(this.#lab, defaultRun, { scenario: null, beside: null }, Object.fromEntries(given))
-    this.requestUpdate()
-  }
-
-  #chooseLinkedRun(protocol: string): void {
-    this.#prepareLab({ protocol })
-    void this.#linkedRun.open()
-  }
-
-  #prepareLab(chosen: FirstLab): void {
-    this.isLobbyOpen = this.#isNamedLabOffered = false
-    // A new lab element would otherwise resume the run that the page has been waiting for.
-    if (this.#isAwaitingRun) this.joined?.session.change({ shown: null, sides: [] })
-    this.#firstLab ??= chosen
-  }
-
-  /** A resumed run may have ended while the instructor was away, so the page joins it only once a student is back in it. */
-  get #isAwaitingRun(): boolean {
-    const session = this.joined?.session
-    return this.#firstLab === null && session?.isInstructor === true && session.isRunUnattended
-  }
-
-  get #namedLab(): FirstLab {
+  /** The lesson that the attributes ask for. A lab becomes a lesson with one step. */
+  get #featured(): ListedLesson | null {
+    if (this.#opened !== null) return this.#opened
+    if (this.lesson !== '') return this.#library.get(this.lesson)
+    if (this.protocol === '') return null
     const { protocol, scenario, seed, nodes, mutant, options, beside } = this
-    return { protocol, scenario, seed, nodes, mutant, options, beside }
+    const attributes = { scenario, seed, nodes, mutant, options }
+    const title = this.#language.t(labTitleOf(protocol.replace(/\s/g, '')))
+    const step = stepSourceOf(title, { type: 'lab', protocol, attributes, beside, moment: null, state: null })
+    try {
+      return { url: '', plan: parseLessonPlan(`# ${title}\n\n${step}`), error: null }
+    } catch (error) {
+      return { url: '', plan: null, error }
+    }
   }
 
   protected override willUpdate(): void {
-    if (this.joined?.session.lesson.hasEnded) {
-      this.#hasClassEnded = true
-      this.#leaveAndForget()
-    }
-    if (this.joined === null) return
-    const { classCode, session, room, synchronizer, isHosting } = this.joined
-    const { shown } = session.lesson
-    // Only admitted students receive the lesson.
-    if (!session.isInstructor && session.lesson.revision > 0 && remembered('admitted class') !== classCode)
-      remember('admitted class', classCode)
-    const stems = session.lesson.generatedNameStems
-    if (!session.isInstructor)
-      setClientAlias(generatedNameOf(stems.length > 0 ? stems : animalsIn(this.#language.t), room.self))
-    if (synchronizer.showsSummary) this.#firstLab = null
-    else if (shown !== null && !this.#isAwaitingRun) this.#firstLab ??= { protocol: protocolOf(shown) }
-    this.#wakeLock.set(isHosting)
+    if (!this.joined?.session.lesson.hasEnded) return
+    this.#hasClassEnded = true
+    this.#leaveAndForget()
   }
 
   protected override updated(): void {
     // The page can use this to hide its own navigation.
-    this.toggleAttribute(
-      'data-projecting',
-      this.joined?.session.isInstructor === true && this.joined.records.isProjecting,
-    )
-    this.joined?.synchronizer.update(this.#lab && classLabOf(this.#lab))
+    this.toggleAttribute('data-in-class', this.joined !== null || isProjectorWindow())
   }
 
   protected override render(): TemplateResult {
-    return html`<section part="classroom" aria-label=${this.#language.t('Live class')}>
-      ${this.#connectionNotice.render()}
-      ${this.joined === null && this.joining === null ? renderSharedRun() : nothing}
-      ${this.joined === null ? this.#renderEntrance() : this.joined.recoveryCode === null ? this.#renderStudent(this.joined) : this.#renderInstructor(this.joined, this.joined.recoveryCode)}
-    </section>`
+    return html`<div class="classroom" part="classroom" role="region" aria-label=${this.#language.t('Live class')}>
+      ${this.#connectionNotice.render()}${this.#renderView()}
+    </div>`
   }
 
-  #renderEntrance(): TemplateResult {
-    const { joining, protocol } = this
-    return renderEntrance({
-      t: this.#language.t,
-      joining,
-      error: this.errorText?.() ?? null,
+  #renderView(): unknown {
+    const [{ t }, { joined, joining, edited }] = [this.#language, this]
+    if (isProjectorWindow()) return html`<swarm-class-projector .t=${t}></swarm-class-projector>`
+    if (joined !== null)
+      return keyed(joined, joined.recoveryCode === null ? this.#renderStudent(joined) : this.#renderConsole(joined))
+    if (joining !== null) return html`<p class="lead" role="status">${t(joiningMessages[joining])}</p>`
+    return edited === null ? html`${renderSharedRun()}${this.#renderLanding()}` : this.#renderEditor(edited)
+  }
+
+  #renderLanding(): TemplateResult {
+    const { t } = this.#language
+    return renderLanding({
+      t,
+      error: this.errorText?.(t) ?? null,
       hasClassEnded: this.#hasClassEnded,
-      labTitle: protocol === '' ? null : this.#labChoice.titleOf(protocol, this.#language.code),
-      start: () => {
-        if (protocol !== '') this.#firstLab = this.#namedLab
-        this.#isNamedLabOffered = false
-        this.isLobbyOpen = true
-        this.joining = 'start'
-        // A recovered class keeps its admission mode, so only a new one is opened.
-        void this.#lead(ownerKey().recoveryCode).then(() => this.joined?.session.setAdmission('open'))
-      },
+      featured: this.#featured,
+      lessons: this.#listed,
+      hasCopy: plan => loadText('localStorage', copyKeyOf(plan)) !== '',
+      teach: plan => void this.#start(plan, false),
+      rehearse: plan => void this.#start(plan, true),
+      edit: plan => (this.edited = plan),
+      openFile: () => void this.#openFile(),
       join: classCode => void this.#join(classCode, null),
       recover: recoveryCode => void this.#lead(recoveryCode),
-      showError: key => (this.errorText = () => this.#language.t(errorMessages[key])),
+      showError: text => (this.errorText = text),
     })
   }
 
-  #renderSummary({
-    room,
-    session: { summary },
-    synchronizer: { liveLab: lab },
-  }: JoinedClass): TemplateResult | typeof nothing {
-    const labTexts = this.#labTexts.texts
-    if (summary === null || lab === undefined || labTexts === null) return nothing
-    return renderRunSummary({ summary, self: room.self, lab, labTexts, t: this.#language.t })
-  }
-
-  #renderStudent(joined: JoinedClass): TemplateResult {
-    const { classCode, room, session, synchronizer } = joined
-    return renderStudentView({
-      classCode,
-      room,
-      session,
-      run: synchronizer.run,
-      error: this.errorText?.() ?? null,
-      wasAdmitted: remembered('admitted class') === classCode,
-      isFull: connectionStatusOf(room).isRoomFull,
-      labTexts: this.#labTexts.texts,
-      shown: this.#lab?.session ?? null,
-      returnToClass: () => synchronizer.returnToLesson(),
-      t: this.#language.t,
-      lab: this.#renderLab(mayUseLab(session.lesson, room.self)),
-      summary: synchronizer.showsSummary ? this.#renderSummary(joined) : nothing,
-      setName: name => {
-        this.name = ''
-        rename(room, name)
-      },
-      leave: () => this.#leaveAndForget(),
-    })
-  }
-
-  #renderInstructor(joined: JoinedClass, recoveryCode: string): TemplateResult {
-    const { classCode, keyHash, session, synchronizer, records } = joined
-    const linked = this.#linkedRun.protocol
-    const { shown } = session.lesson
-    const current = this.#lab?.protocol ?? (shown && protocolOf(shown))
-    const isOffered = linked !== null || (this.#isNamedLabOffered && this.protocol !== current)
-    const open = () => (linked === null ? this.#chooseLab(this.#namedLab) : this.#chooseLinkedRun(linked))
-    const title = isOffered ? this.#labChoice.titleOf(linked ?? this.protocol, this.#language.code) : null
-    return renderInstructorView({
-      classCode,
-      keyHash,
-      pageRoom: pageRoomOf(joined.room),
-      recoveryCode,
-      connections: this.#connectionsOf(joined),
-      session,
-      labSynchronizer: synchronizer,
-      attendance: records.attendance,
-      seatMap: this.#seatMap,
-      labChoice: this.#labChoice,
-      isLobbyOpen: this.isLobbyOpen,
-      isProjecting: records.isProjecting,
-      isAwaitingRun: this.#isAwaitingRun,
-      skippedGroups: this.skippedGroups,
-      reportSkipped: skipped => void (this.skippedGroups = skipped),
-      error: this.errorText?.() ?? null,
-      t: this.#language.t,
-      labTexts: this.#labTexts.texts,
-      language: this.#language.code,
-      lab: this.#renderLab(true),
-      labElement: () => this.#lab,
-      chooseLab: protocol => this.#chooseLab({ protocol }),
-      namedLab: title === null ? null : { title, open },
-      toggleLobby: () => void (this.isLobbyOpen = !this.isLobbyOpen),
-      toggleProjector: () => {
-        records.isProjecting = !records.isProjecting
-        this.#storeRecords()
-        this.requestUpdate()
-      },
-      leave: () => this.#leaveAndForget(),
-    })
-  }
-
-  #connectionsOf({ room, otherDevices }: JoinedClass): ClassConnections {
-    const { servers, isRoomFull, failures } = connectionStatusOf(room)
-    return {
-      servers: pageRoomOf(room).servers === 'none' ? 'none' : isRoomFull ? 'full' : servers,
-      isLinkLocal: isLocalUrl(classLink(pageRoomOf(room))),
-      routes: otherDevices.map(({ route }) => route),
-      unreachedCount: failures.unreachedCount,
+  /** The file's lesson joins the list, at the top. */
+  async #openFile(): Promise<void> {
+    try {
+      this.#opened = { url: '', plan: await checkLesson(await chooseLessonFile()), error: null }
+      this.errorText = null
+      this.requestUpdate()
+    } catch (error) {
+      this.errorText = t => lessonErrorText(error, t)
     }
   }
 
-  #renderLab(isFree: boolean): TemplateResult | typeof nothing {
-    if (this.#firstLab === null) return nothing
-    const isHidden = this.joined?.synchronizer.isJoiningRun === true
-    const isInstructor = this.joined?.session.isInstructor === true
-    return renderClassLab(this.#firstLab, {
-      isInstructor,
-      isFree,
-      isHidden,
-      isProjected: this.joined?.records.isProjecting === true,
-      changed: () => this.requestUpdate(),
-    })
+  #renderEditor(original: LessonPlan): TemplateResult {
+    void loadElement('swarm-lesson-editor')
+    const [{ t }, key] = [this.#language, copyKeyOf(original)]
+    const actions = [
+      { label: t('Teach'), run: (plan: LessonPlan) => this.#start(plan, false) },
+      { label: t('Rehearse'), run: (plan: LessonPlan) => this.#start(plan, true) },
+    ]
+    const keep = (source: string) => saveText('localStorage', key, source === original.source ? '' : source)
+    const discard = () => {
+      keep(original.source)
+      this.edited = null
+    }
+    return html`<section class="editing">
+      <div class="row"><h2>${t('Your copy of “{title}”', { title: original.title })}</h2>
+        <button type="button" class="plain" @click=${discard}>${t('Discard the copy')}</button>
+        <button type="button" @click=${() => (this.edited = null)}>${t('Close')}</button></div>
+      <swarm-lesson-editor .t=${t} .source=${loadText('localStorage', key) || original.source} .actions=${actions} .keep=${keep}></swarm-lesson-editor>
+    </section>`
   }
+
+  #renderStudent(joined: JoinedClass): TemplateResult {
+    const setName = (name: string) => {
+      this.name = ''
+      rename(joined.room, name)
+      joined.changed()
+    }
+    return html`<swarm-class-student exportparts="button" .joined=${joined} .t=${this.#language.t} .setName=${setName} .leave=${this.#leaveAndForget}></swarm-class-student>`
+  }
+
+  #renderConsole(joined: JoinedClass): TemplateResult {
+    const { step } = joined.session.lesson
+    // A class that is resumed on another device knows only the title of its lesson.
+    const isPlanMissing = joined.records.planSource === '' && step.lesson !== ''
+    const found = isPlanMissing ? this.#listed.find(lesson => lesson?.plan?.title === step.lesson)?.plan : null
+    const offered = this.#isFeaturedOffered ? this.#featured?.plan : null
+    return html`<swarm-class-console exportparts="button, lobby, qr, seats" .joined=${joined} .t=${this.#language.t} .foundPlan=${found ?? null}
+      .offeredPlan=${offered ?? null} .leave=${this.#leaveAndForget}></swarm-class-console>`
+  }
+}
+
+/** A share link that was created in a class points to this page, so it must also work for a visitor who is not in one. */
+function renderSharedRun(): TemplateResult | typeof nothing {
+  if (!location.hash.startsWith(shareLinkPrefix)) return nothing
+  void loadElement('swarm-lab')
+  return html`<swarm-lab></swarm-lab>`
 }

@@ -77,7 +77,8 @@ export class ActivityRoom {
     const refuse = (peer: PeerId) => new RequestError('refused', `${peer} is not in the room`)
     return {
       send: (to, message) => (this.#visible.has(to) ? channel.send(to, message) : Promise.resolve()),
-      broadcast: async message => void (await Promise.all([...this.#visible.keys()].map(to => channel.send(to, message)))),
+      broadcast: async message =>
+        void (await Promise.all([...this.#visible.keys()].map(to => channel.send(to, message)))),
       request: (to, ...rest) => (this.#visible.has(to) ? channel.request(to, ...rest) : Promise.reject(refuse(to))),
       onMessage: listener => channel.onMessage((from, message) => this.#visible.has(from) && listener(from, message)),
       onRequest: handler =>

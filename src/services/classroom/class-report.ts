@@ -26,7 +26,9 @@ export const countPredictions = (
   { options, counts }: Question,
   predictions: ReadonlyMap<PeerId, number>,
 ): readonly number[] =>
-  counts.length === 0 ? options.map((_, option) => [...predictions.values()].filter(one => one === option).length) : counts
+  counts.length === 0
+    ? options.map((_, option) => [...predictions.values()].filter(one => one === option).length)
+    : counts
 
 /** Writes one row per option, or one row per prediction if names are included. */
 export function serializePredictions({ questions, seats }: ClassReport): string {

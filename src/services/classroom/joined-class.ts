@@ -26,6 +26,8 @@ export interface JoinedClassOptions {
   readonly recoveryCode: string | null
   /** Empty unless the instructor is resuming the class. */
   readonly records: ClassRecords
+  /** The students run on the instructor's page, and no server is contacted. */
+  readonly isRehearsal?: boolean
   readonly storage: ClassStorage
   readonly words: () => ClassWords
   /** The instructor's records have been written to `storage`. */
@@ -36,6 +38,7 @@ export class JoinedClass {
   readonly classCode: string
   readonly keyHash: string
   readonly recoveryCode: string | null
+  readonly isRehearsal: boolean
   readonly room: Room
   readonly records: ClassRecords
   readonly session: ClassSession
@@ -56,6 +59,7 @@ export class JoinedClass {
     this.classCode = shortIdOf(options.keyHash)
     this.keyHash = options.keyHash
     this.recoveryCode = options.recoveryCode
+    this.isRehearsal = options.isRehearsal ?? false
     this.room = room
     this.records = options.records
     this.words = options.words

@@ -376,8 +376,7 @@ export class LabSynchronizer {
 
   async #follow(): Promise<void> {
     const { shown } = this.#options.session.lesson
-    if (this.#isClosed || this.isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown))
-      return
+    if (this.#isClosed || this.isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown)) return
     this.#shown = shown
     const isDone = await this.#attempt(() => this.#show(shown))
     if (!isDone)

@@ -329,13 +329,28 @@ class Fields {
 }
 
 /** The source of a step that shows this subject. It is the inverse of parsing one. */
-export function stepSourceOf(title: string, subject: PlanStep['subject'], options: readonly string[] = []): string {
+export function stepSourceOf(
+  title: string,
+  subject: PlanStep['subject'],
+  options: readonly string[] = [],
+  answer: number | null = null,
+): string {
   const lines = Object.entries(subject === null ? {} : settingsOf(subject))
     .filter(([, value]) => value !== null && value !== '')
     .map(([name, value]) => `${name}: ${`${value}`.replace(/\s*\n\s*/g, ' ')}`)
   const settings = lines.length === 0 ? '' : ['```step', ...lines, '```'].join('\n')
-  const blocks = [`## ${title}`, settings, options.map(option => `- [ ] ${option}`).join('\n')]
+  const blocks = [
+    `## ${title}`,
+    settings,
+    options.map((option, index) => `- [${index === answer ? 'x' : ' '}] ${option}`).join('\n'),
+  ]
   return `${blocks.filter(block => block !== '').join('\n\n')}\n`
+}
+
+/** Inserts a step's source into a lesson's, so that it gets this number. */
+export function withStep(source: string, number: number, step: string): string {
+  const sections = splitAtSteps(source).map(lines => `${lines.join('\n').trimEnd()}\n`)
+  return sections.toSpliced(number - stepNumberOf(0) + 1, 0, step).join('\n')
 }
 
 function settingsOf(subject: NonNullable<PlanStep['subject']>): Record<string, string | number | null> {
@@ -359,9 +374,11 @@ function settingsOf(subject: NonNullable<PlanStep['subject']>): Record<string, s
   const { kind, fanout, paceMs, groupSize, text, choices, traitorCount } = subject.settings
   return {
     activity: kind,
+    restart: 'yes',
     ...(kind === 'gossip' && { fanout, pace: paceMs / 1000 }),
     ...(kind === 'document' && { groups: groupSize, text }),
     ...(kind === 'vote' && { groups: groupSize, question: text, choices: choices.join(', '), traitors: traitorCount }),
     fault: subject.fault,
+    reveal: subject.isRevealed ? 'yes' : null,
   }
 }

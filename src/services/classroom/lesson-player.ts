@@ -80,7 +80,7 @@ export class LessonPlayer {
     const [question, { number, isAside }] = [currentQuestionOf(this.#lesson), this.#lesson.step]
     const next = this.#stepAt(number + 1)
     if (question?.phase === 'open') return { type: 'reveal' }
-    if (question !== null && question.id !== questionIdOf(this.step)) return { type: 'closeQuestion' }
+    if (question !== null && !isQuestionOf(this.step, question)) return { type: 'closeQuestion' }
     if (isAside) return { type: this.#plan === null ? 'end' : 'return' }
     return next === null ? { type: 'end' } : { type: 'step', step: next }
   }
@@ -88,7 +88,9 @@ export class LessonPlayer {
   /** Whether the next activity is for the whole class. A live run before it would undo any preparation. */
   get isOverlayNeeded(): boolean {
     const { number } = this.#lesson.step
-    const upcoming = this.#plan?.steps.slice(number - 1).find(({ subject }) => subject && subject.type !== 'lab')?.subject
+    const upcoming = this.#plan?.steps
+      .slice(number - 1)
+      .find(({ subject }) => subject && subject.type !== 'lab')?.subject
     return number > 1 && upcoming?.type === 'activity' && ['gossip', 'dht'].includes(upcoming.settings.kind)
   }
 
@@ -117,10 +119,7 @@ export class LessonPlayer {
     this.#setPlan(plan)
     const { title, text } = this.#stepAt(number)!
     const step = { lesson: plan.title, number, isAside: false, title, text, explanation: '' }
-    const id = questionIdOf(this.#stepAt(number))
-    const isCurrent = (question: Question) => id !== null && question === currentQuestionOf(this.#lesson)
-    const questions = this.#lesson.questions.map(one => (isCurrent(one) ? { ...one, phase: 'closed' as const } : one))
-    this.#options.session.change({ step, questions })
+    this.#options.session.change({ step })
   }
 
   next(): Promise<void> {
@@ -189,7 +188,7 @@ export class LessonPlayer {
   #reveal(): void {
     const { session } = this.#options
     const question = currentQuestionOf(this.#lesson)!
-    const planned = question.id === questionIdOf(this.step) ? this.step!.question : null
+    const planned = isQuestionOf(this.step, question) ? this.step!.question : null
     const counts = countPredictions(question, session.predictions)
     const revealed = { ...question, phase: 'counted', counts, outcome: planned?.answer ?? null } as const
     session.change({
@@ -265,6 +264,10 @@ export class LessonPlayer {
     }
   }
 }
+
+/** An improvised question keeps its random ID when it is added as a step. */
+const isQuestionOf = (step: PlanStep | null, { text }: Question): boolean =>
+  Boolean(step?.question) && text === step!.title
 
 /** A step's question keeps its predictions when the instructor comes back to it, unless it has been edited. */
 const questionIdOf = (step: PlanStep | null): string | null =>

@@ -30,7 +30,8 @@ export class Promotion {
     const isReconnecting = this.#batch.some(student => !this.#room.peers.has(student))
     if (waitedMs < (isReconnecting ? batchTimeoutMs : batchIntervalMs)) return
     const listed = roster.members.filter(({ id }) => !lesson.instructors.includes(id))
-    const groups = activityGroups.length > 0 ? activityGroups : [[...new Set([...listed.map(({ id }) => id), ...students])]]
+    const groups =
+      activityGroups.length > 0 ? activityGroups : [[...new Set([...listed.map(({ id }) => id), ...students])]]
     const peers = new Set(listed.filter(({ isAudience }) => !isAudience).map(({ id }) => id))
     const isPresent = new Set(students)
     const waiting = groups.flat().filter(student => isPresent.has(student) && !peers.has(student))
@@ -38,6 +39,9 @@ export class Promotion {
     if (this.#batch.length > 0) this.#changedMs = performance.now()
     // A peer that belongs to no group would connect to everyone.
     const grouped = new Set(groups.flat())
-    this.#session.setPeers(student => grouped.has(student) && (peers.has(student) || this.#batch.includes(student)), groups)
+    this.#session.setPeers(
+      student => grouped.has(student) && (peers.has(student) || this.#batch.includes(student)),
+      groups,
+    )
   }
 }

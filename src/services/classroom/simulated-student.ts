@@ -41,7 +41,8 @@ const moves: Readonly<Record<ActivityKind, (model: any, turn: Turn) => unknown>>
     return count % 5 === 2 && classmate && model.get(dhtKeyOf(classmate))
   },
   document: (model: DocumentModel, { count }) => count === 1 && model.insertWord(randomElement(words)!),
-  'proof-of-work': (model: MinerModel, { count }) => (model.isMining ? payNowAndThen(model, count) : model.setMining(true)),
+  'proof-of-work': (model: MinerModel, { count }) =>
+    model.isMining ? payNowAndThen(model, count) : model.setMining(true),
   'proof-of-stake': (model: ValidatorModel, { count }) =>
     model.account?.status === 'unstaked' && model.balance >= stakedCoins
       ? model.stake(stakedCoins)

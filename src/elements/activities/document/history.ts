@@ -72,7 +72,11 @@ export function stepsBetween(before: History, after: History): Step[] {
 }
 
 /** Returns the current history, and replays what has happened since `before`. */
-export function followHistory(scene: Scene<DocumentReport>, before: History | null, replay: Replay<Step>): History | null {
+export function followHistory(
+  scene: Scene<DocumentReport>,
+  before: History | null,
+  replay: Replay<Step>,
+): History | null {
   const after = historyOf(scene)
   if (before === null || after === null) return after
   const steps = stepsBetween(before, after)

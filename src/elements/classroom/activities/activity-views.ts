@@ -8,7 +8,14 @@ import { type Lesson, sideIndexOf } from '../../../services/classroom/lesson.ts'
 import type { StageStudent } from '../../../services/classroom/projector-link.ts'
 import { colorCount } from '../../../services/page/person.ts'
 import type { SwarmMember } from '../../../services/page/swarm-members.ts'
-import { type Card, type CardContext, type Content, PeerDirectory, type Scene, type Size } from '../../activities/frame/scene.ts'
+import {
+  type Card,
+  type CardContext,
+  type Content,
+  PeerDirectory,
+  type Scene,
+  type Size,
+} from '../../activities/frame/scene.ts'
 
 export interface ClassContext extends CardContext {
   readonly lesson: Lesson
@@ -54,7 +61,12 @@ export class ClassDirectory extends PeerDirectory {
   readonly #lesson: Lesson
   readonly #t: Translator
 
-  constructor(members: readonly SwarmMember[], lesson: Lesson, t: Translator, nameOf: (id: PeerId) => string | undefined) {
+  constructor(
+    members: readonly SwarmMember[],
+    lesson: Lesson,
+    t: Translator,
+    nameOf: (id: PeerId) => string | undefined,
+  ) {
     super(members, t, nameOf)
     this.#byId = new Map(members.map(member => [member.id, member]))
     this.#lesson = lesson

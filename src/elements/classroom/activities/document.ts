@@ -41,7 +41,10 @@ export const views: ActivityViews<DocumentModel, DocumentReport> = {
       const shown = history && replayed(history, replay)
       const picture = renderOverview(scene, size, replay)
       if (shown?.phase === 'forked' && lesson.sides.length > 0)
-        return { picture, caption: t('Both sides keep editing, but neither sees the other’s edits until the partition heals.') }
+        return {
+          picture,
+          caption: t('Both sides keep editing, but neither sees the other’s edits until the partition heals.'),
+        }
       if (shown === null || (shown.phase === 'line' && shown.edit === null))
         return { picture, caption: t('Each student’s device has its own replica of the text. No server holds it.') }
       return { picture, caption: captionOf(shown, scene) }

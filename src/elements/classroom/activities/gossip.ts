@@ -45,7 +45,8 @@ export const views: ActivityViews<GossipModel, GossipReport> = {
       // The next rumor could not turn a screen green that is green already.
       const round = JSON.stringify([activity.starter, activity.settings, activity.crashed.length])
       const isPartitioned = lesson.sides.length > 0
-      const isNextRound = earlier.round !== '' && (round !== earlier.round || (isPartitioned && !earlier.wasPartitioned))
+      const isNextRound =
+        earlier.round !== '' && (round !== earlier.round || (isPartitioned && !earlier.wasPartitioned))
       earlier = { round, id: isNextRound ? (newest?.id ?? '') : earlier.id, wasPartitioned: isPartitioned }
       const isFresh = newest !== undefined && newest.id !== earlier.id
       const form = html`<form class="stack" @submit=${onSubmit('text', text => model.send(text))}>
@@ -85,7 +86,8 @@ const firstsOf = (spread: Spread | null): Arrival[] => spread?.steps.flat().filt
 
 function captionOf({ t, peers, activity, lesson }: ClassScene<GossipReport>, spread: Spread | null): string {
   const { starter, settings } = activity
-  if (spread === null) return starter === null ? '' : t('{name} is about to start a rumor.', { name: peers.nameOf(starter) })
+  if (spread === null)
+    return starter === null ? '' : t('{name} is about to start a rumor.', { name: peers.nameOf(starter) })
   const firsts = firstsOf(spread)
   if (peers.members.every(({ id, isOnline }) => !isOnline || spread.holders.has(id)))
     return t(
@@ -127,7 +129,8 @@ function renderTree({ peers, activity }: ClassScene<GossipReport>, spread: Sprea
     const angleOf = ({ from }: Arrival) => places.get(from)!.angle
     const ring = firsts.filter(first => first.hop === hop).sort((left, right) => angleOf(left) - angleOf(right))
     const evenAngleOf = (index: number) => (2 * Math.PI * (index + 0.5)) / ring.length
-    const turn = hop === 1 ? 0.5 : ring.reduce((sum, one, index) => sum + angleOf(one) - evenAngleOf(index), 0) / ring.length
+    const turn =
+      hop === 1 ? 0.5 : ring.reduce((sum, one, index) => sum + angleOf(one) - evenAngleOf(index), 0) / ring.length
     for (const [index, { to }] of ring.entries()) {
       const [angle, share] = [evenAngleOf(index) + turn, hop / ringCount]
       const [x, y] = [share * (width / 2 - 36) * Math.cos(angle), share * (height / 2 - 30) * Math.sin(angle)]
@@ -149,7 +152,11 @@ function renderTree({ peers, activity }: ClassScene<GossipReport>, spread: Sprea
 }
 
 /** The count, a dot for each student who has not heard the rumor, and the informed students by hop. */
-function renderTally({ t, peers }: ClassScene<GossipReport>, spread: Spread | null, { width, height }: Size): SVGTemplateResult {
+function renderTally(
+  { t, peers }: ClassScene<GossipReport>,
+  spread: Spread | null,
+  { width, height }: Size,
+): SVGTemplateResult {
   const firsts = firstsOf(spread)
   const running = peers.members.filter(({ isOnline }) => isOnline)
   const count = running.filter(({ id }) => spread?.holders.has(id)).length

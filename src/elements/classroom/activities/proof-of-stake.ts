@@ -21,11 +21,14 @@ export const views: ActivityViews<ValidatorModel, StakeReport> = {
     const [{ main, details }, { chain }] = [renderCard(model, context), model.report]
     const state =
       chain &&
-      t('Your node is in slot {slot}. It has finalized slot {finalizedSlot}, and knows of {count, plural, one {# validator} other {# validators}}.', {
-        slot: chain.slot,
-        finalizedSlot: chain.finalizedSlot,
-        count: chain.voters.length,
-      })
+      t(
+        'Your node is in slot {slot}. It has finalized slot {finalizedSlot}, and knows of {count, plural, one {# validator} other {# validators}}.',
+        {
+          slot: chain.slot,
+          finalizedSlot: chain.finalizedSlot,
+          count: chain.voters.length,
+        },
+      )
     return { main: html`${main}${details}`, details: html`<p class="chain-state">${state}</p>` }
   },
   createOverview() {

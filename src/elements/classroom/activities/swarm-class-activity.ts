@@ -119,7 +119,8 @@ export class SwarmClassActivity extends LitElement {
     if (activity.crashed.includes(self))
       return html`<p class="result bad" role="status"><b>${t('Your node has crashed.')}</b><br>
         ${t('It sends and receives nothing until the instructor restarts it. Watch how the others cope.')}</p>`
-    if (!own?.model || this.#card === undefined) return html`<p class="quiet" role="status">${t('Connecting to your classmates…')}</p>`
+    if (!own?.model || this.#card === undefined)
+      return html`<p class="quiet" role="status">${t('Connecting to your classmates…')}</p>`
     const group = activity.groups[groupIndexOf(activity, self)]
     const ids = group ?? [self, ...room.peers.keys()].filter(id => !lesson.instructors.includes(id))
     const students = ids.map(id => ({ id, name: nameOf(id), isPresent: canReach(room, id) }))

@@ -102,13 +102,18 @@ function renderTreason(model: GroupVote, { t, peers, activity }: StudentContext)
 }
 
 function renderOutcome(vote: CurrentVote, { t }: StudentContext): TemplateResult {
-  const box = (style: string, title: string, text: string) => html`<p class="result ${style}"><b>${title}</b><br>${text}</p>`
+  const box = (style: string, title: string, text: string) =>
+    html`<p class="result ${style}"><b>${title}</b><br>${text}</p>`
   const { choices } = vote.result
   const count = choices.filter(({ choice }) => choice !== 'none').length
   if (vote.provenTraitors.length > 0)
     return box('bad', t('Do not trust this vote'), t('Too many traitors got two conflicting results signed.'))
   if (vote.phase === 'closed')
-    return box('', outcomeText(vote.election, vote.result, t), t('Compare screens. Does your whole group have this result?'))
+    return box(
+      '',
+      outcomeText(vote.election, vote.result, t),
+      t('Compare screens. Does your whole group have this result?'),
+    )
   return box('neutral', t('Voting…'), t('Ballots committed: {count} of {all}.', { count, all: choices.length }))
 }
 

@@ -1,0 +1,30 @@
+// The words of a class that depend on the page's language.
+
+import { english, type Translator } from '../../locales/translator.ts'
+import type { ActivityKind, ActivitySettings } from '../../services/classroom/class-activity.ts'
+import type { ClassWords } from '../../services/classroom/student-names.ts'
+import { animalsIn } from '../shared/animal-names.ts'
+
+export const classWordsIn = (t: Translator): ClassWords => ({
+  removedStudent: t('Removed student'),
+  reserved: [english, t].flatMap(t => [t('Instructor'), t('Bot'), t('Removed student')]),
+  nameStems: animalsIn(t),
+})
+
+export const activityTitleOf = (kind: ActivityKind, t: Translator): string =>
+  ({
+    gossip: t('Gossip'),
+    dht: t('DHT lookup'),
+    document: t('Shared document'),
+    'proof-of-work': t('Proof of work'),
+    'proof-of-stake': t('Proof of stake'),
+    vote: t('Byzantine vote'),
+  })[kind]
+
+/** A vote needs a question, even if its step names none. */
+export function withDefaultTexts(settings: ActivitySettings, t: Translator): ActivitySettings {
+  if (settings.kind !== 'vote' || (settings.text !== '' && settings.choices.length > 0)) return settings
+  if (settings.text !== '') return { ...settings, choices: [t('Yes'), t('No')] }
+  if (settings.choices.length > 0) return { ...settings, text: settings.choices.join(' / ') }
+  return { ...settings, text: t('Tabs or spaces?'), choices: [t('Tabs', {}, 'indentation'), t('Spaces')] }
+}

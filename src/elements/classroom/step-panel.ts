@@ -1,0 +1,169 @@
+// The console's panel for the current step: the instructor's notes, and the controls for its question, activity or lab.
+
+import { html, nothing, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
+import { live } from 'lit/directives/live.js'
+import { fanoutMax, pacesMs } from '../../services/activities/gossip/report.ts'
+import type { ActivityDirector } from '../../services/classroom/activity-director.ts'
+import type { ActivitySettings, ClassActivity } from '../../services/classroom/class-activity.ts'
+import { isSplit } from '../../services/classroom/groups.ts'
+import { currentQuestionOf, isRecordingPaused } from '../../services/classroom/lesson.ts'
+import type { LessonPlayer } from '../../services/classroom/lesson-player.ts'
+import { automaticNodesMax } from '../../services/live-lab/cluster-config.ts'
+import { lostQuorumText } from '../lab/live-cluster/node-labels.ts'
+import type { SwarmLab } from '../lab/swarm-lab.ts'
+import { type GroupCommandOptions, type GroupsViewOptions, renderCommands, renderSplitFields } from './groups-view.ts'
+import { markdown } from './markdown.ts'
+import { isStepQuestion } from './prediction-poll-view.ts'
+
+export interface StepPanelOptions extends GroupsViewOptions, GroupCommandOptions {
+  readonly player: LessonPlayer
+  readonly director: ActivityDirector
+  readonly lab: SwarmLab | null
+  readonly hasLabPanels: boolean
+  showLabPanels(isShown: boolean): void
+}
+
+export function renderStepPanel(options: StepPanelOptions): TemplateResult {
+  const { session, player, t } = options
+  const [{ activity, shown }, notes] = [session.lesson, player.step?.notes ?? '']
+  return html`${notes === '' ? nothing : html`<section class="notes"><h3>${t('Your notes')}</h3>${markdown(notes)}</section>`}
+    ${renderQuestion(options)}
+    ${activity === null ? nothing : renderActivity(activity, options)}
+    ${shown === null ? nothing : renderLab(options)}`
+}
+
+const renderCheckbox = (label: string, isChecked: boolean, change: (isChecked: boolean) => void): TemplateResult =>
+  html`<label class="check"><input type="checkbox" .checked=${live(isChecked)} @change=${({ target }: Event) => change((target as HTMLInputElement).checked)} /> ${label}</label>`
+
+function renderQuestion({ session, player, t }: StepPanelOptions): TemplateResult | typeof nothing {
+  const question = currentQuestionOf(session.lesson)
+  if (question === null) return nothing
+  const answer = isStepQuestion(session.lesson) ? (player.step?.question?.answer ?? null) : null
+  if (answer !== null) return html`<section><h3>${t('Correct answer')}</h3><p>${question.options[answer]}</p></section>`
+  if (question.phase === 'open') return nothing
+  return html`<label>${t('Correct answer')}
+    <select @change=${({ target }: Event) => player.changeQuestion({ outcome: Number((target as HTMLSelectElement).value) })}>
+      <option value="" disabled .selected=${question.outcome === null}></option>
+      ${question.options.map((option, index) => html`<option value=${index} .selected=${question.outcome === index}>${option}</option>`)}
+    </select></label>`
+}
+
+function renderActivity(activity: ClassActivity, options: StepPanelOptions): TemplateResult {
+  const { session, director, t } = options
+  const { sides, mayType } = session.lesson
+  const { settings, crashed, isRevealed } = activity
+  const button = (label: string, run: () => void) => html`<button type="button" @click=${run}>${label}</button>`
+  const togglePartition = () =>
+    session.change({ sides: sides.length > 0 ? [] : director.withFault(activity, 'partition').sides })
+  const toggleCrash = () =>
+    session.change({ activity: director.withFault(activity, crashed.length > 0 ? null : 'crash').activity })
+  const hasText = ['gossip', 'dht', 'document'].includes(settings.kind)
+  return html`<section class="activity"><h3>${t('This activity')}</h3>
+    ${settings.kind === 'gossip' ? [renderGossipSettings(settings, options), button(t('Pick a student to start'), () => director.pickStarter())] : nothing}
+    ${settings.kind === 'vote' && !isRevealed ? button(t('Reveal the traitors'), () => director.change({ isRevealed: true })) : nothing}
+    ${button(sides.length > 0 ? t('Heal the partition') : t('Partition the room'), togglePartition)}
+    ${button(crashed.length > 0 ? t('Restart crashed nodes') : t('Crash a third'), toggleCrash)}
+    ${button(t('Clear and restart'), () => director.restart())}
+    ${hasText ? renderCheckbox(t('Students may type text'), mayType, mayType => session.change({ mayType })) : nothing}
+  </section>`
+}
+
+function renderGossipSettings(settings: ActivitySettings, { director, t }: StepPanelOptions): TemplateResult {
+  const [name, { fanout, paceMs }] = [t('Fanout'), settings]
+  const change = (changes: Partial<ActivitySettings>) => director.change({ settings: { ...settings, ...changes } })
+  const step = (sign: string, label: string, next: number) => {
+    const isAllowed = next >= 1 && next <= fanoutMax
+    return html`<button type="button" aria-label=${label} aria-disabled=${!isAllowed} @click=${() => isAllowed && change({ fanout: next })}>${sign}</button>`
+  }
+  const paceText = (ms: number) => (ms === 0 ? t('Full speed') : t('{seconds} s per hop', { seconds: ms / 1000 }))
+  return html`<div class="stepper"><span aria-hidden="true">${name}</span>
+      ${step('−', t('Decrease {setting}', { setting: name }), fanout - 1)}
+      <output class="number" aria-label=${name}>${fanout}</output>
+      ${step('+', t('Increase {setting}', { setting: name }), fanout + 1)}</div>
+    <label>${t('Pace')}<select @change=${({ target }: Event) => change({ paceMs: pacesMs[(target as HTMLSelectElement).selectedIndex]! })}>
+      ${pacesMs.map(ms => html`<option .selected=${live(ms === paceMs)}>${paceText(ms)}</option>`)}</select></label>`
+}
+
+function renderLab(options: StepPanelOptions): TemplateResult {
+  const { session, labSynchronizer, lab, t } = options
+  const isLive = session.lesson.shown?.type === 'live'
+  if (lab === null) return html`${nothing}`
+  return html`<section class="lab"><h3>${t('This lab')}</h3>
+      <p class="quiet small" role="status">${statusOf(options)}</p>
+      ${renderCheckbox(t('Show all lab controls'), options.hasLabPanels, options.showLabPanels)}
+      ${renderCheckbox(t('Students may use the lab themselves'), session.lesson.mayExplore, mayExplore => session.change({ mayExplore }))}
+      ${session.isLeading && !isSplit(session.lesson) ? renderNextRunOffer(options) : nothing}
+    </section>
+    ${isLive && session.isLeading && labSynchronizer.run !== null ? renderCommands(options) : nothing}
+    ${session.isLeading ? renderRunForm(options) : nothing}`
+}
+
+/** Offers a restart when the run has lost its quorum, or when it would give a node to students who have none. */
+function renderNextRunOffer({ labSynchronizer, session, t }: StepPanelOptions): TemplateResult | typeof nothing {
+  const [{ run, isBusy }, { students }] = [labSynchronizer, session]
+  const next = run?.nextRunFor(students) ?? null
+  if (run === null || next === null) return nothing
+  const offer = (style: string, text: string, label: string) =>
+    html`<div class="${style} row"><p role="status">${text}</p>
+      <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.startRun(students, next.nodes)}>${label}</button></div>`
+  if (next.reason === 'lostQuorum')
+    return offer('error', lostQuorumText(run.cluster, t), t('Restart with those who are here'))
+  const text = t(
+    '{count, plural, one {1 student has no node in this run.} other {{count} students have no node in this run.}}',
+    { count: next.clientCount },
+  )
+  return offer('next-run', text, t('Start the next run with everyone'))
+}
+
+function statusOf({ labSynchronizer: { run, isBusy }, session, t }: StepPanelOptions): string {
+  if (isBusy) return t('Starting…')
+  if (run === null) return t('Students see what you see in this lab. Choose a scenario, then play, step or rewind.')
+  if (isSplit(session.lesson))
+    return t(
+      'Each group is running its own cluster. The lab shows the projected group, and pausing it affects only this screen.',
+    )
+  if (isRecordingPaused(session.lesson))
+    return t(
+      'Every screen shows this point in the recording while the nodes keep running. Press Play to return to the present.',
+    )
+  return t(
+    'The protocol is running on student devices. Pause to rewind the recording on every screen. The nodes keep running.',
+  )
+}
+
+function renderRunForm(options: StepPanelOptions): TemplateResult {
+  const { labSynchronizer, attendance, t, lab } = options
+  const { isBusy } = labSynchronizer
+  const isLive = labSynchronizer.run !== null || labSynchronizer.isJoiningRun // joining covers a restart
+  const shown = lab?.session
+  const hasNodePerStudent = shown?.lab.onRealPeers?.hasNodePerParticipant === true
+  const start = (event: SubmitEvent) => {
+    event.preventDefault()
+    const form = event.target as HTMLFormElement
+    const data = new FormData(form, event.submitter)
+    const nodes = Number(data.get('nodes'))
+    form.querySelector('details')?.removeAttribute('open')
+    form.querySelector('summary')?.focus()
+    const students = attendance.present.map(seat => seat.student)
+    if (data.has('split')) void labSynchronizer.startGroups(students, Number(data.get('size')))
+    else void labSynchronizer.startRun(students, nodes > 0 ? nodes : null)
+  }
+  const shownNodes = shown?.members.length ?? 0
+  const nodes = isLive ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), automaticNodesMax)
+  // Bind the attribute rather than the property, so that a number typed by the instructor is kept when students join.
+  const input = keyed(lab?.protocol, html`<input name="nodes" type="number" min="1" max="128" value=${nodes || ''} />`)
+  const choosePlay = (isPlayed: boolean) => (labSynchronizer.playsNextRun = isPlayed)
+  const fields = html`${shown?.lab.exercises === undefined ? nothing : renderCheckbox(t('Play the node: students decide by hand'), labSynchronizer.playsNextRun, choosePlay)}
+    <div class="row">${hasNodePerStudent ? nothing : html`<label class="nodes">${t('Nodes')}${input}</label>`}
+      <button ?disabled=${isBusy}>${isLive ? t('Restart for the whole class') : t('Run on student devices')}</button></div>
+    ${renderSplitFields(options, lab)}`
+  if (!isLive) return html`<form id="run" @submit=${start}>${fields}</form>`
+  return html`<form id="run" @submit=${start}>
+    <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${t('Back to the simulation')}</button>
+    <details class="restart"><summary>${t('Restart the run')}</summary>
+      <p class="small">${t('Every node restarts with an empty disk. The current recording stays available under “Save” until the next restart.')}</p>
+      ${fields}
+    </details>
+  </form>`
+}
