@@ -58,7 +58,7 @@ export function renderNetwork(part: NetworkPart, context: RenderContext): Templa
 /** If the caption starts with the node's name, the name is shown in bold. */
 function renderCaption(node: PlacedNode, context: RenderContext): TemplateResult | typeof nothing {
   const { id, caption, detail, isCaptionAbove = false, isCaptionBeside = false } = node
-  const owner = renderOwner(id, context)
+  const owner = renderOwner(node, context)
   if (!caption && !detail && owner === nothing) return nothing
   const text = caption?.startsWith(`${id} `) ? html`<b>${id}</b>${caption.slice(id.length)}` : caption
   return html`<span class=${classMap({ caption: true, above: isCaptionAbove, beside: isCaptionBeside })} aria-hidden="true"><span data-obstacle>${owner}${text}${

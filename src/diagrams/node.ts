@@ -6,6 +6,7 @@ import { classMap } from 'lit/directives/class-map.js'
 import { msg } from '../engine/core/text.ts'
 import type { Translator } from '../locales/translator.ts'
 import type { DiagramNode } from './model/marks.ts'
+import { withNames, withShortName } from './model/node-names.ts'
 import type { DiagramHeader } from './model/parts.ts'
 import { renderOwner } from './owners.ts'
 import type { RenderContext } from './render-context.ts'
@@ -84,7 +85,7 @@ export function renderNode(node: DiagramNode, context: RenderContext): TemplateR
   const outline = outlines[role]
   const isSelected = id === selected
   const classes = classMap({ node: true, selected: isSelected, [role]: true, [fillOf(node)]: true })
-  const { text, scale } = fitLabel(label)
+  const { text, scale } = fitLabel(withShortName(label, labels.names))
   const inside = html`<svg viewBox="0 0 64 64" aria-hidden="true">
       ${isSelected ? svg`<g class="halo">${outline()}</g>` : nothing}
       ${isChanged ? svg`<g class="ring">${outline()}</g><g class="gap">${outline()}</g>` : nothing}
@@ -95,7 +96,7 @@ export function renderNode(node: DiagramNode, context: RenderContext): TemplateR
     ${icon ? renderIcon(icon, iconRotation) : html`<b ${styled({ '--fit': String(scale) })}>${text}</b>`}`
   if (isStatic) return html`<span class=${classes} data-node=${id} data-hue=${hue ?? 'none'}>${inside}</span>`
   return html`<button type="button" class=${classes} data-node=${id} data-hue=${hue ?? 'none'}
-    aria-label=${describeNode(node, t, labels.owners?.get(id))} aria-pressed=${isSelected}>${inside}</button>`
+    aria-label=${describeNode({ ...node, id: withNames(id, labels.names) }, t, labels.owners?.get(id))} aria-pressed=${isSelected}>${inside}</button>`
 }
 
 const isNode = (header: DiagramNode | readonly DiagramNode[]): header is DiagramNode => 'id' in header
@@ -109,7 +110,7 @@ export function renderHeader(header: DiagramHeader, context: RenderContext): Tem
     hasWords
       ? html`<span class="words beside" aria-hidden="true" data-obstacle>${nodes.map(
           node =>
-            html`${renderOwner(node.id, context)}${node.caption}${node.detail ? html`<small>${node.detail}</small>` : nothing}`,
+            html`${renderOwner(node, context)}${node.caption}${node.detail ? html`<small>${node.detail}</small>` : nothing}`,
         )}</span>`
       : nothing
   }</span>`

@@ -2,12 +2,18 @@
 // room. All other nodes, including those that the diagram leaves out, are listed in a legend below it.
 
 import { css, html, nothing, type TemplateResult } from 'lit'
+import type { DiagramNode } from './model/marks.ts'
+import { withShortName } from './model/node-names.ts'
 import type { RenderContext } from './render-context.ts'
 
-export function renderOwner(id: string, { labels, labeledNodes }: RenderContext): TemplateResult | typeof nothing {
+export function renderOwner(
+  { id, label = id, icon }: DiagramNode,
+  { labels, labeledNodes }: RenderContext,
+): TemplateResult | typeof nothing {
   const owner = labels.owners?.get(id)
   if (owner === undefined) return nothing
   labeledNodes.add(id)
+  if (labels.names?.has(id) && !icon && owner === withShortName(label, labels.names)) return nothing // The node's symbol says so already.
   return html`<span class="owner" ?data-own=${id === labels.ownNode} aria-hidden="true">${owner}</span>`
 }
 
@@ -15,11 +21,12 @@ export function renderOwner(id: string, { labels, labeledNodes }: RenderContext)
 export function renderOwnerLegend({ labels, labeledNodes, t }: RenderContext): TemplateResult | typeof nothing {
   const nodesByOwner = new Map<string, string[]>()
   for (const [id, owner] of labels.owners ?? [])
-    if (!labeledNodes.has(id)) nodesByOwner.set(owner, [...(nodesByOwner.get(owner) ?? []), id])
+    if (!labeledNodes.has(id) && owner !== withShortName(id, labels.names))
+      nodesByOwner.set(owner, [...(nodesByOwner.get(owner) ?? []), id])
   if (nodesByOwner.size === 0) return nothing
   return html`<ul class="owner-legend" aria-label=${t('Run by')}>${[...nodesByOwner].map(
     ([owner, ids]) =>
-      html`<li><span class="owner" ?data-own=${ids.some(id => id === labels.ownNode)}>${owner}</span> ${ids.join(', ')}</li>`,
+      html`<li><span class="owner" ?data-own=${ids.some(id => id === labels.ownNode)}>${owner}</span> ${ids.map(id => withShortName(id, labels.names)).join(', ')}</li>`,
   )}</ul>`
 }
 

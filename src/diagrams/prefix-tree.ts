@@ -57,7 +57,7 @@ export function renderPrefixTree(
     <ul class="leaves">${inOrder.map(node => {
       const isNamed = node.isChanged === true || node.badge !== undefined || fillOf(node) === 'full'
       const digits = shownDigits ? html`<span class="digits">${node.key.slice(0, shownDigits)}</span>` : nothing
-      return html`<li class=${isNamed ? 'named' : ''}>${digits}${renderNode(node, context)}${isCrowded ? nothing : renderOwner(node.id, context)}${
+      return html`<li class=${isNamed ? 'named' : ''}>${digits}${renderNode(node, context)}${isCrowded ? nothing : renderOwner(node, context)}${
         node.caption ? html`<small aria-hidden="true">${node.caption}</small>` : nothing
       }</li>`
     })}</ul>

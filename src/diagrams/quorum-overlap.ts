@@ -41,7 +41,7 @@ export function renderQuorumOverlap(
         replica,
         index,
       ) => html`<div class=${cellClasses(replica, { selected: replica.node.id === context.selected })} data-hue=${hueOf(replica)} ${styled({ 'grid-column': String(index + 1) })}>
-        ${renderNode(replica.node, context)}${renderOwner(replica.node.id, context)}${renderCell(replica, context)}</div>`,
+        ${renderNode(replica.node, context)}${renderOwner(replica.node, context)}${renderCell(replica, context)}</div>`,
     )}
     ${outlines(read, 'read')}
   </div>`

@@ -1,13 +1,17 @@
 // Draws votes as a row of slots, with a thick line at the quorum size.
 
 import { css, html, nothing, type TemplateResult } from 'lit'
+import { withShortName } from './model/node-names.ts'
 import type { QuorumPart } from './model/parts.ts'
 import type { RenderContext } from './render-context.ts'
 
 /** Larger clusters should use the `swarm` part. */
 const membersMax = 40
 
-export function renderQuorum({ members, needed, tallies }: QuorumPart, { selected, t }: RenderContext): TemplateResult {
+export function renderQuorum(
+  { members, needed, tallies }: QuorumPart,
+  { selected, t, labels }: RenderContext,
+): TemplateResult {
   const places = Math.min(membersMax, Math.max(0, Math.round(members) || 0))
   return html`<div class="quorum">${tallies.map(
     ({ header, votes, hue }) => html`<span class="words">${header}</span>
@@ -16,7 +20,7 @@ export function renderQuorum({ members, needed, tallies }: QuorumPart, { selecte
         (_, place) =>
           html`${place === needed ? html`<span class="needed"></span>` : nothing}${
             place < votes.length
-              ? html`<span class=${votes[place] === selected ? 'vote selected' : 'vote'} data-node=${votes[place]!}>${votes[place]}</span>`
+              ? html`<span class=${votes[place] === selected ? 'vote selected' : 'vote'} data-node=${votes[place]!}>${withShortName(votes[place]!, labels.names)}</span>`
               : html`<span></span>`
           }`,
       )}${places === needed ? html`<span class="needed"></span>` : nothing}</span>`,

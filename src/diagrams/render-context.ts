@@ -4,6 +4,7 @@ import { nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../locales/translator.ts'
 import { english } from '../locales/translator.ts'
 import type { IconName } from './model/marks.ts'
+import type { NodeNames } from './model/node-names.ts'
 import type { PlacedIcon } from './model/parts.ts'
 
 /** Text that depends on what the diagram shows. The caller translates it. */
@@ -16,6 +17,8 @@ export interface DiagramLabels {
   readonly messages?: string
   /** Who runs each node, by node ID. */
   readonly owners?: ReadonlyMap<string, string>
+  /** Shown in place of these nodes' IDs, wherever they appear. */
+  readonly names?: NodeNames
   /** The ID of the reader's own node, which is highlighted along with its label. */
   readonly ownNode?: string | undefined
 }

@@ -8,6 +8,7 @@ import { lanesStyles, renderLanes } from './lanes.ts'
 import { limitText } from './limit-text.ts'
 import { messageLayer, messageStyles } from './message-layer.ts'
 import type { DiagramMessage } from './model/marks.ts'
+import { withNamedTexts, withNames } from './model/node-names.ts'
 import { type Diagram, lazyPartTypes } from './model/parts.ts'
 import { networkStyles, renderNetwork } from './network.ts'
 import { nodeStyles, renderHeader } from './node.ts'
@@ -22,7 +23,11 @@ const isCrowd = (part: Diagram): boolean => part.type === 'network' && part.node
 
 /** Returns a template for any Lit element that includes `diagramStyles`. */
 export function renderDiagram(diagram: Diagram, options: RenderOptions = {}): TemplateResult {
-  const part = renderPart(limitText(diagram), contextOf(options, lazyParts ?? undefined), true)
+  const part = renderPart(
+    limitText(withNamedTexts(diagram, options.labels?.names)),
+    contextOf(options, lazyParts ?? undefined),
+    true,
+  )
   return options.isStatic ? html`<div aria-hidden="true">${part}</div>` : part
 }
 
@@ -87,7 +92,7 @@ function renderMessageList(messages: readonly DiagramMessage[], { t, labels, isS
   if (isStatic || messages.length === 0) return nothing
   return html`<ul class="unseen" aria-label=${labels.messages ?? t('Messages')}>${messages.map(
     ({ from, to, text, isLost }) =>
-      html`<li>${from} → ${to}${text ? `: ${text}` : ''}${isLost ? ` (${t('lost', {}, 'message')})` : ''}</li>`,
+      html`<li>${withNames(`${from} → ${to}`, labels.names)}${text ? `: ${text}` : ''}${isLost ? ` (${t('lost', {}, 'message')})` : ''}</li>`,
   )}</ul>`
 }
 

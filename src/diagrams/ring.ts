@@ -2,6 +2,7 @@
 
 import { css, html, nothing, svg, type TemplateResult } from 'lit'
 import type { Point } from './edge-routing.ts'
+import { withShortName } from './model/node-names.ts'
 import type { RingPart } from './model/parts.ts'
 import { fitLabel, renderNode } from './node.ts'
 import { renderOwner } from './owners.ts'
@@ -46,13 +47,13 @@ export function renderRing({ size, nodes, keys = [], metric }: RingPart, context
     )}
     ${labelledRanges(ranges, size).map(
       ({ node, middle }) =>
-        html`<span class="key range-name" aria-hidden="true" ${placeOutside(middle, size)}>${fitLabel(node.id).text}</span>`,
+        html`<span class="key range-name" aria-hidden="true" ${placeOutside(middle, size)}>${fitLabel(withShortName(node.id, context.labels.names)).text}</span>`,
     )}
     ${metric ? html`<p class="center"><b>${metric.value}</b><span>${metric.text}</span></p>` : nothing}
     <ul>${ranges.map(({ node }) =>
       node.isVirtual
         ? nothing
-        : html`<li ?data-upper=${pointOnRing(node.position, size).y < 49} ${place(pointOnRing(node.position, size))}>${renderNode(node, context)}${renderOwner(node.id, context)}</li>`,
+        : html`<li ?data-upper=${pointOnRing(node.position, size).y < 49} ${place(pointOnRing(node.position, size))}>${renderNode(node, context)}${renderOwner(node, context)}</li>`,
     )}</ul>
   </div>`
 }

@@ -17,7 +17,7 @@ export function renderSpaceTime({ end, processes }: SpaceTimePart, context: Rend
   const pointed = processes.flatMap(({ events }) => events).find(({ id, past }) => past && id === context.selected)
   return html`<div class="space-time">${processes.map(
     ({ node, events }) =>
-      html`<span class="process-head">${renderNode(node, context)}${renderOwner(node.id, context)}</span><ol class="process">${events.map(
+      html`<span class="process-head">${renderNode(node, context)}${renderOwner(node, context)}</span><ol class="process">${events.map(
         event => {
           const place = styled({ '--x': `${timeShare(event.time, end)}%` })
           if (event.isFuture) return html`<li class="future" data-node=${event.id} aria-hidden="true" ${place}></li>`

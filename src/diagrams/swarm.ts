@@ -3,6 +3,7 @@
 
 import { css, html, nothing, svg, type TemplateResult } from 'lit'
 import type { DiagramMessage, DiagramNode } from './model/marks.ts'
+import { withNames } from './model/node-names.ts'
 import type { SwarmPart } from './model/parts.ts'
 import { describeNode } from './node.ts'
 import type { RenderContext } from './render-context.ts'
@@ -23,12 +24,12 @@ export function renderSwarm(part: SwarmPart, { selected, isStatic, t, labels }: 
       isStatic || focused === undefined
         ? nothing
         : html`<input type="range" min="0" max=${nodes.length - 1} .value=${String(Math.max(0, index))}
-      data-node=${focused.id} aria-label=${nodesLabel} aria-valuetext=${describeNode(focused, t)}
+      data-node=${focused.id} aria-label=${nodesLabel} aria-valuetext=${describeNode({ ...focused, id: withNames(focused.id, labels.names) }, t)}
       @input=${({ target }: Event) => nameSlider(target as HTMLInputElement, nodes)}>`
     }
     ${messages.length > 0 ? renderLines(messages, nodes) : nothing}
     <canvas role="img" aria-label=${label} ${dots(nodes)}></canvas>
-    ${index >= 0 ? renderName(nodes[index]!, index, nodes.length) : nothing}
+    ${index >= 0 ? renderName(withNames(nodes[index]!.id, labels.names), index, nodes.length) : nothing}
   </div>`
 }
 
@@ -51,11 +52,11 @@ function renderLines(messages: readonly DiagramMessage[], nodes: readonly Diagra
   )}</svg>`
 }
 
-function renderName({ id }: DiagramNode, index: number, count: number): TemplateResult {
+function renderName(name: string, index: number, count: number): TemplateResult {
   const { x, y } = dotAt(index, count)
   const percent = (value: number) => `${(100 * value) / square}%`
   const place = styled({ left: percent(x), top: percent(y), '--dot': percent(2 * dotRadius(count)) })
-  return html`<i class="pointed-dot" ${place}></i><b aria-hidden="true" class=${y < square / 4 ? 'below' : ''} ${place}>${id}</b>`
+  return html`<i class="pointed-dot" ${place}></i><b aria-hidden="true" class=${y < square / 4 ? 'below' : ''} ${place}>${name}</b>`
 }
 
 export const swarmStyles = css`

@@ -9,6 +9,7 @@ import type { AnyProtocol, Protocol, ProtocolSchema } from '../engine/core/proto
 import type { Schema } from '../engine/core/schema.ts'
 import type { Text } from '../engine/core/text.ts'
 import type { Adversaries, AdversarySetting } from '../engine/faults/adversary.ts'
+import type { ByzantineAction } from '../engine/faults/byzantine-action.ts'
 import type { Fault } from '../engine/faults/fault.ts'
 import { defaultFaultSchedule, type FaultSchedule } from '../engine/faults/fault-schedule.ts'
 import type { ExplorationBounds } from '../engine/simulator/exploration/bounds.ts'
@@ -214,7 +215,11 @@ interface RealPeersSettings<Options = any> {
   /** Light background traffic for scenarios that have no clients of their own. Participants can turn it off. */
   readonly workload?: Workload
   /** How many nodes must be reachable for the run to make progress. Defaults to a majority, or one with `hasNodePerParticipant`. */
-  quorum?(nodeCount: number): number
+  quorum?(nodeCount: number, options: Options): number
+  /** A scenario's traitors lie in a live run too. This adapts a lie that relies on the script, which does not run there. */
+  adaptLie?(action: ByzantineAction): ByzantineAction
+  /** A sentence about a student's own node, which a class shows above the actions. */
+  describeNode?(node: any, id: PeerId): Text | null
   /**
    * Timing assumptions that real peers may break, written as safety properties. Once one is violated, a later violation
    * is attributed to it instead of to the protocol.

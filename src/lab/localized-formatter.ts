@@ -1,5 +1,6 @@
 // Formats identifiers and plain data in the reader's language, such as `RequestVote (term: 2)`.
 
+import { withNames } from '../diagrams/model/node-names.ts'
 import { toHex } from '../engine/core/bytes.ts'
 import { ellipsize } from '../engine/core/ellipsize.ts'
 import { isRecord } from '../engine/core/schema.ts'
@@ -19,13 +20,24 @@ export class LocalizedFormatter {
   /** What to call each node in place of its ID. */
   readonly #nodeNames: ReadonlyMap<string, string>
   readonly #displayNames: DisplayNames
+  readonly #unnamedT: Translator
+  #named: LocalizedFormatter | null = null
   readonly #numberFormats = new Map<number | undefined, Intl.NumberFormat>()
 
   constructor(displayNames: DisplayNames, t: Translator, nodeNames: ReadonlyMap<string, string> = new Map()) {
     this.#nodeNames = nodeNames
     this.#displayNames = { ...commonDisplayNames, ...displayNames }
+    this.#unnamedT = t
     this.language = t.language
     this.t = withNodeNames(t, nodeNames)
+  }
+
+  /** The same formatter with these node names. It is expensive to build, so it is kept until the names are replaced. */
+  naming(nodeNames: ReadonlyMap<string, string>): LocalizedFormatter {
+    if (nodeNames.size === 0) return this
+    if (this.#named === null || this.#named.#nodeNames !== nodeNames)
+      this.#named = new LocalizedFormatter(this.#displayNames, this.#unnamedT, nodeNames)
+    return this.#named
   }
 
   has(identifier: string): boolean {
@@ -38,8 +50,8 @@ export class LocalizedFormatter {
   /** Returns the display name of a node's role. */
   readonly role = (role: string): string => this.#entry(`role.${role}`) ?? this.name(role)
 
-  /** Returns a node's name. Any other text is returned unchanged. */
-  readonly node = (id: string): string => this.#nodeNames.get(id) ?? id
+  /** Returns a node's name, or a text with the nodes in it named. */
+  readonly node = (id: string): string => withNames(id, this.#nodeNames)
 
   /** Without `fractionDigits`, shows up to three decimal places. */
   readonly number = (value: number, fractionDigits?: number): string => {
@@ -55,7 +67,7 @@ export class LocalizedFormatter {
   /** `field` is the name of the field that holds the value, if any. */
   readonly value = (value: unknown, field = ''): string => {
     if (typeof value === 'string')
-      return this.#nodeNames.get(value) ?? this.#entry(`${field}.${value}`) ?? quoted(value)
+      return this.#nodeNames.get(value) ?? this.#entry(`${field}.${value}`) ?? quoted(withNames(value, this.#nodeNames))
     if (typeof value === 'number') return this.number(value)
     if (typeof value === 'boolean' || value == null) return this.name(`${value ?? null}`)
     if (value instanceof Uint8Array)
@@ -86,11 +98,11 @@ export class LocalizedFormatter {
   }
 }
 
-/** Returns a translator that replaces each placeholder value that is a node's ID with that node's name. */
+/** Returns a translator that replaces the node IDs in its placeholder values with those nodes' names. */
 export function withNodeNames(t: Translator, names: ReadonlyMap<string, string>): Translator {
   if (names.size === 0) return t
   const named = (value: TextValue): TextValue => {
-    if (typeof value === 'string') return names.get(value) ?? value
+    if (typeof value === 'string') return withNames(value, names)
     return typeof value === 'object' && value !== null ? { ...value, values: allNamed(value.values) } : value
   }
   const allNamed = (values: TextValues = {}): TextValues =>

@@ -15,7 +15,14 @@ export type MainAction<Node = any, Options = any> = {
    * own node, and a crash or pause to another one. By default any node will do.
    */
   target?(node: Node, id: PeerId, cluster: ClusterState<Node>): number | boolean
+  /**
+   * In a class, a student's device sends requests to its own node and knows no other node's state. If this action needs
+   * more than that, list the ones that replace it there, each by how it differs.
+   */
+  readonly onOwnNode?: readonly OwnNodeAction<Node>[]
 } & (RequestAction<Node> | FaultAction)
+
+type OwnNodeAction<Node> = Partial<Pick<MainAction<Node>, 'label' | 'target'> & RequestAction<Node>>
 
 interface RequestAction<Node> {
   /** The name of one of the lab's `requestForms`, or of a request of the protocol if it has no forms. */
@@ -24,6 +31,8 @@ interface RequestAction<Node> {
   readonly nodeCount?: number
   /** The request spends a participant's money, so in a live run it goes only to the reader's own node. */
   readonly isPersonal?: true
+  /** In a class, the student chooses the `classmate` of this request. This labels the menu. */
+  readonly classmateLabel?: Text
   /** The form's fields, which override its defaults. */
   values?(context: RequestContext<Node>): Readonly<Record<string, unknown>>
   /** Protocol requests to send first, such as the rest of a burst. Their outcomes are not reported. */
@@ -46,6 +55,8 @@ interface RequestContext<Node> extends ClusterState<Node> {
   readonly index: number
   /** The reader's name. Any further target gets another name, since it stands for another client. */
   readonly user: string
+  /** Only in a class: the node of another student, and the name in that student's requests. */
+  readonly classmate: { readonly id: PeerId; readonly user: string } | undefined
   readonly nowMs: number
 }
 

@@ -12,6 +12,7 @@ import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { isHandedBack } from '../../services/classroom/lesson.ts'
 import { awaitedNodesOf, isBeforeFirstQuestion } from '../../services/classroom/node-player.ts'
 import type { PlayProgress } from '../../services/classroom/play-progress.ts'
+import { nodeNamesOf } from '../lab/node-owners.ts'
 
 /** For a student's seat, or their row in a group's card. */
 export function renderProgress(progress: PlayProgress | null, t: Translator): TemplateResult | typeof nothing {
@@ -42,7 +43,6 @@ export function nextTimerText(
   return t('Next timer: {timer} in {seconds} s.', { timer: formatter.name(next.timer.type), seconds })
 }
 
-/** The projector shows this too, so it refers to nodes rather than students. */
 export function renderPlayStatus(
   run: ClassCluster | null,
   {
@@ -52,7 +52,8 @@ export function renderPlayStatus(
   }: { readonly session: ClassSession; readonly labTexts: LabTexts | null; readonly t: Translator },
 ): TemplateResult | typeof nothing {
   if (run === null || labTexts === null || !run.attributes.isPlayed) return nothing
-  const awaited = awaitedNodesOf(run, session)
+  const names = nodeNamesOf(run, run.cluster.members, t)
+  const awaited = awaitedNodesOf(run, session).map(node => names.get(node) ?? node)
   const countdown = () => {
     const formatter = new LocalizedFormatter(displayNamesOf(run.lab), labTexts.t)
     return run.session && nextTimerText(run.session, run.session.members, run.uneventfulTimers, formatter, t)
@@ -67,7 +68,7 @@ export function renderPlayStatus(
         id,
         peer,
       }) => html`<label class="check"><input type="checkbox" .checked=${isHandedBack(session.lesson, run.runId, peer)}
-        @change=${(event: Event) => session.handBack(peer, (event.target as HTMLInputElement).checked)} /> ${id}</label>`,
+        @change=${(event: Event) => session.handBack(peer, (event.target as HTMLInputElement).checked)} /> ${names.get(id)}</label>`,
     )
   return html`<div class="play-status">${status}
     ${session.isLeading ? html`<details class="small"><summary>${t('Let the protocol decide for…')}</summary><div class="row">${choices}</div></details>` : nothing}</div>`

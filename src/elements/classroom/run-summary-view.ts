@@ -1,7 +1,8 @@
 // What a student sees of a run: the diagram, nodes and property verdicts from the instructor's summary.
 
-import { html, nothing, type TemplateResult } from 'lit'
+import { css, html, nothing, type TemplateResult } from 'lit'
 import { guard } from 'lit/directives/guard.js'
+import { type NodeNames, withNames } from '../../diagrams/model/node-names.ts'
 import { parseDiagram } from '../../diagrams/parse-diagram.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { msg } from '../../engine/core/text.ts'
@@ -13,8 +14,7 @@ import type { Translator } from '../../locales/translator.ts'
 import type { RunSummary, SummaryNode } from '../../services/classroom/run-summary.ts'
 import { presenceOf } from '../../services/live-lab/lab-cluster.ts'
 import { loadElement } from '../element-loaders.ts'
-import { nodeLabel } from '../lab/live-cluster/node-labels.ts'
-import { ownerLabel } from '../lab/node-owners.ts'
+import { hostName, nodeNamesOf, ownerLabel, withoutBots } from '../lab/node-owners.ts'
 
 export interface RunSummaryViewOptions {
   readonly summary: RunSummary
@@ -32,34 +32,53 @@ export const statusMessages = {
 const verdictSigns = { holds: '✓', violated: '✗', unknown: '?' }
 const verdictMessages = { holds: msg('holds so far'), violated: msg('violated'), unknown: msg('not decided yet') }
 
+export const runSummaryStyles = css`
+  .run-summary { --diagram-height: clamp(14rem, 100svh - 26rem, 32rem); display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); }
+  .run-summary summary { min-block-size: 2.25rem; align-content: center; font-size: var(--small); cursor: pointer; }
+  .run-summary table { border-collapse: collapse; inline-size: 100%; max-inline-size: 40rem; font-size: var(--small); }
+  .run-summary :is(th, td) { padding: var(--space-1) var(--space-2); border-block-end: 1px solid var(--line); text-align: start; }
+  .run-summary .who { overflow-wrap: anywhere; }
+  .run-summary thead { color: var(--quiet); }
+  .run-summary .own { background: var(--raised); }
+  .run-summary :is(.paused, .down) { font-weight: 700; }
+  .verdicts li { display: grid; grid-template-columns: 1.5rem minmax(0, 1fr); padding-block: var(--space-1); }
+`
+
 export function renderRunSummary(options: RunSummaryViewOptions): TemplateResult {
-  const { summary, self, lab, labTexts, t } = options
+  const { summary, self, labTexts, t } = options
   void loadElement('swarm-diagram')
-  const formatter = new LocalizedFormatter(displayNamesOf(lab), labTexts.t)
-  const ownerOf = (node: SummaryNode) =>
-    ownerLabel({ ...node, isYou: node.peer === self, presence: presenceOf(node) }, t)
-  const owners = new Map(summary.nodes.map(node => [node.id, ownerOf(node)]))
+  const hosts = new Map(
+    summary.nodes.map(node => [node.id, { ...node, isYou: node.peer === self, presence: presenceOf(node) }]),
+  )
+  const hostOf = (node: PeerId) => hosts.get(node) ?? null
+  const names = nodeNamesOf({ hostOf }, [...hosts.keys()], t)
+  const owners = new Map([...hosts].map(([id, host]) => [id, ownerLabel(host, t)]))
   const ownNode = summary.nodes.find(({ peer, isBot }) => peer === self && !isBot)
-  const groups = summary.partitions.map(group => group.join(', ')).join(' | ')
-  return html`<section class="run-summary" aria-labelledby="run-title">
-    <h2 id="run-title">${labTexts.title}</h2>
-    <swarm-diagram lang=${summary.language} .t=${t} .labels=${{ owners }} .selected=${ownNode?.id ?? null}
+  const groups = withNames(summary.partitions.map(group => group.join(', ')).join(' | '), names)
+  return html`<section class="run-summary" aria-label=${labTexts.title}>
+    <swarm-diagram lang=${summary.language} .t=${t} .labels=${{ owners, names: withoutBots(names, { hostOf }) }} .selected=${ownNode?.id ?? null}
       .diagram=${guard([summary.diagram], () => parseDiagram(summary.diagram))}></swarm-diagram>
     ${groups === '' ? nothing : html`<p>${t('The network is partitioned: {groups}', { groups })}</p>`}
-    ${renderNodes(options, formatter)}
-    ${summary.properties.length === 0 ? nothing : renderProperties(summary.properties, labTexts, t)}
+    <div>
+      <details class="nodes"><summary>${t('Nodes')}</summary>${renderNodes(options, names)}</details>
+      ${summary.properties.length === 0 ? nothing : renderProperties(summary.properties, labTexts, t)}
+    </div>
   </section>`
 }
 
-function renderNodes({ summary, self, t }: RunSummaryViewOptions, formatter: LocalizedFormatter): TemplateResult {
+function renderNodes({ summary, self, lab, labTexts, t }: RunSummaryViewOptions, names: NodeNames): TemplateResult {
+  const formatter = new LocalizedFormatter(displayNamesOf(lab), labTexts.t)
   const hasRoles = summary.nodes.some(({ role }) => role !== null)
+  const hostText = (node: SummaryNode) => {
+    if (node.isBot) return html` <span class="quiet">${t('on {name}’s device', { name: hostName(node, t) })}</span>`
+    return node.peer === self ? ` (${t('you')})` : nothing
+  }
   const row = (node: SummaryNode) => html`<tr class=${node.peer === self ? 'own' : nothing}>
-    <th scope="row">${nodeLabel(node, t)}</th>
-    <td class="who">${node.name || t('Instructor')}${node.peer === self ? ` (${t('you')})` : nothing}</td>
+    <th scope="row" class="who">${names.get(node.id)}${hostText(node)}</th>
     ${hasRoles ? html`<td>${node.role === null ? nothing : formatter.role(node.role)}</td>` : nothing}
     <td class=${node.status}>${node.isReachable ? t(statusMessages[node.status]) : node.isReconnecting ? t('Reconnecting') : t('unreachable', {}, 'node status')}</td></tr>`
   return html`<table aria-label=${t('Nodes')}>
-    <thead><tr><th scope="col">${t('Node')}</th><th scope="col">${t('Run by')}</th>
+    <thead><tr><th scope="col">${t('Node')}</th>
       ${hasRoles ? html`<th scope="col">${t('Role')}</th>` : nothing}<th scope="col">${t('Status')}</th></tr></thead>
     <tbody>${summary.nodes.map(row)}</tbody>
   </table>`

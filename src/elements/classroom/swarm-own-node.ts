@@ -1,16 +1,17 @@
-// A student's own node in a class's run: its role, the decision that it is waiting for, its actions, messages and state.
+// A student's own node in a class's run: a card with its role, question and actions, and its internals folded away.
 // It is read from this device, so it needs no recording of the run and stays current while the instructor is away.
 
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
+import type { PeerId } from '../../engine/core/ids.ts'
 import { displayNamesOf } from '../../lab/display-names.ts'
 import type { Answer } from '../../lab/exercise.ts'
 import { performMainAction, type RequestAction, targetsOf } from '../../lab/interactive/perform-main-action.ts'
 import type { JudgedAnswer, PosedQuestion } from '../../lab/interactive/play-the-node.ts'
-import type { SentRequest } from '../../lab/interactive/send-request.ts'
+import { classmatesOf, ownClientNameOf, type SentRequest } from '../../lab/interactive/send-request.ts'
 import { LocalizedFormatter, withNodeNames } from '../../lab/localized-formatter.ts'
-import { type LabTexts, translatedEvidence } from '../../lab/texts.ts'
+import { formatFields, type LabTexts, translatedEvidence } from '../../lab/texts.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { ClassCluster } from '../../services/classroom/class-cluster.ts'
 import type { NodePlayer } from '../../services/classroom/node-player.ts'
@@ -18,12 +19,12 @@ import {
   botActionsOf,
   ownActionsOf,
   type ReceivedMessage,
+  recentEventsOf,
   recentMessagesOf,
 } from '../../services/classroom/own-node-activity.ts'
 import type { RunSummary } from '../../services/classroom/run-summary.ts'
-import { clientName } from '../../services/page/person.ts'
 import { describeOutcome } from '../lab/faults/request-outcomes.ts'
-import { nodeNamesOf } from '../lab/node-owners.ts'
+import { classNamesOf } from '../lab/node-owners.ts'
 import { ProtocolNodeView, type ShownNode } from '../lab/node-state/protocol-node-view.ts'
 import { renderStateTree, stateTreeStyles } from '../lab/node-state/state-tree.ts'
 import { renderTimers, timerListStyles } from '../lab/node-state/timer-list.ts'
@@ -31,6 +32,7 @@ import { questionStyles, renderFeedback, renderQuestion } from '../lab/panels/qu
 import { baseStyles } from '../shared/base-styles.ts'
 import { nextTimerText } from './play-progress-view.ts'
 import { statusMessages } from './run-summary-view.ts'
+import { renderRunWallet } from './wallet-view.ts'
 
 /** Timers count down between events, so the element redraws at a fixed rate. */
 const redrawIntervalMs = 250
@@ -42,20 +44,28 @@ export class SwarmOwnNode extends LitElement {
     timerListStyles,
     questionStyles,
     css`
-      .card { padding: var(--space-3); gap: var(--space-3); border: 1px solid var(--line); border-radius: var(--radius-surface); overflow-wrap: anywhere; }
+      .card { padding: var(--space-3) var(--space-3) var(--space-1); gap: var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-surface); overflow-wrap: anywhere; }
       .card, section, .play-node { display: grid; grid-template-columns: minmax(0, 1fr); }
       section, .play-node { gap: var(--space-2); }
       .own-node { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--space-3); }
-      h2, .role { font-size: var(--large); }
-      .role { font-weight: 700; color: var(--accent); }
+      h2 { font-size: var(--text); }
+      .role { font-size: var(--large); font-weight: 700; color: var(--accent); }
+      .status { margin-inline-start: auto; }
+      .traitor { padding-inline-start: var(--space-2); border-inline-start: 4px solid var(--vermillion); }
+      .activity { min-block-size: 3lh; }
+      .activity li + li { color: var(--quiet); }
+      .inside > div { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); padding-block-end: var(--space-2); }
       h3, .small { font-size: var(--small); }
-      .counts { flex-basis: 100%; }
       .play-node { padding: var(--space-2) var(--space-3) var(--space-3); border: 2px solid var(--accent); border-radius: var(--radius-surface); }
       .play-node header, .messages summary > span { display: flex; align-items: baseline; justify-content: space-between; gap: var(--space-2); }
       .previous { border-block-end: 1px solid var(--line); }
       .previous p { margin-block-end: var(--space-2); }
       .actions { display: flex; flex-wrap: wrap; gap: var(--space-2); }
       .actions button { flex: 1 1 auto; min-block-size: 2.75rem; border-color: var(--field); font-weight: 600; }
+      .with-classmate { display: flex; flex: 1 1 100%; gap: var(--space-2); }
+      .with-classmate label { display: flex; flex: 1 1 0; align-items: center; gap: var(--space-2); min-inline-size: 0; white-space: nowrap; }
+      .with-classmate select { flex: 1; inline-size: 0; min-block-size: 2.75rem; padding-inline: var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-control); background: var(--ground); text-overflow: ellipsis; }
+      .with-classmate button { flex: 0 1 auto; }
       .actions [aria-disabled='true'] { border-style: dashed; color: var(--quiet); cursor: default; }
       .outcome:empty, .violations:not(:has(p)) { position: absolute; }
       summary:not(.tree *) { min-block-size: 2.25rem; align-content: center; cursor: pointer; }
@@ -82,7 +92,8 @@ export class SwarmOwnNode extends LitElement {
   declare t: Translator
   readonly #protocolView = new ProtocolNodeView(this)
   #redrawing: ReturnType<typeof setInterval> | undefined
-  #named: { readonly key: string; readonly labTexts: LabTexts; readonly formatter: LocalizedFormatter } | null = null
+  #unnamed: { readonly labTexts: LabTexts; readonly formatter: LocalizedFormatter } | null = null
+  #classmate: PeerId | undefined
   #latestRequests: readonly SentRequest[] = []
 
   override connectedCallback(): void {
@@ -96,36 +107,52 @@ export class SwarmOwnNode extends LitElement {
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    const { ownNode, localSession: session, player, cluster } = this.run
+    const { ownNode, localSession: session, player, lab } = this.run
     if (ownNode === null) return nothing
     session.goToTime(session.run.nowMs)
-    const names = nodeNamesOf(session, cluster.members, this.t)
-    const formatter = this.#formatterWith(names)
-    const { id, status, role, sent, received } = ownNode
-    // "Waiting for Ann to respond" would read oddly on Ann's own screen, so these sentences keep her node's ID.
-    const others = new Map([...names].filter(([node]) => node !== id))
-    const shown = { session, peer: id, changes: new Set<string>(), t: withNodeNames(this.t, others), formatter }
     const { t } = this
+    const names = classNamesOf(session, t)
+    const formatter = this.#formatter.naming(names)
+    const { id, status, role, isTraitor, sent, received } = ownNode
+    const shown = { session, peer: id, changes: new Set<string>(), t: withNodeNames(t, names), formatter }
+    const isAsked = player?.question != null
     // A question is asked in the middle of a step, in which the node may have left the role that its state still shows.
-    const heading = player?.question ? t('waiting for you') : role && formatter.role(role)
+    const heading = isAsked ? t('waiting for you') : role && formatter.role(role)
+    const { node } = session.replayedNode(id)
+    const description = node === undefined || isAsked ? null : lab.onRealPeers?.describeNode?.(node, id)
     return html`<section class="card" aria-labelledby="title">
       <header class="own-node">
-        <h2 id="title">${t('Your node: {node}', { node: id })}</h2>
+        <h2 id="title">${t('Your node')}</h2>
         ${heading === null ? nothing : html`<span class="role">${heading}</span>`}
-        <span class="counts small"><b>${t(statusMessages[status])}</b> ·
-          <span class="quiet number">${t('Messages: {sent} sent, {received} received', { sent, received })}</span></span>
+        <b class="status small">${t(statusMessages[status])}</b>
       </header>
-      ${player === null ? nothing : this.#renderPlayer(player, shown)}
-      ${this.#renderActions(shown)} ${renderMessages(shown)} ${this.#renderState(shown)}
+      ${isTraitor ? html`<p class="traitor" role="status"><b>${t('You are a traitor.')}</b> ${t('Your node is Byzantine: it alters or withholds its messages by itself.')}</p>` : nothing}
+      ${description ? html`<p class="description">${formatter.t(description)}</p>` : nothing}
+      ${player === null || isTraitor ? nothing : this.#renderPlayer(player, shown)}
+      ${this.#renderActions(shown, isAsked)} ${renderRunWallet(this.run, t, { isCompact: true })}
+      ${isAsked ? nothing : renderActivity(shown)}
+      <details class="inside" @toggle=${() => this.requestUpdate()}><summary class="small">${t('Inside your node')}</summary>
+        ${
+          this.#isInsideOpen
+            ? html`<div><p class="counts quiet small number">${t('Messages: {sent} sent, {received} received', { sent, received })}</p>
+                ${renderMessages(shown)} ${this.#renderState(shown)}</div>`
+            : nothing
+        }
+      </details>
     </section>`
   }
 
-  /** A formatter is expensive to build, so it is kept until a name or the language changes. */
-  #formatterWith(names: ReadonlyMap<string, string>): LocalizedFormatter {
-    const [key, { labTexts, run }] = [JSON.stringify([...names]), this]
-    if (this.#named?.key !== key || this.#named.labTexts !== labTexts)
-      this.#named = { key, labTexts, formatter: new LocalizedFormatter(displayNamesOf(run.lab), labTexts.t, names) }
-    return this.#named.formatter
+  /** A phone should not redraw a large state that nobody is looking at. */
+  get #isInsideOpen(): boolean {
+    return this.renderRoot.querySelector('.inside[open]') !== null
+  }
+
+  /** A formatter is expensive to build, so it is kept until the language changes. */
+  get #formatter(): LocalizedFormatter {
+    const { labTexts, run } = this
+    if (this.#unnamed?.labTexts !== labTexts)
+      this.#unnamed = { labTexts, formatter: new LocalizedFormatter(displayNamesOf(run.lab), labTexts.t) }
+    return this.#unnamed.formatter
   }
 
   /** Questions arrive at any time, so each one is announced instead of taking the focus. */
@@ -140,7 +167,7 @@ export class SwarmOwnNode extends LitElement {
       const property = titles.get(id) ?? id
       const isKnown = node !== null && this.run.cluster.members.includes(node)
       return html`<p class="wrong"><b>${t('{property} violated', { property })}</b>
-        ${node === peer ? t('It happened at your node.') : isKnown ? t('It happened at another node: {node}.', { node }) : nothing}</p>`
+        ${node === peer ? t('It happened at your node.') : isKnown ? t('It happened at another node: {node}.', { node: formatter.node(node) }) : nothing}</p>`
     }
     const countdown = question === null ? nextTimerText(session, [peer], this.run.uneventfulTimers, formatter, t) : null
     const ask = (asked: PosedQuestion) =>
@@ -165,8 +192,11 @@ export class SwarmOwnNode extends LitElement {
     this.requestUpdate()
   }
 
-  /** An action that the node cannot take stays in place and focusable, because a role can change at any moment. */
-  #renderActions(shown: ShownNode): TemplateResult | typeof nothing {
+  /**
+   * An action that the node cannot take stays in place and focusable, because a role can change at any moment. It gives
+   * way only to a question.
+   */
+  #renderActions(shown: ShownNode, isAsked: boolean): TemplateResult | typeof nothing {
     const { session, t, formatter } = shown
     const actions = [
       ...ownActionsOf(session).map(action => ({ action, label: formatter.t(action.label) })),
@@ -176,21 +206,38 @@ export class SwarmOwnNode extends LitElement {
       })),
     ].map(button => ({ ...button, isPossible: targetsOf(button.action, session).length > 0 }))
     if (actions.length === 0) return nothing
-    const outcome = this.#latestRequests.map(sent => describeOutcome(sent, shown)?.sentence).join(' ')
+    const outcomes = this.#latestRequests.map(sent => {
+      const outcome = describeOutcome(sent, shown)
+      // "Waiting for Ann to respond" would read oddly on Ann's own screen.
+      return outcome?.type === 'waiting' ? t('Waiting for the response…') : outcome?.sentence
+    })
+    const renderAction = ({ action, label, isPossible }: (typeof actions)[number]) => {
+      const button = html`<button type="button" aria-disabled=${!isPossible} @click=${() => this.#perform(action)}>${label}</button>`
+      return action.classmateLabel === undefined
+        ? button
+        : html`<div class="with-classmate">${this.#renderClassmates(formatter.t(action.classmateLabel), shown)}${button}</div>`
+    }
     return html`<section>
-      <div class="actions" role="group" aria-label=${t('Actions')}>
-        ${actions.map(({ action, label, isPossible }) => html`<button type="button" aria-disabled=${!isPossible} @click=${() => this.#perform(action)}>${label}</button>`)}
-      </div>
-      ${actions.some(({ isPossible }) => isPossible) ? nothing : html`<p class="quiet small">${t('Your node cannot do this in its current role or state.')}</p>`}
-      <p class="quiet small">${t('Requests that carry a name use your alias, {name}.', { name: clientName() })}</p>
-      <p class="outcome" role="status">${outcome || nothing}</p>
+      <div class="actions" role="group" aria-label=${t('Actions')}>${actions.map(one => (isAsked && !one.isPossible ? nothing : renderAction(one)))}</div>
+      ${isAsked || actions.some(({ isPossible }) => isPossible) ? nothing : html`<p class="quiet small">${t('Your node cannot do this in its current role or state.')}</p>`}
+      <p class="outcome" role="status">${outcomes.join(' ') || nothing}</p>
     </section>`
+  }
+
+  #renderClassmates(label: string, { session, formatter }: ShownNode): TemplateResult {
+    const classmates = classmatesOf(session)
+    if (!classmates.includes(this.#classmate!)) this.#classmate = classmates[0]
+    const choose = ({ target }: Event) => (this.#classmate = (target as HTMLSelectElement).value as PeerId)
+    const option = (id: PeerId) =>
+      html`<option value=${id} .selected=${id === this.#classmate}>${formatter.node(id)}</option>`
+    return html`<label>${label} <select @change=${choose}>${repeat(classmates, id => id, option)}</select></label>`
   }
 
   #perform(action: RequestAction): void {
     const { localSession: session } = this.run
+    const [user, classmate] = [ownClientNameOf(session)!, this.#classmate]
     // Only fault actions restart a run.
-    const result = performMainAction(action, { session, user: clientName(), restartLive: () => {} })
+    const result = performMainAction(action, { session, user, classmate, restartLive: () => {} })
     if (typeof result !== 'boolean') this.#latestRequests = result
     this.requestUpdate()
   }
@@ -202,10 +249,10 @@ export class SwarmOwnNode extends LitElement {
     if (node === undefined)
       return html`<p class="quiet">${status === 'down' ? t('This node is down. Only its saved state remains.') : nothing}</p>`
     const tree = html`<div class="fields" role="group" tabindex="0" aria-label=${t('All fields')}>${renderStateTree(node, shown)}</div>`
-    return html`<details class="state" open><summary class="small"><b>${t('State')}</b></summary>
+    return html`<section class="state" aria-labelledby="state"><h3 id="state">${t('State')}</h3>
       ${session.lab.nodeView === undefined ? tree : html`<div>${this.#protocolView.render(shown)}<details><summary class="small">${t('All fields')}</summary>${tree}</details></div>`}
       <details><summary class="small">${t('Timers')}</summary>${renderTimers(shown)}</details>
-    </details>`
+    </section>`
   }
 }
 
@@ -217,6 +264,23 @@ function renderPreviousAnswer(judged: JudgedAnswer, labTexts: LabTexts, t: Trans
     html`<details class="previous small"><summary>${verdict}</summary>
       <p class="quiet">${translatedEvidence(labTexts, judged.question.prompt)}</p>${renderFeedback(judged, labTexts, t)}</details>`,
   )}`
+}
+
+/** Tells even a student whose role has no action what their node is doing. It changes too often to be announced. */
+function renderActivity({ session, peer, t, formatter }: ShownNode): TemplateResult {
+  const sentences = recentEventsOf(session, peer).map(event =>
+    formatFields(formatter.t, session.lab.eventTexts![event.type]!, { node: peer, ...event }, formatter.value),
+  )
+  const [latest] = sentences.length === 0 ? recentMessagesOf(session, peer) : []
+  const idle = latest
+    ? t('Your node has received {message} from {sender}.', {
+        message: formatter.name(latest.message.type),
+        sender: latest.from,
+      })
+    : t('Your node has not handled any messages yet.')
+  return html`<ul class="activity small" aria-label=${t('What your node has done')}>
+    ${(sentences.length === 0 ? [idle] : [...new Set(sentences)]).map(sentence => html`<li>${sentence.replace(/[{}]/g, '')}</li>`)}
+  </ul>`
 }
 
 function renderMessages({ session, peer, t, formatter }: ShownNode): TemplateResult {

@@ -4,16 +4,17 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import type { ClassCluster } from '../../services/classroom/class-cluster.ts'
 import { loadElement } from '../element-loaders.ts'
+import { nodeNamesOf } from '../lab/node-owners.ts'
 
-export function renderRunWallet(run: ClassCluster | null, t: Translator): TemplateResult | typeof nothing {
+export function renderRunWallet(
+  run: ClassCluster | null,
+  t: Translator,
+  { isCompact = false } = {},
+): TemplateResult | typeof nothing {
   const wallet = run?.lab.onRealPeers?.wallet
   if (run === null || wallet === undefined) return nothing
   void loadElement('swarm-miners')
-  const { cluster } = run
-  const names = new Map(
-    cluster.nodes
-      .filter(node => node.isReachable)
-      .map(({ id: node, peer }) => [node, run.nameOf(peer) || t('Instructor')]),
-  )
-  return html`<swarm-miners .cluster=${cluster} .wallet=${wallet} .names=${names} .mayMine=${run.mayMine}></swarm-miners>`
+  const { cluster, mayMine } = run
+  return html`<swarm-miners .cluster=${cluster} .wallet=${wallet} .names=${nodeNamesOf(run, cluster.members, t)}
+    .mayMine=${mayMine} .isClass=${true} .isCompact=${isCompact}></swarm-miners>`
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { OptionChanged } from '../../diagrams/chart.ts'
 import { renderInlineMarkup } from '../../diagrams/inline-markup.ts'
+import { withNames } from '../../diagrams/model/node-names.ts'
 import type { NodeSelected } from '../../diagrams/swarm-diagram.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabAttributes } from '../../lab/experiment-from-attributes.ts'
@@ -22,7 +23,7 @@ import { clusterMomentOf } from './diagram/cluster-moment.ts'
 import { drawLiveMoment, drawMoment } from './diagram/draw-moment.ts'
 import { withTerms } from './glossary/with-terms.ts'
 import { MessageArrivalTimes } from './network/state/message-arrival-times.ts'
-import { ownerLabelsOf, ownNodeOf } from './node-owners.ts'
+import { classNamesOf, ownerLabelsOf, ownNodeOf, withoutBots } from './node-owners.ts'
 import type { PlaybackController } from './playback/controller.ts'
 import { renderPlayer } from './playback/play-button-and-track.ts'
 import { secondsText } from './playback/steps.ts'
@@ -65,9 +66,11 @@ export class LabOverview {
     const moment = clusterMomentOf({ session, labTexts, language, selected, mentioned, arrivalTimes })
     const draw = session.run.backend === 'simulated' ? drawMoment : drawLiveMoment
     const { nodes, diagram } = draw(moment, session.lab.diagram, t)
-    const sentence = withHues(withOwners(caption.text, session, t), nodes, labTexts)
+    const names = classNamesOf(session, t)
+    const marked = session.isClass ? caption.text : withOwners(caption.text, session, t)
+    const sentence = withNames(withHues(marked, nodes, labTexts), names)
     const owners = ownerLabelsOf(session, t)
-    return html`<swarm-diagram part="diagram" .diagram=${diagram} .selected=${selected} .t=${t} .labels=${{ reconnect: texts.runCaptions?.reconnect(session), owners, ownNode: ownNodeOf(session) }}
+    return html`<swarm-diagram part="diagram" .diagram=${diagram} .selected=${selected} .t=${t} .labels=${{ reconnect: texts.runCaptions?.reconnect(session), owners, names: withoutBots(names, session), ownNode: ownNodeOf(session) }}
         @swarm-node=${(event: NodeSelected) => selectNode(session, event, openNodeMenu)}
         @swarm-option=${({ detail: { name, value, isFinal } }: OptionChanged) => {
           // A change restarts a live run for everyone, so wait until the drag ends.
@@ -78,7 +81,7 @@ export class LabOverview {
           ${texts.runCaptions?.renderActions(options)}
         </p>
         <div class="sentences">
-          <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${withTerms(session.lab, language, markTerms => (caption.isPlain ? markTerms(caption.text) : renderInlineMarkup(sentence, markTerms)))}${renderEvidence(caption.evidence)}</p>
+          <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${withTerms(session.lab, language, markTerms => (caption.isPlain ? markTerms(caption.text) : renderInlineMarkup(sentence, markTerms)))}${renderEvidence(caption.evidence && withNames(caption.evidence, names))}</p>
           ${renderReservedSpace({ text: setupCaptionOf(session.run, texts) })}
           ${momentsOf(session.run).map(moment => renderReservedSpace(textsOfMoment(moment, session, texts)))}
         </div>

@@ -1,5 +1,6 @@
 // In a live run, the diagram and the captions name the participant behind each node.
 
+import type { NodeNames } from '../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession, NodeOwner } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
@@ -38,6 +39,22 @@ export function nodeNamesOf(
     names.some(([other, otherName]) => other !== node && (otherName === name || other === name))
   return new Map(names.map(([node, name]) => [node, isAmbiguous(node, name) ? `${name} (${node})` : name]))
 }
+
+const noNames: NodeNames = new Map()
+const latestNames = new WeakMap<LabSession, NodeNames>()
+
+/** What to call each node in a class, and nothing elsewhere. It stays the same object until a name changes. */
+export function classNamesOf(session: LabSession | null, t: Translator): NodeNames {
+  if (!session?.isClass) return noNames
+  const [names, latest] = [nodeNamesOf(session, session.members, t), latestNames.get(session)]
+  if (latest?.size === names.size && [...names].every(([node, name]) => latest.get(node) === name)) return latest
+  latestNames.set(session, names)
+  return names
+}
+
+/** A diagram has little room, and labels its bots already. */
+export const withoutBots = (names: NodeNames, { hostOf }: Pick<LabSession, 'hostOf'>): NodeNames =>
+  new Map([...names].filter(([node]) => !hostOf(node as PeerId)?.isBot))
 
 /** The node labeled "You". */
 export const ownNodeOf = ({ run, members, hostOf }: LabSession): PeerId | undefined =>

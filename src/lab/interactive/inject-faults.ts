@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
+import type { Lab } from '../define-lab.ts'
 import type { LabSession } from './session.ts'
 
 export interface FaultInjection {
@@ -23,9 +24,12 @@ export function injectFaults(session: LabSession, { faults, isFromStart }: Fault
  * The faults that make a node Byzantine, by default by telling each peer a different lie. Empty if the lab defines
  * none.
  */
-export function traitorFaults(session: LabSession, node: PeerId): readonly Fault[] {
-  const { lab, members } = session
-  const attacks = lab.attacksOn?.(node, session.replayedNode(node).node)
+export const traitorFaults = (session: LabSession, node: PeerId): readonly Fault[] =>
+  traitorFaultsIn(session.lab, session.members, node, session.replayedNode(node).node)
+
+/** The same without a session, for a node that may not have started yet. */
+export function traitorFaultsIn(lab: Lab, members: readonly PeerId[], node: PeerId, state?: unknown): readonly Fault[] {
+  const attacks = lab.attacksOn?.(node, state)
   if (attacks !== undefined) return attacks.makeTraitor
   const lies = lab.explorationBounds?.byzantineActions?.(node) ?? []
   if (lies.length === 0) return []

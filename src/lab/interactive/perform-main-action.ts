@@ -1,17 +1,20 @@
 // Performs a lab's main action: finds the right nodes, and sends them the request or injects the fault.
 
+import { clientNameOf } from '../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import { isLinkCut } from '../../engine/faults/network-conditions.ts'
 import { protocolOptionsOf } from '../experiment.ts'
 import type { ClusterState, MainAction } from '../main-action.ts'
 import { injectFaults, traitorFaults } from './inject-faults.ts'
-import { requestFormsOf, type SentRequest, sendRequest } from './send-request.ts'
+import { classmatesOf, requestFormsOf, type SentRequest, sendRequest } from './send-request.ts'
 import type { LabSession } from './session.ts'
 
 export interface ActionContext {
   readonly session: LabSession
   readonly user: string
+  /** The node that a student has chosen. Defaults to that of the next student. */
+  readonly classmate?: PeerId | undefined
   /** Starts the next live run, optionally with a traitor. */
   restartLive(traitor: PeerId | null): void
 }
@@ -102,7 +105,7 @@ export function runAgain({ session, restartLive }: ActionContext): void {
 function sendRequests(
   action: RequestAction,
   ranked: readonly PeerId[],
-  { session, user }: ActionContext,
+  { session, user, classmate: chosen = classmatesOf(session)[0] }: ActionContext,
 ): ActionResult {
   const { request, nodeCount = 1, describeResponse } = action
   const { defaults } = requestFormsOf(session)[request]!
@@ -111,9 +114,18 @@ function sendRequests(
   const isAcross = (id: PeerId) => Number(isLinkCut(conditions, first, id))
   const targets = [first, ...others.toSorted((left, right) => isAcross(right) - isAcross(left))].slice(0, nodeCount)
   const nowMs = session.isLive ? session.run.nowMs : session.atMs
+  const classmate = chosen && { id: chosen, user: clientNameOf(chosen) }
   const sent = targets.flatMap((id, index) => {
     const name = index === 0 ? shortened(user) : otherUsers.find(other => other !== user)!
-    const context = { ...clusterStateOf(session), id, node: session.replayedNode(id).node, index, user: name, nowMs }
+    const context = {
+      ...clusterStateOf(session),
+      id,
+      node: session.replayedNode(id).node,
+      index,
+      user: name,
+      classmate,
+      nowMs,
+    }
     const values = action.values?.(context)
     for (const earlier of action.precededBy?.(context) ?? []) session.perform({ type: 'request', ...earlier })
     const one = sendRequest(session, id, request, { ...defaults, ...values })

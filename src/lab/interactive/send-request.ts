@@ -1,5 +1,6 @@
 // Sends the user's requests to nodes and tracks their outcomes.
 
+import { clientNameOf } from '../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import type { ManualAction } from '../../engine/trace/manual-actions.ts'
@@ -53,6 +54,22 @@ function leaderKnownTo(session: LabSession, form: RequestForm, peer: PeerId): Pe
   if (form.leaderKnownTo === undefined) return null
   const { status, node } = session.replayedNode(peer)
   return status === 'down' || node === undefined ? null : form.leaderKnownTo(node, peer)
+}
+
+/** The name in the requests of a student who has a node. Null for anyone else. */
+export function ownClientNameOf({ isClass, ownNode }: LabSession): string | null {
+  const node = isClass ? ownNode() : null
+  return node && clientNameOf(node)
+}
+
+/** The other students' nodes, starting after the reader's own. A student who is alone gets the bots. */
+export function classmatesOf({ isClass, members, ownNode, hostOf }: LabSession): readonly PeerId[] {
+  if (!isClass) return []
+  const own = ownNode()
+  const index = own === null ? -1 : members.indexOf(own)
+  const others = [...members.slice(index + 1), ...members.slice(0, Math.max(0, index))]
+  const students = others.filter(node => !hostOf(node)?.isBot)
+  return students.length > 0 ? students : others
 }
 
 export interface SentRequest {

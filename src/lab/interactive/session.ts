@@ -55,8 +55,16 @@ export class LabSession {
   readonly ownNode: () => PeerId | null
   /** Returns null in a simulation, and wherever the participants are anonymous. */
   readonly hostOf: (node: PeerId) => NodeOwner | null
+  /** In the live run of a class, views call each node by its student's name, and requests carry no names. */
+  readonly isClass: boolean
 
-  constructor(run: Run, ownNode: LabSession['ownNode'] = () => null, hostOf: LabSession['hostOf'] = () => null) {
+  constructor(
+    run: Run,
+    ownNode: LabSession['ownNode'] = () => null,
+    hostOf: LabSession['hostOf'] = () => null,
+    isClass = false,
+  ) {
+    this.isClass = isClass
     this.ownNode = ownNode
     this.hostOf = hostOf
     this.#branch = { id: 0, parent: null, branchedAt: 0, firstAction: null, run }

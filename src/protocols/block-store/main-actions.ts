@@ -11,6 +11,7 @@ export const mainActions: readonly MainAction<BlockStoreNode>[] = [
       const master = nodes.get(nameNode)
       return role === 'dataNode' && master?.role === 'nameNode' && master.reports.has(id)
     },
+    onOwnNode: [{ target: ({ role }) => role === 'dataNode' }],
     request: 'save',
     // Files are immutable, so each one needs a new name.
     values: ({ node, user, nowMs }) => ({

@@ -121,8 +121,8 @@ export default defineLab({
   properties,
   mutants,
   mainActions: [
-    rentAction(msg('Rent a bike (majority side)'), 1),
-    rentAction(msg('Rent a bike (minority side)'), -1, 'Max'),
+    { ...rentAction(msg('Rent a bike (majority side)'), 1), onOwnNode: [{ label: msg('Rent a bike') }] },
+    { ...rentAction(msg('Rent a bike (minority side)'), -1, 'Max'), onOwnNode: [] },
     { label: msg('Partition the network'), fault: 'partition' },
   ],
   onRealPeers: { options: { timeoutMs: 3_000 } },

@@ -55,7 +55,7 @@ export default defineLab({
   properties,
   mutants,
   mainActions,
-  onRealPeers: { workload, assumptions: [trueTimeIsKnown] },
+  onRealPeers: { workload, assumptions: [trueTimeIsKnown], quorum: () => 1 },
   variedOptions: {
     clock: ['lamport', 'vector', 'hybrid', 'interval'],
     countMax: [3, 65_535],

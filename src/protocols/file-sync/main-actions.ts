@@ -12,16 +12,32 @@ const editAndSync = (label: Text, edit: (text: string, note: string) => string):
   label,
   target: ({ role }) => role === 'client',
   request: 'save',
-  values: ({ nodes }) => ({ text: edit(...textAndNextNote(nodes)) }),
+  values: ({ nodes }) => ({ text: edit(...textAndNextNote(serverFileIn(nodes))) }),
+  onOwnNode: [{ values: ({ node }) => ({ text: edit(...textAndNextNote(latestUploadOf(node))) }) }],
   describeResponse: ({ sentBytes }) => ({
     sentence: msg('The file is in sync. New bytes in the delta: {sentBytes}.', { sentBytes }),
   }),
 })
 
-function textAndNextNote(nodes: ReadonlyMap<PeerId, FileSyncNode>): [text: string, note: string] {
+interface FileVersion {
+  readonly bytes: Uint8Array
+  readonly version: number
+}
+
+function serverFileIn(nodes: ReadonlyMap<PeerId, FileSyncNode>): FileVersion | undefined {
   const node = nodes.get(server)
-  if (node?.role !== 'server' || node.saved.bytes.length === 0) return [song, notes[0]!]
-  const { bytes, version } = node.saved
+  return node?.role === 'server' ? node.saved : undefined
+}
+
+function latestUploadOf(node: FileSyncNode): FileVersion | undefined {
+  if (node.role !== 'client') return undefined
+  const upload = [...node.uploads.values()].at(-1)
+  return upload && { bytes: upload.bytes, version: node.nextId }
+}
+
+function textAndNextNote(file: FileVersion | undefined): [text: string, note: string] {
+  if (file === undefined || file.bytes.length === 0) return [song, notes[0]!]
+  const { bytes, version } = file
   const text = utf8Decode(bytes)
   return [bytes.length > bytesMax ? [...text].slice(0, song.length).join('') : text, notes[version % notes.length]!]
 }

@@ -21,6 +21,15 @@ export const mainActions: readonly MainAction<FilesNode>[] = [
       const request = { type: 'download', metainfo: metainfoOf(titleOf(node)!) }
       return [...nodes].flatMap(([other, { metainfo }]) => (other === id || metainfo ? [] : { node: other, request }))
     },
+    // A peer that is busy with a file ignores the request.
+    onOwnNode: [
+      {
+        precededBy({ id, node, members }) {
+          const request = { type: 'download', metainfo: metainfoOf(titleOf(node)!) }
+          return members.flatMap(other => (other === id ? [] : { node: other, request }))
+        },
+      },
+    ],
     request: 'share',
     values: ({ node }) => ({ title: titleOf(node) }),
     describeResponse: () => ({ sentence: msg('This peer is now a seeder, and the leechers download from it.') }),

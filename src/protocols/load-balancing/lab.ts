@@ -2,7 +2,7 @@
 
 import { defaultFaultSchedule, defineLab, type Mutant, msg } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
-import { mainActions, workload } from './main-actions.ts'
+import { describeNode, mainActions, workload } from './main-actions.ts'
 import { properties } from './properties.ts'
 import { type LoadBalancingDecisions, type LoadBalancingOptions, loadBalancing } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
@@ -108,7 +108,7 @@ export default defineLab({
   properties,
   mutants,
   mainActions,
-  onRealPeers: { workload, quorum: () => 2 },
+  onRealPeers: { workload, quorum: () => 2, describeNode },
   faultSchedule: defaultFaultSchedule,
   variedOptions: {
     strategy: [

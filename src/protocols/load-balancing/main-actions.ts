@@ -1,6 +1,6 @@
 // The main actions of the load balancing lab, and its background requests in a live run.
 
-import { backgroundWorkload, type MainAction, msg } from '../../protocol.ts'
+import { backgroundWorkload, type MainAction, msg, type Text } from '../../protocol.ts'
 import { balancer, type LoadBalancing, type LoadBalancingNode } from './protocol.ts'
 
 const burstSize = 10
@@ -27,6 +27,15 @@ export const mainActions: readonly MainAction<LoadBalancingNode>[] = [
     describeResponse: (_response, { factor }) => ({
       sentence: msg('This server now takes {factor} times as long for each request.', { factor }),
     }),
+    onOwnNode: [
+      { label: msg('Slow down your server'), target: node => node.role === 'server' && node.slowness < slowFactor },
+      {
+        label: msg('Restore its speed'),
+        target: node => node.role === 'server' && node.slowness > 1,
+        values: () => ({ factor: 1 }),
+        describeResponse: () => ({ sentence: msg('This server runs at full speed again.') }),
+      },
+    ],
   },
   {
     label: msg('Crash a server'),
@@ -35,6 +44,9 @@ export const mainActions: readonly MainAction<LoadBalancingNode>[] = [
     isToggle: true,
   },
 ]
+
+export const describeNode = (node: LoadBalancingNode): Text =>
+  msg('Requests in progress: {count}.', { count: node.role === 'server' ? node.queue.length : node.requests.size })
 
 export const workload = backgroundWorkload<LoadBalancing>({
   clientCount: 6,

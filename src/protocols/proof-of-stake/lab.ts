@@ -75,7 +75,8 @@ export default defineLab({
       target: (node, id) => (stateOf(node).accounts.get(id)?.balance ?? 0) > node.clients.length,
       request: 'pay',
       isPersonal: true,
-      values: ({ id }) => ({ payer: id, payee: 'Max', amount: 1 }),
+      classmateLabel: msg('Pay to'),
+      values: ({ id, classmate }) => ({ payer: id, payee: classmate?.id ?? 'Max', amount: 1 }),
       describeResponse: () => ({ sentence: msg('The payment is finalized.') }),
     },
     {
@@ -85,7 +86,14 @@ export default defineLab({
     },
     { label: msg('Partition the network'), fault: 'partition' },
   ],
-  onRealPeers: { options: { slotMs: 2_000 } },
+  onRealPeers: {
+    options: { slotMs: 2_000 },
+    describeNode: (node, id) =>
+      msg('You have {balance, plural, one {# coin} other {# coins}} to spend, and a stake of {stake}.', {
+        balance: stateOf(node).accounts.get(id)?.balance ?? 0,
+        stake: stateOf(node).validators.get(id)?.stake ?? 0,
+      }),
+  },
   challenges,
   // Less than a third of the stake is Byzantine.
   faultSchedule: {

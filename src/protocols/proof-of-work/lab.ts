@@ -78,7 +78,9 @@ export default defineLab({
       target: canPay,
       request: 'pay',
       isPersonal: true,
-      values: ({ id }) => ({ payer: id, payee: 'Max', amount: 1, fee: 0 }),
+      // A student pays with the wallet.
+      onOwnNode: [],
+      values: ({ id, classmate }) => ({ payer: id, payee: classmate?.id ?? 'Max', amount: 1, fee: 0 }),
       describeResponse: (id, _values, node) => ({ sentence: describePayment(id, node) }),
     },
     { label: msg('Partition the network'), fault: 'partition' },

@@ -151,7 +151,10 @@ export default defineLab({
     },
     { label: msg('Partition the network'), fault: 'partition' },
   ],
-  onRealPeers: { options: { timeoutMs: 2_000, repairIntervalMs: 1_000 } },
+  onRealPeers: {
+    options: { timeoutMs: 2_000, repairIntervalMs: 1_000 },
+    quorum: (nodeCount, { writeQuorum, readQuorum }) => Math.min(nodeCount, Math.max(writeQuorum, readQuorum)),
+  },
   faultSchedule: quickRestartFaultSchedule,
   requestForms,
   variedOptions: {

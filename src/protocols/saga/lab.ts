@@ -126,6 +126,7 @@ export default defineLab({
       nodeCount: Infinity,
       values: ({ node }) => ({ traveler: travelerToCancel(node) }),
       describeResponse: () => ({ sentence: msg('The cancellation was accepted.') }),
+      onOwnNode: [{ nodeCount: 1 }],
     },
     {
       label: msg('Crash the last service'),

@@ -32,6 +32,13 @@ export const mainActions: readonly MainAction<SnapshotNode>[] = [
       [...nodes].flatMap(([peer, { saved }]) =>
         peer === id || saved.coins === 0 ? [] : { node: peer, request: { type: 'pay', to: id, coins: 1 } },
       ),
+    // A node without coins refuses to pay.
+    onOwnNode: [
+      {
+        precededBy: ({ id, members }) =>
+          members.flatMap(node => (node === id ? [] : { node, request: { type: 'pay', to: id, coins: 1 } })),
+      },
+    ],
     ...takeSnapshot,
   },
 ]

@@ -1,9 +1,14 @@
 // The two-phase commit lab, with its mutants and display names.
 
-import { defineLab, type Mutant, msg, quickRestartFaultSchedule } from '../../protocol.ts'
+import { defineLab, type Mutant, msg, quickRestartFaultSchedule, type Text } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
 import { properties } from './properties.ts'
-import { type TwoPhaseCommitDecisions, type TwoPhaseCommitOptions, twoPhaseCommit } from './protocol.ts'
+import {
+  type TwoPhaseCommitDecisions,
+  type TwoPhaseCommitNode,
+  type TwoPhaseCommitOptions,
+  twoPhaseCommit,
+} from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<TwoPhaseCommitOptions, TwoPhaseCommitDecisions>[] = [
@@ -72,6 +77,15 @@ const mutants: readonly Mutant<TwoPhaseCommitOptions, TwoPhaseCommitDecisions>[]
   },
 ]
 
+function describeNode(node: TwoPhaseCommitNode): Text | null {
+  if (node.role === 'coordinator') return null
+  const { prepared, traveler } = node.saved
+  if (prepared !== null) return msg('Your node voted yes. It is in doubt until it learns the decision.')
+  return traveler === null
+    ? msg('Your resource is free, so your node will vote yes.')
+    : msg('Your resource is booked for {traveler}, so your node will vote no.', { traveler })
+}
+
 export default defineLab({
   title: 'Two-phase commit',
   description:
@@ -115,10 +129,18 @@ export default defineLab({
       request: 'cancel',
       nodeCount: Infinity,
       describeResponse: () => ({ sentence: msg('The committed bookings are canceled.') }),
+      onOwnNode: [
+        {
+          label: msg('Cancel your booking'),
+          target: node => node.role === 'participant' && node.saved.traveler !== null,
+          nodeCount: 1,
+          describeResponse: () => ({ sentence: msg('Your resource is free for the next transaction.') }),
+        },
+      ],
     },
     { label: msg('Crash a participant'), target: ({ role }) => role === 'participant', fault: 'crash', isToggle: true },
   ],
-  onRealPeers: { options: { timeoutMs: 3_000, inDoubtMs: 2_000 } },
+  onRealPeers: { options: { timeoutMs: 3_000, inDoubtMs: 2_000 }, describeNode },
   alternatives: { protocols: ['saga'], scenario: 'agent-crashes' },
   faultSchedule: quickRestartFaultSchedule,
   variedOptions: { inDoubtMs: [10, 100] },

@@ -68,6 +68,8 @@ export interface ClassClusterOptions {
 
 /** What a device knows of its own node without a recording. The counts start when the page joins the run. */
 export interface OwnNode extends Pick<SummaryNode, 'id' | 'status' | 'role'> {
+  /** The scenario or the instructor has made the node Byzantine. */
+  readonly isTraitor: boolean
   readonly sent: number
   readonly received: number
 }
@@ -154,6 +156,7 @@ export class ClassCluster extends LabCluster {
       room,
       attributes: exercises === null ? attributes : pacedForPeople(attributes, exercises),
       nameOf: rememberNames(options),
+      isClass: true,
       onChange,
       onError,
     }
@@ -213,7 +216,7 @@ export class ClassCluster extends LabCluster {
     if (id === null) return null
     const [state, { sent, received, isPaused }] = [this.cluster.node(id), this.#ownActivity]
     const status = state === undefined ? 'down' : isPaused ? 'paused' : 'up'
-    return { id, status, role: roleNameOf(state), sent, received }
+    return { id, status, role: roleNameOf(state), isTraitor: this.cluster.isByzantine(id), sent, received }
   }
 
   #observeOwnNode(event: TraceEvent): void {
@@ -264,7 +267,12 @@ export class ClassCluster extends LabCluster {
   /** Applies the lesson's sides and traitors. Returns false if someone has healed the partition from the lab. */
   applyLesson({ sides, roles }: Lesson): boolean {
     if (this.#faults === null) return true
-    const traitors = roles.flatMap(({ student, role }) => (role === 'traitor' ? [student] : []))
+    // The scenario's own traitors keep their lies, whichever roles come and go.
+    const isScripted = (student: PeerId) =>
+      this.nodesOf(student).some(
+        ({ id, isBot }) => !isBot && this.config.initialFaultsOf(id, this.cluster.initialMembers).length > 0,
+      )
+    const traitors = roles.flatMap(({ student, role }) => (role === 'traitor' && !isScripted(student) ? [student] : []))
     // A group without a traitor does not need to be recorded.
     const recordedSession = () => this.startRecording().session
     const hasTraitor =

@@ -29,6 +29,11 @@ export class NodePlayer {
     this.#exercises = exercises
     this.#takeOver()
     cluster.on('change', () => this.#takeOver()) // A latecomer gets its node after it has joined.
+    // A fault is reported just before it applies. The scenario's faults arrive this way too, as the node starts.
+    cluster.watch(event => {
+      if (event.type === 'fault' && event.fault.type === 'byzantine' && event.fault.node === this.#node)
+        queueMicrotask(() => this.#play())
+    })
   }
 
   /** What the node is waiting for. It stays the same object until the node moves on. */
@@ -69,9 +74,12 @@ export class NodePlayer {
     this.#play()
   }
 
+  /** The questions are about what an honest node should do, so a traitor gets none. */
   #play(): void {
-    const decisions = this.#isHandedBack ? [] : Object.keys(this.#exercises.questions)
-    if (this.#node !== null) this.#cluster.play(this.#node, { decisions })
+    const node = this.#node
+    if (node === null) return
+    const isPlayed = !this.#isHandedBack && !this.#cluster.isByzantine(node)
+    this.#cluster.play(node, { decisions: isPlayed ? Object.keys(this.#exercises.questions) : [] })
   }
 }
 

@@ -1,4 +1,4 @@
-// Finds the messages that a student's node has received, and the lab's actions that the student can perform on it.
+// Finds what a student's node has received and done, and the lab's actions that the student can perform on it.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { mainActionsOf, type RequestAction } from '../../lab/interactive/perform-main-action.ts'
@@ -6,6 +6,7 @@ import { leadersOf } from '../../lab/interactive/send-request.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 
 const messagesShownMax = 4
+const eventsShownMax = 3
 /** A message that repeats within this time keeps its place in the list, so that heartbeats do not reshuffle it. */
 const repeatMs = 3000
 
@@ -34,11 +35,23 @@ export function recentMessagesOf({ history, atMs: nowMs }: LabSession, node: Pee
   return listed.filter(received => newest.includes(received))
 }
 
+/** What the node has announced most recently, newest first, as far as the lab has sentences for it. */
+export function recentEventsOf({ history, lab }: LabSession, node: PeerId): readonly { readonly type: string }[] {
+  const recent: { readonly type: string }[] = []
+  for (let index = history.length - 1; index >= 0 && recent.length < eventsShownMax; index--) {
+    const event = history.events[index]!
+    if (event.type !== 'step' || event.node !== node) continue
+    const emitted = event.effects.flatMap(effect => (effect.type === 'emit' ? [effect.event] : []))
+    recent.push(...emitted.filter(({ type }) => lab.eventTexts?.[type] !== undefined).reverse())
+  }
+  return recent.slice(0, eventsShownMax)
+}
+
 /** The main actions that send a request to a single node, restricted to the student's own. Faults are the instructor's. */
 export const ownActionsOf = (session: LabSession): readonly RequestAction[] =>
-  mainActionsOf(session).flatMap(action =>
-    'request' in action && (action.nodeCount ?? 1) === 1 ? [{ ...action, isPersonal: true as const }] : [],
-  )
+  mainActionsOf(session)
+    .flatMap(action => ('request' in action ? (action.onOwnNode ?? [{}]).map(own => ({ ...action, ...own })) : []))
+    .flatMap(action => ((action.nodeCount ?? 1) === 1 ? [{ ...action, isPersonal: true as const }] : []))
 
 /** A bot that becomes the leader has nobody to send it requests, so the student whose device runs it gets its actions. */
 export function botActionsOf(session: LabSession): readonly { readonly bot: PeerId; readonly action: RequestAction }[] {

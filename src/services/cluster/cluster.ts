@@ -213,7 +213,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   /** Whether enough nodes are reachable. Injected faults do not count, since they can be undone without a restart. */
   get hasQuorum(): boolean {
     const { nodes } = this
-    const needed = this.#options.quorum?.(nodes.length) ?? Math.floor(nodes.length / 2) + 1
+    const needed = this.#options.quorum?.(nodes.length, this.config) ?? Math.floor(nodes.length / 2) + 1
     return nodes.filter(({ isReachable }) => isReachable).length >= needed
   }
 
@@ -230,6 +230,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   /** The state of a node that this peer runs, unless it is down. Use `record()` to see the others. */
   node(id: PeerId): Node | undefined {
     return this.#run.environment.hosts.get(id)?.node
+  }
+
+  /** Whether a node that this peer runs tampers with its messages. @internal */
+  isByzantine(id: PeerId): boolean {
+    return this.#run.environment.hosts.get(id)?.isHonest === false
   }
 
   /** Lets a person make decisions for a node that this peer runs, until this run ends. @internal */

@@ -25,7 +25,12 @@ export interface ClusterOptions<V extends ProtocolSchema = any, Node = any> {
    */
   readonly isOpen?: boolean
   /** How many nodes must be reachable for `hasQuorum`. Default: a majority. */
-  readonly quorum?: (memberCount: number) => number
+  readonly quorum?: (memberCount: number, config: string) => number
+  /**
+   * Faults that a node has from its first step, and again after a reload. One that is injected could arrive too late.
+   * @internal
+   */
+  readonly initialFaults?: (node: PeerId, config: string, initialMembers: readonly PeerId[]) => readonly Fault[]
   readonly permissions?: ClusterPermissions
   /** Where nodes keep their disks. Default: the room's storage. */
   readonly storage?: KeyValueStorage

@@ -164,11 +164,24 @@ export class RunFollower<V extends ProtocolSchema, Node> {
 
   #start(manifest: RunManifest, clock: SynchronizedClock, diskId: number, saved?: SavedRun): void {
     if (this.#isClosed) return
-    const { room, channel, isReachable, onEvent, warn } = this.#options
+    const { room, channel, isReachable, onEvent, warn, initialFaults } = this.#options
     const protocol = this.directory.protocolOf(manifest)
     const store = this.#store
     this.run = new Run(
-      { self: room.self, room, manifest, protocol, clock, channel, store, diskId, isReachable, onEvent, warn },
+      {
+        self: room.self,
+        room,
+        manifest,
+        protocol,
+        clock,
+        channel,
+        store,
+        diskId,
+        isReachable,
+        onEvent,
+        warn,
+        initialFaults,
+      },
       saved?.disks ?? new Map(),
     )
     this.#update(this.run, manifest, saved?.conditions)

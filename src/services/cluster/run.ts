@@ -21,7 +21,7 @@ import type { SynchronizedClock } from './clock.ts'
 import { faultsBetween, initialConditions, liveNetwork, type RunConditions } from './conditions.ts'
 import { hostOf, type ManifestNode, nodesOn, type RunManifest } from './manifest.ts'
 import type { ClusterChannel, NodeMessage } from './messages.ts'
-import type { Warn } from './options.ts'
+import type { ClusterOptions, Warn } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { EventLog } from './recording/event-log.ts'
 import { checkpointOf, encodeConditions, encodeEvent, faultEvent } from './recording/log-entry.ts'
@@ -40,6 +40,7 @@ export interface RunOptions<V extends ProtocolSchema, Node> {
   readonly isReachable: (peer: PeerId) => boolean
   readonly onEvent: (event: TraceEvent<V>) => void
   readonly warn: Warn
+  readonly initialFaults: ClusterOptions['initialFaults']
 }
 
 export class Run<V extends ProtocolSchema = any, Node = any> {
@@ -151,13 +152,14 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   }
 
   #startNode(node: PeerId): void {
-    const { protocol, diskId, warn } = this.options
+    const { protocol, diskId, warn, initialFaults } = this.options
     if (this.nodes.find(({ id }) => id === node)!.diskId !== diskId) return this.#keepDown(node)
     const disk = this.#unreadDisks.get(node) ?? null
     try {
       const durable = disk === null ? undefined : diskFormatOf(protocol.schema).decode(disk)
       this.#unreadDisks.delete(node)
-      this.environment.startNode(node, durable, null)
+      const faults = initialFaults?.(node, this.manifest.config, this.initialMembers)
+      this.environment.startNode(node, durable, null, faults)
     } catch (error) {
       if (!(error instanceof StorageError || error instanceof MalformedError)) throw error
       warn(node, `its disk is unreadable, so it stays down: ${error.message}`)

@@ -1,12 +1,14 @@
 // The setup of a live run as text: the scenario, mutant, node count and options that its creator chose. It arrives from
 // other peers, so every field is validated.
 
-import type { PeerId } from '../../engine/core/ids.ts'
+import { memberIds, type PeerId } from '../../engine/core/ids.ts'
 import type { Protocol } from '../../engine/core/protocol.ts'
 import type { WireValue } from '../../engine/core/wire-value.ts'
-import { type Lab, worstFaultScheduleOf } from '../../lab/define-lab.ts'
+import type { Fault } from '../../engine/faults/fault.ts'
+import { findByName, type Lab, worstFaultScheduleOf } from '../../lab/define-lab.ts'
 import { prepareExperiment } from '../../lab/experiment.ts'
 import { experimentFromAttributes, type LabAttributes } from '../../lab/experiment-from-attributes.ts'
+import { traitorFaultsIn } from '../../lab/interactive/inject-faults.ts'
 import { InvalidAttributeError } from '../../lab/invalid-attribute-error.ts'
 import type { Scenario } from '../../lab/scenario.ts'
 import { traceHeaderOf } from '../../lab/trace-header-from-experiment.ts'
@@ -32,8 +34,12 @@ export interface LabClusterConfig {
   readonly acceptsJoins: boolean
   /** The lab started this run by itself, to give a new tab a node. */
   readonly isAutomatic: boolean
-  /** This node lies from its first step. A fault that another peer injects could arrive too late for that. */
+  /** This node is the run's only traitor. Null keeps the traitors of the scenario. */
   readonly traitor: PeerId | null
+  /** How many of this many nodes must be reachable for the run to make progress. */
+  quorumOf(nodeCount: number): number
+  /** The faults that make a node a traitor from its first step. Empty for a loyal node. */
+  initialFaultsOf(node: PeerId, initialMembers: readonly PeerId[]): readonly Fault[]
 }
 
 /** What sets one run apart from others with the same attributes. */
@@ -74,7 +80,10 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
   }
   const [scenario, mutant, options] = [field('scenario'), field('mutant'), field('options')]
   const { hasNodePerParticipant = false, initialNodes = hasNodePerParticipant ? 1 : null } = lab.onRealPeers ?? {}
-  const nodes = field('nodes') || (initialNodes === null ? null : `${initialNodes}`)
+  const named = findByName(lab.scenarios, 'scenario', experimentFromAttributes(lab, { scenario, mutant }).scenario!)
+  // Fewer nodes might not tolerate the scenario's traitors.
+  const nodesNeeded = scriptedTraitorsOf(named).length > 0 ? named.nodeCount : 0
+  const nodes = field('nodes') || (initialNodes === null ? null : `${Math.max(initialNodes, nodesNeeded)}`)
   const chosen = experimentFromAttributes(lab, { scenario, mutant, nodes, options })
   const experiment = {
     ...chosen,
@@ -86,6 +95,7 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
   const count = header.nodes.length
   if (count > liveNodesMax) throw new TooManyNodesError(count)
   const grownCount = field('nodes') ? count : Math.max(count, automaticNodesMax)
+  const traitor = field('traitor') as PeerId | null // It is only ever compared with the IDs of nodes.
   return {
     text,
     attributes: { scenario, mutant, nodes: field('nodes'), options },
@@ -97,8 +107,36 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
     nodesMax: hasNodePerParticipant ? liveNodesMax : grownCount,
     acceptsJoins: hasNodePerParticipant || (!field('nodes') && Boolean(worstFaultScheduleOf(lab).weights.join)),
     isAutomatic: record.isAutomatic === true,
-    traitor: field('traitor') as PeerId | null, // It is only ever compared with the IDs of nodes.
+    traitor,
+    quorumOf: nodeCount =>
+      lab.onRealPeers?.quorum?.(nodeCount, prepared.options) ?? (hasNodePerParticipant ? 1 : (nodeCount >> 1) + 1),
+    initialFaultsOf(node, members) {
+      if (traitor !== null) return node === traitor ? traitorFaultsIn(lab, members, node) : []
+      return traitorsAmong(members, named).flatMap(fault =>
+        fault.node === node
+          ? { ...fault, actions: fault.actions.map(lie => lab.onRealPeers?.adaptLie?.(lie) ?? lie) }
+          : [],
+      )
+    },
   }
+}
+
+type ByzantineFault = Extract<Fault, { readonly type: 'byzantine' }>
+
+/** A live run has no script, so each of the scenario's nodes that ever lies does so from the start, in its first way. */
+function scriptedTraitorsOf({ script = [], nodeCount }: Scenario): readonly ByzantineFault[] {
+  const faults = script.flatMap(line => ('fault' in line && line.fault.type === 'byzantine' ? line.fault : []))
+  return memberIds(nodeCount).flatMap(node => faults.find(fault => fault.node === node) ?? [])
+}
+
+/** If the run lacks a traitor's node, the last loyal node takes its place. The first node often leads, so it never does. */
+function traitorsAmong(members: readonly PeerId[], scenario: Scenario): readonly ByzantineFault[] {
+  const scripted = scriptedTraitorsOf(scenario)
+  const substitutes = members.slice(1).filter(member => scripted.every(({ node }) => node !== member))
+  return scripted.flatMap(fault => {
+    const node = members.includes(fault.node) ? fault.node : substitutes.pop()
+    return node === undefined ? [] : { ...fault, node }
+  })
 }
 
 function parseJsonRecord(text: string): Readonly<Record<string, unknown>> {

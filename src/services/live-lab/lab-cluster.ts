@@ -28,6 +28,8 @@ export interface LabClusterOptions {
   readonly isPrivate?: boolean
   /** Names a participant, even one who has left. Without it, the diagram shows only node IDs. */
   readonly nameOf?: (peer: PeerId) => string
+  /** See `LabSession.isClass`. */
+  readonly isClass?: boolean
   /** The participants, their nodes or the quorum changed. */
   readonly onChange: () => void
   /** `details` is for developers: it is in English, and may contain peer IDs. */
@@ -51,20 +53,16 @@ export async function openLabCluster(
   open: (settings: ClusterOptions<any, any> & RunSettings) => Promise<RoomCluster>,
 ): Promise<OpenedCluster> {
   const { lab, attributes } = options
-  const {
-    wallet,
-    hasNodePerParticipant = false,
-    quorum = hasNodePerParticipant ? () => 1 : undefined,
-  } = lab.onRealPeers ?? {}
   // A link joins without a click, even in a hidden frame, and must not start mining.
-  if (wallet !== undefined && globalThis.navigator?.userActivation?.hasBeenActive === false)
+  if (lab.onRealPeers?.wallet !== undefined && globalThis.navigator?.userActivation?.hasBeenActive === false)
     (await import('../mining/page-miner.ts')).pageMiner.stop('user')
   const configReader = new LabClusterConfigReader(lab)
   const cluster = await open({
     ...runSettingsOf(configReader.write(attributes), options, 1),
     name: `lab ${lab.name}`,
     protocol: config => configReader.read(config).protocol,
-    ...(quorum === undefined ? {} : { quorum }),
+    quorum: (memberCount, config) => configReader.read(config).quorumOf(memberCount),
+    initialFaults: (node, config, members) => configReader.read(config).initialFaultsOf(node, members),
   })
   return { cluster, configReader }
 }
@@ -114,6 +112,9 @@ export abstract class LabCluster {
   get isFirstHost(): boolean {
     return this.cluster.nodes.find(node => node.isReachable)?.peer === this.cluster.self
   }
+
+  /** The participant who runs a node of the current run. */
+  readonly hostOf = (id: PeerId): NodeOwner | null => this.#hostOf(this.cluster.nodes.find(node => node.id === id))
 
   /** Leaves the cluster, which crashes this page's nodes. The recording stays. */
   async close(): Promise<void> {
@@ -228,7 +229,7 @@ export abstract class LabCluster {
       session.notifyListeners()
     })
     const hostOf = (id: PeerId) => this.#hostOf(nodes.find(node => node.id === id))
-    const session: LabSession = new LabSession(run, () => cluster.ownNode, hostOf)
+    const session: LabSession = new LabSession(run, () => cluster.ownNode, hostOf, this.#options.isClass)
     recording.on('caught-up', () => session.notifyListeners())
     let isRedrawPending = false
     recording.watch(() => {

@@ -3,7 +3,6 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Workload } from '../../engine/trace/workload.ts'
 import type { OpenedSession } from '../../lab/experiment-from-attributes.ts'
-import { traitorFaults } from '../../lab/interactive/inject-faults.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { joinOrCreateCluster } from '../cluster/open-cluster.ts'
 import type { Recording } from '../cluster/recording/recording.ts'
@@ -49,9 +48,6 @@ export class LiveLabSession extends LabCluster {
       void this.close() // Otherwise its nodes would keep running unseen.
       throw error
     }
-    cluster.watch(event => {
-      if (event.type === 'step' && event.input.type === 'start') queueMicrotask(() => this.#turnTraitor(event.node))
-    })
     this.#placeWorkload()
   }
 
@@ -167,11 +163,5 @@ export class LiveLabSession extends LabCluster {
 
   #placeWorkload(): void {
     this.placeWorkload(this.workloadSwitch.isOn ? this.workload : undefined)
-  }
-
-  /** Called whenever one of this page's nodes has started. */
-  #turnTraitor(node: PeerId): void {
-    if (node !== this.config.traitor) return
-    for (const fault of traitorFaults(this.session, node)) this.cluster.injectFault(fault)
   }
 }

@@ -127,14 +127,15 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
     return this.#options.members()
   }
 
-  /** Starts the node synchronously. */
-  startNode(node: PeerId, durable: Durable<V> | undefined, cause: number | null): void {
+  /** Starts the node synchronously. `faults` apply from its first step. */
+  startNode(node: PeerId, durable: Durable<V> | undefined, cause: number | null, faults: readonly Fault[] = []): void {
     const networkRandom = new SeededRandom(deriveSeed(this.seed, 'network', node))
     const host: LiveHost<V, Node> = new Host({ peer: node, networkRandom, durable }, this)
     this.hosts.set(node, host)
     this.#inboxLimits.set(host, new InboxLimit())
     const player = this.#players.get(node)
     if (player !== undefined) host.play(player)
+    for (const fault of faults) this.injectFault(fault, index => this.applyFault(fault, index))
     this.#crashNodeOnError(host, () => host.start(cause))
   }
 

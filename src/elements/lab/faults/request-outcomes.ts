@@ -35,7 +35,7 @@ function renderOutcome(sent: SentRequest, context: OutcomeContext): TemplateResu
   const values = Object.entries(sent.values).map(([field, value]) => formatter.value(value, field))
   return html`<p class=${description.type}>
     <span>${description.sentence}</span>
-    <small class="quiet">${[sent.action.node, formatter.name(sent.formName), ...values].join(' · ')}</small>
+    <small class="quiet">${[formatter.node(sent.action.node), formatter.name(sent.formName), ...values].join(' · ')}</small>
   </p>`
 }
 
@@ -43,7 +43,7 @@ function renderOutcome(sent: SentRequest, context: OutcomeContext): TemplateResu
 export function describeOutcome(sent: SentRequest, context: OutcomeContext): OutcomeDescription | null {
   const { session, t, formatter } = context
   const status = statusOf(sent, session)
-  const { node } = sent.action
+  const node = formatter.node(sent.action.node)
   switch (status?.type) {
     case undefined:
       return null
@@ -67,7 +67,7 @@ export function describeOutcome(sent: SentRequest, context: OutcomeContext): Out
       const advice =
         sent.otherLeader === null
           ? ''
-          : ` ${t('Its leader is {leader}, so send the request there.', { leader: sent.otherLeader })}`
+          : ` ${t('Its leader is {leader}, so send the request there.', { leader: formatter.node(sent.otherLeader) })}`
       return {
         type: 'refused',
         sentence:
@@ -106,7 +106,7 @@ function describeResponse(
   }
   const sentence =
     response === undefined
-      ? t('{node} answers: done.', { node: action.node })
-      : t('{node} answers: {answer}.', { node: action.node, answer: formatter.value(response) })
+      ? t('{node} answers: done.', { node: formatter.node(action.node) })
+      : t('{node} answers: {answer}.', { node: formatter.node(action.node), answer: formatter.value(response) })
   return { type: 'answered', sentence }
 }

@@ -4,7 +4,13 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Fields } from '../../../engine/core/schema.ts'
 import { injectFaults } from '../../../lab/interactive/inject-faults.ts'
-import { nodeToAsk, requestFormsOf, type SentRequest, sendRequest } from '../../../lab/interactive/send-request.ts'
+import {
+  nodeToAsk,
+  ownClientNameOf,
+  requestFormsOf,
+  type SentRequest,
+  sendRequest,
+} from '../../../lab/interactive/send-request.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
 import type { RequestForm } from '../../../lab/request-forms.ts'
@@ -215,7 +221,7 @@ export class SwarmFaults extends LabViewElement {
         </select></label
       >
       ${Object.entries((forms[name]?.fields ?? {}) as Fields).map(([field, schema]) =>
-        renderSchemaControl(field, schema, initialValueOf(forms[name]!, field), this.#controlContext(session)),
+        renderSchemaControl(field, schema, initialValueOf(forms[name]!, field, session), this.#controlContext(session)),
       )}
       <button>${t('Send to {node}', { node: node ?? '' })}</button>
     </form>`
@@ -270,8 +276,8 @@ export class SwarmFaults extends LabViewElement {
   }
 }
 
-const initialValueOf = ({ nameField, defaults }: RequestForm, field: string): unknown =>
-  field === nameField ? clientName() : defaults?.[field]
+const initialValueOf = ({ nameField, defaults }: RequestForm, field: string, session: LabSession): unknown =>
+  field === nameField ? (ownClientNameOf(session) ?? clientName()) : defaults?.[field]
 
 const selectedValue = (event: Event): string => (event.target as HTMLSelectElement).value
 

@@ -29,6 +29,7 @@ const minerStyles = css`
   meter::-webkit-meter-optimum-value { background: var(--accent); }
   meter::-moz-meter-bar { background: var(--accent); }
   input, select { min-block-size: 2.25rem; min-inline-size: 0; max-inline-size: 16rem; padding: 0 var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-control); background: var(--ground); }
+  summary { min-block-size: 2.25rem; align-content: center; font-size: var(--small); cursor: pointer; }
   .payment { overflow-wrap: anywhere; }
 `
 
@@ -80,6 +81,8 @@ export class SwarmMiners extends LitElement {
     wallet: { attribute: false },
     names: { attribute: false },
     mayMine: { attribute: false },
+    isClass: { attribute: false },
+    isCompact: { attribute: false },
   }
 
   /** The element is empty until this and `wallet` are set. */
@@ -90,6 +93,10 @@ export class SwarmMiners extends LitElement {
   declare names: ReadonlyMap<PeerId, string>
   /** Whether this participant is allowed to mine. */
   declare mayMine: boolean
+  /** `names` replace the nodes' IDs, instead of accompanying them. */
+  declare isClass: boolean
+  /** For a phone: shows the balance, and folds the other accounts away. */
+  declare isCompact: boolean
   readonly #language = new LocalizeController(this)
   readonly #visibility = new VisibilityController(this)
   #payer: NodePayer | null = null
@@ -101,6 +108,7 @@ export class SwarmMiners extends LitElement {
     this.cluster = this.wallet = null
     this.names = new Map()
     this.mayMine = true
+    this.isClass = this.isCompact = false
   }
 
   override connectedCallback(): void {
@@ -134,7 +142,7 @@ export class SwarmMiners extends LitElement {
     // If this page is mining, the user must be able to see that and stop it, whatever other peers do to the run.
     const showsMiner = this.mayMine && (self !== undefined || pageMiner.hasSearches)
     return html`<section aria-labelledby="title">
-      <h4 id="title">${t('Miner and wallet')}</h4>
+      <h4 id="title" class=${this.isCompact ? 'unseen' : nothing}>${t('Miner and wallet')}</h4>
       ${showsMiner ? this.#renderMiner() : nothing}
       ${self === undefined ? html`<p role="status">${t('Your miner is starting…')}</p>` : this.#renderWallet(cluster, self, wallet)}
     </section>`
@@ -145,8 +153,14 @@ export class SwarmMiners extends LitElement {
       this.#payer = new NodePayer(cluster, self, wallet, () => this.requestUpdate())
     const nameOf = (node: PeerId) => this.#nameOf(node)
     const peers = { members: cluster.members.map(id => ({ id })), nameOf, labelOf: nameOf }
-    return html`${this.#renderAccounts(cluster.members, self, this.#payer.accounts)}
-      ${this.#payer.recipients.length === 0 ? nothing : renderPayForm(this.#payer, { t: this.#language.t, peers })}`
+    const { t } = this.#language
+    const { accounts, recipients } = this.#payer
+    const table = this.#renderAccounts(cluster.members, self, accounts)
+    const form = recipients.length === 0 ? nothing : renderPayForm(this.#payer, { t, peers })
+    if (!this.isCompact) return html`${table} ${form}`
+    const balance = accounts.find(({ owner }) => owner === self)?.amount ?? 0
+    return html`<p class="balance number"><b>${t('You have {balance, plural, one {# coin} other {# coins}}.', { balance })}</b></p>
+      ${form} <details><summary>${t('All accounts')}</summary>${table}</details>`
   }
 
   #renderMiner(): TemplateResult {
@@ -184,8 +198,9 @@ export class SwarmMiners extends LitElement {
     </table>`
   }
 
-  /** Labs name nodes in their diagrams, so both names are shown. */
+  /** Outside a class, diagrams show the nodes' IDs, so both names are needed. */
   #nameOf(node: PeerId): string {
+    if (this.isClass) return this.names.get(node) ?? node
     return `${this.names.get(node) ?? this.#language.t('away')} · ${node}`
   }
 

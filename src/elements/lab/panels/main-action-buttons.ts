@@ -9,6 +9,7 @@ import {
   runAgain,
   undoingFaultOf,
 } from '../../../lab/interactive/perform-main-action.ts'
+import { ownClientNameOf } from '../../../lab/interactive/send-request.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { MainAction } from '../../../lab/main-action.ts'
 import { mayCrashNodes, mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
@@ -49,7 +50,7 @@ export class MainActionButtons {
     const labelOf = (action: MainAction) => {
       const undoing = undoingFaultOf(action, session)
       if (undoing === null) return formatter.t(action.label)
-      return undoingLabel(undoing.type, 'node' in undoing ? undoing.node : null, t)
+      return undoingLabel(undoing.type, 'node' in undoing ? (formatter.node(undoing.node) as PeerId) : null, t)
     }
     const button = (label: string, press: () => void) => html`<button type="button" @click=${press}>${label}</button>`
     const again = () => {
@@ -99,7 +100,7 @@ export class MainActionButtons {
     const cluster = this.#cluster()
     return {
       session,
-      user: cluster?.userName || clientName() || defaultUser,
+      user: ownClientNameOf(session) || cluster?.userName || clientName() || defaultUser,
       restartLive: traitor => void cluster?.runAgain(traitor),
     }
   }

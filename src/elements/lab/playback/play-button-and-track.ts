@@ -1,11 +1,13 @@
 // The player has Back, Next and Play buttons, and a track with a labeled step for the setup and for each moment of the run.
 
 import { html, nothing, type TemplateResult } from 'lit'
+import { withNames } from '../../../diagrams/model/node-names.ts'
 import { styled } from '../../../diagrams/style-map.ts'
 import { msg } from '../../../engine/core/text.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { momentsOf, type TrackMoment, trackMomentsOf } from '../../../lab/player-moments.ts'
 import { type CaptionTexts, textsOfMoment } from '../caption.ts'
+import { classNamesOf } from '../node-owners.ts'
 import type { PlaybackController } from './controller.ts'
 import { secondsText, setupPositionOf, stepToMoment } from './steps.ts'
 import { fractionOf, seekToFraction } from './track-scale.ts'
@@ -30,7 +32,8 @@ export function renderPlayer(options: PlayerOptions): TemplateResult {
   const moments = trackMomentsOf(run)
   const [first] = momentsOf(run)
   const firstTitle = first?.type === 'authored' ? textsOfMoment(first, session, texts).title : t('Setup')
-  const titles = [firstTitle, ...moments.map(moment => textsOfMoment(moment, session, texts).title)]
+  const names = classNamesOf(session, t)
+  const titles = [firstTitle, ...moments.map(moment => withNames(textsOfMoment(moment, session, texts).title, names))]
   const current = moments.findLastIndex(({ type, position }) => type !== 'missing' && position <= session.position) + 1
   const fraction = fractionOf(session)
   const command = playback.isPlaying ? 'pause' : playback.isAtEnd ? 'replay' : 'play'

@@ -1,6 +1,6 @@
 // The main actions and live settings that PBFT and HotStuff share. Each lab supplies its paper's word for the leader.
 
-import { type MainAction, msg, type Text } from '../../../protocol.ts'
+import { type ByzantineAction, type MainAction, msg, type Text } from '../../../protocol.ts'
 import { unsoldSeat } from '../replicated-logs/theatre-seats.ts'
 import { primaryOf, type ReplicaNode } from './replica-node.ts'
 import { lightWorkload } from './workload.ts'
@@ -26,8 +26,15 @@ export const replicaActions = (crashLabel: Text): readonly MainAction<ReplicaNod
   },
 ]
 
+/** A scenario's primary may propose a request that a scripted client signed. Without that client, it has no valid signature. */
+function adaptLie(action: ByzantineAction): ByzantineAction {
+  if (action.type !== 'claim' || !action.field.endsWith('request') || action.value === null) return action
+  return { ...action, value: { ...(action.value as object), signature: new Uint8Array(64) } }
+}
+
 export const replicasOnRealPeers = {
   options: { viewChangeTimeoutMs: 2_000, viewChangeTimeoutMaxMs: 8_000, retransmissionMs: 1_000 },
   quorum: (nodeCount: number) => Math.ceil((2 * nodeCount) / 3),
   workload: lightWorkload,
+  adaptLie,
 }

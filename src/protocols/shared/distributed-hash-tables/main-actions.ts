@@ -43,6 +43,13 @@ export const phoneBookActions = <Node extends Store>(
       return { key: keyAt(index), value: `555 0${100 + (index % 100)}` }
     },
     describeResponse: (_response, { key, value }) => ({ sentence: msg('Stored {key} = {value}.', { key, value }) }),
+    // A student cannot tell which keys exist, so each one stores a number under their own name.
+    onOwnNode: [
+      {
+        target: isReady,
+        values: ({ user, nowMs }) => ({ key: user, value: `555 0${100 + (Math.floor(nowMs) % 100)}` }),
+      },
+    ],
   },
   {
     label: msg('Look up a key'),
@@ -55,6 +62,13 @@ export const phoneBookActions = <Node extends Store>(
       value === null
         ? { sentence: msg('The lookup found no value for {key}.', { key }), isNegative: true }
         : { sentence: msg('Found {key} = {value}.', { key, value }) },
+    onOwnNode: [
+      {
+        target: isReady,
+        classmateLabel: msg('Key'),
+        values: ({ user, classmate }) => ({ key: classmate?.user ?? user }),
+      },
+    ],
   },
 ]
 

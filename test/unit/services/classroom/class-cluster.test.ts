@@ -18,8 +18,8 @@ afterEach(async () => {
   pageMiner.resume('user')
 })
 
-function startClass(protocol: string) {
-  theClass = new InMemoryClass(protocol)
+function startClass(protocol: string, scenario: string | null = null) {
+  theClass = new InMemoryClass(protocol, { scenario })
   return theClass.start()
 }
 
@@ -89,7 +89,7 @@ it('does not report a host ready before it has met the other hosts, whose messag
 })
 
 it("makes a traitor's node honest again if the student loses the role while away", async () => {
-  const { ofInstructor, ofAnn } = await startClass('pbft')
+  const { ofInstructor, ofAnn } = await startClass('pbft', 'busy')
   const { history } = ofAnn.session!
   const honesty = () => ofAnn.nodesOf(ann).map(({ id }) => history.nodeAt(id, history.length).isHonest)
   const roles = [{ student: ann, role: 'traitor' }] as const

@@ -3,24 +3,25 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { summaryDrawerFor } from '../../../../src/elements/classroom/class-texts.ts'
 import { describeOutcome } from '../../../../src/elements/lab/faults/request-outcomes.ts'
-import { nodeNamesOf } from '../../../../src/elements/lab/node-owners.ts'
+import { classNamesOf, nodeNamesOf } from '../../../../src/elements/lab/node-owners.ts'
 import { labNames } from '../../../../src/elements/lab/protocol-loaders.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { msg } from '../../../../src/engine/core/text.ts'
 import { performMainAction, targetsOf } from '../../../../src/lab/interactive/perform-main-action.ts'
-import type { SentRequest } from '../../../../src/lab/interactive/send-request.ts'
+import { classmatesOf, ownClientNameOf, type SentRequest } from '../../../../src/lab/interactive/send-request.ts'
 import { LocalizedFormatter } from '../../../../src/lab/localized-formatter.ts'
 import { violationsOf } from '../../../../src/lab/player-moments.ts'
 import { englishLabTexts } from '../../../../src/lab/texts.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import type { ClassCluster } from '../../../../src/services/classroom/class-cluster.ts'
 import type { RunAttributes } from '../../../../src/services/classroom/lesson.ts'
-import { ownActionsOf, recentMessagesOf } from '../../../../src/services/classroom/own-node-activity.ts'
+import { ownActionsOf, recentEventsOf, recentMessagesOf } from '../../../../src/services/classroom/own-node-activity.ts'
 import { summarizeRun } from '../../../../src/services/classroom/summarize-run.ts'
 import { EventLog } from '../../../../src/services/cluster/recording/event-log.ts'
 import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
 import { isInSample } from '../../../support/tiers.ts'
-import { InMemoryClass } from './in-memory-class.ts'
+import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { ann, bob, InMemoryClass } from './in-memory-class.ts'
 
 const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms)
 const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
@@ -52,11 +53,24 @@ function latest({ localSession: session }: ClassCluster) {
   return session
 }
 
-const formatterOf = (run: ClassCluster) =>
-  new LocalizedFormatter({}, english, nodeNamesOf(run.localSession, run.cluster.members, english))
+const formatterOf = (run: ClassCluster) => new LocalizedFormatter({}, english, classNamesOf(run.localSession, english))
 
 const perform = (run: ClassCluster, index: number) =>
-  performMainAction(ownActionsOf(run.localSession)[index]!, { session: latest(run), user: 'Ann', restartLive() {} })
+  performMainAction(ownActionsOf(run.localSession)[index]!, {
+    session: latest(run),
+    user: ownClientNameOf(run.localSession)!,
+    restartLive() {},
+  })
+
+/** Performs an action, and returns a function that reads its outcome as the student does. */
+async function act(run: ClassCluster, index: number, durationMs = 2000): Promise<() => string> {
+  const [sent] = perform(run, index) as [SentRequest]
+  await wait(durationMs)
+  return () => describeOutcome(sent, { session: latest(run), t: english, formatter: formatterOf(run) })!.sentence
+}
+
+const traitorsIn = ({ session }: ClassCluster) =>
+  session!.members.filter(node => !session!.history.nodeAt(node, session!.history.length).isHonest)
 
 /** Answers the current question, and returns its prompt. */
 function answer(run: ClassCluster, label: string): string {
@@ -163,4 +177,105 @@ it('ignores an answer to a question that a crash has withdrawn', async () => {
   expect(describeOutcome(sent, { session: latest(ofAnn), t: formatter.t, formatter })!.sentence).toMatch(
     /^No answer from ann/,
   )
+})
+
+it('lets a student look up a classmate’s key, which follows a rename because it holds no name', async () => {
+  const { ofAnn, ofBob } = await startClass('kademlia', { nodes: null })
+  expect((await act(ofBob, 1))()).toBe('The lookup found no value for ann.')
+  expect((await act(ofAnn, 0))()).toMatch(/^Stored ann = 555 0\d{3}\.$/)
+  const outcome = await act(ofBob, 1)
+  expect(outcome()).toMatch(/^Found ann = 555/)
+  ofAnn.room.setName('Annie')
+  await wait(1000)
+  expect(outcome()).toMatch(/^Found Annie = 555/)
+})
+
+it('pays a classmate rather than a bot', async () => {
+  const { ofAnn, ofBob } = await startClass('proof-of-stake')
+  expect([ofAnn, ofBob].map(run => classmatesOf(run.localSession))).toEqual([[n2], [n1]])
+  expect((await act(ofBob, 0, 28_000))()).toBe('The payment is finalized.')
+  expect(ofBob.localSession.run.actions[0]!.action).toMatchObject({ request: { payer: n2, payee: n1 } })
+})
+
+it('lets a participant free its resource after a commit, and tells it what its node has done', async () => {
+  const { ofAnn, ofBob } = await startClass('two-phase-commit', { nodes: '2' })
+  expect(perform(ofBob, 1)).toBe(false)
+  expect((await act(ofAnn, 0))()).toMatch(/^Committed/)
+  expect(recentEventsOf(latest(ofBob), n2)).toMatchObject([
+    { type: 'committed' },
+    { type: 'prepared', traveler: '@n1' },
+  ])
+  expect((await act(ofAnn, 0))()).toMatch(/^Aborted/)
+  await act(ofBob, 1)
+  expect((await act(ofAnn, 0))()).toMatch(/^Committed/)
+})
+
+it('lets a server slow down and recover', async () => {
+  const { ofBob } = await startClass('load-balancing')
+  expect(perform(ofBob, 2)).toBe(false)
+  await act(ofBob, 1)
+  expect(ofBob.cluster.node(n2).slowness).toBe(5)
+  await act(ofBob, 2)
+  expect(ofBob.cluster.node(n2).slowness).toBe(1)
+})
+
+it('writes a file without the NameNode’s state', async () => {
+  const { ofBob } = await startClass('block-store', { nodes: null })
+  expect((await act(ofBob, 0))()).toMatch(/was split into blocks/)
+})
+
+it.each([
+  { size: 1, hasQuorum: true },
+  { size: 3, hasQuorum: false },
+])('has a quorum with two of four nodes and W = R = $size: $hasQuorum', async ({ size, hasQuorum }) => {
+  const options = JSON.stringify({ writeQuorum: size, readQuorum: size })
+  const { ofAnn, ofBob } = await startClass('quorum-store', { options })
+  await ofBob.close()
+  await wait(1000)
+  expect(ofAnn.cluster.hasQuorum).toBe(hasQuorum)
+})
+
+it.each([
+  { scenario: 'four-generals', nodes: null, traitors: ['n3'], size: 4 },
+  { scenario: 'four-generals', nodes: '6', traitors: ['n3'], size: 6 },
+  { scenario: 'silent-lieutenant', nodes: '3', traitors: ['n3'], size: 3 },
+  { scenario: 'two-traitors', nodes: null, traitors: ['n1', 'n2'], size: 7 },
+  { scenario: 'loyal', nodes: null, traitors: [], size: 4 },
+])('keeps the traitors of $scenario among $size nodes', async ({ scenario, nodes, traitors, size }) => {
+  const { ofInstructor } = await startClass('byzantine-generals', { scenario, nodes })
+  expect([traitorsIn(ofInstructor), ofInstructor.cluster.members.length]).toEqual([traitors, size])
+  const { events } = ofInstructor.session!.history
+  for (const node of traitors)
+    expect(
+      events.findIndex(event => event.type === 'fault' && 'node' in event.fault && event.fault.node === node),
+    ).toBeLessThan(events.findIndex(event => event.type === 'step' && event.node === node))
+})
+
+it('keeps a scenario’s traitor after a reload, and when the instructor takes the role away', async () => {
+  const { ofInstructor, ofAnn } = await startClass('byzantine-generals', { scenario: 'traitor-commander' })
+  for (const roles of [[{ student: ann, role: 'traitor' }], []] as const) {
+    ofInstructor.applyLesson({ ...theClass!.lesson, roles })
+    await wait(500)
+  }
+  expect(ofAnn.ownNode!.isTraitor).toBe(true)
+  await advanceTimeUntilSettled(ofAnn.close())
+  const reloaded = await advanceTimeUntilSettled(theClass!.open(ofAnn.room))
+  await wait(3000)
+  expect([reloaded.ownNode!.isTraitor, traitorsIn(ofInstructor)]).toEqual([true, [n1]])
+})
+
+it('asks a scenario’s traitor no questions', async () => {
+  const { ofBob } = await startClass('byzantine-generals', { scenario: 'two-traitors', nodes: null, isPlayed: true })
+  await wait(40_000)
+  expect([ofBob.ownNode!.isTraitor, ofBob.player!.question]).toEqual([true, null])
+  expect(ofBob.cluster.node(n2).obeyed).not.toBeNull()
+})
+
+it('withdraws the question of a student who becomes a traitor', async () => {
+  const { ofInstructor, ofBob } = await startClass('byzantine-generals', { scenario: 'loyal', isPlayed: true })
+  await wait(30_000)
+  expect(ofBob.player!.question).not.toBeNull()
+  ofInstructor.applyLesson({ ...theClass!.lesson, roles: [{ student: bob, role: 'traitor' }] })
+  await wait(1000)
+  expect([ofBob.ownNode!.isTraitor, ofBob.player!.question]).toEqual([true, null])
 })

@@ -125,12 +125,15 @@ test('a recording that starts after a tab has closed dates the crash to its own 
 })
 
 test.each([
-  { nodes: '4', traitor: null, outcome: /^The loyal generals agree to attack\.$/ },
+  { nodes: '4', traitor: null, scenario: 'loyal', outcome: /^The loyal generals agree to attack\.$/ },
+  { nodes: '4', traitor: null, outcome: /^The loyal generals agree to attack, despite the traitor\.$/ },
   { nodes: '4', traitor: peerId('n3'), outcome: /^The loyal generals agree to attack, despite the traitor\.$/ },
   { nodes: '4', traitor: peerId('n1'), outcome: /^The loyal generals agree to \w+, despite the traitor\.$/ },
   { nodes: '3', traitor: peerId('n3'), outcome: /^The loyal generals are split: 1 for attack and 1 for retreat\.$/ },
 ])('$nodes live generals with traitor $traitor state their outcome and terminate', async options => {
-  const ann = await openTab('ann', generals, { attributes: { nodes: options.nodes } })
+  const ann = await openTab('ann', generals, {
+    attributes: { nodes: options.nodes, scenario: options.scenario ?? null },
+  })
   await settle(ann.restart(undefined, { traitor: options.traitor }))
   const captions = createRunCaptions({ language: { t: english }, lab: { isFollowing: false } })
   const stateOf = (session: LiveLabSession['session']) => ({
