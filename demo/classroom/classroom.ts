@@ -14,7 +14,12 @@ const lessonUrls = import.meta.glob<string>(['../course/*/lesson-*.md', '!**/les
 const urlOf = (lesson: string | null): string => lessonUrls[`../course/${language}/lesson-${lesson}.md`] ?? ''
 
 /** A lesson's picture shows the lab of the same name, unless it is listed here. */
-const picturedLabs: Readonly<Record<string, string>> = {}
+const picturedLabs: Readonly<Record<string, string>> = {
+  'shared-documents': 'crdt',
+  'failure-detection': 'failure-detector',
+  quorums: 'quorum-store',
+  transactions: 'two-phase-commit',
+}
 
 applyPageLanguage()
 const { searchParams } = new URL(location.href)

@@ -39,7 +39,7 @@ export const consoleStyles = css`
   swarm-class-stage { grid-area: stage; }
   .lab-frame { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); align-content: start; }
   .play-status { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--space-1) var(--space-4); }
-  .lab-frame:has(.play-status) swarm-lab[compact] { --projected-height: max(12rem, 100cqb - 13.5rem * var(--scale)); }
+  .lab-frame:has(.play-status) swarm-lab[compact] { --projected-height: max(12rem, 100cqb - 13.5rem * var(--scale)); max-block-size: calc(100cqb - 3rem * var(--scale)); }
 
   .panel { grid-area: panel; display: flex; flex-direction: column; gap: var(--space-3); padding: var(--space-3); overflow: hidden auto; background: var(--raised); font-size: calc(0.9375 * var(--text)); }
   .panel > * { flex: none; }

@@ -1,6 +1,6 @@
 // What a student sees of a run: the diagram, nodes and property verdicts from the instructor's summary.
 
-import { css, html, nothing, type TemplateResult } from 'lit'
+import { html, nothing, type TemplateResult } from 'lit'
 import { guard } from 'lit/directives/guard.js'
 import { type NodeNames, withNames } from '../../diagrams/model/node-names.ts'
 import { parseDiagram } from '../../diagrams/parse-diagram.ts'
@@ -18,7 +18,8 @@ import { hostName, nodeNamesOf, ownerLabel, withoutBots } from '../lab/node-owne
 
 export interface RunSummaryViewOptions {
   readonly summary: RunSummary
-  readonly self: PeerId
+  /** Null on the projector. */
+  readonly self: PeerId | null
   readonly lab: Lab
   readonly labTexts: LabTexts
   readonly t: Translator
@@ -31,18 +32,6 @@ export const statusMessages = {
 }
 const verdictSigns = { holds: '✓', violated: '✗', unknown: '?' }
 const verdictMessages = { holds: msg('holds so far'), violated: msg('violated'), unknown: msg('not decided yet') }
-
-export const runSummaryStyles = css`
-  .run-summary { --diagram-height: clamp(14rem, 100svh - 26rem, 32rem); display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); }
-  .run-summary summary { min-block-size: 2.25rem; align-content: center; font-size: var(--small); cursor: pointer; }
-  .run-summary table { border-collapse: collapse; inline-size: 100%; max-inline-size: 40rem; font-size: var(--small); }
-  .run-summary :is(th, td) { padding: var(--space-1) var(--space-2); border-block-end: 1px solid var(--line); text-align: start; }
-  .run-summary .who { overflow-wrap: anywhere; }
-  .run-summary thead { color: var(--quiet); }
-  .run-summary .own { background: var(--raised); }
-  .run-summary :is(.paused, .down) { font-weight: 700; }
-  .verdicts li { display: grid; grid-template-columns: 1.5rem minmax(0, 1fr); padding-block: var(--space-1); }
-`
 
 export function renderRunSummary(options: RunSummaryViewOptions): TemplateResult {
   const { summary, self, labTexts, t } = options

@@ -86,8 +86,10 @@ function renderGossipSettings(settings: ActivitySettings, { director, t }: StepP
 }
 
 function renderLab(options: StepPanelOptions): TemplateResult {
-  const { session, labSynchronizer, lab, t } = options
+  const { session, labSynchronizer, player, lab, t } = options
   const isLive = session.lesson.shown?.type === 'live'
+  // A lesson with several steps has its own runs on devices, so it keeps that form out of the way.
+  const isScripted = player.step !== null && player.plan!.steps.length > 1
   if (lab === null) return html`${nothing}`
   return html`<section class="lab"><h3>${t('This lab')}</h3>
       <p class="quiet small" role="status">${statusOf(options)}</p>
@@ -96,7 +98,7 @@ function renderLab(options: StepPanelOptions): TemplateResult {
       ${session.isLeading && !isSplit(session.lesson) ? renderNextRunOffer(options) : nothing}
     </section>
     ${isLive && session.isLeading && labSynchronizer.run !== null ? renderCommands(options) : nothing}
-    ${session.isLeading ? renderRunForm(options) : nothing}`
+    ${session.isLeading && (isLive || options.hasLabPanels || !isScripted) ? renderRunForm(options) : nothing}`
 }
 
 /** Offers a restart when the run has lost its quorum, or when it would give a node to students who have none. */
@@ -118,7 +120,7 @@ function renderNextRunOffer({ labSynchronizer, session, t }: StepPanelOptions): 
 
 function statusOf({ labSynchronizer: { run, isBusy }, session, t }: StepPanelOptions): string {
   if (isBusy) return t('Starting…')
-  if (run === null) return t('Students see what you see in this lab. Choose a scenario, then play, step or rewind.')
+  if (run === null) return t('Students see what you see in this lab. You can play, step or rewind it.')
   if (isSplit(session.lesson))
     return t(
       'Each group is running its own cluster. The lab shows the projected group, and pausing it affects only this screen.',

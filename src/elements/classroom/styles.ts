@@ -37,17 +37,20 @@ export const classroomStyles = css`
   @media (pointer: coarse) { button, summary, input:not([type='checkbox']), select { min-block-size: 2.75rem; } }
 `
 
-/** For an element that holds the class's lab or the summary of a live run. */
+/** For an element that holds the class's lab. */
 export const classLabStyles = css`
   swarm-lab.joining { visibility: hidden; }
   swarm-lab[keys='off'] { pointer-events: none; }
   swarm-lab[compact]::part(action), swarm-lab.asking::part(caption), swarm-lab.asking::part(player) { display: none; }
   .lab-frame { block-size: 100%; container-type: size; overflow: hidden auto; }
-  .lab-frame swarm-lab[compact] { --projected-width: none; --projected-height: max(12rem, 100cqb - 10.5rem * var(--scale)); padding: 4px; }
+  .lab-frame swarm-lab[compact] { --projected-width: none; --projected-height: max(12rem, 100cqb - 10.5rem * var(--scale)); max-block-size: calc(100cqb - 4px); padding-inline: 4px; }
   .lab-frame swarm-lab.asking { --projected-height: max(12rem, 100cqb - 1rem); }
   .group-name { overflow-wrap: anywhere; }
-  .run-summary { --diagram-height: clamp(18rem, 100svh - 26rem, 32rem); }
-  .run-summary h2 { font-size: var(--large); letter-spacing: normal; }
+`
+
+export const runSummaryStyles = css`
+  .run-summary { --diagram-height: clamp(18rem, 100svh - 26rem, 32rem); display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); }
+  .run-summary summary { min-block-size: 2.25rem; align-content: center; font-size: var(--small); cursor: pointer; }
   .run-summary table { border-collapse: collapse; inline-size: 100%; max-inline-size: 40rem; font-size: var(--small); }
   .run-summary :is(th, td) { padding: var(--space-1) var(--space-2); border-block-end: 1px solid var(--line); text-align: start; }
   .run-summary .who { overflow-wrap: anywhere; }

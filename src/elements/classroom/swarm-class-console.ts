@@ -44,7 +44,7 @@ import { markdownStyles } from './markdown.ts'
 import { renderPlayStatus } from './play-progress-view.ts'
 import { SeatMap } from './seat-map.ts'
 import { renderStepPanel, type StepPanelOptions } from './step-panel.ts'
-import { classLabStyles, classroomStyles, projectedStyles } from './styles.ts'
+import { classLabStyles, classroomStyles, projectedStyles, runSummaryStyles } from './styles.ts'
 import './swarm-class-stage.ts' // It is needed at once.
 import { renderRunWallet } from './wallet-view.ts'
 
@@ -63,6 +63,7 @@ export class SwarmClassConsole extends LitElement {
     markdownStyles,
     invitationStyles,
     projectedStyles,
+    runSummaryStyles,
     consoleStyles,
   ]
   static override readonly properties = {

@@ -15,17 +15,25 @@ import { classLabOf } from './class-lab.ts'
 import { labIn, renderLabElement } from './class-labs.ts'
 import { listenForClicker } from './clicker.ts'
 import { renderRunSummary } from './run-summary-view.ts'
-import { classLabStyles, classroomStyles, projectedStyles } from './styles.ts'
+import { classLabStyles, classroomStyles, projectedStyles, runSummaryStyles } from './styles.ts'
 
 const styles = css`
   :host { position: fixed; inset: 0; z-index: 2147483647; background: var(--ground); }
   swarm-class-stage { block-size: 100%; }
   :host > .lead { margin: var(--space-6) auto; text-align: center; }
-  .lab-frame .run-summary { --diagram-height: max(12rem, 100cqb - 4rem * var(--scale)); }
+  .lab-frame .run-summary { --diagram-height: max(12rem, 100cqb - 5rem * var(--scale)); }
+  .run-summary .nodes { display: none; }
 `
 
 export class SwarmClassProjector extends LitElement {
-  static override readonly styles = [baseStyles, classroomStyles, classLabStyles, projectedStyles, styles]
+  static override readonly styles = [
+    baseStyles,
+    classroomStyles,
+    classLabStyles,
+    projectedStyles,
+    runSummaryStyles,
+    styles,
+  ]
   static override readonly properties = { t: { attribute: false }, state: { state: true }, liveLab: { state: true } }
 
   declare t: Translator

@@ -21,7 +21,7 @@ import { ClassController } from './class-controller.ts'
 import { activityTitleOf } from './class-words.ts'
 import { markdown, markdownStyles } from './markdown.ts'
 import { isStepQuestion, pollStyles, renderBallot } from './prediction-poll-view.ts'
-import { classLabStyles, classroomStyles } from './styles.ts'
+import { classLabStyles, classroomStyles, runSummaryStyles } from './styles.ts'
 import { WakeLock } from './wake-lock.ts'
 
 /** The labs download in the background, once the student has had time to appear on the instructor's screen. */
@@ -65,7 +65,15 @@ const styles = css`
 `
 
 export class SwarmClassStudent extends LitElement {
-  static override readonly styles = [baseStyles, classroomStyles, classLabStyles, markdownStyles, pollStyles, styles]
+  static override readonly styles = [
+    baseStyles,
+    classroomStyles,
+    classLabStyles,
+    runSummaryStyles,
+    markdownStyles,
+    pollStyles,
+    styles,
+  ]
   static override readonly properties = { joined: { attribute: false }, t: { attribute: false } }
 
   /** Another class needs a new element. */
@@ -188,7 +196,7 @@ export class SwarmClassStudent extends LitElement {
       others.length < namedMembersMax
         ? t('Group {number}: {names}', { number: index + 1, names })
         : t('Group {number}', { number: index + 1 })
-    const hasGroup = others.length > 0 && (others.length < namedMembersMax || activity.groups.length > 1)
+    const hasGroup = index >= 0 && activity.groups.length > 1
     const side = sideIndexOf(lesson, room.self) === 0 ? 'A' : 'B'
     return html`${hasGroup ? html`<p class="group-name small"><b>${group}</b></p>` : nothing}
       <p class="news small" role="status">${lesson.sides.length === 0 ? nothing : t('The class is split by a network partition. You are on side {name}.', { name: side })}</p>

@@ -109,7 +109,7 @@ export class SwarmLessonEditor extends LitElement {
 
   protected override render(): TemplateResult {
     const { t, problem, isChecking } = this
-    const guide = siteUrl('demo/docs/writing-lessons.html')
+    const guide = siteUrl('demo/docs/pages/writing-lessons.html')
     return html`<div class="row">
         ${this.actions.map(({ label, run }, index) => html`<button type="button" class=${index === 0 ? 'primary' : ''} aria-disabled=${isChecking === true} @click=${() => this.#use(this.#text, run)}>${label}</button>`)}
         <button type="button" @click=${() => saveLessonFile(this.#text, t)}>${t('Save the lesson')}</button>

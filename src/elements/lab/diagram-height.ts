@@ -1,5 +1,5 @@
 // Keeps the caption, the player and the actions in place. The diagram never gets shorter during a run, and a tall one is scaled
-// down until the stage fits in the window or on the slide.
+// down until the stage fits in the window, on the slide, or within a compact lab's maximum height.
 
 /** Below this, labels become too small to read. */
 const scaleMin = 2 / 3
@@ -25,18 +25,21 @@ export class DiagramHeight {
     this.#shownFor = session
     this.#layoutKey = ''
     this.#observer.disconnect()
-    for (const element of [diagram, diagram.closest('.stage')!]) this.#observer.observe(element)
+    for (const element of [diagram, diagram.closest('.stage')!, hostOf(diagram)]) this.#observer.observe(element)
   }
 
   #update(): void {
     const diagram = this.#diagram!
-    const layoutKey = `${diagram.offsetWidth} ${innerHeight} ${isOnSlide(diagram)}`
+    if (!diagram.isConnected) return
+    const wanted = getComputedStyle(diagram).getPropertyValue('--diagram-height')
+    const layoutKey = [diagram.offsetWidth, innerHeight, isOnSlide(diagram), heightLimitOf(diagram), wanted].join()
     if (layoutKey !== this.#layoutKey) diagram.style.minBlockSize = ''
     diagram.style.minBlockSize = `${diagram.offsetHeight}px`
     const isNewLayout = layoutKey !== this.#layoutKey
     this.#layoutKey = layoutKey
     // Scaling resizes the stage, which an observer must not do in its own callback.
     requestAnimationFrame(() => {
+      if (!diagram.isConnected) return
       if (isNewLayout) this.#trim(diagram, 0)
       this.#trim(diagram, this.#trimPx + overflowOf(diagram))
     })
@@ -44,7 +47,8 @@ export class DiagramHeight {
 
   #trim(diagram: HTMLElement, wantedPx: number): void {
     const height = diagram.offsetHeight
-    this.#trimPx = Math.min(wantedPx, height * (1 - (isOnSlide(diagram) ? slideScaleMin : scaleMin)))
+    const isProjected = isOnSlide(diagram) || heightLimitOf(diagram) !== null
+    this.#trimPx = Math.min(wantedPx, height * (1 - (isProjected ? slideScaleMin : scaleMin)))
     const style = diagram.closest<HTMLElement>('.lab')?.style
     style?.setProperty('--diagram-scale', this.#trimPx === 0 ? 'none' : `${1 - this.#trimPx / height}`)
     style?.setProperty('--diagram-trim', `${this.#trimPx}px`)
@@ -53,12 +57,20 @@ export class DiagramHeight {
 
 const isOnSlide = (diagram: HTMLElement): boolean => diagram.closest('.fitted') !== null
 
+const hostOf = (diagram: HTMLElement): Element => (diagram.getRootNode() as ShadowRoot).host
+
+function heightLimitOf(diagram: HTMLElement): number | null {
+  const host = hostOf(diagram)
+  const { maxBlockSize } = getComputedStyle(host)
+  return host.matches('[compact]') && maxBlockSize.endsWith('px') ? Number.parseFloat(maxBlockSize) : null
+}
+
 function overflowOf(diagram: HTMLElement): number {
-  if (!diagram.isConnected) return 0
-  const { host } = diagram.getRootNode() as ShadowRoot
+  const [host, limitPx] = [hostOf(diagram), heightLimitOf(diagram)]
   if (host.matches(':fullscreen')) return 0
   if (isOnSlide(diagram))
     return Math.max(0, diagram.closest<HTMLElement>('.stage')!.offsetHeight - diagram.closest('.lab')!.clientHeight)
+  if (limitPx !== null) return Math.max(0, diagram.closest<HTMLElement>('.lab')!.offsetHeight - limitPx)
   if (host.matches('[compact], [slide]')) return 0
   const lab = host.getBoundingClientRect()
   if (lab.width < fittedFrom.labWidthPx || innerHeight < fittedFrom.windowHeightPx) return 0

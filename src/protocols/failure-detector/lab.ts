@@ -1,9 +1,14 @@
 // The failure detectors lab, with its mutants and display names.
 
-import { churnFaultSchedule, defineLab, type Mutant, msg, type PeerId } from '../../protocol.ts'
+import { churnFaultSchedule, defineLab, type Mutant, msg, type PeerId, type Text } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
 import { properties } from './properties.ts'
-import { type FailureDetectorDecisions, type FailureDetectorOptions, failureDetector } from './protocol.ts'
+import {
+  type FailureDetectorDecisions,
+  type FailureDetectorNode,
+  type FailureDetectorOptions,
+  failureDetector,
+} from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<FailureDetectorOptions, FailureDetectorDecisions>[] = [
@@ -83,6 +88,16 @@ const mutants: readonly Mutant<FailureDetectorOptions, FailureDetectorDecisions>
 /** The diagram shows what n1 knows, and charts its view of n2. */
 const observed = (_node: unknown, id: PeerId) => id !== 'n1' && Number(id === 'n2')
 
+function describeNode({ members }: FailureDetectorNode): Text {
+  const peersWith = (wanted: string) =>
+    [...members].flatMap(([peer, { status }]) => (status === wanted ? peer : [])).join(', ') || '–'
+  return msg('Trusted: {trusted}. Suspected: {suspected}. Failed: {failed}.', {
+    trusted: peersWith('alive'),
+    suspected: peersWith('suspected'),
+    failed: peersWith('failed'),
+  })
+}
+
 export default defineLab({
   title: 'Failure detectors',
   description: 'Compare fixed timeouts, phi accrual and SWIM, and trade detection time against false positives.',
@@ -126,7 +141,11 @@ export default defineLab({
   /**
    * Slow enough to watch a suspicion play out. With 250 ms periods, 16 nodes would fill the recording in seven minutes.
    */
-  onRealPeers: { options: { intervalMs: 1_000, pingTimeoutMs: 300, suspicionMs: 4_000 }, quorum: () => 1 },
+  onRealPeers: {
+    options: { intervalMs: 1_000, pingTimeoutMs: 300, suspicionMs: 4_000 },
+    quorum: () => 1,
+    describeNode,
+  },
   faultSchedule: churnFaultSchedule,
   variedOptions: { detector: ['swim', 'swim', 'timeout', 'phi-accrual'] },
   displayNames: {

@@ -1,7 +1,6 @@
 // One student's part in a group's Byzantine vote. Everyone chooses first, and the vote then starts by itself, so that no
 // student has to chair it and a traitor has time to plan its lies.
 
-import type { PeerId } from '../../engine/core/ids.ts'
 import { bool, type Infer, intBetween, list, nullable, peer, record } from '../../engine/core/schema.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import type { ActivityModel } from '../activities/activity-model.ts'

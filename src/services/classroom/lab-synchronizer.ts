@@ -208,7 +208,7 @@ export class LabSynchronizer {
     this.#playsNextRun = null
     await this.#lead(() => {
       const groups =
-        groupSize === null || students.length < 2
+        groupSize === null || students.length <= groupSize
           ? [wholeClass(lab, attributes, students, nodes ?? groupSize)]
           : newGroups(lab, attributes, students, groupSize)
       return { type: 'live', attributes, groups, projected: 0, atMs: null }

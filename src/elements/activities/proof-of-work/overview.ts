@@ -79,7 +79,7 @@ function renderTree(scene: CardContext, tree: BlockTree, layout: TreeLayout, wid
       ({ block }) => block.hash,
       placed => renderBlock(scene, placed, layout.block),
     )}
-    ${label(mostWork, t('most work'))}${label(abandoned, t('abandoned'))}
+    <g class="most-work">${label(mostWork, t('most work'))}</g>${label(abandoned, t('abandoned'))}
     ${elsewhere.length === 0 ? nothing : svg`<text class="start quiet note" x="10" y="14">${fitText(t('On other blocks: {names}', { names: peers.listOf(elsewhere) }), Math.min(width, mostWork?.x ?? width) - 40)}</text>`}
     ${repeat(drawn, id => id, renderDisc)}
     ${counts.map(({ x, y, count, isTotal }) => svg`<text class="peer-count strong" x=${x} y=${y + 4}>${isTotal ? t('{count, plural, one {# peer} other {# peers}}', { count }) : `+${count}`}</text>`)}`

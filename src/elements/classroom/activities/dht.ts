@@ -41,7 +41,7 @@ export const views: ActivityViews<DhtModel, DhtReport> = {
     const hasStored = model.report.operation !== null
     return {
       main: html`<form class="row" @submit=${onSubmit('text', value => model.put(key, value))}>
-          <label class="grow">${t('Value for your key, {key}', { key })}${renderTextField(lesson, presetValues(t), presetValues(t)[0]!)}</label>
+          <label class="grow">${t('Value for {key}', { key })}${renderTextField(lesson, presetValues(t), presetValues(t)[0]!)}</label>
           <button class=${hasStored ? '' : 'primary'}>${t('Store', {}, 'verb')}</button>
         </form>
         <form class="row" @submit=${onSubmit('classmate', id => model.get(dhtKeyOf(id as PeerId)))}>

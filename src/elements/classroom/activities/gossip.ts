@@ -91,7 +91,7 @@ function captionOf({ t, peers, activity, lesson }: ClassScene<GossipReport>, spr
   const firsts = firstsOf(spread)
   if (peers.members.every(({ id, isOnline }) => !isOnline || spread.holders.has(id)))
     return t(
-      'Every running node has it. {duplicates, plural, one {# copy was a duplicate} other {# copies were duplicates}}, and anti-entropy reached {repairs, plural, one {# student} other {# students}} whom the pushes had missed.',
+      'Every running node has it. {duplicates, plural, one {# copy was a duplicate} other {# copies were duplicates}}.{repairs, plural, =0 {} one { Anti-entropy reached # student whom the pushes had missed.} other { Anti-entropy reached # students whom the pushes had missed.}}',
       {
         duplicates: spread.steps.flat().length - firsts.length,
         repairs: firsts.filter(({ via }) => via === 'anti-entropy').length,

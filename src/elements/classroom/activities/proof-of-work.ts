@@ -1,6 +1,6 @@
 // Proof of work in a class. The miners share a fixed hash rate, so a phone tries only a few hundred nonces a second.
 
-import { html } from 'lit'
+import { css, html } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { MinerModel, MinerReport } from '../../../services/activities/chains/miner-model.ts'
 import { sideIndexOf } from '../../../services/classroom/lesson.ts'
@@ -12,8 +12,12 @@ import { overviewStyles, renderOverview } from '../../activities/proof-of-work/o
 import type { ActivityViews } from './activity-views.ts'
 import { leaderboardStyles, withLeaderboard } from './leaderboard.ts'
 
+const styles = css`
+  .asking .most-work { display: none; }
+`
+
 export const views: ActivityViews<MinerModel, MinerReport> = {
-  styles: [overviewStyles, cardStyles, payFormStyles, leaderboardStyles],
+  styles: [overviewStyles, cardStyles, payFormStyles, leaderboardStyles, styles],
   createCard: () => (model, context) => {
     const { t, peers, self } = context
     const [{ isMining, balance }, [tip]] = [model, model.report.blocks]
@@ -40,9 +44,10 @@ export const views: ActivityViews<MinerModel, MinerReport> = {
     const scene = { ...classScene, reports }
     const tree = blockTreeOf(scene)
     const coinsOf = (id: PeerId) => reports.get(id)?.balance ?? 0
-    return {
-      picture: withLeaderboard(scene, size, coinsOf, area => renderOverview(scene, area, false)),
-      caption: tree === null ? t('Starting the chain…') : captionOf(tree, scene),
-    }
+    const picture = withLeaderboard(scene, size, coinsOf, area => renderOverview(scene, area, false))
+    if (tree === null) return { picture, caption: t('Starting the chain…') }
+    // The usual caption says how the fork will end, which is for the class to predict.
+    const forked = t('The two sides cannot hear each other, so each one extends its own branch.')
+    return { picture, caption: lesson.sides.length > 0 ? forked : captionOf(tree, scene) }
   },
 }

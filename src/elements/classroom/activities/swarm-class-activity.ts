@@ -109,7 +109,7 @@ export class SwarmClassActivity extends LitElement {
     const isDrawn = this.#size.width > 0 && shown.length > 0
     const overview = isDrawn ? this.#overview?.({ t, peers, reports, lesson, activity }, this.#size) : undefined
     const caption = shown.length === 0 ? t('The activity starts as soon as students join.') : overview?.caption
-    return html`<div class="picture">${overview?.picture}</div>
+    return html`<div class="picture ${isAsking(lesson) ? 'asking' : ''}">${overview?.picture}</div>
       <p class="caption" aria-live="polite">${isAsking(lesson) ? nothing : caption}</p>`
   }
 

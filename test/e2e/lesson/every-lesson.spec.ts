@@ -1,0 +1,188 @@
+// Plays every lesson with nothing but Next, to four students on phones. Each action that a step names must be on a
+// student's screen without scrolling, and must have an effect on another device.
+
+// @module-tag full
+
+import { readFileSync } from 'node:fs'
+import { expect as baseExpect, type Locator, type Page, test } from '@playwright/test'
+import { playableLessons } from '../../../demo/course/chapters.ts'
+import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
+import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
+import { type PlanStep, parseLessonPlan } from '../../../src/services/classroom/lesson-plan.ts'
+import { type Devices, type Student, teachTo, useRelay } from './class-devices.ts'
+import { attendanceOn, next, ownNodeOn } from './class-steps.ts'
+
+const expect = baseExpect.configure({ timeout: 60_000 })
+test.describe.configure({ timeout: 600_000 })
+const classroomUrl = useRelay()
+
+interface Turn extends Devices {
+  readonly step: PlanStep
+  /** The students whose node is up. */
+  readonly running: readonly Student[]
+  /** A text that no earlier step has used. */
+  readonly text: string
+}
+
+const cardOn = (page: Page) => page.locator('swarm-class-activity')
+const buttonOn = (page: Page, name: string) =>
+  page.getByRole('button', { name: new RegExp(`^${name}( on your bot .*)?$`), disabled: false }).first()
+
+async function tap(control: Locator): Promise<void> {
+  await expect(control).toBeInViewport({ ratio: 1 })
+  expect(await control.page().evaluate(() => scrollY)).toBe(0)
+  await control.tap()
+}
+
+/** Waits until the button is on somebody's screen. */
+async function studentWith(label: string, students: readonly Student[]): Promise<Student> {
+  let found: Student | undefined
+  const find = async () => {
+    for (const student of students) if (await buttonOn(student.page, label).isVisible()) return (found = student)
+  }
+  await expect.poll(find, `a student has “${label}”`).toBeTruthy()
+  return found!
+}
+
+async function choose(select: Locator, name: string): Promise<void> {
+  await select.selectOption(await select.locator('option', { hasText: name }).getAttribute('value'))
+}
+
+/** The first two students are on the same side of a partition. */
+async function pay({ running }: Turn): Promise<void> {
+  const [payer, payee] = running as [Student, Student]
+  const balanceOf = async ({ page }: Student) => Number.parseInt(await cardOn(page).locator('.big').innerText(), 10)
+  await expect.poll(() => balanceOf(payer)).toBeGreaterThanOrEqual(10)
+  const before = await balanceOf(payee)
+  await choose(cardOn(payer.page).getByRole('combobox'), payee.name)
+  await tap(buttonOn(payer.page, 'Pay'))
+  await expect.poll(() => balanceOf(payee)).toBeGreaterThanOrEqual(before + 10)
+}
+
+const actions: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
+  async Spread({ running, text }) {
+    const { page } = await studentWith('Spread', running)
+    await page.getByLabel('start a rumor').fill(text)
+    await tap(buttonOn(page, 'Spread'))
+    for (const other of running) await expect(other.page.locator('.rumor.heard')).toContainText(text)
+  },
+  async Store({ instructor, running }) {
+    for (const { page, name } of running) {
+      await expect(cardOn(page).getByRole('option')).toHaveCount(running.length - 1)
+      await page.getByLabel('Value for').fill(`${name}’s value`)
+      await tap(buttonOn(page, 'Store'))
+    }
+    await expect(instructor.locator('.totals')).toContainText(`${running.length} keys stored`)
+  },
+  async 'Look up'({ instructor, students, running }) {
+    const { page } = running[0]!
+    const owner = students.find(student => !running.includes(student)) ?? running.at(-1)!
+    const before = await instructor.locator('.totals').innerText()
+    await choose(page.getByLabel('A classmate’s key'), owner.name)
+    await tap(buttonOn(page, 'Look up'))
+    await expect(cardOn(page)).toContainText(`${owner.name}’s value`)
+    await expect(instructor.locator('.totals')).not.toHaveText(before)
+  },
+  async 'Start mining'({ running: [miner, other] }) {
+    await tap(buttonOn(miner!.page, 'Start mining'))
+    await expect(cardOn(other!.page)).toContainText(`${miner!.name} mined block`)
+  },
+  Pay: pay,
+  async Stake({ instructor, running }) {
+    const { page, name } = await studentWith('Stake', running)
+    const validators = instructor.locator('.chain').getByText(name, { exact: true })
+    await expect(validators).toHaveCount(0)
+    await tap(buttonOn(page, 'Stake'))
+    await expect(validators).not.toHaveCount(0)
+  },
+  async 'Cheat: vote twice'({ instructor, running }) {
+    await tap(buttonOn((await studentWith('Cheat: vote twice', running)).page, 'Cheat: vote twice'))
+    await expect(cardOn(instructor)).toContainText(/slashed/i)
+  },
+}
+
+/** These activities have something to do in every step, without a button to name. */
+const unnamedActions: Partial<Record<ActivityKind, (turn: Turn) => Promise<void>>> = {
+  async document({ running: [writer, reader], text }) {
+    await tap(writer!.page.locator('.cm-content'))
+    await writer!.page.keyboard.insertText(` ${text} `)
+    await expect(reader!.page.locator('.cm-content')).toContainText(text)
+  },
+  async vote({ instructor, running, step }) {
+    const isRevealed = step.subject?.type === 'activity' && step.subject.isRevealed
+    if (isRevealed) return await expect(running[0]!.page.locator('.revelation')).toContainText('The traitor was')
+    const traitor = await studentWith('Send', running)
+    const honest = running.filter(student => student !== traitor)
+    await tap(buttonOn(traitor.page, 'Send'))
+    for (const { page } of honest) await tap(buttonOn(page, 'Tabs'))
+    for (const { page } of honest) await expect(cardOn(page).locator('.result')).toContainText('Tabs, with')
+    await expect(cardOn(instructor)).toContainText('Agreement holds')
+    await expect(cardOn(instructor)).not.toContainText(traitor.name)
+  },
+}
+
+/** A request from a student's card shows up in the recording on the instructor's device. */
+async function sendRequest(label: string, { instructor, students }: Turn): Promise<void> {
+  const countRequests = () =>
+    instructor
+      .locator('swarm-lab')
+      .evaluate(({ session }: SwarmLab) => JSON.stringify(session?.history).split('"type":"request"').length)
+  const { page } = await studentWith(label, students)
+  const before = await countRequests()
+  await tap(buttonOn(page, label))
+  await expect.poll(countRequests).toBeGreaterThan(before)
+}
+
+async function answerQuestion({ question }: PlanStep, { instructor, students }: Devices): Promise<void> {
+  const [{ page }, other] = students as [Student, Student]
+  const { options, answer, explanation } = question!
+  await expect(page.locator('.choices button')).toHaveText([...options])
+  await expect(instructor.locator('swarm-class-stage').locator('.caption', { hasText: /\S/ })).toBeHidden()
+  if (explanation !== '') await expect(page.locator('.ballot')).not.toContainText(explanation.slice(0, 30))
+  await tap(page.locator('.choices button').last())
+  await expect(instructor.getByText(`1 of ${students.length} have predicted.`)).toBeVisible()
+  await next(instructor)
+  await expect(other.page.locator('.counts .number').last()).toHaveText('1')
+  if (answer !== null) await expect(other.page.locator('.counts .right')).toContainText(options[answer]!)
+}
+
+async function playStep(step: PlanStep, devices: Devices, text: string): Promise<void> {
+  const [{ instructor, students }, { title, subject, question, notes }] = [devices, step]
+  await next(instructor)
+  await expect(instructor.locator('.stage > h2').first()).toHaveText(title)
+  for (const { page } of students) await expect(page.locator('.screen > h2')).toHaveText(title)
+  await expect(instructor.locator('.notes')).toHaveCount(Number(notes !== ''))
+  if (subject?.type === 'lab')
+    for (const page of [instructor, students[0]!.page])
+      await expect(page.locator('swarm-lab:not(.joining) swarm-diagram').first()).toBeVisible()
+  if (question !== null) return await answerQuestion(step, devices)
+  const labels = [...step.text.matchAll(/\*([^*]+)\*/g)].map(([, label]) => label!)
+  if (subject?.type === 'devices') {
+    for (const { page } of students) await expect(ownNodeOn(page)).toBeInViewport()
+    await expect(instructor.locator('swarm-lab:not(.joining)')).toBeVisible()
+    if (subject.fault === 'partition') await expect(students[0]!.page.getByText('network is partitioned')).toBeVisible()
+    if (subject.fault?.startsWith('crash')) await expect(students[0]!.page.locator('.run-summary .down')).toBeAttached()
+    for (const label of labels) await sendRequest(label, { ...devices, step, running: students, text })
+  }
+  if (subject?.type !== 'activity') return
+  const crashed = subject.fault === 'crash' ? students[1] : undefined
+  if (crashed) await expect(cardOn(crashed.page)).toContainText('Your node has crashed.')
+  const turn = { ...devices, step, text, running: students.filter(student => student !== crashed) }
+  for (const label of labels) await actions[label]!(turn)
+  await unnamedActions[subject.settings.kind]?.(turn)
+}
+
+for (const lesson of playableLessons) {
+  const source = readFileSync(new URL(`../../../demo/course/en/lesson-${lesson}.md`, import.meta.url), 'utf8')
+  const plan = parseLessonPlan(source)
+
+  test(`the lesson “${plan.title}” plays with only Next`, async ({ browser }) => {
+    const devices = await teachTo(browser, `${classroomUrl()}?lesson=${lesson}`, ['Ann', 'Bob', 'Cy', 'Di'])
+    for (const [index, step] of plan.steps.entries())
+      await test.step(step.title, () => playStep(step, devices, `text${index}`))
+    await expect(devices.instructor.locator('.moves .next')).toHaveText('End of the lesson')
+    await expect(attendanceOn(devices.instructor)).toHaveText('4 students')
+    await expect(devices.instructor.getByRole('alert')).toHaveCount(0)
+    expect(devices.errors).toEqual([])
+  })
+}
