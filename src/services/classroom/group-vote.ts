@@ -34,7 +34,7 @@ export class GroupVote implements ActivityModel<VoteReport> {
   readonly #storageKey: string
   #decision: Decision | null
   #deadlineMs = performance.now() + choosingMs
-  /** When the vote began or last committed a ballot. */
+  /** When the vote began, last committed a ballot, or stopped waiting for a student to choose. */
   #progress = { key: '', atMs: 0 }
   readonly #pending = new Set<string>()
 
@@ -109,7 +109,8 @@ export class GroupVote implements ActivityModel<VoteReport> {
     const { session } = this.model
     const { room, activity } = this.#options
     const missing = vote.result.choices.flatMap(({ voter, choice }) => (choice === 'none' ? voter.id : []))
-    const [key, nowMs] = [`${vote.id} ${missing.length}`, performance.now()]
+    const isHeldUp = !missing.includes(room.self) && missing.every(id => this.#ready.get(id) || !canReach(room, id))
+    const [key, nowMs] = [`${vote.id} ${missing.length} ${isHeldUp}`, performance.now()]
     if (key !== this.#progress.key) this.#progress = { key, atMs: nowMs }
     const waitedMs = nowMs - this.#progress.atMs
     if (!vote.isVoter) {
@@ -120,7 +121,6 @@ export class GroupVote implements ActivityModel<VoteReport> {
     const mayCast = this.isTraitor || waitedMs >= headStartMs || missing.length < vote.voters.length
     const choice = this.#decision?.choice
     if (choice !== undefined && mayCast && this.model.canCast) this.#once('cast', () => this.model.cast(choice))
-    const isHeldUp = !missing.includes(room.self) && missing.every(id => this.#ready.get(id) || !canReach(room, id))
     if ((isHeldUp && waitedMs >= patienceMs) || activity().isRevealed) this.#once('end', () => vote.end())
   }
 
