@@ -33,8 +33,8 @@ export class ActivityDirector {
   readonly #promotion: Promotion
   readonly #stopTicking = startInterval(tickMs, () => this.#tick())
   #watched = { instance: '', closed: new AbortController(), reports: new Map<PeerId, unknown>() }
-  /** Students stay peers between activities, so that they connect only once. */
-  #hasPeers = false
+  /** Students stay peers between activities and across a reload, so that they connect only once. A live run's peers do not. */
+  #hasRunPeers = false
 
   constructor(options: ActivityDirectorOptions) {
     this.#options = options
@@ -99,6 +99,7 @@ export class ActivityDirector {
 
   /** Call this after every change of the class. */
   update(): void {
+    this.#hasRunPeers ||= this.#options.session.lesson.shown?.type === 'live'
     const instance = this.#projectedInstance
     if (instance === this.#watched.instance) return
     this.#watched.closed.abort()
@@ -138,14 +139,13 @@ export class ActivityDirector {
 
   #tick(): void {
     const { session, isOverlayNeeded } = this.#options
-    // An outdated lesson would send the students of the current activity back to the audience.
-    if (!session.isLeading || session.isProvisional) return
     const { activity, shown } = session.lesson
+    // An outdated lesson would send the students of the current activity back to the audience.
+    if (!session.isLeading || session.isProvisional || shown?.type === 'live') return
     if (activity !== null) this.#maintain(activity)
-    const isPromoting = shown?.type !== 'live' && (activity !== null || isOverlayNeeded())
-    this.#hasPeers = isPromoting || (this.#hasPeers && shown?.type !== 'live')
-    if (isPromoting) this.#promotion.advance(session.lesson.activity?.groups ?? [])
-    else if (!this.#hasPeers && shown?.type !== 'live') session.assignPeers(() => false)
+    if (activity !== null || isOverlayNeeded()) this.#promotion.advance(session.lesson.activity?.groups ?? [])
+    else if (this.#hasRunPeers) session.assignPeers(() => false)
+    this.#hasRunPeers = false
   }
 
   #maintain(activity: ClassActivity): void {
