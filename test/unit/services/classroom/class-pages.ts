@@ -2,18 +2,22 @@
 
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 import { classLabOf } from '../../../../src/elements/classroom/class-lab.ts'
-import { classWordsIn, summaryDrawerFor } from '../../../../src/elements/classroom/class-texts.ts'
+import { summaryDrawerFor } from '../../../../src/elements/classroom/class-texts.ts'
+import { classWordsIn } from '../../../../src/elements/classroom/class-words.ts'
 import { openFromAttributes, requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../../../../src/elements/lab/swarm-lab.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { Lab } from '../../../../src/lab/define-lab.ts'
 import type { OpenedSession } from '../../../../src/lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../../src/lab/interactive/session.ts'
+import { serializeShareLink } from '../../../../src/lab/interactive/share-link.ts'
+import type { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import { englishLabTexts, type LabTexts } from '../../../../src/lab/texts.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
 import type { OwnerKey } from '../../../../src/network/roster/owner-key.ts'
+import { ActivityDirector } from '../../../../src/services/classroom/activity-director.ts'
 import { ClassSession } from '../../../../src/services/classroom/class-session.ts'
 import { LabSynchronizer } from '../../../../src/services/classroom/lab-synchronizer.ts'
 import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
@@ -62,12 +66,13 @@ class FakeLab {
 const labTexts = new Map<Lab, LabTexts>()
 const textsOf = (lab: Lab) => labTexts.get(lab) ?? labTexts.set(lab, englishLabTexts(lab)).get(lab)!
 
-/** Updates its synchronizer as `<swarm-classroom>` does. */
+/** Updates its synchronizer and director as the classroom's elements do. */
 export class ClassPage {
   readonly room: Room
   readonly session: ClassSession
   readonly synchronizer: LabSynchronizer
   readonly lab = new FakeLab()
+  readonly #director: ActivityDirector | null
   #isUpdatePending = false
 
   constructor(room: Room, storedLesson: Lesson) {
@@ -82,7 +87,11 @@ export class ClassPage {
       onChange: () => this.requestUpdate(),
       onError: error => error === null || errors.push(`${room.self}: ${error}`),
     })
+    this.#director = this.session.isInstructor
+      ? new ActivityDirector({ room, session: this.session, isOverlayNeeded: () => false, onChange: () => {} })
+      : null
     room.onLeave(() => {
+      this.#director?.close()
       this.session.close()
       return this.synchronizer.close()
     })
@@ -94,6 +103,7 @@ export class ClassPage {
     queueMicrotask(() => {
       this.#isUpdatePending = false
       if (this.room.signal.aborted) return
+      this.#director?.update()
       this.synchronizer.update(this.synchronizer.showsSummary ? null : classLabOf(this.lab as unknown as SwarmLab))
     })
   }
@@ -141,8 +151,13 @@ export async function openClass(studentCount: number, protocol = 'raft', { isLar
   dialedLinks = isLarge ? new DialedLinks() : null
   const instructor = await join('instructor', key)
   instructor.session.setAdmission('open')
-  const showLab = () =>
-    instructor.lab.openSession(openFromAttributes(protocol, {}).then(session => ({ session, attributes: {} })))
+  const showLab = async () => {
+    const session = await openFromAttributes(protocol, {})
+    await instructor.lab.openSession(Promise.resolve({ session, attributes: {} }))
+    const link = serializeShareLink(session.run as SimulatedRun, session.position)
+    if (!isLarge)
+      instructor.session.change({ shown: { type: 'simulated', link, beside: null, isPlaying: false, isAtEnd: false } })
+  }
   if (!isLarge) await showLab()
   const students: ClassPage[] = []
   while (students.length < studentCount) students.push(await join(`s${students.length + 1}`))

@@ -1,7 +1,7 @@
 // A class whose pages run in one process under fake timers: the instructor starts a run, and students join it.
 
 import { vi } from 'vitest'
-import { classWordsIn } from '../../../../src/elements/classroom/class-texts.ts'
+import { classWordsIn } from '../../../../src/elements/classroom/class-words.ts'
 import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { english } from '../../../../src/locales/translator.ts'

@@ -23,12 +23,8 @@ async function join(id: string, name = id) {
     recoveryCode: isInstructor ? key.recoveryCode : null,
     records: emptyRecords(),
     storage: { get: key => stored.get(key) ?? null, set: (key, value) => stored.set(key, value) },
-    loadLab: expect.unreachable,
     words: () => ({ removedStudent: 'Removed', reserved: ['Instructor'], nameStems: ['Elk'] }),
-    summaryDrawer: () => null,
-    onChange() {},
     onSave() {},
-    onError: error => expect(error).toBeNull(),
   })
   await vi.advanceTimersByTimeAsync(2000)
   return { joined, stored }

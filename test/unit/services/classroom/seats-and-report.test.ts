@@ -1,7 +1,8 @@
 // Tests a class's seats and the files that the instructor exports.
 
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { classWordsIn } from '../../../../src/elements/classroom/class-texts.ts'
+import { classWordsIn } from '../../../../src/elements/classroom/class-words.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import type { RoomPeer } from '../../../../src/network/room/room.ts'
@@ -104,6 +105,15 @@ test('opens the records that an earlier release saved as JSON', () => {
   expect(storedLesson).toMatchObject({ revision: 7, mayExplore: true })
   expect(attendance.all).toMatchObject([{ student: 'p1', joinedMs: 1 }])
   expect(predictions).toEqual(new Map([['q', new Map([['p1', 1]])]]))
+})
+
+test('opens records of version 1 as a class without a lesson plan', () => {
+  const fixture = new URL('../../storage/fixtures/formats/class-record.1.json', import.meta.url)
+  const saved = Buffer.from(JSON.parse(readFileSync(fixture, 'utf8')).saved[2], 'hex').toString('base64url')
+  const { storedLesson, planSource } = loadRecords(storageWith(saved), 'a')
+  expect(storedLesson.sides).toEqual([['n2', 'n3'], ['n3']])
+  expect(storedLesson).toMatchObject({ step: emptyLesson.step, activity: null, mayType: true })
+  expect(planSource).toBe('')
 })
 
 test.each([

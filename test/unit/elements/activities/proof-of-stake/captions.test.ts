@@ -71,10 +71,13 @@ test('a stall cannot end by itself if the silent validators have left', () => {
 })
 
 test('the view of a peer that is catching up is not shown, and conflicting finality is noticed', () => {
-  const reports = reportsOf(4, chainWith(4)).set(n1, { chain: chainWith(4, { slot: 17, finalizedSlot: 10 }) })
+  const reports = reportsOf(4, chainWith(4)).set(n1, {
+    chain: chainWith(4, { slot: 17, finalizedSlot: 10 }),
+    balance: 0,
+  })
   expect(consensusOf(sceneOf(reports))).toMatchObject({ slot: 20, isSplit: false })
   const slots = chainWith(4).slots.map(entry => ({ ...entry, hash: null }))
-  expect(consensusOf(sceneOf(reports.set(n4, { chain: chainWith(4, { slots }) })))!.isSplit).toBe(true)
+  expect(consensusOf(sceneOf(reports.set(n4, { chain: chainWith(4, { slots }), balance: 0 })))!.isSplit).toBe(true)
 })
 
 test.for([

@@ -27,4 +27,4 @@ export function chainWith(count: number, changes: Partial<ChainView> = {}): Chai
 }
 
 export const reportsOf = (count: number, chain: ChainView): Map<PeerId, StakeReport> =>
-  new Map(memberIds(count).map(id => [id, { chain }]))
+  new Map(memberIds(count).map(id => [id, { chain, balance: 0 }]))

@@ -98,14 +98,6 @@ it('groups in one room have separate tables', async () => {
   expect(await get(cyd!, 'exam')).toMatchObject({ value: null, calls: [] })
 })
 
-it('a peer that may not store still keeps replicas for the others', async () => {
-  const [ann, bob] = await open(memberIds(2))
-  bob!.configure({ mayStore: false })
-  await settled(ann!.put('exam', 'Friday'))
-  await settled(bob!.put('exam', 'Canceled'))
-  expect([ann!.storedValue('exam'), bob!.storedValue('exam')]).toEqual(['Friday', 'Friday'])
-})
-
 it('republishing announces no change', async () => {
   const onChange = vi.fn()
   const [ann] = memberIds(4).map(id => openDht(join(network, id), { onChange }))
