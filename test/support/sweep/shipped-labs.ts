@@ -23,7 +23,7 @@ import proofOfWork from '../../../src/protocols/proof-of-work/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
 import type { Raft } from '../../../src/protocols/raft/schemas.ts'
 import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
-import { fanoutMax } from '../../../src/services/activities/gossip/report.ts'
+import { fanoutMax, pacesMs } from '../../../src/services/activities/gossip/report.ts'
 import { pieceBytesMax, pieceBytesOf } from '../../../src/services/files/pieces.ts'
 import {
   dhtOptions,
@@ -31,6 +31,7 @@ import {
   fileSharingOptions,
   gossipOptions,
   minerOptions,
+  pacedGossipOptions,
   replicatedStateOptions,
   validatorOptions,
   voteOptions,
@@ -76,6 +77,7 @@ const range = (count: number): number[] => Array.from({ length: count }, (_, ind
 const servers = memberIds(5)
 const [n1] = servers as [PeerId]
 const slowestTimeoutMs = 800
+const pacedGossip = pacesMs.filter(paceMs => paceMs > 0).map(pacedGossipOptions)
 
 /** A group starts with one voter, gains learners and then voters. Each server keeps changing its election timeout. */
 const replicatedStateScript: readonly ScriptLine<Raft>[] = [
@@ -198,6 +200,19 @@ export const shippedLabs: { readonly [name: string]: Lab } = {
     variedOptions: { fanout: range(fanoutMax).map(index => index + 1) },
     slowdown: 2,
     recoveryMs: 15 * gossipOptions.antiEntropyIntervalMs,
+    scenario: { workload: chat },
+  }),
+
+  // A pace needs a longer recovery, which must not loosen the check above.
+  'paced-gossip': shipped(gossip, {
+    options: pacedGossip[0]!,
+    variedOptions: {
+      fanout: range(fanoutMax).map(index => index + 1),
+      cycleMs: pacedGossip.map(({ cycleMs }) => cycleMs),
+      antiEntropyIntervalMs: pacedGossip.map(({ antiEntropyIntervalMs }) => antiEntropyIntervalMs),
+    },
+    slowdown: 2,
+    recoveryMs: 15 * Math.max(...pacedGossip.map(({ antiEntropyIntervalMs }) => antiEntropyIntervalMs)),
     scenario: { workload: chat },
   }),
 
