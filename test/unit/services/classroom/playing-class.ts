@@ -1,0 +1,196 @@
+// A class that plays a lesson on a virtual clock. Every device runs the real services, without any element.
+
+import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import * as ownerKeys from '../../../../src/network/roster/owner-key.ts'
+import { ActivityDirector } from '../../../../src/services/classroom/activity-director.ts'
+import { type ClassStorage, loadRecords } from '../../../../src/services/classroom/class-records.ts'
+import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
+import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
+import { parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
+import { LessonPlayer } from '../../../../src/services/classroom/lesson-player.ts'
+import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
+import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { SimulatedClock } from '../../network/simulated-clock.ts'
+import { stubWebStorage } from '../../storage/test-storage.ts'
+import { OverlayNetwork, openMemberList } from './overlay-network.ts'
+
+// Loaded up front, because virtual time would run on during an import.
+await Promise.all([
+  import('../../../../src/services/activities/chains/miner-model.ts'),
+  import('../../../../src/services/activities/chains/validator-model.ts'),
+  import('../../../../src/services/activities/dht/dht-model.ts'),
+  import('../../../../src/services/activities/document/document-model.ts'),
+  import('../../../../src/services/activities/gossip/gossip-model.ts'),
+  import('../../../../src/services/classroom/group-vote.ts'),
+])
+
+let clock: SimulatedClock
+let errors: unknown[]
+const classes: PlayingClass[] = []
+
+export const wait = (ms: number) => clock.advance(ms)
+export const settled = <Result>(promise: Promise<Result>) => clock.advanceUntilSettled(promise)
+
+/** Resolves with the virtual time that it took, and fails after `msMax`. */
+export async function until(condition: () => boolean, msMax = 30_000): Promise<number> {
+  const startMs = performance.now()
+  while (!condition()) {
+    if (performance.now() - startMs >= msMax) throw new Error(`Still false after ${msMax} ms: ${condition}`)
+    await wait(50)
+    await vi.dynamicImportSettled()
+  }
+  return performance.now() - startMs
+}
+
+/** Every test file must call this, because files share a worker and load this module once. */
+export function usePlayingClasses(): void {
+  beforeEach(() => {
+    clock = new SimulatedClock()
+    errors = []
+    stubWebStorage('sessionStorage')
+    // Every page stands for a device of its own.
+    vi.stubGlobal('BroadcastChannel', undefined)
+    vi.stubGlobal('reportError', (error: unknown) => errors.push(error))
+    vi.spyOn(console, 'error').mockImplementation(error => errors.push(error))
+    // Nobody forges the instructor's records, and signatures would take most of the time.
+    vi.spyOn(ownerKeys, 'ownerSigner').mockReturnValue({ sign: () => new Uint8Array(), verify: () => true })
+  })
+  afterEach(async () => {
+    const pages = classes.splice(0).flatMap(({ instructor, students }) => [instructor, ...students])
+    await settled(Promise.all(pages.map(page => page.leave())))
+    await leaveRooms()
+    vi.unstubAllGlobals()
+    vi.restoreAllMocks()
+    expect(errors).toEqual([])
+  }, 120_000)
+}
+
+/** A lesson with one step for each of these settings, which are separated by semicolons. Its first step is number 2. */
+export const lessonOf = (...steps: readonly string[]): string =>
+  ['# Lesson', ...steps.map(step => `## ${step}\n\`\`\`step\n${step.replaceAll('; ', '\n')}\n\`\`\``)].join('\n')
+
+export const modelOf = <Model>({ activity }: JoinedClass) => activity!.model as Model
+
+export class PlayingClass {
+  readonly network = new OverlayNetwork()
+  readonly students: JoinedClass[] = []
+  instructor!: JoinedClass
+  director!: ActivityDirector
+  player!: LessonPlayer
+  readonly #place = new OwnedRoom()
+  readonly #storages = new Map<string, ClassStorage>()
+
+  /** Resolves once the students are in the audience, and the lesson is at its first step. */
+  static async open(studentCount: number, source: string): Promise<PlayingClass> {
+    const opened = new PlayingClass()
+    classes.push(opened)
+    await opened.#openConsole()
+    opened.instructor.session.setAdmission('open')
+    await opened.player.start(parseLessonPlan(source))
+    for (let number = 1; number <= studentCount; number++) await opened.join(`s${number}`)
+    await until(() => opened.instructor.session.students.length === studentCount)
+    await until(() => !opened.instructor.session.isProvisional)
+    return opened
+  }
+
+  get lesson(): Lesson {
+    return this.instructor.session.lesson
+  }
+
+  student(id: PeerId): JoinedClass {
+    return this.students.find(({ room }) => room.self === id)!
+  }
+
+  async join(name: string): Promise<JoinedClass> {
+    const student = await this.#openPage(name)
+    this.students.push(student)
+    return student
+  }
+
+  async leave(student: JoinedClass): Promise<void> {
+    this.students.splice(this.students.indexOf(student), 1)
+    await student.leave()
+  }
+
+  async reload(student: JoinedClass): Promise<JoinedClass> {
+    await settled(this.leave(student))
+    return await this.join(student.room.self)
+  }
+
+  async reloadInstructor(): Promise<void> {
+    await settled(this.instructor.leave())
+    await wait(1000)
+    await this.#openConsole()
+  }
+
+  /** Resolves once the lesson has reached every student. */
+  async delivered(move?: Promise<void> | void): Promise<void> {
+    await move
+    await until(() => this.students.every(({ session }) => session.lesson.revision === this.lesson.revision))
+  }
+
+  next(): Promise<void> {
+    return this.delivered(this.player.next())
+  }
+
+  /** Resolves once every student runs a node and knows the rest of their group. */
+  async running(msMax?: number): Promise<void> {
+    const isReady = ({ room, activity }: JoinedClass) => {
+      const all = this.students.map(student => student.room.self)
+      const group = this.lesson.activity!.groups.find(members => members.includes(room.self)) ?? all
+      return activity!.model !== null && group.every(id => id === room.self || room.peers.get(id)?.isReachable)
+    }
+    await this.delivered()
+    await until(() => this.students.every(isReady), msMax)
+  }
+
+  async #openPage(name: string): Promise<JoinedClass> {
+    const isInstructor = name === 'instructor'
+    const stored = new Map<string, string>()
+    const storage = this.#storages.get(name) ?? { get: key => stored.get(key) ?? null, set: stored.set.bind(stored) }
+    this.#storages.set(name, storage)
+    const options = { adapter: this.network.adapter(peerId(name)), openGossip: openMemberList }
+    return new JoinedClass({
+      room: await this.#place.join(name, isInstructor ? key : key.id, options),
+      keyHash: key.id,
+      recoveryCode: isInstructor ? key.recoveryCode : null,
+      records: loadRecords(storage, ownerKeys.shortIdOf(key.id)),
+      storage,
+      words: () => ({ removedStudent: 'Removed', reserved: [], nameStems: ['Elk'] }),
+      onSave() {},
+    })
+  }
+
+  /** Wires the services together as `<swarm-class-console>` does. A lab's link only names its protocol. */
+  async #openConsole(): Promise<void> {
+    this.instructor = await this.#openPage('instructor')
+    const { room, session, records } = this.instructor
+    const isOverlayNeeded = () => player.isOverlayNeeded
+    const director = new ActivityDirector({ room, session, isOverlayNeeded, onChange() {} })
+    const player: LessonPlayer = new LessonPlayer({
+      session,
+      records,
+      director,
+      synchronizer: {
+        returnToLesson() {},
+        startStep: () => expect.unreachable(),
+        injectIntoGroups: () => expect.unreachable(),
+      },
+      simulate: async ({ protocol }) => {
+        if (protocol === 'missing') throw new Error('no such lab')
+        return { type: 'simulated', link: `protocol=${protocol}`, beside: null, isPlaying: false, isAtEnd: false }
+      },
+      withDefaults: settings => settings,
+      onError: error => errors.push(error),
+    })
+    this.instructor.subscribe(() => director.update())
+    this.instructor.beforeLeave(() => {
+      for (const part of [player, director]) part.close()
+    })
+    Object.assign(this, { director, player })
+  }
+}
+
+/** The errors that the pages have reported. A test fails unless it takes them. */
+export const takeErrors = (): string[] => errors.splice(0).map(String)
