@@ -59,6 +59,7 @@ export class DhtModel implements ActivityModel<DhtReport> {
   readonly #group: RoomGroup<object>
   readonly #table: RoomKademlia
   readonly #onChange: () => void
+  readonly #isInClass: boolean
   #absent: readonly PeerId[] = []
   #node: KademliaNode | undefined
   #trace: Trace | null = null
@@ -68,6 +69,7 @@ export class DhtModel implements ActivityModel<DhtReport> {
   constructor({ room, group, includesEveryone, signal, onChange }: ModelOptions) {
     this.self = room.self
     this.#onChange = onChange
+    this.#isInClass = includesEveryone ?? false
     this.#group = new RoomGroup(room, nameInGroup('tabswarm dht', group), record({}), {}, includesEveryone)
     const channel = this.#group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
     this.#table = new RoomKademlia(this.#group, channel, {
@@ -109,7 +111,7 @@ export class DhtModel implements ActivityModel<DhtReport> {
 
   get(key: string): Promise<void> {
     return this.#run('get', key, async key => {
-      const bytes = await this.#table.get(key)
+      const bytes = await (this.#isInClass ? this.#getWithRetry(key) : this.#table.get(key))
       return bytes && textOf(bytes)
     })
   }
@@ -120,6 +122,14 @@ export class DhtModel implements ActivityModel<DhtReport> {
       this.#published = { key, value, holders: await this.#table.put(key, utf8Encode(value)) }
       return value
     })
+  }
+
+  /** A large room takes seconds to notice a departure. With such small buckets, a lookup can meanwhile run into a dead end. */
+  async #getWithRetry(key: string): Promise<Uint8Array | null> {
+    const first = this.#table.get(key)
+    const bytes = await first.catch(() => null)
+    const hasTimedOut = [...this.#trace!.calls.values()].some(({ call }) => call.tookMs === null)
+    return await (bytes === null && hasTimedOut ? this.#table.get(key) : first)
   }
 
   /** In a class, many peers leave at once, and a key can lose both replicas before either has been copied. */
