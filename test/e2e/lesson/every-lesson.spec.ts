@@ -91,6 +91,7 @@ const actions: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
   async Stake({ instructor, running }) {
     const { page, name } = await studentWith('Stake', running)
     const validators = instructor.locator('.chain').getByText(name, { exact: true })
+    await expect(cardOn(page).locator('.big')).toHaveText('200 coins')
     await expect(validators).toHaveCount(0)
     await tap(buttonOn(page, 'Stake'))
     await expect(validators).not.toHaveCount(0)
