@@ -1,7 +1,6 @@
 // Script of the classroom page. `?lesson=gossip` puts a lesson first, and `?protocol=raft&scenario=two-leaders` a single lab.
 
 import '../../src/elements/autoloader.ts'
-import '../../src/elements/classroom/swarm-classroom.ts' // A student needs it at once, so the page preloads it.
 import { playableLessons } from '../course/chapters.ts'
 import { runAttributes } from '../labs/lab-url-parameters.ts'
 import { applyPageLanguage, language } from '../shared/page-language.ts'
@@ -49,5 +48,7 @@ for (const [index, lesson] of playableLessons.entries()) {
     inert: true,
   })
   frame.dataset.lab = picturedLabs[lesson] ?? lesson
-  pictures.observe(classroom.appendChild(frame))
+  classroom.append(frame)
+  // Until the element is defined, all of its children count as visible.
+  void customElements.whenDefined(classroom.localName).then(() => pictures.observe(frame))
 }

@@ -1,7 +1,7 @@
 // Decides how the site's code is split into files, and requests those files early. Left alone, the bundler makes a file
 // for every combination of importers: the home page would need a hundred, each found only after its importer arrived.
 
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { normalizePath, type Plugin, type Rolldown } from 'vite'
 
 const moduleAt = (path: string): string => normalizePath(join(import.meta.dirname, '../..', path))
@@ -14,6 +14,18 @@ const roots = {
   swarm: moduleAt('src/services/page/swarm.ts'),
   network: moduleAt('src/services/join-room.ts'),
 }
+
+/** What a student runs before being in a class, also without a direct connection. Each is imported on demand. */
+const studentModules = [
+  'src/network/join-room.ts',
+  'src/services/join-room.ts',
+  'src/elements/classroom/swarm-classroom.ts',
+  'src/elements/classroom/swarm-class-student.ts',
+  'src/network/roster/ownership.ts',
+  'src/network/connections/relay-signaling.ts',
+  'src/network/network-adapters/encrypted.ts',
+  'src/network/libp2p/noise-and-yamux.ts',
+].map(moduleAt)
 
 const elementLoaders = moduleAt('src/elements/element-loaders.ts')
 const roomClass = moduleAt('src/network/room/room.ts')
@@ -42,6 +54,8 @@ const layers = [
   'page-room',
   'activity',
   'swarm',
+  'used-by-student',
+  'student',
 ] as const
 type Layer = (typeof layers)[number]
 
@@ -55,6 +69,8 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
   const home = importedBy(...Object.values(roots), ...models)
   const elements = graph.getModuleInfo(elementLoaders)!.dynamicallyImportedIds
   const beforeJoining = importedBy(roots.page, ...elements.filter(id => !importedBy(id).has(roomClass)))
+  const student = [...importedBy(...studentModules)].filter(id => id.includes('/classroom/'))
+  const usedByStudent = new Set(student.flatMap(importsOf).filter(id => !student.includes(id)))
 
   const anywhere = (pattern: RegExp) => (id: string) => pattern.test(id)
   const atHome = (pattern: RegExp) => (id: string) => home.has(id) && pattern.test(id)
@@ -70,7 +86,7 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     ],
     locales: [anywhere(/src\/locales\/[\w-]+\.ts|demo\/shared\/page-language\.ts/)],
     elements: [
-      anywhere(/node_modules\/@?lit/),
+      anywhere(/node_modules\/@?lit|src\/lab\/catalog\.ts/),
       anywhere(/src\/elements\/shared\/(base-styles|lazy-loading|[\w-]+-controller)\.ts/),
       atHome(/src\/(diagrams|lab|elements\/lab)\/|src\/elements\/shared\/(?!qr-code)|demo\/shared\/.*\.ts/),
     ],
@@ -89,6 +105,9 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     ],
     activity: [id => id === roots.activity || id === roots.invite],
     swarm: [id => id === roots.swarm || models.includes(id)],
+    // Each of these gets a file of its own, so that a lab does not have to load the classroom to share one.
+    'used-by-student': [id => usedByStudent.has(id)],
+    student: [id => student.includes(id)],
   }
 }
 
@@ -97,7 +116,10 @@ const activityLayers: readonly Layer[] = ['activity', 'join-room', 'swarm']
 
 export function chunksPlugin(): Plugin {
   let tests: ReturnType<typeof layerTests>
-  const groups = layers.map(name => ({ name, test: (id: string) => tests[name].some(test => test(id)) }))
+  const groups = layers.map(layer => ({
+    name: layer === 'used-by-student' ? (id: string) => basename(id, '.ts') : layer,
+    test: (id: string) => tests[layer].some(test => test(id)),
+  }))
   return {
     name: 'chunks',
     apply: 'build',
@@ -113,12 +135,29 @@ export function chunksPlugin(): Plugin {
           chunks.find(({ name, facadeModuleId }) => name === layer && facadeModuleId === null)!.fileName
         const activityFiles = [...new Set(activityLayers.flatMap(layer => [...withImports(fileOf(layer), bundle)]))]
         for (const chunk of chunks) shortenImports(chunk, bundle, activityFiles)
+        const preloads: Readonly<Record<string, readonly string[]>> = {
+          'index.html': activityFiles,
+          'demo/classroom.html': filesToImport(studentModules, bundle),
+        }
         for (const file of Object.values(bundle))
           if (file.type === 'asset' && file.fileName.endsWith('.html'))
-            addPreloads(file, bundle, file.fileName === 'index.html' ? activityFiles : [])
+            addPreloads(file, bundle, preloads[file.fileName] ?? [])
       },
     },
   }
+}
+
+/** The files that dynamic imports of these modules request. The largest come first, to fill the link while the rest queue. */
+function filesToImport(modules: readonly string[], bundle: Rolldown.OutputBundle): string[] {
+  const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
+  const targets = modules.flatMap(id => {
+    const entry = chunks.find(chunk => chunk.facadeModuleId === id && importWithoutFacade(chunk) === null)
+    return [...withImports((entry ?? chunks.find(({ moduleIds }) => moduleIds.includes(id))!).fileName, bundle)]
+  })
+  return chunks
+    .filter(({ fileName }) => targets.includes(fileName))
+    .sort((left, right) => right.code.length - left.code.length)
+    .map(({ fileName }) => fileName)
 }
 
 /** Lets the browser request everything that a page's script imports, and `extraFiles`, as soon as it has the page. */

@@ -2,7 +2,7 @@
 // tab can change its URL.
 
 import type { LitElement, ReactiveController } from 'lit'
-import { shareLinkPrefix } from '../lab/url-hash-controller.ts'
+import { shareLinkPrefix } from '../../services/page/page-link.ts'
 
 /** The key is always 1, since a class's page holds a single lab. */
 const linkStart = `${shareLinkPrefix}1&`

@@ -45,7 +45,6 @@ import { renderPlayStatus } from './play-progress-view.ts'
 import { SeatMap } from './seat-map.ts'
 import { renderStepPanel, type StepPanelOptions } from './step-panel.ts'
 import { classLabStyles, classroomStyles, projectedStyles, runSummaryStyles } from './styles.ts'
-import './swarm-class-stage.ts' // It is needed at once.
 import { renderRunWallet } from './wallet-view.ts'
 
 /** Every student's report redraws the overview. */
@@ -111,7 +110,6 @@ export class SwarmClassConsole extends LitElement {
     this.isLobbyOpen = false
     this.hasLabPanels = this.skippedGroups = this.errorText = this.phone = null
     new ClassController(this, () => this.joined)
-    void loadElement('swarm-class-stage')
   }
 
   #start(): void {

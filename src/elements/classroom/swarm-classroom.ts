@@ -21,13 +21,12 @@ import {
 } from '../../services/classroom/saved-class.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
-import { onPageLinkChange, pageLinkFields } from '../../services/page/page-link.ts'
+import { onPageLinkChange, pageLinkFields, shareLinkPrefix } from '../../services/page/page-link.ts'
 import { rename } from '../../services/page/person.ts'
 import { loadText, saveText } from '../../services/page/web-storage.ts'
 import { isUnreadable } from '../../storage/saved-values.ts'
 import { StorageError } from '../../storage/storage.ts'
 import { loadElement } from '../element-loaders.ts'
-import { shareLinkPrefix } from '../lab/url-hash-controller.ts'
 import { ConnectionNotice, connectionNoticeStyles } from '../room/connection-notice.ts'
 import { joinErrorText } from '../room/join-error.ts'
 import { joinRoomOfElement, showUserIn } from '../room/room-from-attributes.ts'
@@ -41,7 +40,6 @@ import { initialClass } from './initial-class.ts'
 import { landingStyles, renderLanding } from './landing-view.ts'
 import { checkLesson, chooseLessonFile, LessonLibrary, type ListedLesson, lessonErrorText } from './lesson-library.ts'
 import { classroomStyles } from './styles.ts'
-import './swarm-class-student.ts' // A student should not need another round trip for it.
 
 const joiningMessages = {
   start: msg('Starting the class. Its code will appear in a moment…'),
@@ -254,8 +252,8 @@ export class SwarmClassroom extends LitElement {
           room => showUserIn(room, this, this.#language.t),
           () => {},
         )
-      const view = recoveryCode === null ? loadElement('swarm-class-student') : loadElement('swarm-class-console')
-      const [room] = await Promise.all([joining, view])
+      const views = recoveryCode === null ? ['swarm-class-student'] : ['swarm-class-console', 'swarm-class-stage']
+      const [room] = await Promise.all([joining, ...views.map(loadElement)])
       const release = recoveryCode === null ? null : await claimClass(recoveryCode)
       if (release !== null) room.onLeave(release)
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining

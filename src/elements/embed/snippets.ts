@@ -1,7 +1,7 @@
 // Writes the HTML and the URLs that embed an element in another page.
 
 import { relayMetaName } from '../../network/room/site.ts'
-import { shareLinkPrefix } from '../lab/url-hash-controller.ts'
+import { shareLinkPrefix } from '../../services/page/page-link.ts'
 
 /** An element as its readers will get it. */
 export interface Widget {

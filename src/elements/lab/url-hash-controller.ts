@@ -7,8 +7,6 @@ import { linkFields, splitFragment } from '../../network/room/link.ts'
 import { openedUrl } from '../../services/page/page-link.ts'
 import { slideSelector } from '../shared/surroundings.ts'
 
-export const shareLinkPrefix = '#swarm-lab='
-
 /** `text`: a link in the text of the page, such as `#lab?moment=two-leaders` for the lab with `id="lab"`. */
 export interface LabLink {
   readonly type: 'share' | 'text'

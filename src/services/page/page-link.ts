@@ -5,6 +5,9 @@ import { parseRoomLink, type RoomAddress, splitFragment } from '../../network/ro
 import { convertOldLink } from './old-links.ts'
 import { loadText, saveText } from './web-storage.ts'
 
+/** How the fragment of a link to a lab's run begins. */
+export const shareLinkPrefix = '#swarm-lab='
+
 /** What a page uses a room for: its activities, a `<swarm-room>`, its documents, a class, or the live run of a named lab. */
 export type RoomPurpose = 'swarm' | 'room' | 'documents' | 'class' | `lab ${string}`
 
