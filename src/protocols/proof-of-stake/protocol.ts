@@ -21,7 +21,15 @@ import { addBlock, stateOf, updateChain } from './local-chain.ts'
 import { chainFrom, type ProofOfStakeNode } from './node-state.ts'
 import { options, type ProofOfStakeOptions } from './options.ts'
 import { writeBlock } from './proposal.ts'
-import { type Block, blocksPerMessageMax, type ChainState, type ProofOfStake, schema, type Vote } from './schemas.ts'
+import {
+  type Block,
+  blocksPerMessageMax,
+  type ChainState,
+  type ProofOfStake,
+  schema,
+  transactionsPerBlockMax,
+  type Vote,
+} from './schemas.ts'
 import { faucetGrants } from './transactions.ts'
 import { addVote, newestVotes, slotOfThird } from './vote-store.ts'
 import { keepWaiting, requestTransaction } from './waiting-transactions.ts'
@@ -121,7 +129,8 @@ export const proofOfStake = defineProtocol({
       // branches forever.
       if (epochOf(node.slot, ctx.options.parameters) > node.justified.epoch + justifiedWithinEpochs)
         ctx.send(peer, { type: 'votes', votes: newestVotes(node.votes) })
-      if (node.transactions.length > 0) ctx.send(peer, { type: 'transactions', transactions: node.transactions })
+      const oldest = node.transactions.slice(0, transactionsPerBlockMax)
+      if (oldest.length > 0) ctx.send(peer, { type: 'transactions', transactions: oldest })
     },
 
     vote(node, _timer, ctx) {

@@ -6,10 +6,12 @@ import { branchTo } from './block-tree.ts'
 import { enterSlot, epochOf } from './chain-state.ts'
 import type { ProofOfStakeNode, WaitingClient } from './node-state.ts'
 import type { NodeContext } from './protocol.ts'
-import { type Transaction, transactionsPerBlockMax } from './schemas.ts'
+import type { Transaction } from './schemas.ts'
 import { applyTransaction, signTransaction } from './transactions.ts'
 
 const clientsMax = 20
+/** A transaction stays until it is final, and a whole class may send one at the same moment. */
+const mempoolMax = 100
 
 /** Signs and broadcasts a transaction. The client gets its response once the transaction is finalized. */
 export function requestTransaction(
@@ -34,11 +36,11 @@ export function requestTransaction(
   ctx.broadcast({ type: 'transactions', transactions: [transaction] })
 }
 
-/** Adds transactions to the mempool, which is limited to what fits in one message. */
+/** Adds transactions to the mempool, unless it is full. */
 export function keepWaiting(node: ProofOfStakeNode, transactions: readonly Transaction[]): void {
   const known = new Set(node.transactions.map(digest))
   const added = transactions.filter(transaction => !known.has(digest(transaction)))
-  node.transactions = [...node.transactions, ...added].slice(0, transactionsPerBlockMax)
+  node.transactions = [...node.transactions, ...added].slice(0, mempoolMax)
 }
 
 /** Responds to the clients whose transactions have just been settled. */

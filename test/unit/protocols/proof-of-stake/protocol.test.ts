@@ -126,3 +126,13 @@ describe('weak subjectivity', () => {
     expect(tipAfter(node)).toBe(chain.state.tip)
   })
 })
+
+test('keeps the transactions that do not fit in the next block', () => {
+  const [node, chain] = [nodeOf(n1), new TestChain(members)]
+  const payments = Array.from({ length: 30 }, (_, number) =>
+    chain.transaction(n2, { type: 'pay', payee: n3, amount: 1 }, number),
+  )
+  for (const payment of payments) node.receiveMessage(n2, { type: 'transactions', transactions: [payment] })
+  node.reachTimer({ type: 'startSlot' })
+  expect(node.state.transactions).toEqual(payments)
+})
