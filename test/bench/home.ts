@@ -13,7 +13,7 @@ import { cardOn, overviewOn } from '../e2e/journeys/swarm.ts'
 import { launchOnLoopback } from '../e2e/lesson/class-network.ts'
 import { loopbackPermissions } from '../e2e/network/test-page-server.ts'
 import { openWindow } from '../e2e/open-window.ts'
-import { TcpProxy } from '../support/tcp-proxy.ts'
+import { slowLink, TcpProxy } from '../support/tcp-proxy.ts'
 import { atMost } from './at-most.ts'
 import { median } from './processor-time.ts'
 import { progress } from './progress.ts'
@@ -23,8 +23,6 @@ const rounds = 5
 /** V8 keeps collecting the garbage of a page load for about half a minute. */
 const settleMs = 35_000
 const idleMs = 15_000
-
-const slowLink = { delayMs: 75, bitsPerSecond: 1_600_000, isBandwidthShared: true }
 
 const parts: Readonly<Record<string, (browser: Browser, url: string) => Promise<boolean[]>>> = {
   connecting: measureConnecting,

@@ -14,6 +14,9 @@ export interface LinkConditions {
   readonly isBandwidthShared?: boolean
 }
 
+/** A poor mobile connection: 150 ms RTT and 1.6 Mbit/s. */
+export const slowLink: LinkConditions = { delayMs: 75, bitsPerSecond: 1_600_000, isBandwidthShared: true }
+
 /** One direction of a link. */
 interface Wire {
   busyUntilMs: number

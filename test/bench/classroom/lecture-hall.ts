@@ -43,6 +43,7 @@ export async function openLectureHall(pagesFolder: string, tabCount: number) {
     awake,
     sleepers,
     instructorBrowser,
+    studentBrowser,
     instructor: await openIsolatedPage(instructorBrowser, timeoutMs),
     tabs: await Promise.all(Array.from({ length: tabCount }, () => openIsolatedPage(studentBrowser, timeoutMs))),
     killRelay: () => relay.process.kill(),

@@ -6,7 +6,8 @@ import { siteMetaName } from '../../../src/network/room/site.ts'
 import { shortIdOf } from '../../../src/network/roster/owner-key.ts'
 import { progress } from '../progress.ts'
 import type { CpuTimes, LectureHall } from './lecture-hall.ts'
-import { footprintMegabytesOf, heapMegabytesOf, press, waitForText, watchStalls } from './pages.ts'
+import { footprintMegabytesOf, heapMegabytesOf, press, waitForElement, watchStalls } from './pages.ts'
+import type { Figure } from './report.ts'
 import { joinInNode, joinInTab, type Student } from './students.ts'
 
 const pingOptions = { intervalMs: 2000, timeoutMs: 1000 }
@@ -18,19 +19,33 @@ const idleMs = 16_000
 /** A run that takes longer is reported as a missed target, so that the other figures are not lost. */
 const liveRunTimeoutMs = 60_000
 const commandIntervalMs = 300
-const commands = { open: 'Ask the class', counted: 'Show the predictions', closed: 'Continue' } as const
+const commands = {
+  open: 'Ask the class',
+  counted: 'Next: Show the predictions',
+  closed: 'Next: Close the question',
+} as const
+/** The Interaction to Next Paint metric rates up to 200 ms as good, and more than 500 ms as poor. */
+export const stallsMs = { good: 200, poor: 500 }
 
-export type Figures = Awaited<ReturnType<typeof measureLesson>>
-
-export async function measureLesson(hall: LectureHall, size: number, questionCount: number) {
-  const { instructor } = hall
-  const step = (name: string) => progress(`${size} students: ${name}`)
-  const lesson = new Lesson(hall, size)
+export async function measureJoining(lesson: Lesson): Promise<Figure[]> {
   await lesson.open()
-  const longestStallMs = await watchStalls(instructor)
-  step('joining')
-  const join = { ...(await withCpuTimes(hall, () => lesson.join())), stallMs: await longestStallMs() }
-  step('answering questions')
+  lesson.step('joining')
+  const { ms, cpuMs } = await withCpuTimes(lesson.hall, () => lesson.join())
+  return [
+    { name: 'Everyone has joined, s', value: ms / 1000, max: Math.max(3, lesson.size / 10) },
+    { name: 'CPU time to join: relay, s', value: cpuMs.relay / 1000, isLinear: true },
+    { name: 'CPU time to join: instructor, s', value: cpuMs.instructor / 1000, isLinear: true },
+    { name: "CPU time to join: students' tabs, s", value: cpuMs.tabs / 1000 },
+    { name: 'CPU time to join: load generator, s', value: cpuMs.generator / 1000 },
+    { name: "Instructor's longest stall: joining, ms", value: await lesson.longestStallMs(), max: stallsMs.poor },
+  ]
+}
+
+export async function measureLesson(lesson: Lesson, questionCount: number): Promise<Figure[]> {
+  const { hall, size } = lesson
+  await lesson.showLab()
+  const openingStallMs = await lesson.longestStallMs()
+  lesson.step('answering questions')
   const commandsMs: number[] = []
   const miscounts: number[] = []
   for (let number = 0; number < questionCount; number++) {
@@ -41,61 +56,75 @@ export async function measureLesson(hall: LectureHall, size: number, questionCou
     miscounts.push(await lesson.miscount())
     commandsMs.push(...(await lesson.command('closed')))
   }
-  step('idle')
+  lesson.step('idle')
   const idle = await withCpuTimes(hall, () => lesson.idle())
-  const lessonStallMs = await longestStallMs()
-  step('a third of the class sleeps')
+  const idlePercentOf = (part: keyof CpuTimes) => (100 * idle.cpuMs[part]) / idle.ms
+  const lessonStallMs = await lesson.longestStallMs()
+  lesson.step('a third of the class sleeps')
   const sleep = await lesson.sleepAndReturn()
-  step('the relay restarts')
+  lesson.step('the relay restarts')
   const restart = await lesson.restartRelay()
-  const recoveryStallMs = await longestStallMs()
-  step('live run')
+  const recoveryStallMs = await lesson.longestStallMs()
+  lesson.step('live run')
   const summariesMs = await Promise.race([lesson.runLive(), delay(liveRunTimeoutMs, [Infinity])])
-  return {
-    size,
-    join,
-    commandMs: percentile95(commandsMs),
-    miscount: sum(miscounts),
-    idle,
-    lessonStallMs,
-    sleep,
-    restart,
-    recoveryStallMs,
-    summaryMs: percentile95(summariesMs),
-    heapMegabytes: await heapMegabytesOf(instructor),
-    footprintMegabytes: await footprintMegabytesOf(hall.instructorBrowser),
-    studentHeapMegabytes: Math.max(...(await Promise.all(hall.tabs.map(heapMegabytesOf)))),
-  }
+  const studentHeaps = await Promise.all(hall.tabs.map(heapMegabytesOf))
+  return [
+    { name: 'A command reaches 95%, s', value: percentile95(commandsMs) / 1000, max: 1 },
+    { name: 'A change in a live run reaches 95%, s', value: percentile95(summariesMs) / 1000, max: 2 },
+    { name: 'Miscounted predictions', value: sum(miscounts), max: 0 },
+    { name: 'Idle traffic per student, B/s', value: (1000 * idle.bytesPerStudent) / idle.ms, max: 100 },
+    { name: 'Idle CPU: relay, % of a core', value: idlePercentOf('relay'), isLinear: true },
+    { name: 'Idle CPU: instructor, % of a core', value: idlePercentOf('instructor'), isLinear: true },
+    { name: 'Idle CPU: load generator, % of a core', value: idlePercentOf('generator') },
+    { name: "Instructor's longest stall: opening a lab, ms", value: openingStallMs, max: stallsMs.poor },
+    { name: "Instructor's longest stall: lesson, ms", value: lessonStallMs, max: stallsMs.good },
+    { name: "Instructor's longest stall: reconnecting, ms", value: recoveryStallMs, max: stallsMs.poor },
+    { name: "Instructor's tab: heap, MB", value: await heapMegabytesOf(hall.instructor), max: 150 },
+    { name: "Instructor's tab: process, MB", value: await footprintMegabytesOf(hall.instructorBrowser), max: 150 },
+    { name: "Student's tab: heap, MB", value: Math.max(...studentHeaps), max: 60 },
+    { name: 'A sleeping third has returned, s', value: sleep.ms / 1000 },
+    { name: 'Miscounted predictions after sleep', value: sleep.miscount, max: 0 },
+    { name: 'Lost or duplicate seats after sleep', value: Math.abs(sleep.extraSeats), max: 0 },
+    { name: 'Everyone is back after a relay restart, s', value: restart.ms / 1000 },
+    { name: 'Miscounted predictions after the restart', value: restart.miscount, max: 0 },
+  ]
 }
 
-class Lesson {
+export class Lesson {
   /** The students in tabs come first, and the sleepers last. */
   students: readonly Student[] = []
-  readonly #hall: LectureHall
-  readonly #size: number
+  link = ''
+  /** The longest that a click on the instructor's page would have waited since the previous call. */
+  longestStallMs!: () => Promise<number>
+  readonly hall: LectureHall
+  readonly size: number
   readonly #awakeCount: number
   #questionCount = 0
 
   constructor(hall: LectureHall, size: number) {
-    this.#hall = hall
-    this.#size = size
+    this.hall = hall
+    this.size = size
     this.#awakeCount = size - Math.floor(size / 3)
+  }
+
+  step(name: string): void {
+    progress(`${this.size} students: ${name}`)
   }
 
   /** The tabs load the page in advance, because real devices do not compete for one CPU while they load it. */
   async open(): Promise<void> {
-    const { instructor, tabs, url } = this.#hall
+    const { instructor, tabs, url } = this.hall
     await instructor.goto(`${url}?protocol=ping&options=${JSON.stringify(pingOptions)}`)
-    await press(instructor, 'Start a class')
-    await instructor.locator('swarm-lab').scrollIntoViewIfNeeded()
-    await instructor.locator('swarm-lab .player').waitFor()
+    await instructor.locator('.featured .primary').click()
+    this.link = (await instructor.locator('.lobby > a').getAttribute('href'))!
     await Promise.all(tabs.map(tab => tab.goto(url)))
+    this.longestStallMs = await watchStalls(instructor)
   }
 
   /** Everyone starts at the same moment. The clock stops when all have the lesson and the instructor sees them all. */
   async join(): Promise<{ readonly ms: number }> {
-    const { instructor, tabs, awake, sleepers } = this.#hall
-    const link = new URL((await instructor.locator('.lobby > a').getAttribute('href'))!)
+    const { instructor, tabs, awake, sleepers } = this.hall
+    const link = new URL(this.link)
     const site = (await instructor.locator(`meta[name="${siteMetaName}"]`).getAttribute('content'))!
     const address = {
       site,
@@ -104,20 +133,31 @@ class Lesson {
     }
     const startMs = performance.now()
     this.students = await Promise.all(
-      Array.from({ length: this.#size }, (_, number) =>
+      Array.from({ length: this.size }, (_, number) =>
         number < tabs.length
           ? joinInTab(tabs[number]!, address)
           : joinInNode(number < this.#awakeCount ? awake : sleepers, number, address),
       ),
     )
-    await this.#waitForPresent(this.#size)
+    await this.waitForPresent(this.size)
     return { ms: performance.now() - startMs }
+  }
+
+  async showLab(): Promise<void> {
+    const { instructor, tabs } = this.hall
+    await instructor.locator('.moves .next').click()
+    await Promise.all([instructor, ...tabs].map(page => page.locator('swarm-lab:defined:not(.joining)').waitFor()))
+  }
+
+  async openPanel(panel: 'add' | 'seats'): Promise<void> {
+    await this.hall.instructor.locator(`[data-opens=${panel}]`).dispatchEvent('click')
   }
 
   /** Moves the question to this phase. Returns the time from the click until each student saw it. */
   async command(phase: keyof typeof commands, students = this.students): Promise<number[]> {
-    const { instructor } = this.#hall
+    const { instructor } = this.hall
     if (phase === 'open') {
+      await this.openPanel('add')
       await instructor.locator('input[name=question]').fill(`Question ${++this.#questionCount}`)
       await instructor.locator('input[name=options]').fill(options.join(', '))
     }
@@ -141,7 +181,8 @@ class Lesson {
   }
 
   async waitForPredictions(count: number): Promise<void> {
-    await waitForText(this.#hall.instructor, '[aria-labelledby=prediction] [role=status]', new RegExp(`^${count} of `))
+    const status = ['swarm-class-console', 'swarm-class-stage', '.ballot [role=status]']
+    await waitForElement(this.hall.instructor, status, new RegExp(`^${count} of `))
   }
 
   /** How far the distribution that the students are shown differs from what they chose. */
@@ -152,54 +193,56 @@ class Lesson {
   }
 
   async idle(): Promise<{ readonly ms: number; readonly bytesPerStudent: number }> {
-    const { awake, sleepers, tabs } = this.#hall
+    const { awake, sleepers, tabs } = this.hall
     const byteCount = async () => sum(await Promise.all([awake.call('byteCount'), sleepers.call('byteCount')]))
     const [before, startMs] = [await byteCount(), performance.now()]
     await delay(idleMs)
-    const bytesPerStudent = ((await byteCount()) - before) / (this.#size - tabs.length)
+    const bytesPerStudent = ((await byteCount()) - before) / (this.size - tabs.length)
     return { ms: performance.now() - startMs, bytesPerStudent }
   }
 
   /** The sleepers stay frozen until the instructor sees that they have gone, and wake up to a question that they missed. */
   async sleepAndReturn() {
-    const { instructor, sleepers } = this.#hall
+    const { sleepers } = this.hall
+    const seatCount = await this.#countSeats()
     const [awake, asleep] = [this.students.slice(0, this.#awakeCount), this.students.slice(this.#awakeCount)]
     sleepers.signal('SIGSTOP')
     await this.command('open', awake)
     await this.predict(awake)
-    await this.#waitForPresent(awake.length)
+    await this.waitForPresent(awake.length)
     sleepers.signal('SIGCONT')
     const startMs = performance.now()
-    await Promise.all([...asleep.map(student => student.see('open')), this.#waitForPresent(this.#size)])
+    await Promise.all([...asleep.map(student => student.see('open')), this.waitForPresent(this.size)])
     const ms = performance.now() - startMs
     await this.predict(asleep)
     const miscount = await this.#closeQuestion()
-    return { ms, miscount, extraSeats: (await instructor.locator('.seat').count()) - this.#size }
+    return { ms, miscount, extraSeats: (await this.#countSeats()) - seatCount }
   }
 
   /** Half of the class answers before the relay is killed, and the other half while it is down. */
   async restartRelay() {
-    const { killRelay, restartRelay } = this.#hall
-    const half = Math.floor(this.#size / 2)
+    const { killRelay, restartRelay } = this.hall
+    const half = Math.floor(this.size / 2)
     await this.command('open')
     await this.predict(this.students.slice(0, half))
     await this.waitForPredictions(half)
     await killRelay()
-    await this.#waitForPresent(0)
+    await this.waitForPresent(0)
     await this.waitForPredictions(half)
     await this.predict(this.students.slice(half))
     await restartRelay()
     const startMs = performance.now()
-    await Promise.all([this.#waitForPresent(this.#size), this.waitForPredictions(this.#size)])
+    await Promise.all([this.waitForPresent(this.size), this.waitForPredictions(this.size)])
     return { ms: performance.now() - startMs, miscount: await this.#closeQuestion() }
   }
 
   /** Pauses and resumes a node of a live run. Returns the time from each click until each student's summary showed it. */
   async runLive(): Promise<number[]> {
-    const { instructor } = this.#hall
+    const { instructor } = this.hall
     await instructor.locator('input[name=nodes]').fill(`${nodeCount}`)
     await press(instructor, 'Run on student devices')
     await Promise.all(this.students.map(student => student.joinRun()))
+    await this.openPanel('seats')
     await instructor.locator('.seat:has(.nodes)').first().press('Enter')
     const times: number[] = []
     for (const isPaused of [true, false]) {
@@ -209,9 +252,19 @@ class Lesson {
     return times
   }
 
+  async waitForPresent(count: number): Promise<void> {
+    const status = ['swarm-class-console', '[data-opens=seats] [role=status]']
+    await waitForElement(this.hall.instructor, status, new RegExp(`^${count} student`))
+  }
+
+  async #countSeats(): Promise<number> {
+    await this.openPanel('seats')
+    return await this.hall.instructor.locator('.seat').count()
+  }
+
   /** Returns the miscount. */
   async #closeQuestion(): Promise<number> {
-    await this.waitForPredictions(this.#size)
+    await this.waitForPredictions(this.size)
     await this.command('counted')
     const miscount = await this.miscount()
     await this.command('closed')
@@ -223,13 +276,9 @@ class Lesson {
     const shares = [0, 0, 0, 1, 1, 2]
     return (shares[this.students.indexOf(student) % shares.length]! + this.#questionCount) % options.length
   }
-
-  #waitForPresent(count: number): Promise<void> {
-    return waitForText(this.#hall.instructor, 'header [role=status]', new RegExp(`^${count} student`))
-  }
 }
 
-async function withCpuTimes<Result>(hall: LectureHall, work: () => Promise<Result>) {
+export async function withCpuTimes<Result>(hall: LectureHall, work: () => Promise<Result>) {
   const before = await hall.cpuMs()
   const result = await work()
   const after = await hall.cpuMs()
@@ -250,5 +299,5 @@ async function latenciesOf(seen: readonly Promise<number>[], clicked: Promise<nu
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
 
-const percentile95 = (numbers: readonly number[]): number =>
+export const percentile95 = (numbers: readonly number[]): number =>
   numbers.toSorted((one, other) => one - other)[Math.ceil(0.95 * numbers.length) - 1] ?? 0

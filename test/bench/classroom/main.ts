@@ -1,6 +1,7 @@
 // `npm run bench -- classroom 30 100 300` teaches a lesson to a class of each size, behind one address and with direct
 // connections blocked. The instructor and a few students are tabs of the real page, and the rest are clients in Node.
-// `--tabs` sets the number of students in tabs, and `--questions` makes the lesson longer. `--pages` reuses a built site.
+// `--parts` chooses what follows the joining, as in `--parts gossip,dht`. `--tabs` sets the number of students in tabs,
+// `--questions` makes the lesson longer, and `--pages` reuses a built site.
 
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -9,30 +10,54 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { roomMembersMax } from '../../../src/network/network-adapters/network-adapter.ts'
 import { progress } from '../progress.ts'
+import { measureDht, measureGossip, measureProofOfStake, measureProofOfWork } from './activities.ts'
 import { openLectureHall } from './lecture-hall.ts'
-import { type Figures, measureLesson } from './lesson.ts'
-import { report } from './report.ts'
+import { Lesson, measureJoining, measureLesson } from './lesson.ts'
+import { type Column, type Figure, report } from './report.ts'
+import { measureSlowJoin } from './slow-join.ts'
+
+/** They run in this order, because the first needs the lobby and the last sends students away. */
+const parts: Readonly<Record<string, (lesson: Lesson, questionCount: number) => Promise<Figure[]>>> = {
+  'slow-join': measureSlowJoin,
+  lesson: measureLesson,
+  gossip: measureGossip,
+  'proof-of-work': measureProofOfWork,
+  'proof-of-stake': measureProofOfStake,
+  dht: measureDht,
+}
 
 export async function classroomBench(args: readonly string[]): Promise<boolean> {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { tabs: { type: 'string' }, questions: { type: 'string' }, pages: { type: 'string' } },
+    options: {
+      parts: { type: 'string' },
+      tabs: { type: 'string' },
+      questions: { type: 'string' },
+      pages: { type: 'string' },
+    },
   })
   const sizes = (positionals.length > 0 ? positionals : ['30']).map(text => count('size', text, 6, roomMembersMax - 1))
   const tabCount = count('--tabs', values.tabs ?? '2', 1, Math.floor(Math.min(...sizes) / 2))
   const questionCount = count('--questions', values.questions ?? '3', 1, 10_000)
+  const names = (values.parts ?? 'slow-join,lesson').split(',')
+  const unknown = names.find(name => !Object.hasOwn(parts, name))
+  if (unknown !== undefined) throw new Error(`--parts: expected ${Object.keys(parts).join(', ')}, got '${unknown}'`)
   const pages = values.pages ?? buildSite()
-  const results: Figures[] = []
+  const columns: Column[] = []
   for (const size of sizes.sort((one, other) => one - other)) {
     const hall = await openLectureHall(pages, tabCount)
     try {
-      results.push(await measureLesson(hall, size, questionCount))
+      const lesson = new Lesson(hall, size)
+      const figures = await measureJoining(lesson)
+      for (const [name, measure] of Object.entries(parts))
+        if (names.includes(name)) figures.push(...(await measure(lesson, questionCount)))
+      columns.push({ size, figures })
     } finally {
       await hall.close()
     }
   }
-  return report(results)
+  return report(columns)
 }
 
 function count(name: string, text: string, min: number, max: number): number {

@@ -20,13 +20,18 @@ export const press = (page: Page, name: string): Promise<number> =>
     return nowMs
   })
 
-/** Polls one element, because Playwright's text locators would search hundreds of seats on the page's own time. */
-export async function waitForText(page: Page, selector: string, pattern: RegExp): Promise<void> {
-  const isShown = ([selector, source]: readonly [string, string]) =>
-    new RegExp(source).test(
-      document.querySelector('swarm-classroom')!.shadowRoot!.querySelector(selector)?.textContent?.trim() ?? '',
-    )
-  await page.waitForFunction(isShown, [selector, pattern.source] as const, { polling: 50 })
+/**
+ * Waits for an element in the classroom's shadow trees, one selector for each, and resolves with the time by the computer's
+ * clock. It polls, because Playwright's locators would search hundreds of seats on the page's own time.
+ */
+export async function waitForElement(page: Page, path: readonly string[], text = /(?:)/): Promise<number> {
+  const timeIfShown = ([path, source]: readonly [readonly string[], string]) => {
+    let element = document.querySelector('swarm-classroom')
+    for (const selector of path) element = element?.shadowRoot?.querySelector(selector) ?? null
+    return element !== null && new RegExp(source).test(element.textContent.trim()) && Date.now()
+  }
+  const time = await page.waitForFunction(timeIfShown, [path, text.source] as const, { polling: 25 })
+  return (await time.jsonValue()) as number
 }
 
 /** Returns a function that gives the longest that a click would have waited since the previous call, in milliseconds. */

@@ -7,20 +7,25 @@ import '../../../src/network/invitations/invited-connections.ts'
 import '../../../src/network/libp2p/noise-and-yamux.ts'
 import '../../../src/network/network-adapters/encrypted.ts'
 import '../../../src/network/roster/ownership.ts'
+import '../../../src/services/activities/chains/miner-model.ts'
+import '../../../src/services/activities/chains/validator-model.ts'
+import '../../../src/services/activities/dht/dht-model.ts'
+import '../../../src/services/activities/gossip/gossip-model.ts'
 import type { Socket } from 'node:net'
 import { WebSocket } from 'ws'
 import { Semaphore } from '../../../src/network/async/semaphore.ts'
-import { joinRoom } from '../../../src/network/join-room.ts'
 import type { WebSocketLike } from '../../../src/network/message-ports/web-socket.ts'
 import type { Room } from '../../../src/network/room/room.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
-import { classPermissions } from '../../../src/services/classroom/class-permissions.ts'
-import { ClassSession, classRoomName } from '../../../src/services/classroom/class-session.ts'
+import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
+import { emptyRecords } from '../../../src/services/classroom/class-records.ts'
+import { type ClassSession, classRoomName } from '../../../src/services/classroom/class-session.ts'
+import { JoinedClass } from '../../../src/services/classroom/joined-class.ts'
+import { LabSynchronizer } from '../../../src/services/classroom/lab-synchronizer.ts'
 import { currentQuestionOf, type Question } from '../../../src/services/classroom/lesson.ts'
-import { joinCluster } from '../../../src/services/cluster/open-cluster.ts'
-import { LabClusterConfigReader } from '../../../src/services/live-lab/cluster-config.ts'
+import { joinRoom } from '../../../src/services/join-room.ts'
 import { serve } from './child-process.ts'
-import { type ClassAddress, type Student, timeoutMs } from './students.ts'
+import { type ActivityStatus, act, type ClassAddress, type Student, statusOf, timeoutMs } from './students.ts'
 
 // Otherwise the students would find each other as the tabs of one browser do.
 Reflect.deleteProperty(globalThis, 'BroadcastChannel')
@@ -37,16 +42,20 @@ const students = new Map<number, StudentInNode>()
 const sockets: Socket[] = []
 
 class StudentInNode implements Student {
-  readonly #room: Room
+  readonly #joined: JoinedClass
   readonly #session: ClassSession
-  readonly #conditions = new Set<() => void>()
 
-  constructor(room: Room) {
-    this.#room = room
-    const changed = () => {
-      for (const check of this.#conditions) check()
-    }
-    this.#session = new ClassSession({ room, changed })
+  constructor(room: Room, keyHash: string) {
+    this.#joined = new JoinedClass({
+      room,
+      keyHash,
+      recoveryCode: null,
+      records: emptyRecords(),
+      storage: { get: () => null, set() {} },
+      words: () => ({ removedStudent: 'Removed student', reserved: [], nameStems: [] }),
+      onSave() {},
+    })
+    this.#session = this.#joined.session
   }
 
   get hasInstructor(): boolean {
@@ -54,7 +63,7 @@ class StudentInNode implements Student {
   }
 
   seeLesson(): Promise<number> {
-    return this.#until('the lesson', () => this.#session.lesson.shown !== null)
+    return this.#until('the lesson', () => this.#session.lesson.revision > 0)
   }
 
   see(phase: Question['phase']): Promise<number> {
@@ -70,16 +79,12 @@ class StudentInNode implements Student {
   }
 
   async joinRun(): Promise<void> {
-    const [room, session] = [this.#room, this.#session]
-    await this.#until('the run', () => session.lesson.shown?.type === 'live')
-    const { shown } = session.lesson
-    const { runId, hosts } = session.group!
-    if (shown?.type === 'live' && hosts.includes(room.self)) {
-      const { protocol } = new LabClusterConfigReader(ping).write(shown.attributes)
-      const permissions = classPermissions(() => session.lesson, runId)
-      const signal = AbortSignal.timeout(timeoutMs)
-      await joinCluster(room, { name: 'class', runId, protocol, permissions, signal })
-    }
+    const { room, session, words, changed } = this.#joined
+    const options = { room, session, words, loadLab: async () => ping, summaryDrawer: () => null }
+    const labs = new LabSynchronizer({ ...options, onChange: changed, onError: why => why && console.warn(why) })
+    this.#joined.subscribe(() => labs.update(null))
+    this.#joined.beforeLeave(() => labs.close())
+    changed()
     await this.#until('the summary', () => session.summary !== null)
   }
 
@@ -88,16 +93,28 @@ class StudentInNode implements Student {
     return this.#until('the change in the run', () => hasPausedNode() === isPaused)
   }
 
+  async status(kind: ActivityKind): Promise<ActivityStatus | null> {
+    return statusOf(this.#joined, kind)
+  }
+
+  act(...call: [string, ...unknown[]]): Promise<void> {
+    return act(this.#joined, call)
+  }
+
+  leave(): Promise<void> {
+    return this.#joined.leave()
+  }
+
   #until(what: string, isTrue: () => boolean): Promise<number> {
     return new Promise((resolve, reject) => {
       const timeout = setTimeout(() => reject(new Error(`a student has not received ${what}`)), timeoutMs)
       const check = () => {
         if (!isTrue()) return
-        this.#conditions.delete(check)
+        unsubscribe()
         clearTimeout(timeout)
         resolve(Date.now())
       }
-      this.#conditions.add(check)
+      const unsubscribe = this.#joined.subscribe(check)
       check()
     })
   }
@@ -126,12 +143,13 @@ const functions = {
           storage: 'memory',
           openWebSocket: url => openWebSocket(number, url),
         }),
+        classCode,
       )
       students.set(number, student)
       await student.seeLesson()
     }),
-  perform: (number: number, method: keyof Student, argument?: unknown): Promise<any> =>
-    students.get(number)![method](argument as never),
+  perform: (number: number, method: keyof Student, ...args: unknown[]): Promise<any> =>
+    Reflect.apply(StudentInNode.prototype[method], students.get(number), args),
   /** The TCP payload of all students so far, in both directions. */
   byteCount: () => sockets.reduce((sum, { bytesRead, bytesWritten }) => sum + bytesRead + bytesWritten, 0),
 }

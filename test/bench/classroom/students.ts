@@ -1,9 +1,11 @@
 // The benchmark's students: tabs of the real page, and clients in Node that do the same without a screen.
 
 import type { Page } from '@playwright/test'
+import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
+import type { JoinedClass } from '../../../src/services/classroom/joined-class.ts'
 import type { Question } from '../../../src/services/classroom/lesson.ts'
 import type { ChildProcess } from './child-process.ts'
-import { press } from './pages.ts'
+import { press, waitForElement } from './pages.ts'
 import type { StudentFunctions } from './students-process.ts'
 
 export const timeoutMs = 300_000
@@ -18,6 +20,27 @@ export interface Student {
   joinRun(): Promise<void>
   /** Waits until the summary has a paused node, or has none. */
   seePause(isPaused: boolean): Promise<number>
+  /** Null unless the student's node of this activity is running. */
+  status(kind: ActivityKind): Promise<ActivityStatus | null>
+  /** Calls a method of the activity's model, as its card would. */
+  act(method: string, ...args: unknown[]): Promise<void>
+  leave(): Promise<void>
+}
+
+export interface ActivityStatus<Report = unknown> {
+  readonly report: Report
+  /** The other members that the student can reach, including the instructor. */
+  readonly peerCount: number
+}
+
+/** This and the next function also run in a tab, so they must refer to nothing outside themselves. */
+export function statusOf({ activity, session, room }: JoinedClass, kind: ActivityKind): ActivityStatus | null {
+  if (!activity?.model || session.lesson.activity?.settings.kind !== kind) return null
+  return { report: activity.model.report, peerCount: [...room.peers.values()].filter(peer => peer.isReachable).length }
+}
+
+export async function act({ activity }: JoinedClass, [method, ...args]: [string, ...unknown[]]): Promise<void> {
+  await Reflect.apply(Reflect.get(activity!.model!, method), activity!.model, args)
 }
 
 export interface ClassAddress {
@@ -27,21 +50,23 @@ export interface ClassAddress {
 }
 
 export async function joinInTab(page: Page, { classCode }: ClassAddress): Promise<Student> {
-  const waitFor = async (selector: string): Promise<number> => {
-    const isShown = (selector: string) =>
-      document.querySelector('swarm-classroom')!.shadowRoot!.querySelector(selector) !== null && Date.now()
-    return (await (await page.waitForFunction(isShown, selector, { polling: 20 })).jsonValue()) as number
-  }
+  const waitFor = (selector: string) => waitForElement(page, ['swarm-class-student', selector])
   await page.getByLabel('Class code').fill(classCode)
   await press(page, 'Join a class')
-  await waitFor('swarm-lab')
-  const selectors = { open: '.choices', counted: '.counts', closed: '[part=classroom]:not(:has(.ballot))' }
+  await waitFor('.welcome .lead')
+  const joined = await page
+    .locator('swarm-class-student')
+    .evaluateHandle(view => Reflect.get(view, 'joined') as JoinedClass)
+  const selectors = { open: '.choices', counted: '.counts', closed: '.screen:not(:has(.ballot))' }
   return {
     see: phase => waitFor(selectors[phase]),
     predict: option => page.locator('.choices button').nth(option).press('Enter'),
     counts: async () => (await page.locator('.counts .number').allTextContents()).map(Number),
     joinRun: () => page.locator('.run-summary').waitFor({ state: 'attached' }),
     seePause: isPaused => waitFor(isPaused ? '.run-summary .paused' : '.run-summary:not(:has(.paused))'),
+    status: kind => joined.evaluate(statusOf, kind),
+    act: (...call) => joined.evaluate(act, call),
+    leave: () => page.close(),
   }
 }
 
@@ -55,5 +80,8 @@ export async function joinInNode(generator: LoadGenerator, number: number, addre
     counts: () => generator.call('perform', number, 'counts'),
     joinRun: () => generator.call('perform', number, 'joinRun'),
     seePause: isPaused => generator.call('perform', number, 'seePause', isPaused),
+    status: kind => generator.call('perform', number, 'status', kind),
+    act: (...call) => generator.call('perform', number, 'act', ...call),
+    leave: () => generator.call('perform', number, 'leave'),
   }
 }

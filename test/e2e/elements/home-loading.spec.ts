@@ -52,3 +52,10 @@ test('no lab imports the chunks of a room or an activity', async () => {
       scripts.add(imported!)
   expect([...scripts].filter(name => /^(room|join-room|page-room|activity|swarm)-.{8}\.js$/.test(name))).toEqual([])
 })
+
+test('the classroom page names the scripts that a student needs to join, and none of a lab', async () => {
+  const page = await readBuilt('demo/classroom.html')
+  const names = [...page.matchAll(/assets\/([\w-]+)-.{8}\.js/g)].map(([, name]) => name)
+  expect(names).toEqual(expect.arrayContaining(['student', 'join-room', 'relay-signaling', 'noise-and-yamux']))
+  expect(names.filter(name => name === 'lab' || name === 'host')).toEqual([])
+})

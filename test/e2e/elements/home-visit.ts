@@ -19,11 +19,15 @@ export async function whenConnected(page: Page, peerCount: number): Promise<numb
   return (await time.jsonValue()) as number
 }
 
-export async function visitHome(page: Page, url: string): Promise<Visit> {
+export const visitHome = (page: Page, url: string): Promise<Visit> =>
+  recordVisit(page, url, () => whenConnected(page, 4))
+
+/** `whenReady` resolves with the wall-clock time at which the visit counts as connected. */
+export async function recordVisit(page: Page, url: string, whenReady: () => Promise<number>): Promise<Visit> {
   const requests: Request[] = []
   page.on('request', request => requests.push(request))
   await page.goto(url, { waitUntil: 'commit' })
-  const connectedAt = await whenConnected(page, 4)
+  const connectedAt = await whenReady()
   const startedAt = await page.evaluate(() => performance.timeOrigin)
   const measured = await Promise.all(
     requests.map(async request => {
