@@ -17,7 +17,7 @@ import type { ActivityStatus, Student } from './students.ts'
 
 const pollMs = 500
 /** Anything that takes longer is reported as infinite, so that the other figures are not lost. */
-const patienceMs = { min: 90_000, perStudent: 1000 }
+const patienceMs = { min: 90_000, perStudent: 2000 }
 /** An instructor explains the task before anyone acts. */
 const explainingMs = 5000
 const rumorCount = 5
