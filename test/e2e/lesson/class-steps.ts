@@ -71,7 +71,7 @@ export async function showLab(instructor: View, protocol: string): Promise<void>
 /** Runs the lab that is showing. It must have loaded first, or the button does nothing. */
 export async function runOnDevices(instructor: View): Promise<void> {
   await openPanel(instructor, 'step')
-  await instructor.locator('swarm-lab:not(.joining) swarm-diagram').first().waitFor()
+  await instructor.locator('swarm-lab:not(.joining) .player').waitFor()
   await instructor.locator('#run button:enabled', { hasText: 'Run on student devices' }).press('Enter')
 }
 
@@ -99,7 +99,7 @@ export const ownNodeOn = (student: Page): Locator => student.getByRole('region',
 
 /** The table of a live run's nodes, which is folded away at first. */
 export async function openNodeTable(student: Page): Promise<Locator> {
-  const details = student.locator('.run-summary details.nodes')
+  const details = student.locator('.run-summary .nodes')
   if ((await details.getAttribute('open')) === null) await details.locator('summary').press('Enter')
   return student.getByRole('table', { name: 'Nodes' })
 }
