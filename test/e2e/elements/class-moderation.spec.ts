@@ -2,9 +2,10 @@
 
 // @module-tag full
 
-import { expect as baseExpect, type Page, test } from '@playwright/test'
+import { expect as baseExpect, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { builtSiteFolder } from '../build-pages.ts'
+import { askClass, next, openMenuSection, openPanel, press, submit, teach } from '../lesson/class-steps.ts'
 
 const expect = baseExpect.configure({ timeout: 60_000 })
 test.describe.configure({ timeout: 300_000 })
@@ -16,13 +17,6 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => relay.stop())
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).press('Enter')
-
-async function type(page: Page, label: string, text: string): Promise<void> {
-  await page.getByLabel(label).fill(text)
-  await page.getByLabel(label).press('Enter')
-}
-
 test('the instructor renames and removes a student, projects, resumes and ends the class', async ({ browser }) => {
   const url = `http://127.0.0.1:${relay.port}/demo/classroom.html`
   const openDevice = async (address: string) => {
@@ -33,26 +27,27 @@ test('the instructor renames and removes a student, projects, resumes and ends t
   }
   let instructor = await openDevice(`${url}?protocol=ping`)
   const laptop = instructor.context()
-  await press(instructor, 'Start a class')
-  const link = (await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!
-  await press(instructor, 'Hide the class code')
-  await instructor.getByText('Connection check').press('Enter')
+  const link = await teach(instructor)
+  const code = (await instructor.locator('.class-code').textContent())!
+  await next(instructor)
+  await openMenuSection(instructor, 'Connection check')
   await expect(instructor.getByText('This computer is connected to the relay.')).toBeVisible()
   const eve = await openDevice(link)
   await expect(instructor.getByText('1 other device has reached the relay.')).toBeVisible()
 
+  await openPanel(instructor, 'seats')
   const [seatName, ownName] = [instructor.locator('.seat .name').first(), eve.getByLabel('Your name')]
-  await type(eve, 'Your name', 'Instructor')
+  await submit(eve, 'Your name', 'Instructor')
   await expect(eve.getByText('That name is taken')).toBeVisible()
   await expect(seatName).toHaveText(/^[A-Z][a-z]+ \d{3}$/)
-  await type(eve, 'Your name', 'THIS IS BORING')
+  await submit(eve, 'Your name', 'THIS IS BORING')
   await expect(seatName).toHaveText('THIS IS BORING')
   await instructor.getByLabel('Use generated names only').check()
   await expect(seatName).toHaveText(/^[A-Z][a-z]+ \d{3}$/)
   await expect(ownName).toHaveValue((await seatName.textContent())!)
   await instructor.getByLabel('Use generated names only').uncheck()
   await instructor.locator('.seat').press('Enter')
-  await type(instructor, 'New name', 'Eve')
+  await submit(instructor, 'New name', 'Eve')
   await expect(seatName).toHaveText('Eve')
   await expect(ownName).toHaveValue('Eve')
   await expect(ownName).not.toBeEditable()
@@ -70,46 +65,45 @@ test('the instructor renames and removes a student, projects, resumes and ends t
   for (const page of [eve, disguised]) await page.context().close()
   await expect(instructor.getByText('1 waiting to join')).toBeVisible()
   await press(instructor, 'Admit')
-  await type(instructor, 'Question', 'Ready?')
+  await askClass(instructor, 'Ready?')
   await press(ann, 'Yes')
   await expect(instructor.getByText('1 of 1 have predicted.')).toBeVisible()
 
   await ann.reload()
   await expect(ann.getByRole('button', { name: 'Yes', exact: true })).toHaveAttribute('aria-pressed', 'true')
 
-  await instructor.getByText('Recovery code', { exact: true }).press('Enter')
-  await press(instructor, 'Projector view')
+  const project = async () => {
+    await openPanel(instructor, 'menu')
+    await press(instructor, 'Project this window')
+  }
+  await openMenuSection(instructor, 'Recovery code')
+  await project()
   await expect(instructor.getByRole('heading', { name: 'Ready?' })).toBeVisible()
-  await expect(instructor.locator('swarm-lab .player')).toBeVisible()
-  await expect(instructor.locator('.recovery, .seat, .controls, .leave')).toHaveCount(0)
+  await expect(instructor.locator('.recovery, .seat, .panel, .leave')).toHaveCount(0)
   await expect(instructor.locator('header.site')).toBeHidden()
-  await press(instructor, 'Show the class code')
-  for (const shown of [
-    instructor.getByRole('link', { name: 'QR code' }),
-    instructor.locator('swarm-lab swarm-diagram'),
-  ])
+  for (const shown of [instructor.getByText(code), instructor.locator('swarm-lab swarm-diagram')])
     await expect(shown).toBeInViewport({ ratio: 0.9 })
-  await press(instructor, 'Hide the class code')
 
   await instructor.close()
   instructor = await laptop.newPage()
   await instructor.goto(url)
   await expect(instructor.locator('swarm-lab')).toHaveAttribute('protocol', 'ping')
-  await press(instructor, 'Exit projector view')
+  await press(instructor, 'Back to the console')
   await expect(instructor.getByText('1 of 1 have predicted.')).toBeVisible()
+  await openPanel(instructor, 'seats')
   await expect(instructor.getByLabel('New students')).toHaveValue('ask')
-  await press(instructor, 'Projector view')
+  await project()
   await press(instructor, 'Show the predictions')
   await expect(ann.getByText('You predicted: Yes.')).toBeVisible()
-  await press(instructor, 'Continue')
+  await press(instructor, 'Next')
   await expect(ann.locator('.ballot')).toHaveCount(0)
-  await press(instructor, 'Exit projector view')
+  await press(instructor, 'Back to the console')
 
-  await instructor.getByText('End class', { exact: true }).press('Enter')
+  await openMenuSection(instructor, 'End class')
   await press(instructor, 'End class and forget it')
   for (const page of [instructor, ann]) await expect(page.getByRole('alert')).toHaveText('The class has ended.')
   await instructor.reload()
-  await expect(instructor.getByRole('button', { name: 'Start a class' })).toBeVisible()
+  await expect(instructor.getByRole('button', { name: 'Start without a lesson' })).toBeVisible()
   const countSavedClasses = async () => {
     const opening = indexedDB.open('tabswarm storage')
     await new Promise(resolve => (opening.onsuccess = resolve))

@@ -3,6 +3,7 @@
 // @module-tag full
 
 import { expect as impatientExpect, type Page, test } from '@playwright/test'
+import { joinClass, next, openNodeTable, openPanel, ownNodeOn, press, seatOf, teach } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -20,55 +21,63 @@ test('the instructor splits the class, crashes a node in every group, projects o
   context,
 }) => {
   const instructor = await openWindow(context)
-  const press = (name: string) => instructor.getByRole('button', { name, exact: true }).first().press('Enter')
   await instructor.goto(`${site.origin}demo/classroom.html?protocol=raft`)
-  await press('Start a class')
-  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  const link = await teach(instructor)
+  await openPanel(instructor, 'seats')
   const join = async (name: string): Promise<Page> => {
-    const page = await openWindow(context)
-    await page.goto(`${site.origin}demo/classroom.html${hash}`)
-    await page.getByLabel('Your name').fill(name)
-    await page.getByLabel('Your name').press('Enter')
-    await expect(instructor.locator('.seat', { hasText: name })).toBeVisible()
+    const page = await joinClass(await openWindow(context), link, name)
+    await expect(seatOf(instructor, name)).toBeVisible()
     return page
   }
   const [ann, , cleo] = [await join('Ann'), await join('Ben'), await join('Cleo')]
-  await press('Hide the class code')
+  await next(instructor)
+  await openPanel(instructor, 'step')
   await expect(instructor.getByLabel('Group size')).toHaveValue('5')
   await instructor.getByLabel('Group size').selectOption('3')
-  await press('Split into groups')
+  await press(instructor, 'Split into groups')
 
   const cards = [1, 2].map(number => instructor.getByRole('group', { name: `Group ${number}` }))
   const expectInEveryGroup = async (text: string) => {
+    await openPanel(instructor, 'seats')
     for (const card of cards) await expect(card).toContainText(text)
+  }
+  const command = async (name: string) => {
+    await openPanel(instructor, 'step')
+    await press(instructor.getByRole('group', { name: 'In every group:' }), name)
   }
   await expect(ann.locator('.group-name')).toHaveText('You are in group 1. Your group also includes Ben.')
   await expect(cleo.locator('.group-name')).toHaveText('You are in group 2.')
-  await expect(ann.getByRole('table', { name: 'Nodes' })).toContainText('Ben')
-  await expect(ann.getByRole('table', { name: 'Nodes' })).not.toContainText('Cleo')
+  await expect(await openNodeTable(ann)).toContainText('Ben')
+  await expect(await openNodeTable(ann)).not.toContainText('Cleo')
   await expectInEveryGroup('(leader)')
-  await press('Crash a node')
+  await command('Crash a node')
   await expectInEveryGroup('Nodes running: 2 of 3')
   await expectInEveryGroup('No property is violated')
-  await expect(cleo.getByRole('table', { name: 'Nodes' })).toContainText('crashed')
-  expect(await findAccessibilityViolations(instructor, { fromShadowDom: ['swarm-classroom', '.groups'] })).toEqual([])
+  await expect(await openNodeTable(cleo)).toContainText('crashed')
+  const grid = { fromShadowDom: ['swarm-classroom', 'swarm-class-console', '.groups'] }
+  expect(await findAccessibilityViolations(instructor, grid)).toEqual([])
 
-  await press('Projector view')
-  await expect(instructor.locator('.tools').getByRole('button', { name: 'Crash the leader' })).toBeVisible()
-  await press('Group 2')
-  await expect(instructor.locator('.group-name')).toHaveText('Group 2 Cleo')
+  const expectSecondGroup = async () => {
+    await expect(instructor.getByRole('button', { name: 'Group 2' })).toHaveAttribute('aria-pressed', 'true')
+    await expect(instructor.locator('.group-name')).toHaveText('Cleo')
+  }
+  await openPanel(instructor, 'menu')
+  await press(instructor, 'Project this window')
+  await press(instructor, 'Group 2')
+  await expectSecondGroup()
   await expect(instructor.locator('swarm-diagram').getByText('Cleo').first()).toBeVisible()
   await expect(cards[0]!).toHaveCount(0)
 
   await instructor.reload()
-  await expect(instructor.locator('.group-name')).toHaveText('Group 2 Cleo')
-  await press('Exit projector view')
+  await expectSecondGroup()
+  await press(instructor, 'Back to the console')
+  await openPanel(instructor, 'seats')
   await expect(cards[1]!.getByRole('button', { name: 'Project' })).toHaveAttribute('aria-pressed', 'true')
   await expectInEveryGroup('Nodes running: 2 of 3')
   await ann.reload()
   await expect(ann.locator('.group-name')).toContainText('You are in group 1.')
-  await expect(ann.getByText('This device runs n1')).toBeVisible()
+  await expect(ownNodeOn(ann)).toBeVisible()
   await expect(cards[0]!.locator('s')).toHaveCount(0)
-  await press('Restart crashed nodes')
+  await command('Restart crashed nodes')
   await expectInEveryGroup('Nodes running: 3 of 3')
 })

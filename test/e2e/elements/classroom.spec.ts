@@ -9,6 +9,25 @@ import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { parseTraceHeader } from '../../../src/engine/trace/json-lines.ts'
 import { fromBase64Url, toBase64Url } from '../../../src/network/encoding/base64url.ts'
 import { recordsFormat } from '../../../src/services/classroom/class-records.ts'
+import {
+  askClass,
+  attendanceOn,
+  connectionOf,
+  joinByCode,
+  leaveClass,
+  next,
+  openMenuSection,
+  openNodeTable,
+  openPanel,
+  ownNodeOn,
+  predict,
+  press,
+  runOnDevices,
+  showLab,
+  startClass,
+  submit,
+  teach,
+} from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -29,11 +48,14 @@ async function open(context: BrowserContext, query = ''): Promise<Page> {
   return page
 }
 
-async function startClass(context: BrowserContext, query = ''): Promise<{ instructor: Page; student: Page }> {
-  const instructor = await open(context, query)
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
-  return { instructor, student: await open(context, hash) }
+/** Starts a class with one student. If the query names a lab, the class moves on to it. */
+async function meet(context: BrowserContext, query = ''): Promise<{ instructor: Page; student: Page }> {
+  const [instructor, hasLab] = [await open(context, query), query.startsWith('?protocol')]
+  const { hash } = new URL(await (hasLab ? teach : startClass)(instructor))
+  const student = await open(context, hash)
+  await expect(attendanceOn(instructor)).toHaveText('1 student')
+  if (hasLab) await next(instructor)
+  return { instructor, student }
 }
 
 const shownBy = (page: Page) =>
@@ -43,50 +65,43 @@ const shownBy = (page: Page) =>
     backend: lab.session?.run.backend,
   }))
 
-/** Changes whenever the student's own node sends or receives a message. */
-const ownNodeOn = (page: Page) => page.locator('.own-node').textContent()
-
 test("students follow the instructor, make predictions and host a run that outlives the instructor's page", async ({
   context,
 }) => {
   const instructor = await openWindow(context)
   await instructor.goto(`${pages.origin}demo/lab.html?protocol=raft&beside=split-vote`)
   await instructor.getByRole('banner').getByRole('link', { name: 'Classroom' }).press('Enter')
-  await expect(instructor.getByText('A new class begins with “Raft')).toBeVisible()
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await expect(instructor.locator('.lesson.featured h3')).toHaveText(/^Raft/)
+  const { hash } = new URL(await teach(instructor))
   const code = (await instructor.locator('.class-code').textContent())!
-  await instructor.getByText('Recovery code', { exact: true }).click()
+  await openMenuSection(instructor, 'Recovery code')
   const recoveryCode = (await instructor.locator('.recovery code').textContent())!
-  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
   expect(hash).toMatch(new RegExp(`^#room=class&owner=${code.replace('-', '')}\\w{24}$`))
   const [ann, ben] = [await open(context, hash), await open(context)]
-  await ben.getByLabel('Class code').fill('AAAA-AAAA')
-  await ben.getByRole('button', { name: 'Join a class' }).press('Enter')
-  await expect(ben.getByRole('status').first()).toContainText('Looking for the class AAAA-AAAA')
+  await joinByCode(ben, 'AAAA-AAAA')
+  await expect(connectionOf(ben)).toContainText('Looking for the class AAAA-AAAA')
   await expect(ben.getByText('You are in')).toHaveCount(0)
-  await ben.getByRole('button', { name: 'Leave' }).press('Enter')
-  await ben.getByLabel('Class code').fill(code.toLowerCase())
-  await ben.getByRole('button', { name: 'Join a class' }).press('Enter')
-  await ann.getByLabel('Your name').fill('Ann')
-  await ann.getByLabel('Your name').press('Enter')
+  await leaveClass(ben)
+  await joinByCode(ben, code.toLowerCase())
+  await submit(ann, 'Your name', 'Ann')
+  await openPanel(instructor, 'seats')
   await expect(instructor.locator('.seat', { hasText: 'Ann' })).toContainText('direct')
-  await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
+  await expect(connectionOf(ann)).toHaveText('Connected to the instructor: direct.')
 
-  await instructor.getByRole('button', { name: 'Hide the class code' }).press('Enter')
+  await next(instructor)
   await expect(instructor.locator('swarm-lab .player')).toBeVisible()
   await instructor.locator('swarm-lab').evaluate((lab: SwarmLab) => void lab.session!.goTo(20))
   const shown = await shownBy(instructor)
   for (const page of [ann, ben]) await expect.poll(() => shownBy(page)).toEqual(shown)
   await expect(ann.locator('.compared h3')).toHaveText('Split vote')
 
-  await instructor.getByLabel('Question').fill('Yes, or no?')
-  await instructor.getByLabel('Question').press('Enter')
-  for (const page of [ann, ben]) await page.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
+  await askClass(instructor, 'Yes, or no?')
+  for (const page of [ann, ben]) await predict(page, 'No')
   await expect(instructor.getByText('2 of 2 have predicted.')).toBeVisible()
-  await instructor.getByRole('button', { name: 'Show the predictions' }).press('Enter')
-  await instructor.getByLabel('What happened?').selectOption('No')
-  await expect(ann.locator('.counts')).toContainText('This happened')
-  await instructor.getByText('Save', { exact: true }).click()
+  await press(instructor, /^Next: Show the predictions/)
+  await instructor.getByLabel('Correct answer').selectOption('No')
+  await expect(ann.locator('.counts dt', { hasText: 'No' })).toContainText('Correct answer')
+  await openMenuSection(instructor, 'Save')
   const download = instructor.waitForEvent('download')
   await instructor.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
   expect(await readFile(await (await download).path(), 'utf8')).toContain('"Yes, or no?",No,2,yes')
@@ -94,17 +109,21 @@ test("students follow the instructor, make predictions and host a run that outli
   await instructor.getByRole('button', { name: 'Recording' }).press('Enter')
   expect((await recording).suggestedFilename()).toMatch(/^class-\w+-raft\.jsonl$/)
 
-  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
-  for (const page of [ann, ben]) await expect(page.getByText('This device runs')).toBeVisible()
-  await expect(ben.getByRole('table', { name: 'Nodes' })).toContainText('Ann')
+  await press(instructor, /^Next: Close the question/)
+  await runOnDevices(instructor)
+  for (const page of [ann, ben]) await expect(ownNodeOn(page)).toBeVisible()
+  await expect(await openNodeTable(ben)).toContainText('Ann')
   await expect(ben.getByText('No property is violated')).toBeVisible()
   await expect(ben.locator('swarm-lab')).toHaveCount(0)
+  await openPanel(instructor, 'seats')
   await expect(instructor.locator('.seat', { hasText: '(leader)' })).toHaveCount(1)
   await instructor.getByRole('button', { name: 'Partition left and right' }).press('Enter')
   await expect(instructor.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await expect(instructor.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
   await expect(ann.getByText('You are on side')).toBeVisible()
   await expect(ann.getByText('The network is partitioned:')).toBeVisible()
+  await openPanel(instructor, 'step')
+  await instructor.getByLabel('Show all lab controls').check()
   await instructor.getByLabel('Students may use the lab themselves').check()
   await expect.poll(async () => (await shownBy(ann)).backend).toBe('tabs')
   await ann.getByRole('button', { name: 'More faults' }).press('Enter')
@@ -114,7 +133,8 @@ test("students follow the instructor, make predictions and host a run that outli
   ).toBeVisible()
   await expect(ann.getByRole('button', { name: /Crash node|Heal the network|Restart/ })).toHaveCount(0)
   await instructor.close()
-  await expect(ann.getByRole('status').first()).toContainText('The instructor is away')
+  await expect(connectionOf(ann)).toContainText('The instructor is away')
+  await ann.locator('swarm-lab').scrollIntoViewIfNeeded() // It plays only while it is in view.
   const { position = 0 } = await shownBy(ann)
   await expect.poll(async () => (await shownBy(ann)).position).toBeGreaterThan(position)
 
@@ -124,6 +144,7 @@ test("students follow the instructor, make predictions and host a run that outli
   await other.locator('summary').click()
   await other.getByLabel('Recovery code').fill(recoveryCode)
   await other.getByLabel('Recovery code').press('Enter')
+  await openPanel(other, 'seats')
   await expect(other.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await other.locator('.cut-buttons').getByRole('button', { name: 'Heal the network' }).press('Enter')
   await expect(other.locator('.seat', { hasText: 'side' })).toHaveCount(0)
@@ -131,6 +152,7 @@ test("students follow the instructor, make predictions and host a run that outli
   await other.getByRole('button', { name: /^Show “.*” to the class/ }).press('Enter')
   await expect(ann.locator('swarm-lab')).toHaveAttribute('protocol', 'ping')
 
+  await openPanel(other, 'step')
   const nodes = other.locator('#run').getByLabel('Nodes')
   await nodes.fill('7')
   await other.locator('swarm-lab').evaluate(lab => lab.setAttribute('nodes', '4'))
@@ -138,7 +160,8 @@ test("students follow the instructor, make predictions and host a run that outli
   await expect(nodes).toHaveValue('7')
 
   await other.emulateMedia({ reducedMotion: 'reduce' })
-  await other.getByRole('button', { name: 'Show the class code' }).press('Enter')
+  await press(other, /^Class code/)
+  await openPanel(other, 'seats')
   const seats = { en: 'Seats', es: 'Asientos', pt: 'Lugares' }
   await expectAccessible(other, {
     inEachLanguage: async language => {
@@ -152,13 +175,10 @@ test("students follow the instructor, make predictions and host a run that outli
 })
 
 test('a removed student stays out, and the instructor decides about newcomers', async ({ context }) => {
-  const { instructor, student: eve } = await startClass(context)
+  const { instructor, student: eve } = await meet(context)
   const { hash } = new URL(eve.url())
-  const rename = async (page: Page, name: string) => {
-    await page.getByLabel('Your name').fill(name)
-    await page.getByLabel('Your name').press('Enter')
-  }
-  await rename(eve, 'Eve')
+  await submit(eve, 'Your name', 'Eve')
+  await openPanel(instructor, 'seats')
   await instructor.locator('.seat', { hasText: 'Eve' }).press('Enter')
   await instructor.getByRole('button', { name: 'Remove from the class' }).press('Enter')
   await expect(eve.getByRole('alert')).toHaveText('The instructor has removed you from this class.')
@@ -168,15 +188,16 @@ test('a removed student stays out, and the instructor decides about newcomers', 
 
   const ann = await open(context, hash)
   await expect(ann.getByRole('alert')).toContainText('Waiting for the instructor to admit you.')
-  await rename(ann, 'Ann')
+  await submit(ann, 'Your name', 'Ann')
+  await openPanel(instructor, 'seats')
   const admit = instructor.getByRole('group', { name: 'Ann' }).getByRole('button', { name: 'Admit' })
   await admit.press('Enter')
-  await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
+  await expect(connectionOf(ann)).toHaveText('Connected to the instructor: direct.')
 
   await instructor.getByLabel('New students').selectOption('Lock the class')
   await expect((await open(context, hash)).getByRole('alert')).toContainText('This class is locked.')
   await ann.reload()
-  await expect(ann.getByRole('status').first()).toHaveText('Connected to the instructor: direct.')
+  await expect(connectionOf(ann)).toHaveText('Connected to the instructor: direct.')
 
   await instructor.getByLabel('New students').selectOption('Ask me first')
   await expect(instructor.getByRole('button', { name: 'Deny' })).toBeVisible()
@@ -184,26 +205,27 @@ test('a removed student stays out, and the instructor decides about newcomers', 
 })
 
 test('the audience follows the instructor to a second tab and back @full', async ({ context }) => {
-  const { instructor: first, student } = await startClass(context)
-  await expect(first.locator('.seat.here')).toHaveCount(1)
+  const { instructor: first, student } = await meet(context)
+  await openPanel(first, 'seats')
   await first.getByLabel('New students').selectOption('Lock the class')
-  await first.getByText('Recovery code', { exact: true }).click()
+  await openMenuSection(first, 'Recovery code')
   const second = await open(context)
   await second.locator('summary').click()
   await second.getByLabel('Recovery code').fill((await first.locator('.recovery code').textContent())!)
   await second.getByLabel('Recovery code').press('Enter')
-  await expect(second.locator('.seat.here')).toHaveCount(1)
+  await expect(attendanceOn(second)).toHaveText('1 student')
   await first.getByRole('button', { name: 'Lead from this tab' }).press('Enter')
   await expect(second.getByText('Another tab or device is leading')).toBeVisible()
-  await first.getByLabel('Question').fill('Still there?')
-  await first.getByLabel('Question').press('Enter')
-  await student.locator('.choices').getByRole('button', { name: 'Yes' }).press('Enter')
+  await askClass(first, 'Still there?')
+  await predict(student, 'Yes')
   await expect(first.getByText('1 of 1 ')).toBeVisible()
 })
 
 test('a share link from a class opens its run for someone outside the class', async ({ context }) => {
   const instructor = await open(context, '?protocol=ping')
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await teach(instructor)
+  await next(instructor)
+  await instructor.getByLabel('Show all lab controls').check()
   const share = instructor.getByRole('button', { name: 'Share' })
   await expect(share).toBeEnabled() // It is disabled while the lab loads, and `press` does not wait for that.
   await share.press('Enter')
@@ -215,19 +237,19 @@ test('a share link from a class opens its run for someone outside the class', as
 })
 
 test('reports a class that a newer release has saved, and leaves it untouched', async ({ context }) => {
-  const { instructor } = await startClass(context)
+  const { instructor } = await meet(context)
   const newer = toBase64Url(Uint8Array.of(recordsFormat.version + 1))
   // The page saves its class as it closes, so the records are replaced just before the next page starts.
   await instructor.addInitScript(saved => sessionStorage.setItem('tabswarm records', saved), newer)
   await instructor.reload()
   await expect(instructor.getByRole('alert')).toContainText('Your saved class could not be loaded')
   expect(await instructor.evaluate(() => sessionStorage.getItem('tabswarm records'))).toBe(newer)
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await startClass(instructor)
   await expect(instructor.locator('.class-code')).toBeVisible()
 })
 
 test("an instructor's tab keeps its class and records after visiting another class @full", async ({ context }) => {
-  const { instructor, student } = await startClass(context)
+  const { instructor, student } = await meet(context)
   const url = instructor.url()
   const code = (await instructor.locator('.class-code').textContent())!
   const stored = async () => {
@@ -247,48 +269,49 @@ test("an instructor's tab keeps its class and records after visiting another cla
   await options.fill(`${'👍'.repeat(25)}, No`)
   await options.press('Enter')
   await expect(student.locator('.choices').getByRole('button')).toHaveText(['👍'.repeat(25), 'No'])
-  await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
+  await predict(student, 'No')
   await expect(instructor.getByText('1 of 1 ')).toBeVisible()
   await student.close() // or it could repeat its prediction
 
   for (const other of ['AAAAAAAA', 'B'.repeat(32)]) {
     await instructor.goto(`${url}#room=class&owner=${other}`)
-    await expect(instructor.getByRole('status').first()).toContainText('Looking for the class')
+    await expect(connectionOf(instructor)).toContainText('Looking for the class')
     expect(await stored()).toContain('"option":1')
-    if (other !== 'AAAAAAAA') await instructor.getByRole('button', { name: 'Leave' }).press('Enter')
+    if (other !== 'AAAAAAAA') await leaveClass(instructor)
     await instructor.goto(url)
-    await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
+    await expect(instructor.locator('.top .code b')).toHaveText(code)
   }
   await instructor.goto(`${url}#room=class&owner=${code}${'A'.repeat(24)}`) // The same class code, with a different key.
-  await expect(instructor.getByRole('button', { name: 'Show the class code' })).toBeVisible()
+  await expect(instructor.locator('.top .code b')).toHaveText(code)
   expect(await stored()).toContain('"option":1')
 
   await instructor.goto(url)
-  await instructor.locator('.leave summary').press('Enter')
+  await openMenuSection(instructor, 'End class')
   await instructor.getByRole('button', { name: 'Leave without ending' }).press('Enter')
   await instructor.reload()
-  await expect(instructor.getByRole('button', { name: 'Start a class' })).toBeVisible()
+  await expect(instructor.getByRole('button', { name: 'Start without a lesson' })).toBeVisible()
   expect(await stored()).toBeNull()
 })
 
 test('a restart needs confirmation, and the previous recording can still be saved', async ({ context }) => {
-  const { instructor, student } = await startClass(context, '?protocol=ping')
+  const { instructor, student } = await meet(context, '?protocol=ping')
   const nodes = instructor.locator('#run').getByLabel('Nodes')
   await expect(instructor.locator('swarm-lab .player')).toBeVisible()
-  await expect(instructor.locator('.seat.here')).toHaveCount(1) // A latecomer would get no node.
   await nodes.fill('2')
   await nodes.press('Enter')
-  await expect(student.getByText('This device runs')).toBeVisible()
-  await instructor.getByText('Save', { exact: true }).press('Enter')
+  await expect(ownNodeOn(student)).toBeVisible()
+  await openMenuSection(instructor, 'Save')
+  await expect(instructor.getByRole('button', { name: /recording/i })).toHaveText(['Recording'])
+
+  await openPanel(instructor, 'step')
   await instructor.getByText('Restart the run').press('Enter')
   await expect(instructor.getByText('Every node restarts')).toBeVisible()
-  await expect(instructor.getByRole('button', { name: 'Previous recording' })).toHaveCount(0)
-
   await nodes.fill('4')
   await instructor.getByRole('button', { name: 'Restart for the whole class' }).press('Enter')
-  await expect(student.getByRole('table', { name: 'Nodes' }).getByRole('rowheader')).toHaveCount(4)
+  await expect(student.locator('.run-summary tbody tr')).toHaveCount(4)
   await expect(instructor.getByText('Restart the run')).toBeFocused()
   await expect(nodes).toBeHidden()
+  await openMenuSection(instructor, 'Save')
   for (const [name, count] of Object.entries({ 'Previous recording': 2, Recording: 4 })) {
     const download = instructor.waitForEvent('download')
     await instructor.getByRole('button', { name, exact: true }).press('Enter')
@@ -300,29 +323,30 @@ test('a restart needs confirmation, and the previous recording can still be save
 test('a latecomer gets a node in the next run, and a run without a quorum offers a restart @full', async ({
   context,
 }) => {
-  const { instructor, student } = await startClass(context, '?protocol=raft&nodes=3')
-  const nodesOf = (page: Page) => page.getByText(/^This device (runs|has no node)/)
-  await expect(instructor.locator('.seat.here')).toHaveCount(1)
-  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
-  await expect(nodesOf(student)).toContainText('n1, n2 (bot), n3 (bot)')
+  const { instructor, student } = await meet(context, '?protocol=raft&nodes=3')
+  const nodesOf = (page: Page) => page.locator('.run-summary .own .who')
+  const ownNodeAndBots = [/\(you\)$/, /^n2 \(bot\)/, /^n3 \(bot\)/]
+  await runOnDevices(instructor)
+  await expect(nodesOf(student)).toHaveText(ownNodeAndBots)
 
   const latecomer = await open(context, new URL(student.url()).hash)
-  await expect(nodesOf(latecomer)).toHaveText('This device has no node in the current run.')
-  await expect(latecomer.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
+  await expect(latecomer.getByText('This device has no node in the current run.')).toBeVisible()
+  await expect((await openNodeTable(latecomer)).getByRole('cell', { name: 'leader' }).first()).toBeVisible()
   await expect(latecomer.locator('swarm-diagram .node').first()).toBeVisible()
   await expect(instructor.getByText('1 student has no node in this run.')).toBeVisible()
   await instructor.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
-  await expect(nodesOf(latecomer)).toContainText('This device runs n2.')
+  await expect(nodesOf(latecomer)).toHaveText([/\(you\)$/])
+  await expect(ownNodeOn(latecomer)).toBeVisible()
 
   await student.close({ runBeforeUnload: true })
   for (const page of [instructor, latecomer]) await expect(page.getByText('The run has lost its quorum')).toBeVisible()
   await instructor.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
-  await expect(nodesOf(latecomer)).toContainText('n1, n2 (bot), n3 (bot)')
+  await expect(nodesOf(latecomer)).toHaveText(ownNodeAndBots)
 })
 
 test('a link in the URL changes the lesson only after the instructor confirms @full', async ({ context }) => {
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
-  const { instructor, student } = await startClass(context, hash)
+  const { instructor, student } = await meet(context, hash)
   const offer = instructor.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
   const acceptOffer = async () => {
     await offer.press('Enter')
@@ -331,10 +355,12 @@ test('a link in the URL changes the lesson only after the instructor confirms @f
     await expect(offer).toHaveCount(0)
   }
   await acceptOffer() // before the class has a lab
-  await instructor.locator('.lab-choice select').selectOption('ping')
+  await showLab(instructor, 'ping')
   await expect(student.locator('swarm-lab')).toHaveAttribute('protocol', 'ping')
-  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
-  await expect(student.getByText('This device runs')).toBeVisible()
+  await runOnDevices(instructor)
+  await expect(ownNodeOn(student)).toBeVisible()
+  await student.getByText('Inside your node').press('Enter')
+  const messageCounts = () => ownNodeOn(student).locator('.counts').textContent()
 
   // The site that has opened a tab can do both.
   const otherLink = new URL(hash.replace('step=9', 'step=8'), instructor.url()).href
@@ -342,8 +368,8 @@ test('a link in the URL changes the lesson only after the instructor confirms @f
     await navigate()
     await expect(offer).toBeVisible()
     await expect.poll(async () => (await shownBy(instructor)).backend).toBe('tabs')
-    const before = await ownNodeOn(student)
-    await expect.poll(() => ownNodeOn(student)).not.toBe(before)
+    const before = await messageCounts()
+    await expect.poll(messageCounts).not.toBe(before)
     expect((await shownBy(instructor)).backend).toBe('tabs')
   }
   await acceptOffer()
@@ -351,7 +377,8 @@ test('a link in the URL changes the lesson only after the instructor confirms @f
 
 test('the recovery code is in the page only while the instructor has opened it', async ({ context }) => {
   const instructor = await open(context)
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await startClass(instructor)
+  await openPanel(instructor, 'menu')
   const [summary, code] = [instructor.locator('.recovery summary'), instructor.locator('.recovery code')]
   for (const toggle of [() => summary.click(), () => summary.press('Enter'), () => summary.press('Space')]) {
     // As the browser does for a link with a text fragment.
@@ -366,7 +393,7 @@ test('the recovery code is in the page only while the instructor has opened it',
 
 test('a frame resumes only a class that was started under the same embedding origin', async ({ context }) => {
   const instructor = await open(context)
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await startClass(instructor)
   const frame = instructor.frameLocator('iframe')
   const html = `<!doctype html><iframe src="${instructor.url()}"></iframe>`
   for (let count = 0; count < 2; count++) {
@@ -374,12 +401,12 @@ test('a frame resumes only a class that was started under the same embedding ori
     const platform = createServer((_, response) => response.end(html)).unref()
     await once(platform.listen(0, '127.0.0.1'), 'listening')
     await instructor.goto(`http://127.0.0.1:${(platform.address() as AddressInfo).port}`)
-    await frame.locator('.start, .recovery').waitFor()
-    expect(await frame.locator('.recovery').count()).toBe(0)
-    await frame.getByRole('button', { name: 'Start a class' }).press('Enter')
+    await frame.locator('.landing, .console').waitFor()
+    expect(await frame.locator('.console').count()).toBe(0)
+    await startClass(frame)
     const code = (await frame.locator('.class-code').textContent())!
     await instructor.reload()
-    await expect(frame.locator('.bar .number')).toHaveText(code)
+    await expect(frame.locator('.top .code b')).toHaveText(code)
     platform.close()
   }
 })
@@ -387,22 +414,21 @@ test('a frame resumes only a class that was started under the same embedding ori
 test('an instructor who reloads after everyone has left can save predictions, and does not wait for a run', async ({
   context,
 }) => {
-  const { instructor, student } = await startClass(context, '?protocol=ping')
-  await instructor.getByLabel('Question').fill('Yes, or no?')
-  await instructor.getByLabel('Question').press('Enter')
-  await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
+  const { instructor, student } = await meet(context, '?protocol=ping')
+  await askClass(instructor, 'Yes, or no?')
+  await predict(student, 'No')
   await expect(instructor.getByText('1 of 1 ')).toBeVisible()
-  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
-  await expect(student.getByText('This device runs')).toBeVisible()
+  await runOnDevices(instructor)
+  await expect(ownNodeOn(student)).toBeVisible()
   await student.close()
   await instructor.reload()
-  await instructor.getByText('Save', { exact: true }).click()
+  await openMenuSection(instructor, 'Save')
   const download = instructor.waitForEvent('download')
   await instructor.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
   expect(await readFile(await (await download).path(), 'utf8')).toContain('"Yes, or no?",No,1')
-  expect(await instructor.locator('.shown > *').count()).toBe(0)
+  expect(await instructor.locator('swarm-lab').count()).toBe(0)
   await expect(instructor.getByText('The live run will resume when its students reconnect.')).toBeVisible()
-  await instructor.locator('.lab-choice select').selectOption('raft')
+  await showLab(instructor, 'raft')
   await expect(instructor.getByRole('button', { name: 'Run on student devices' })).toBeEnabled()
   await expect(instructor.locator('swarm-lab')).toHaveAttribute('protocol', 'raft')
 })
@@ -410,28 +436,28 @@ test('an instructor who reloads after everyone has left can save predictions, an
 test("an element that is detached and moved keeps the instructor's records, and joins only once", async ({
   context,
 }) => {
-  const { instructor, student } = await startClass(context)
+  const { instructor, student } = await meet(context)
   const moveTwice = (page: Page) =>
     page.locator('swarm-classroom').evaluate(element => {
       for (const _ of [1, 2]) element.parentNode!.append(element)
     })
-  await expect(instructor.locator('.seat.here')).toHaveCount(1)
+  await openPanel(instructor, 'seats')
   await moveTwice(student)
-  await student.getByRole('button', { name: 'Leave', exact: true }).press('Enter')
+  await leaveClass(student)
   await expect(instructor.locator('.seat.here')).toHaveCount(0)
   const seats = instructor.locator('.seat.left')
   const seatCount = await seats.count()
   await moveTwice(instructor)
   await expect(instructor.getByLabel('Question')).toBeVisible()
+  await openPanel(instructor, 'seats')
   expect(seatCount).toBeGreaterThan(0)
   await expect(seats).toHaveCount(seatCount)
 })
 
 test('a page that joined by a class link mines only after a click @full', async ({ context }) => {
-  const { instructor, student } = await startClass(context, '?protocol=proof-of-work')
+  const { instructor, student } = await meet(context, '?protocol=proof-of-work')
   const miningWorkers = () => student.workers().filter(worker => worker.url().includes('mining-worker'))
-  await expect(instructor.locator('swarm-lab .player')).toBeVisible()
-  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
+  await runOnDevices(instructor)
   // Seen from the instructor, as a query of Playwright counts as a gesture of the user.
   await expect(instructor.locator('swarm-miners tbody tr', { hasNotText: /Instructor|away/ })).toHaveCount(1)
   await expect(student.getByText('Mining is stopped.')).toBeVisible()
@@ -442,10 +468,13 @@ test('a page that joined by a class link mines only after a click @full', async 
 
 test('a lab with one node per student hides the node count field', async ({ context }) => {
   const instructor = await open(context, '?protocol=ping')
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await teach(instructor)
+  await next(instructor)
   const nodes = instructor.locator('#run').getByLabel('Nodes')
   await expect(nodes).toBeVisible()
-  await instructor.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
+  await showLab(instructor, 'proof-of-work')
+  await expect(instructor.getByRole('group', { name: /^Lab: Proof of work/ })).toBeVisible()
+  await expect(instructor.getByRole('button', { name: 'Run on student devices' })).toBeVisible()
   await expect(nodes).toHaveCount(0)
 })
 

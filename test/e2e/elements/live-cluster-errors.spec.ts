@@ -6,6 +6,7 @@ import { expect, type Locator, test } from '@playwright/test'
 import type { SwarmLiveCluster } from '../../../src/elements/lab/live-cluster/swarm-live-cluster.ts'
 import type { LabAttributes } from '../../../src/lab/experiment-from-attributes.ts'
 import { portuguese, spanish } from '../../support/translators.ts'
+import { next, teach } from '../lesson/class-steps.ts'
 import { runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -105,8 +106,8 @@ test('a link to a protected room asks for its password', async ({ page }) => {
 
 test("a failure to open a class's run shows a translated message", async ({ page }) => {
   await page.goto(`${site.origin}demo/classroom.html?protocol=ping&lang=pt`)
-  await page.getByRole('button', { name: portuguese('Start a class') }).click()
-  await page.getByRole('button', { name: portuguese('Hide the class code') }).click()
+  await teach(page)
+  await next(page)
   await expect(page.locator('swarm-lab .player')).toBeVisible()
   await page.locator('label.nodes input').evaluate(input => Object.assign(input, { max: '', value: '129' }))
   await page.getByRole('button', { name: portuguese('Run on student devices') }).click()

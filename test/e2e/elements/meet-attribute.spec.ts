@@ -84,7 +84,7 @@ test('each element discloses third-party servers once, and explains why a device
   await expect(shown(ann, spanish('Someone uses another password for this room. Compare your passwords.'))).toHaveCount(
     1,
   )
-  await ann.getByRole('button', { name: 'Start a class' }).click()
+  await ann.getByRole('button', { name: 'Start without a lesson' }).click()
   await expect(ann.locator('swarm-live-cluster .hosts')).toBeVisible()
   await expect(
     shown(
@@ -172,7 +172,7 @@ test.describe('the Classroom page', () => {
       page,
     }) => {
       await page.goto(`${site.origin}/demo/classroom.html${link}`)
-      await expect(page.getByRole('button', { name: 'Leave' })).toBeVisible()
+      await expect(page.getByText('Looking for the class')).toBeVisible()
       expect([...socketHosts]).toEqual([])
       await page.getByRole('button', { name: 'Use public servers' }).click()
       await expect.poll(() => socketHosts.size).toBeGreaterThan(0)
@@ -183,7 +183,7 @@ test.describe('the Classroom page', () => {
 
   test('offers public servers to the instructor, and adds them to the running class', async ({ page }) => {
     await page.goto(`${site.origin}/demo/classroom.html`)
-    await page.getByRole('button', { name: 'Start a class' }).click()
+    await page.getByRole('button', { name: 'Start without a lesson' }).click()
     const code = await page.locator('.class-code').innerText()
     expect([...socketHosts]).toEqual([])
     await page.getByRole('button', { name: 'Use public servers' }).click()

@@ -4,6 +4,7 @@
 
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import { expectFullMesh, expectPeers, overviewOn } from '../journeys/swarm.ts'
+import { connectionOf, openPanel, startClass } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { test } from './documents-page-fixture.ts'
@@ -55,10 +56,9 @@ test('an editor marks a silent collaborator, who gets the edits afterward @full'
 
 test('a class shows a silent student and a silent instructor @full', async ({ context, pages: { origin } }) => {
   const instructor = await open(context, `${origin}demo/classroom.html`)
-  await instructor.getByRole('button', { name: 'Start a class' }).press('Enter')
-  const { hash } = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
-  const student = await open(context, `${origin}demo/classroom.html${hash}`)
-  const [seat, connection] = [instructor.locator('.seat'), student.getByRole('status').first()]
+  const student = await open(context, await startClass(instructor))
+  await openPanel(instructor, 'seats')
+  const [seat, connection] = [instructor.locator('.seat'), connectionOf(student)]
   await expect(seat).toContainText(' ms')
   await whileSilent(student, () => expect(seat).toContainText('Reconnecting'))
   await expect(seat).toContainText(' ms')

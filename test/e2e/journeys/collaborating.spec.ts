@@ -3,6 +3,17 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
 import { scrollToBoard } from '../elements/documents-page-fixture.ts'
+import {
+  askClass,
+  joinByCode,
+  next,
+  openPanel,
+  ownNodeOn,
+  predict,
+  runOnDevices,
+  showLab,
+  startClass,
+} from '../lesson/class-steps.ts'
 import { joinRoom } from './rooms-example.ts'
 import { test } from './visitor.ts'
 
@@ -76,23 +87,21 @@ test('share a board between two devices @ci', async ({ newDevice }) => {
 test('start a class, poll a student and run Raft on their device', async ({ newDevice }) => {
   test.slow()
   const instructor = await newDevice('Classroom')
-  await instructor.getByRole('button', { name: 'Start a class' }).click()
+  await startClass(instructor)
   const student = await newDevice('Classroom')
-  await student.getByLabel('Class code').fill(await instructor.locator('.class-code').innerText())
-  await student.getByRole('button', { name: 'Join a class' }).click()
-  await instructor.getByRole('button', { name: 'Hide the class code' }).press('Enter')
-  await instructor.getByRole('combobox', { name: 'Lab', exact: true }).selectOption('raft')
+  await joinByCode(student, await instructor.locator('.class-code').innerText())
+  await showLab(instructor, 'raft')
   await expect(student.locator('swarm-lab .node').first()).toBeVisible()
 
-  await instructor.getByLabel('Question').fill('Yes, or no?')
-  await instructor.getByLabel('Question').press('Enter')
-  await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
+  await askClass(instructor, 'Yes, or no?')
+  await predict(student, 'No')
   await expect(instructor.getByText(/1 of 1 ha(s|ve) predicted/)).toBeVisible()
-  await instructor.getByRole('button', { name: 'Show the predictions' }).press('Enter')
-  await instructor.getByLabel('What happened?').selectOption('No')
-  await expect(student.locator('.counts')).toContainText('This happened')
+  await next(instructor)
+  await instructor.getByLabel('Correct answer').selectOption('No')
+  await expect(student.locator('.counts')).toContainText('Correct answer')
 
-  await instructor.getByRole('button', { name: 'Run on student devices' }).press('Enter')
-  await expect(student.getByText('This device runs')).toBeVisible({ timeout: 60_000 })
+  await runOnDevices(instructor)
+  await expect(ownNodeOn(student)).toBeVisible({ timeout: 60_000 })
+  await openPanel(instructor, 'seats')
   await expect(instructor.locator('.seat', { hasText: '(leader)' })).toHaveCount(1, { timeout: 60_000 })
 })

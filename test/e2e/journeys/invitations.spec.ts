@@ -7,6 +7,7 @@ import WebSocket from 'ws'
 import { joinRoom } from '../../../src/services/join-room.ts'
 import { PeerProcess } from '../../support/peer-process.ts'
 import { enterName, runOn } from '../elements/lab-sections.ts'
+import { startClass } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { openRoomsExample } from './rooms-example.ts'
 import { cardOn, expectFullMesh, inviteDevice, openActivity, overviewOn, runExperiment } from './swarm.ts'
@@ -152,11 +153,7 @@ const linkOf: Record<string, (visit: Visit) => Promise<string>> = {
     await runOn(page, 'Other devices')
     return await page.getByLabel('Invitation link').inputValue()
   },
-  '<swarm-classroom>': async visit => {
-    const page = await visit('Classroom')
-    await page.getByRole('button', { name: 'Start a class' }).click()
-    return (await page.locator('.lobby a').getAttribute('href'))!
-  },
+  '<swarm-classroom>': async visit => await startClass(await visit('Classroom')),
 }
 
 for (const [element, createLink] of Object.entries(linkOf))

@@ -71,7 +71,7 @@ export async function showLab(instructor: View, protocol: string): Promise<void>
 /** Runs the lab that is showing. It must have loaded first, or the button does nothing. */
 export async function runOnDevices(instructor: View): Promise<void> {
   await openPanel(instructor, 'step')
-  await instructor.locator('swarm-lab:not(.joining) .player').waitFor()
+  await instructor.locator('swarm-lab:not(.joining) swarm-diagram').first().waitFor()
   await instructor.locator('#run button:enabled', { hasText: 'Run on student devices' }).press('Enter')
 }
 

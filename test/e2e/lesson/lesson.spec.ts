@@ -10,6 +10,23 @@ import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import type { RaftNode } from '../../../src/protocols/raft/figure-2.ts'
 import { openSection } from '../elements/lab-sections.ts'
 import { type ClassComputer, type ClassNetwork, createClassNetwork } from './class-network.ts'
+import {
+  askClass,
+  connectionOf,
+  joinByCode,
+  next,
+  openMenuSection,
+  openNodeTable,
+  openPanel,
+  ownNodeOn,
+  predict,
+  press,
+  runOnDevices,
+  seatOf,
+  showLab,
+  submit,
+  teach,
+} from './class-steps.ts'
 import { tabswarmCommand } from './relay-command.ts'
 
 /** Six browsers running a cluster saturate a small machine. `npm run bench classroom` measures how fast a class is. */
@@ -36,8 +53,8 @@ test.afterAll(() => network.close())
 
 test('an instructor and five students complete the Raft lesson', async () => {
   await test.step(`the class meets, ${network.hasNamespaces ? 'in network namespaces' : 'on loopback'}`, meet)
-  await test.step('the class makes predictions, and then sees the outcome', predict)
-  await test.step('each device runs a server', runOnDevices)
+  await test.step('the class makes predictions, and then sees the outcome', predictOutcome)
+  await test.step('each device runs a server', runServers)
   await test.step('a student is disconnected, and catches up', disconnectStudent)
   await test.step('a line through the seats partitions the network', cutClass)
   await test.step('the instructor saves predictions, report and recording', saveFiles)
@@ -49,46 +66,51 @@ test('an instructor and five students complete the Raft lesson', async () => {
 
 async function meet(): Promise<void> {
   await instructor.goto(network.url)
-  for (const name of ['Course', 'Raft: one seat, two leaders', 'a live class'])
+  for (const name of ['Course', 'Raft: one seat, two leaders', 'Teach this lesson'])
     await instructor.getByRole('link', { name }).first().click()
-  await press(instructor, 'Start a class')
-  const link = (await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!
+  const link = await teach(instructor)
   const [typing, ...scanning] = students as [Page, ...Page[]]
   await Promise.all(scanning.map(page => page.goto(link)))
   await typing.goto(`http://${await instructor.locator('.address').textContent()}`)
-  await typing.getByLabel('Class code').fill((await instructor.locator('.class-code').textContent())!)
-  await press(typing, 'Join a class')
+  await joinByCode(typing, (await instructor.locator('.class-code').textContent())!)
   const generatedName = await typing.getByLabel('Your name').inputValue()
   await typing.reload()
   await expect(typing.getByLabel('Your name')).toHaveValue(generatedName)
+  await openPanel(instructor, 'seats')
   for (const [index, page] of students.entries()) {
-    await page.getByLabel('Your name').fill(names[index]!)
-    await page.getByLabel('Your name').press('Enter')
+    await submit(page, 'Your name', names[index]!)
     await expect(connectionOf(page)).toHaveText('Connected to the instructor: direct.')
-    await expect(seatOf(names[index]!)).toContainText('direct')
+    await expect(seatOf(instructor, names[index]!)).toContainText('direct')
   }
-  await press(instructor, 'Hide the class code')
 }
 
-async function predict(): Promise<void> {
+async function predictOutcome(): Promise<void> {
+  await next(instructor)
   for (const page of [instructor, ...students])
     await expect(page.locator('swarm-lab time').first()).toHaveText('0.24 s')
-  await press(instructor, /^Partition(?! the)/)
+  await next(instructor)
+  for (const page of students) await expect(page.getByRole('heading', { name: 'Committing an entry' })).toBeVisible()
+  await next(instructor)
+  for (const [index, page] of students.entries()) await predict(page, index < 2 ? 'Cleo' : 'Emil')
+  await showPredictions()
+  await expectOutcome('Emil')
   for (const page of students)
     await expect(page.getByText('Seats A and B are committed on every server.').first()).toBeVisible()
-  await request('Who gets seat C?', 'Cleo, Emil, both')
-  for (const [index, page] of students.entries()) await choose(page, index < 2 ? 'Cleo' : 'Emil')
-  await showPredictions()
-  await press(instructor, /^Two leaders/)
+  await next(instructor)
   for (const page of students) await expect(page.getByText('commits the sale of seat C to Emil').first()).toBeVisible()
-  await markOutcome('Emil')
 }
 
-async function runOnDevices(): Promise<void> {
-  await press(instructor, 'Run on student devices')
-  for (const page of students) await expect(page.getByText(/^This device runs n\d\. /)).toBeVisible()
-  for (const page of students) await expect(page.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
-  await seatOf('Ann').click()
+/** The plan goes on in groups. This instructor first runs one cluster for the whole class. */
+async function runServers(): Promise<void> {
+  await runOnDevices(instructor)
+  for (const page of students) {
+    await expect(ownNodeOn(page)).toBeVisible()
+    const table = await openNodeTable(page)
+    await expect(table.locator('.own')).toHaveCount(1)
+    await expect(table.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
+  }
+  await openPanel(instructor, 'seats')
+  await seatOf(instructor, 'Ann').click()
   await instructor.getByLabel('Role').selectOption('Client')
   await expect(students[0]!.getByText('You are a client')).toBeVisible()
 }
@@ -96,24 +118,27 @@ async function runOnDevices(): Promise<void> {
 async function disconnectStudent(): Promise<void> {
   const { page: eva, unplug, plugIn } = computers.at(-1)!
   // The label also names the node's role whenever Eva's node happens to lead.
-  const [node] = /^n\d+/.exec((await seatOf('Eva').locator('.nodes').textContent())!)!
+  const [node] = /^n\d+/.exec((await seatOf(instructor, 'Eva').locator('.nodes').textContent())!)!
   unplug()
-  await expect(seatOf('Eva')).toContainText('Reconnecting')
+  await expect(seatOf(instructor, 'Eva')).toContainText('Reconnecting')
   if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Reconnecting to the instructor')
   await sellSeat(students[0]!, 'Zoe', node)
   expect(await nodesThatStore('Zoe', instructor)).not.toContain(node)
-  await request('Will the server catch up?', '')
+  await askClass(instructor, 'Will the server catch up?')
   plugIn()
   await expect(connectionOf(eva)).toContainText('Connected to the instructor')
-  for (const page of students) await choose(page, 'Yes')
+  for (const page of students) await predict(page, 'Yes')
   await showPredictions()
   await expect.poll(() => nodesThatStore('Zoe', instructor)).toContain(node)
   await expect(eva.getByRole('row', { name: 'Eva (you)' })).toContainText('running')
-  await markOutcome('Yes')
+  await instructor.getByLabel('Correct answer').selectOption('Yes')
+  await expectOutcome('Yes')
+  await press(instructor, /^Next: Close the question/)
 }
 
 async function cutClass(): Promise<void> {
   const seats = instructor.locator('.seat')
+  await openPanel(instructor, 'seats')
   // The lab of the instructor leaves the viewport: the screens of the class must go on all the same.
   await instructor.setViewportSize({ width: 800, height: 300 })
   await seats.first().evaluate(seat => seat.scrollIntoView())
@@ -138,12 +163,12 @@ async function cutClass(): Promise<void> {
 }
 
 async function saveFiles(): Promise<void> {
-  await press(instructor, 'Back to the simulation')
-  for (const page of students) await expect(page.getByText('This device runs')).toHaveCount(0)
-  await instructor.getByText('Save', { exact: true }).click()
+  await endRun()
+  await openMenuSection(instructor, 'Save')
+  const question = '"Cleo asks n1 for seat C. Later, Emil asks n4. Who gets it?"'
   expect((await readFile(await save('Predictions (CSV)'), 'utf8')).split('\r\n')).toEqual([
     'question,option,predictions,happened',
-    ...['Who gets seat C?,Cleo,2,no', 'Who gets seat C?,Emil,3,yes', 'Who gets seat C?,both,0,no'],
+    ...['Cleo,2,no', 'Emil,3,yes', 'Both,0,no', 'Neither,0,no'].map(row => `${question},${row}`),
     ...['Will the server catch up?,Yes,5,yes', 'Will the server catch up?,No,0,no', ''],
   ])
   await instructor.getByLabel('Include names and attendance').check()
@@ -162,32 +187,36 @@ async function saveFiles(): Promise<void> {
 
 async function workInGroups(): Promise<void> {
   const expectInEveryGroup = async (text: string) => {
+    await openPanel(instructor, 'seats')
     for (const name of ['Group 1', 'Group 2']) await expect(instructor.getByRole('group', { name })).toContainText(text)
   }
+  await openPanel(instructor, 'step')
   await instructor.getByLabel('Group size').selectOption('3')
   await press(instructor, 'Split into groups')
   for (const page of students) await expect(page.locator('.group-name')).toContainText(/You are in group [12]\./)
   await expectInEveryGroup('(leader)')
+  await openPanel(instructor, 'step')
   await press(instructor, 'Crash a node')
   await expectInEveryGroup('Nodes running: 2 of 3')
   await expectInEveryGroup('No property is violated')
-  await press(instructor, 'Back to the simulation')
-  for (const page of students) await expect(page.getByText('This device runs')).toHaveCount(0)
+  await endRun()
 }
 
 async function assignMiner(): Promise<void> {
   const [miner, other] = students as [Page, Page]
   const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop mining' })
-  await instructor.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
+  await showLab(instructor, 'proof-of-work')
   await expect(other.getByRole('group', { name: /^Lab: Proof of work/ })).toBeVisible()
+  await openPanel(instructor, 'seats')
   await instructor.getByLabel('Role').selectOption('Miner') // the seat of Ann is still selected
-  await press(instructor, 'Run on student devices')
+  await runOnDevices(instructor)
   await expect(stopButton(miner)).toBeVisible()
   await expect.poll(() => miningWorkersOf(miner)).toBeGreaterThan(0)
   await expect(other.locator('swarm-miners table')).toBeVisible()
   await expect(stopButton(other)).toHaveCount(0)
   // Its node may have started a worker just before the page applied the roles.
   await expect.poll(() => miningWorkersOf(other)).toBe(0)
+  await openPanel(instructor, 'seats')
   await instructor.getByLabel('Role').selectOption('Student')
   await expect.poll(() => miningWorkersOf(other)).toBeGreaterThan(0)
 }
@@ -195,9 +224,8 @@ async function assignMiner(): Promise<void> {
 async function moderate(): Promise<void> {
   const eva = students.at(-1)!
   const projected = instructor.locator('swarm-lab')
-  await eva.getByLabel('Your name').fill('BORING')
-  await eva.getByLabel('Your name').press('Enter')
-  await seatOf('BORING').press('Enter')
+  await submit(eva, 'Your name', 'BORING')
+  await seatOf(instructor, 'BORING').press('Enter')
   await projected.scrollIntoViewIfNeeded()
   await expect(projected).toContainText('BORING')
   await press(instructor, 'Remove from the class')
@@ -209,28 +237,20 @@ async function moderate(): Promise<void> {
 const miningWorkersOf = (page: Page): number =>
   page.workers().filter(worker => /mining-worker/.test(worker.url())).length
 
-const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).press('Enter')
-const choose = (page: Page, name: string) => page.locator('.choices').getByRole('button', { name }).press('Enter')
-/** By the exact name, which a generated name or a peer ID could otherwise contain. */
-const seatOf = (name: string) => instructor.locator('.seat', { has: instructor.getByText(name, { exact: true }) })
-const connectionOf = (page: Page) => page.getByRole('status').first()
-
-async function request(question: string, options: string): Promise<void> {
-  await instructor.getByLabel('Question').fill(question)
-  await instructor.getByLabel('Options', { exact: true }).fill(options)
-  await press(instructor, 'Ask the class')
-}
-
 async function showPredictions(): Promise<void> {
   await expect(instructor.getByText('5 of 5 have predicted.')).toBeVisible()
-  await press(instructor, 'Show the predictions')
+  await press(instructor, /^Next: Show the predictions/)
 }
 
-async function markOutcome(option: string): Promise<void> {
-  await instructor.getByLabel('What happened?').selectOption(option)
+async function expectOutcome(option: string): Promise<void> {
   for (const page of students)
-    await expect(page.locator('.counts dt', { hasText: option })).toContainText('This happened')
-  await press(instructor, 'Continue')
+    await expect(page.locator('.counts dt', { hasText: option })).toContainText('Correct answer')
+}
+
+async function endRun(): Promise<void> {
+  await openPanel(instructor, 'step')
+  await press(instructor, 'Back to the simulation')
+  for (const page of students) await expect(ownNodeOn(page)).toHaveCount(0)
 }
 
 /** Waits for a leader that every connected node follows, and sends it the sale. */

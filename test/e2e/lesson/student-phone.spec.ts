@@ -7,6 +7,19 @@ import { expect as baseExpect, type Page, test } from '@playwright/test'
 import type { SwarmOwnNode } from '../../../src/elements/classroom/swarm-own-node.ts'
 import { expectAccessible } from '../elements/accessibility-checks.ts'
 import { type ClassNetwork, networkOnLoopback } from './class-network.ts'
+import {
+  connectionOf,
+  joinClass,
+  next,
+  openNodeTable,
+  openPanel,
+  ownNodeOn,
+  press,
+  runOnDevices,
+  seatOf,
+  submit,
+  teach,
+} from './class-steps.ts'
 
 const expect = baseExpect.configure({ timeout: 90_000 })
 test.describe.configure({ timeout: 600_000 })
@@ -31,8 +44,6 @@ test.afterAll(async () => {
   await network.close()
 })
 
-const press = (page: Page, name: string) => page.getByRole('button', { name }).press('Enter')
-
 /** Each node's reachability as this student's own cluster sees it. The table on the page shows the instructor's view. */
 const reachabilityOn = (page: Page) =>
   page
@@ -45,64 +56,72 @@ test('a student plays their node on a phone, and keeps it while the screen is lo
   const { page: ben, unplug: suspend, plugIn: resume } = await network.computer(3)
   const errors: string[] = []
   for (const page of [instructor, ann, ben]) page.on('pageerror', error => errors.push(`${error.stack}`))
-  const seatOf = (name: string) => instructor.locator('.seat', { has: instructor.getByText(name, { exact: true }) })
-  const nodeOf = (page: Page) => page.getByRole('region', { name: /^Your node/ })
   const inbox = ben.getByRole('region', { name: 'Incoming messages' })
 
   await instructor.goto(`${network.url}demo/classroom.html?protocol=two-phase-commit`)
-  await press(instructor, 'Start a class')
-  const link = new URL((await instructor.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  const link = new URL(await teach(instructor))
+  await openPanel(instructor, 'seats')
   link.port = `${(proxy.address() as AddressInfo).port}`
   for (const [name, page] of Object.entries({ Ann: ann, Ben: ben })) {
     await page.setViewportSize({ width: 390, height: 844 })
-    await page.goto(link.href)
-    await page.getByLabel('Your name').fill(name)
-    await page.getByLabel('Your name').press('Enter')
-    await expect(seatOf(name)).toBeVisible()
+    await joinClass(page, link.href, name)
+    await expect(seatOf(instructor, name)).toBeVisible()
   }
   await instructor.getByLabel('New students').selectOption('Lock the class')
+  await next(instructor)
+  await openPanel(instructor, 'step')
+  await expect(instructor.locator('swarm-lab .player')).toBeVisible()
   await instructor.locator('#run').getByLabel('Nodes').fill('2')
   await instructor.getByLabel('Play the node: students decide by hand').check()
-  await press(instructor, 'Run on student devices')
+  await runOnDevices(instructor)
+  await openPanel(instructor, 'seats')
+  const lookInside = () => ben.getByText('Inside your node').press('Enter')
+  await lookInside()
 
   await test.step('Ann coordinates a transaction by hand', async () => {
-    await expect(nodeOf(ann).locator('.role')).toHaveText(/coordinator/i)
-    await expect(nodeOf(ben).getByRole('button', { name: 'Start a transaction' })).toBeDisabled()
+    await expect(ownNodeOn(ann).locator('.role')).toHaveText(/coordinator/i)
+    await expect(ownNodeOn(ben).getByRole('button', { name: 'Start a transaction' })).toBeDisabled()
     await expect(ann.getByRole('button', { name: 'Start a transaction' })).toBeEnabled()
     await press(ann, 'Start a transaction')
     await expect(ann.getByText('Ben votes yes, which makes 1 of 1. Commit or wait?')).toBeInViewport()
-    await expect(nodeOf(ann).locator('.role')).toHaveText('waiting for you')
-    await expect(seatOf('Ann')).toContainText('question waiting')
-    await expect(instructor.getByText('Waiting for an answer from n1.')).toBeVisible()
+    await expect(ownNodeOn(ann).locator('.role')).toHaveText('waiting for you')
+    await expect(seatOf(instructor, 'Ann')).toContainText('question waiting')
+    await expect(instructor.getByText('Waiting for an answer from Ann.')).toBeVisible()
     await press(ann, 'Commit the transaction')
     await expect(ann.getByRole('region', { name: 'Play the node' })).toBeFocused()
-    await expect(nodeOf(ann)).toContainText('Correct: Commit the transaction.')
-    await expect(nodeOf(ann)).toContainText('Committed: every participant voted yes.')
-    await expect(seatOf('Ann')).toContainText('1 of 1 correct')
+    await expect(ownNodeOn(ann)).toContainText('Correct: Commit the transaction.')
+    await expect(ownNodeOn(ann)).toContainText('Committed: every participant voted yes.')
+    await expect(seatOf(instructor, 'Ann')).toContainText('1 of 1 correct')
     await expect(inbox).toContainText(/prepare from Ann/i)
     await expect(ben.locator('swarm-lab')).toHaveCount(0)
   })
 
-  // The instructor could not moderate a chosen name once the nodes had stored it.
-  const [, alias] = /your alias, (\w+ \d{3})\./.exec((await ann.getByText('your alias').textContent())!)!
-  const committed = new RegExp(`traveler\\s*“${alias}”.*last transaction committed\\s*[1-9]`, 's')
-  const expectCommitted = () => expect(nodeOf(ben).locator('.state')).toContainText(committed)
+  const committed = /traveler\s*“?Ann”?.*last transaction committed\s*[1-9]/s
+  const expectCommitted = () => expect(ownNodeOn(ben).locator('.state')).toContainText(committed)
   await expectCommitted()
+
+  await test.step('the nodes store Ann’s ID, so a new name replaces the old one in their state', async () => {
+    await submit(ann, 'Your name', 'Anna')
+    await expect(ownNodeOn(ben).locator('.state')).toContainText(/traveler\s*“?Anna/)
+    await submit(ann, 'Your name', 'Ann')
+  })
+
+  const bensRow = (await openNodeTable(ann)).getByRole('row', { name: 'Ben' })
   const expectSameSeat = async () => {
-    await expect(ben.getByRole('status').first()).toContainText('Connected to the instructor')
+    await expect(connectionOf(ben)).toContainText('Connected to the instructor')
     await expect(ben.getByLabel('Your name')).toHaveValue('Ben')
-    await expect(nodeOf(ben).locator('.own-node')).toContainText(/Your node: n2.*running/s)
+    await expect(ownNodeOn(ben).locator('.own-node')).toContainText(/participant.*running/is)
     await expectCommitted()
-    await expect(seatOf('Ben')).not.toContainText(/has left|Reconnecting/)
+    await expect(seatOf(instructor, 'Ben')).not.toContainText(/has left|Reconnecting/)
     await expect(instructor.locator('.seat')).toHaveCount(2)
-    await expect(ann.getByRole('row', { name: 'Ben' })).toContainText('running')
+    await expect(bensRow).toContainText('running')
   }
 
   await test.step('Ben locks his screen until the class notices his silence', async () => {
     suspend()
     dropConnections()
-    await expect(seatOf('Ben')).toContainText('Reconnecting')
-    await expect(ann.getByRole('row', { name: 'Ben' })).toContainText('Reconnecting')
+    await expect(seatOf(instructor, 'Ben')).toContainText('Reconnecting')
+    await expect(bensRow).toContainText('Reconnecting')
     resume()
     await expectSameSeat()
     await expect(inbox).toContainText(/prepare from Ann/i) // A reload would have cleared it.
@@ -110,12 +129,13 @@ test('a student plays their node on a phone, and keeps it while the screen is lo
 
   await test.step('his browser reloads the tab, and his node restarts from its disk', async () => {
     await ben.reload()
+    await lookInside()
     await expectSameSeat()
     // Ben may reconnect to the instructor before he reconnects to Ann, and the protocol does not resend PREPARE.
     for (const page of [ben, ann]) await expect.poll(() => reachabilityOn(page)).toEqual([true, true])
     await press(ann, 'Start a transaction')
     await expect(inbox).toContainText(/prepare from Ann/i)
-    await expect(nodeOf(ann)).toContainText('Aborted: a participant was already booked')
+    await expect(ownNodeOn(ann)).toContainText('Aborted: a participant was already booked')
   })
 
   expect(await ann.evaluate(() => document.documentElement.scrollWidth)).toBe(390)

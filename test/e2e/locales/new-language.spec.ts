@@ -11,6 +11,7 @@ import { languageNames } from '../../../src/locales/languages.ts'
 import { type ServedSite, serveSite } from '../elements/site-server.ts'
 import { activityOn, captionOn, nextButtonOn } from '../journeys/swarm.ts'
 import { switchLanguage } from '../journeys/visitor.ts'
+import { openPanel } from '../lesson/class-steps.ts'
 import { buildPseudoLocalizedSite, pseudo, pseudoLanguage } from './pseudo-locale.ts'
 
 let folder: string
@@ -145,16 +146,19 @@ test('the course is translated', async ({ page }) => {
 
 test('the classroom is translated for the instructor and for a student', async ({ page, context }) => {
   await open(page, 'demo/classroom.html')
-  await expect(button(page, 'Start a class')).toBeVisible()
+  await expect(button(page, 'Teach')).toBeVisible()
   await expectTranslated(page)
 
-  await button(page, 'Start a class').click()
+  await button(page, 'Start without a lesson').click()
   const link = await page.locator('.lobby a').first().getAttribute('href')
   const student = await context.newPage()
   await student.goto(link!)
-  await expect(student.getByText(pseudo('Connected to the instructor'))).toBeVisible()
+  await expect(student.getByText(pseudo('Connected'), { exact: true })).toBeVisible()
   await expectTranslated(student)
-  await expectTranslated(page)
+  for (const panel of ['step', 'seats', 'menu'] as const) {
+    await openPanel(page, panel)
+    await expectTranslated(page)
+  }
 })
 
 test('the playground and its sandboxed lab are translated', async ({ page }) => {

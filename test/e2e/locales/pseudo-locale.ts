@@ -74,6 +74,9 @@ const printMessage = (tokens: CompiledMessage): string =>
     })
     .join('')
 
-/** Leaves tags, link targets, entities and checked answers alone. */
+/** Leaves the settings of lesson steps, tags, link targets, entities and checked answers alone. */
 const translateMarkdown = (text: string): string =>
-  text.replace(/(<\/?[a-z][^>]*>|\]\([^)]*\)|&\w+;|\[x\])|[a-z]+/gi, (match, syntax) => syntax ?? pseudo(match))
+  text.replace(
+    /(```step\n[^`]*|<\/?[a-z][^>]*>|\]\([^)]*\)|&\w+;|\[x\])|[a-z]+/gi,
+    (match, syntax) => syntax ?? pseudo(match),
+  )
