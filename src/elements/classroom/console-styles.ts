@@ -19,7 +19,7 @@ export const consoleStyles = css`
   .top h2 { flex: 0 1 auto; max-inline-size: 30%; overflow: hidden; font-size: var(--text); text-overflow: ellipsis; white-space: nowrap; }
   .top .code { margin-inline-end: auto; border-color: transparent; padding-inline: var(--space-2); color: var(--quiet); font-weight: 400; }
   .code b { color: var(--ink); font-family: var(--mono); }
-  .top [aria-expanded='true'] { border-color: var(--ink); background: var(--raised); }
+  .top [aria-expanded='true'] { border-color: var(--ink); color: var(--ink); background: var(--raised); }
   .top .more { border-color: transparent; }
   .top > :is(.news, .error) { flex-basis: 100%; }
   .moves { grid-area: moves; flex-wrap: nowrap; border-block-start: 1px solid var(--line); }
