@@ -107,10 +107,13 @@ async function checkLiveAction(context: BrowserContext, protocol: string): Promi
 
   const actor = await chooseActor(tabs)
   const observer = tabs.find(tab => tab !== actor)!
-  const [diagram, { interventionCount }] = [await diagramOf(observer), await runOf(observer)]
+  const [diagram, { interventions: before }] = [await diagramOf(observer), await runOf(observer)]
   await actor.locator('.main-actions button').first().click()
   await expectSuccessReport(observer, actor)
-  await expect.poll(async () => (await runOf(observer)).interventionCount, often).toBeGreaterThan(interventionCount)
+  // Counting would not do: choosing a traitor starts a new run, in which it replaces the scenario's.
+  const hasNewIntervention = async () =>
+    (await runOf(observer)).interventions.some((one, index) => one !== before[index])
+  await expect.poll(hasNewIntervention, often).toBe(true)
   await expect.poll(() => diagramOf(observer), often).not.toBe(diagram)
 
   for (const tab of tabs) {
@@ -173,9 +176,11 @@ const runOf = (page: Page) =>
         .membersAt(history.length)
         .map(hostOf)
         .flatMap(host => (host?.isBot === false ? [host.presence] : [])),
-      interventionCount: history.events.filter(event =>
-        event.type === 'fault' ? event.fault.type !== 'join' : event.type === 'step' && event.input.type === 'request',
-      ).length,
+      interventions: history.events.flatMap(event => {
+        if (event.type === 'fault')
+          return event.fault.type === 'join' ? [] : `${event.fault.type} ${'node' in event.fault && event.fault.node}`
+        return event.type === 'step' && event.input.type === 'request' ? `request ${event.node}` : []
+      }),
       falseViolations: run.propertyVerdicts
         .reportsAt(history.length)
         .filter(
