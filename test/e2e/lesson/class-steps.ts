@@ -99,7 +99,7 @@ export const ownNodeOn = (student: Page): Locator => student.getByRole('region',
 
 /** The table of a live run's nodes, which is folded away at first. */
 export async function openNodeTable(student: Page): Promise<Locator> {
-  const details = student.locator('.run-summary .nodes')
+  const details = student.locator('.run-summary details.nodes')
   if ((await details.getAttribute('open')) === null) await details.locator('summary').press('Enter')
   return student.getByRole('table', { name: 'Nodes' })
 }
