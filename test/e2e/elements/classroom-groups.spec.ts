@@ -65,7 +65,9 @@ test('the instructor splits the class, crashes a node in every group, projects o
   await press(instructor, 'Project this window')
   await press(instructor, 'Group 2')
   await expectSecondGroup()
-  await expect(instructor.locator('swarm-diagram').getByText('Cleo').first()).toBeVisible()
+  await expect(
+    instructor.locator('swarm-lab swarm-diagram').getByText('Cleo').filter({ visible: true }).first(),
+  ).toBeVisible()
   await expect(cards[0]!).toHaveCount(0)
 
   await instructor.reload()

@@ -148,7 +148,7 @@ async function cutClass(): Promise<void> {
   await instructor.mouse.down()
   await instructor.mouse.move(first.x + first.width - 4, first.y + first.height - 4, { steps: 2 })
   await instructor.mouse.up()
-  const cut = (page: Page) => page.locator('swarm-diagram .partition')
+  const cut = (page: Page) => page.locator('swarm-class-student swarm-diagram .partition')
   await expect(seats.filter({ hasText: /side [AB]/ })).toHaveCount(names.length)
   // Ann is a client, so she has the whole lab. It comes after her own node, and plays only while it is in view.
   await students[0]!.locator('swarm-lab').scrollIntoViewIfNeeded()
@@ -212,7 +212,7 @@ async function assignMiner(): Promise<void> {
   await runOnDevices(instructor)
   await expect(stopButton(miner)).toBeVisible()
   await expect.poll(() => miningWorkersOf(miner)).toBeGreaterThan(0)
-  await expect(other.locator('swarm-miners table')).toBeVisible()
+  await expect(other.getByText(/^You have \d+ coins?\./)).toBeVisible()
   await expect(stopButton(other)).toHaveCount(0)
   // Its node may have started a worker just before the page applied the roles.
   await expect.poll(() => miningWorkersOf(other)).toBe(0)
