@@ -130,7 +130,7 @@ export class SwarmClassroom extends LitElement {
   /** The lesson whose copy is open in the editor. */
   declare private edited: LessonPlan | null
   declare private errorText: ((t: Translator) => string) | null
-  readonly #language = new LocalizeController(this)
+  readonly #language = new LocalizeController(this, 'labs/shared') // It has the labs' titles.
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
   readonly #library = new LessonLibrary(this)
   /** The lesson file that the user has opened. */

@@ -10,14 +10,17 @@ import { ancestorsOf, languageOf } from './surroundings.ts'
 
 export class LocalizeController implements ReactiveController {
   readonly #host: LitElement
+  readonly #catalogNames: readonly string[]
   readonly #langObserver = new MutationObserver(() => this.#updateLanguage())
   #code: Language | null = null
   #t = english
   /** Resolves once the host's language has loaded. If loading fails, it still resolves and the text stays unchanged. */
   loaded: Promise<void> | null = null
 
-  constructor(host: LitElement) {
+  /** The `ui` catalog is always loaded. */
+  constructor(host: LitElement, ...moreCatalogNames: readonly string[]) {
     this.#host = host
+    this.#catalogNames = ['ui', ...moreCatalogNames]
     host.addController(this)
   }
 
@@ -47,7 +50,7 @@ export class LocalizeController implements ReactiveController {
 
   async #load(code: Language): Promise<void> {
     this.#code = code
-    const t = await loadTranslator(code, 'ui')
+    const t = await loadTranslator(code, ...this.#catalogNames)
     if (this.#code !== code) return // changed again while loading
     this.#t = t
     this.#host.requestUpdate()
