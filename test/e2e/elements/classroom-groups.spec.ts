@@ -54,8 +54,11 @@ test('the instructor splits the class, crashes a node in every group, projects o
   await expectInEveryGroup('Nodes running: 2 of 3')
   await expectInEveryGroup('No property is violated')
   await expect(await openNodeTable(cleo)).toContainText('crashed')
-  const grid = { fromShadowDom: ['swarm-classroom', 'swarm-class-console', '.groups'] }
-  expect(await findAccessibilityViolations(instructor, grid)).toEqual([])
+  expect(
+    await findAccessibilityViolations(instructor, {
+      fromShadowDom: ['swarm-classroom', 'swarm-class-console', '.groups'],
+    }),
+  ).toEqual([])
 
   const expectSecondGroup = async () => {
     await expect(instructor.getByRole('button', { name: 'Group 2' })).toHaveAttribute('aria-pressed', 'true')
