@@ -161,6 +161,7 @@ export class SwarmClassConsole extends LitElement {
       if (activity === null) void this.#labs.synchronizer.project(command)
       else this.#director.change({ projected: command })
     } else if (command === 'restart') this.#director.restart()
+    else if (command === 'toggleLobby') this.isLobbyOpen = !this.isLobbyOpen && !isInLobby(this.joined.session.lesson)
     else if (this.isLobbyOpen) this.isLobbyOpen = false
     else void this.#player[command]()
   }
@@ -287,7 +288,7 @@ export class SwarmClassConsole extends LitElement {
     return html`<header class="top">
       <h2>${session.lesson.step.lesson || t('Live class')}</h2>
       <button type="button" class="code" part="button" aria-pressed=${this.isLobbyOpen} title=${t('Show the class code')}
-        @click=${() => (this.isLobbyOpen = !this.isLobbyOpen && !isInLobby(session.lesson))}>${t('Class code')} <b>${formatCode(classCode)}</b></button>
+        @click=${() => this.#command('toggleLobby')}>${t('Class code')} <b>${formatCode(classCode)}</b></button>
       ${this.#renderOpener('seats', attendance, waiting === 0 ? '' : 'primary')}
       ${isRehearsal ? html`<button type="button" part="button" @click=${this.leave}>${t('End the rehearsal')}</button>` : html`<button type="button" part="button" @click=${this.#openProjector}>${t('Open projector window')}</button>`}
       ${this.#renderOpener('menu', '⋯', 'more', t('More'))}

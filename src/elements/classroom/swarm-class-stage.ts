@@ -115,6 +115,7 @@ export class SwarmClassStage extends LitElement {
     const isOpen = currentQuestionOf(lesson)?.phase === 'open'
     return html`<footer>
       <span class="join">${hasLobby ? nothing : html`${address} · <b>${formatCode(classCode)}</b>`}</span>
+      ${isInLobby(lesson) ? nothing : button('toggleLobby', hasLobby ? t('Hide the class code') : t('Show the class code'))}
       <slot name="tools"></slot>
       ${lesson.activity === null ? nothing : button('restart', t('Clear and restart'))}
       ${button('back', t('Back'))} ${button('next', isOpen ? t('Show the predictions') : t('Next'))}

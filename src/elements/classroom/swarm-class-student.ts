@@ -9,9 +9,10 @@ import type { Standing } from '../../network/roster/roster-state.ts'
 import { type ClassActivity, groupIndexOf } from '../../services/classroom/class-activity.ts'
 import type { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { isInLobby, sideIndexOf } from '../../services/classroom/lesson.ts'
-import { imposedNameOf, nameLengthMax, replacementNameOf } from '../../services/classroom/student-names.ts'
+import { generatedNameOf, imposedNameOf, nameLengthMax, replacementNameOf } from '../../services/classroom/student-names.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
+import { setClientAlias } from '../../services/page/person.ts'
 import { reachablePeers } from '../../services/reachability.ts'
 import { loadElement } from '../element-loaders.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
@@ -96,11 +97,13 @@ export class SwarmClassStudent extends LitElement {
     super.disconnectedCallback()
     clearTimeout(this.#preloading)
     this.#wakeLock.set(false)
+    setClientAlias(null)
   }
 
   protected override willUpdate(): void {
-    const { classCode, session } = this.joined
-    const { revision, shown } = session.lesson
+    const { classCode, room, session, words } = this.joined
+    const { revision, shown, generatedNameStems: stems } = session.lesson
+    setClientAlias(generatedNameOf(stems.length > 0 ? stems : words().nameStems, room.self))
     if (revision === 0) return
     // Only admitted students receive the lesson.
     if (this.leave !== null && remembered('admitted class') !== classCode) remember('admitted class', classCode)

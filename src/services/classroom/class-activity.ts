@@ -12,7 +12,7 @@ export type ActivityKind = (typeof activityKinds)[number]
 export const activityTextBytesMax = 200
 export const traitorsMax = 3
 
-export const activitySettings = record({
+const activitySettings = record({
   kind: enumOf(...activityKinds),
   /** Gossip only. These two can change without a restart. */
   fanout: intBetween(1, fanoutMax),

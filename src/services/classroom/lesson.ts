@@ -98,7 +98,6 @@ const shownStep = record({
   /** Empty until the answer to the step's question is revealed. */
   explanation: textOf(stepTextBytesMax),
 })
-export type ShownStep = Infer<typeof shownStep>
 
 /** Class records of version 1 hold only these. */
 export const firstLessonFields = {

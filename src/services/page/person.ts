@@ -86,7 +86,7 @@ export function showNameIn(room: Room, nameNow: () => string): void {
 /** The name that a lab puts into the user's requests. */
 export const clientName = (): string => clientAlias ?? chosenName()
 
-/** A class sets an alias, because the instructor cannot moderate a name once a protocol has replicated it. */
+/** For a student without a node, because the instructor cannot moderate a name once a protocol has replicated it. */
 export function setClientAlias(alias: string | null): void {
   if (alias === clientAlias) return
   clientAlias = alias

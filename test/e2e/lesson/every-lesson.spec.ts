@@ -127,7 +127,10 @@ async function sendRequest(label: string, { instructor, students }: Turn): Promi
   const countRequests = () =>
     instructor
       .locator('swarm-lab')
-      .evaluate(({ session }: SwarmLab) => JSON.stringify(session?.history).split('"type":"request"').length)
+      .evaluate(
+        ({ session }: SwarmLab) =>
+          session!.history.events.filter(event => event.type === 'step' && event.input.type === 'request').length,
+      )
   const { page } = await studentWith(label, students)
   const before = await countRequests()
   await tap(buttonOn(page, label))
@@ -138,7 +141,7 @@ async function answerQuestion({ question }: PlanStep, { instructor, students }: 
   const [{ page }, other] = students as [Student, Student]
   const { options, answer, explanation } = question!
   await expect(page.locator('.choices button')).toHaveText([...options])
-  await expect(instructor.locator('swarm-class-stage').locator('.caption', { hasText: /\S/ })).toBeHidden()
+  await expect(instructor.locator('swarm-class-stage').locator(':is(div, p).caption', { hasText: /\S/ })).toBeHidden()
   if (explanation !== '') await expect(page.locator('.ballot')).not.toContainText(explanation.slice(0, 30))
   await tap(page.locator('.choices button').last())
   await expect(instructor.getByText(`1 of ${students.length} have predicted.`)).toBeVisible()

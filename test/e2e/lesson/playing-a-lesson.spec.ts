@@ -51,7 +51,7 @@ test('the projector window follows a clicker and a reload, and shows neither not
   await expect(projector.getByText('1 student has joined.')).toBeVisible()
   await projector.keyboard.press('PageDown')
   await expectTitle('Electing a leader')
-  await expect(projector.locator('swarm-lab .caption')).toContainText('election timeout')
+  await expect(projector.locator('swarm-lab [part=caption]')).toContainText('election timeout')
   await expect(instructor.getByText('Introduce terms')).toBeVisible()
   for (const page of [projector, ann]) await expect(page.getByText('Introduce terms')).toHaveCount(0)
 
@@ -61,7 +61,7 @@ test('the projector window follows a clicker and a reload, and shows neither not
   await predict(ann, 'Cleo')
   for (const page of [projector, ann]) {
     await expect(page.locator('swarm-lab:not(.joining) swarm-diagram')).toBeVisible()
-    await expect(page.locator('swarm-lab .caption')).toBeHidden()
+    await expect(page.locator('swarm-lab [part=caption]')).toBeHidden()
     await expect(page.getByText('Correct answer')).toHaveCount(0)
   }
   await expect(projector.getByText('1 of 1 have predicted.')).toBeVisible()

@@ -60,7 +60,7 @@ export function historyOf({ peers, reports }: Scene<DocumentReport>): History | 
 }
 
 /** What to replay when the history has changed from `before` to `after`. */
-export function stepsBetween(before: History, after: History): Step[] {
+function stepsBetween(before: History, after: History): Step[] {
   if (after.phase === 'line') {
     const { current, previous } = after.witness.report
     const isNew = current.editCount > before.witness.report.current.editCount

@@ -17,7 +17,7 @@ import {
   type Size,
 } from '../../activities/frame/scene.ts'
 
-export interface ClassContext extends CardContext {
+interface ClassContext extends CardContext {
   readonly lesson: Lesson
   readonly activity: ClassActivity
 }
@@ -28,7 +28,7 @@ export interface StudentContext extends ClassContext {
 
 export type ClassScene<Report> = Scene<Report> & ClassContext
 
-export interface Overview {
+interface Overview {
   readonly picture: Content
   readonly caption: string
 }
