@@ -48,6 +48,7 @@ export const consoleStyles = css`
   .panel .heading button { border-color: transparent; background: none; }
   .panel swarm-lesson-editor { flex: 1; }
   .panel .invitation { max-inline-size: none; }
+  .arrivals { overflow-wrap: anywhere; }
   .stepper { display: flex; gap: var(--space-2); align-items: center; font-size: var(--small); font-weight: 600; }
   .stepper > :first-child { flex: 1; }
   .stepper button { min-block-size: 2rem; padding-inline: calc(1.5 * var(--space-2)); }

@@ -40,7 +40,8 @@ function renderQuestion({ session, player, t }: StepPanelOptions): TemplateResul
   const question = currentQuestionOf(session.lesson)
   if (question === null) return nothing
   const answer = isStepQuestion(session.lesson) ? (player.step?.question?.answer ?? null) : null
-  if (answer !== null) return html`<section><h3>${t('Correct answer')}</h3><p>${question.options[answer]}</p></section>`
+  if (answer !== null)
+    return html`${keyed(question.id, html`<details><summary>${t('Correct answer')}</summary><p>${question.options[answer]}</p></details>`)}`
   if (question.phase === 'open') return nothing
   return html`<label>${t('Correct answer')}
     <select @change=${({ target }: Event) => player.changeQuestion({ outcome: Number((target as HTMLSelectElement).value) })}>
@@ -65,6 +66,7 @@ function renderActivity(activity: ClassActivity, options: StepPanelOptions): Tem
     ${button(sides.length > 0 ? t('Heal the partition') : t('Partition the room'), togglePartition)}
     ${button(crashed.length > 0 ? t('Restart crashed nodes') : t('Crash a third'), toggleCrash)}
     ${button(t('Clear and restart'), () => director.restart())}
+    ${hasText ? html`<p class="quiet small">${t('This removes what students have typed from every screen.')}</p>` : nothing}
     ${hasText ? renderCheckbox(t('Students may type text'), mayType, mayType => session.change({ mayType })) : nothing}
   </section>`
 }

@@ -283,7 +283,7 @@ export class SwarmClassConsole extends LitElement {
   #renderTop(): TemplateResult {
     const [{ t }, { classCode, session, records, isRehearsal }] = [this, this.joined]
     const [students, waiting] = [records.attendance.present.length, session.roster.waiting.length]
-    const attendance = html`<span role="status">${t('{students, plural, one {1 student} other {{students} students}}', { students })}${waiting === 0 ? nothing : html` · ${t('{waiting} waiting to join', { waiting })}`}</span>`
+    const attendance = html`<span aria-live="polite">${t('{students, plural, one {1 student} other {{students} students}}', { students })}${waiting === 0 ? nothing : html` · ${t('{waiting} waiting to join', { waiting })}`}</span>`
     const error = this.errorText?.(t) ?? this.#labs.errorText
     return html`<header class="top">
       <h2>${session.lesson.step.lesson || t('Live class')}</h2>
@@ -331,14 +331,23 @@ export class SwarmClassConsole extends LitElement {
       reveal: t('Next: Show the predictions'),
       closeQuestion: t('Next: Close the question'),
       return: t('Next: Return to the lesson'),
-      end: player.plan === null ? t('Next') : t('End of the lesson'),
+      end: player.plan === null ? t('Next') : t('Finish the lesson'),
     }
+    const isOver = move.type === 'end' && player.plan !== null && !this.isLobbyOpen
     const label = move.type === 'step' ? t('Next: {title}', { title: move.step.title }) : labels[move.type]
     return html`<footer class="moves">
       <button type="button" class="back" aria-disabled=${number === 1 && !isAside} @click=${() => this.#command('back')}>${t('Back')}</button>
       <span class="quiet" role="status">${isAside ? t('Improvising') : t('Step {number} of {count}', { number, count: player.stepCount })}</span>
-      <button type="button" class="next primary" part="button" aria-disabled=${move.type === 'end'} @click=${() => this.#command('next')}>${label}</button>
+      <button type="button" class="next primary" part="button" aria-disabled=${move.type === 'end' && !isOver} @click=${() => (isOver ? this.#finish() : this.#command('next'))}>${label}</button>
     </footer>`
+  }
+
+  /** Leads to saving the results and ending the class. */
+  async #finish(): Promise<void> {
+    await this.#showPanel('menu')
+    for (const details of this.renderRoot.querySelectorAll<HTMLDetailsElement>('details:is(.saving, .leave)'))
+      details.open = true
+    this.renderRoot.querySelector('.saving')?.scrollIntoView({ block: 'nearest' })
   }
 
   #renderPanel(options: StepPanelOptions): unknown {
@@ -357,6 +366,7 @@ export class SwarmClassConsole extends LitElement {
   #renderJoinPanel(): TemplateResult {
     const [{ t }, { room, isRehearsal }] = [this, this.joined]
     const pageRoom = pageRoomOf(room)
+    const names = this.joined.records.attendance.present.map(({ name }) => name)
     const hint =
       this.#player.plan === null
         ? t('Once your students have joined, add a lab, a question or an activity.')
@@ -366,7 +376,13 @@ export class SwarmClassConsole extends LitElement {
     return html`<p>${hint}</p>
       ${this.#player.plan === null ? renderImprovisePanel(this.#player, t, () => {}) : nothing}
       ${pageRoom.servers === 'none' ? html`<section><p class="no-relay"><b>${t('This site has no relay, so only tabs of this browser can join for now.')}</b></p>${renderPublicServerConsent(pageRoom, t)}</section>` : nothing}
-      ${this.#renderConnectionCheck()}`
+      ${this.#renderConnectionCheck()}
+      ${
+        names.length === 0
+          ? nothing
+          : html`<section class="arrivals"><h3>${t('Only you see these names')}</h3><p>${names.join(' · ')}</p>
+        <button type="button" @click=${() => this.#showPanel('seats')}>${t('Rename or remove a student')}</button></section>`
+      }`
   }
 
   #renderConnectionCheck(): TemplateResult {

@@ -9,7 +9,12 @@ import type { Standing } from '../../network/roster/roster-state.ts'
 import { type ClassActivity, groupIndexOf } from '../../services/classroom/class-activity.ts'
 import type { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { isInLobby, sideIndexOf } from '../../services/classroom/lesson.ts'
-import { generatedNameOf, imposedNameOf, nameLengthMax, replacementNameOf } from '../../services/classroom/student-names.ts'
+import {
+  generatedNameOf,
+  imposedNameOf,
+  nameLengthMax,
+  replacementNameOf,
+} from '../../services/classroom/student-names.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
 import { setClientAlias } from '../../services/page/person.ts'
@@ -43,7 +48,7 @@ const refusalMessages: Partial<Record<Standing, ReturnType<typeof msg>>> = {
 const styles = css`
   :host { display: flex; flex-direction: column; }
   header { position: relative; display: flex; gap: var(--space-2); align-items: center; padding-inline: var(--space-2) 0; border-block-end: 1px solid var(--line); }
-  header input:not([type='checkbox']) { flex: 1; max-inline-size: 16rem; border-color: transparent; background: none; font-weight: 700; text-overflow: ellipsis; }
+  header input:not([type='checkbox']) { flex: 1; max-inline-size: 16rem; min-block-size: 2.25rem; border-color: var(--line); background: none; font-weight: 700; text-overflow: ellipsis; }
   header input:not([readonly]):is(:hover, :focus) { border-color: var(--field); }
   .connection { display: flex; gap: var(--space-2); align-items: center; margin-inline-start: auto; font-size: var(--small); white-space: nowrap; }
   .connection::before { content: ''; inline-size: 0.7em; block-size: 0.7em; border-radius: 50%; background: var(--vermillion); }
@@ -58,6 +63,7 @@ const styles = css`
   .task.alone { color: inherit; font-size: var(--large); }
   swarm-class-activity { flex: 1; margin-block-start: var(--space-1); }
   .welcome { gap: var(--space-4); padding-block-start: var(--space-4); }
+  swarm-lab[keys='off']::part(player) { display: none; }
   .ballot { gap: var(--space-2); }
   .followed { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
   @container (min-width: 64rem) {

@@ -93,6 +93,7 @@ export class SwarmLab extends LitElement {
     links: { type: String, reflect: true },
     compact: { type: Boolean, reflect: true },
     slide: { type: Boolean, reflect: true },
+    isFollowing: { attribute: false },
     isExpanded: { state: true },
     beside: { type: String, reflect: true },
     lab: { attribute: false },
@@ -149,7 +150,7 @@ export class SwarmLab extends LitElement {
   declare session: LabSession | null
   declare private error: string | null
   /** Set by the classroom when the actions in the run are the instructor's. */
-  isFollowing = false
+  declare isFollowing: boolean
   readonly #language = new LocalizeController(this)
   readonly #labTexts = new LabTextsController(this, () => ({ lab: this.session?.lab, language: this.#language.code }))
   readonly #visibility = new VisibilityController(this)
@@ -187,7 +188,7 @@ export class SwarmLab extends LitElement {
     this.scenario = this.seed = this.nodes = this.mutant = this.options = this.state = null
     this.heading = this.runOn = this.room = this.password = this.relays = this.meet = this.keys = this.beside = null
     this.links = null
-    this.hasRandomFaults = this.compact = this.slide = this.isExpanded = false
+    this.hasRandomFaults = this.compact = this.slide = this.isExpanded = this.isFollowing = false
     this.lab = this.session = this.error = null
     this.addEventListener('swarm-mutant-request', event => {
       const [{ session }, { mutant }] = [this, event as MutantRequestEvent]

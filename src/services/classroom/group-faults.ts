@@ -29,9 +29,11 @@ export function faultsFor(
       const node = running.findLast(id => !leaders.includes(id)) ?? running[0]
       return node === undefined ? [] : [{ type: 'crash', node, disk: 'synced' }]
     }
-    case 'restart':
-      // Restarting a node that is running has no effect.
-      return reachable.map(node => ({ type: 'restart', node }))
+    case 'restart': {
+      // The summary may not show a recent crash yet. Restarting a node that is running only clutters the timeline.
+      const down = reachable.filter(id => !running.includes(id))
+      return (down.length > 0 ? down : reachable).map(node => ({ type: 'restart', node }))
+    }
     case 'partition': {
       // The leader goes to the minority side, which forces the majority to replace it.
       const ids = [...new Set([...leaders, ...nodes.map(node => node.id)])]

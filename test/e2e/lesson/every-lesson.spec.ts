@@ -10,7 +10,7 @@ import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
 import { type PlanStep, parseLessonPlan } from '../../../src/services/classroom/lesson-plan.ts'
 import { type Devices, type Student, teachTo, useRelay } from './class-devices.ts'
-import { attendanceOn, next, ownNodeOn } from './class-steps.ts'
+import { attendanceOn, next, ownNodeOn, press } from './class-steps.ts'
 
 const expect = baseExpect.configure({ timeout: 60_000 })
 test.describe.configure({ timeout: 600_000 })
@@ -184,7 +184,8 @@ for (const lesson of playableLessons) {
     const devices = await teachTo(browser, `${classroomUrl()}?lesson=${lesson}`, ['Ann', 'Bob', 'Cy', 'Di'])
     for (const [index, step] of plan.steps.entries())
       await test.step(step.title, () => playStep(step, devices, `text${index}`))
-    await expect(devices.instructor.locator('.moves .next')).toHaveText('End of the lesson')
+    await press(devices.instructor, 'Finish the lesson')
+    await expect(devices.instructor.getByRole('button', { name: 'Predictions (CSV)' })).toBeInViewport()
     await expect(attendanceOn(devices.instructor)).toHaveText('4 students')
     await expect(devices.instructor.getByRole('alert')).toHaveCount(0)
     expect(devices.errors).toEqual([])

@@ -179,5 +179,7 @@ function renderTally(
     ${dots}
     <path class="axes" d="M2 ${chartTop}V${chartBottom}H${width - 4}"></path>
     ${curve.length < 2 ? nothing : svg`<path class="curve" d="M${curve.join('L')}"></path>`}
-    <text class="quiet" x=${width / 2} y=${height - 6}>${t('informed students by hop')}</text>`
+    <text class="quiet start" x="8" y=${chartTop + 4}>${peers.members.length}</text>
+    <text class="quiet" x=${width - 8} y=${height - 6}>${Math.max(hops, 5)}</text>
+    <text class="quiet" x=${width / 2 - 10} y=${height - 6}>${t('informed students by hop')}</text>`
 }
