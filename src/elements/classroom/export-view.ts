@@ -28,7 +28,7 @@ export function renderSaving({ classCode, session, seats, recordings, t }: Savin
     save({ classCode, t }, ending, serialize({ classCode, questions, seats: hasNames ? seats : null }))
   }
   const savePrevious = () => saveRecording({ classCode, t }, recordings.previousRecording)
-  return html`<details class="saving"><summary>${t('Save')}</summary>
+  return html`<details><summary>${t('Save')}</summary>
     <label class="check"><input type="checkbox" /> ${t('Include names and attendance')}</label>
     <p class="quiet small">${t('No server stores these results. To replay a recording, open it from the Share menu of any lab.')}</p>
     <p class="row">

@@ -4,7 +4,7 @@ import { css, html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { isSplit } from '../../services/classroom/groups.ts'
-import { currentQuestionOf, type Lesson, type Question } from '../../services/classroom/lesson.ts'
+import { currentQuestionOf, isStepQuestion, type Lesson, type Question } from '../../services/classroom/lesson.ts'
 import { barOf } from '../activities/vote/result-view.ts'
 import { markdown } from './markdown.ts'
 
@@ -24,9 +24,6 @@ export const pollStyles = css`
   .counts .right + dd .bar svg, .counts:not(:has(.right)) .bar svg { fill: var(--blue); }
   .past-poll { overflow-wrap: anywhere; }
 `
-
-/** A step's question is its title, and comes with the step's text and an explanation. */
-export const isStepQuestion = (lesson: Lesson): boolean => currentQuestionOf(lesson)?.text === lesson.step.title
 
 const renderExplanation = (lesson: Lesson): unknown =>
   isStepQuestion(lesson) && lesson.step.explanation !== '' ? markdown(lesson.step.explanation) : nothing
@@ -65,7 +62,8 @@ export function renderBallot(session: ClassSession, t: Translator): TemplateResu
               html`<button type="button" aria-pressed=${index === own} @click=${() => session.predict(index)}>${option}</button>`,
           )}</div>`
     }
-    <p role="status">${own === null ? nothing : phase === 'counted' ? t('You predicted: {option}.', { option: options[own] ?? '' }) : t('You predict: {option}. You can change it until the predictions are shown.', { option: options[own] ?? '' })}
+    <p role="status">${own === null || question.outcome === null ? nothing : html`<b>${own === question.outcome ? t('You were right.') : t('Not this time.')}</b>`}
+      ${own === null ? nothing : phase === 'counted' ? t('You predicted: {option}.', { option: options[own] ?? '' }) : t('You predict: {option}. You can change it until the predictions are shown.', { option: options[own] ?? '' })}
       ${phase === 'open' && session.isPredictionPending && session.instructor === null ? t('It will be sent when the instructor is back.') : nothing}</p>
     ${renderExplanation(session.lesson)}
   </section>`

@@ -7,14 +7,13 @@ import { fanoutMax, pacesMs } from '../../services/activities/gossip/report.ts'
 import type { ActivityDirector } from '../../services/classroom/activity-director.ts'
 import type { ActivitySettings, ClassActivity } from '../../services/classroom/class-activity.ts'
 import { isSplit } from '../../services/classroom/groups.ts'
-import { currentQuestionOf, isRecordingPaused } from '../../services/classroom/lesson.ts'
+import { currentQuestionOf, isRecordingPaused, isStepQuestion } from '../../services/classroom/lesson.ts'
 import type { LessonPlayer } from '../../services/classroom/lesson-player.ts'
 import { automaticNodesMax } from '../../services/live-lab/cluster-config.ts'
 import { lostQuorumText } from '../lab/live-cluster/node-labels.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { type GroupCommandOptions, type GroupsViewOptions, renderCommands, renderSplitFields } from './groups-view.ts'
 import { markdown } from './markdown.ts'
-import { isStepQuestion } from './prediction-poll-view.ts'
 
 export interface StepPanelOptions extends GroupsViewOptions, GroupCommandOptions {
   readonly player: LessonPlayer

@@ -52,7 +52,7 @@ const redrawIntervalMs = 200
 /** A live run changes without any change to the class. */
 const summaryIntervalMs = 500
 
-type Panel = 'step' | 'seats' | 'add' | 'menu' | 'editor'
+type Panel = 'step' | 'seats' | 'add' | 'menu' | 'editor' | 'finish'
 
 export class SwarmClassConsole extends LitElement {
   static override readonly styles = [
@@ -246,7 +246,10 @@ export class SwarmClassConsole extends LitElement {
     const closed = this.panel
     this.panel = panel
     await this.updateComplete
-    const target = panel === 'step' ? `[data-opens=${closed === 'editor' ? 'menu' : closed}]` : '.panel .heading button'
+    const target =
+      panel === 'step'
+        ? `[data-opens=${['editor', 'finish'].includes(closed) ? 'menu' : closed}]`
+        : '.panel .heading button'
     this.renderRoot.querySelector<HTMLElement>(target)?.focus({ preventScroll: panel === 'step' })
   }
 
@@ -329,6 +332,7 @@ export class SwarmClassConsole extends LitElement {
     const [{ number, isAside }, move] = [this.joined.session.lesson.step, player.nextMove]
     const labels = {
       reveal: t('Next: Show the predictions'),
+      answer: t('Next: Show the answer'),
       closeQuestion: t('Next: Close the question'),
       return: t('Next: Return to the lesson'),
       end: player.plan === null ? t('Next') : t('Finish the lesson'),
@@ -344,21 +348,26 @@ export class SwarmClassConsole extends LitElement {
 
   /** Leads to saving the results and ending the class. */
   async #finish(): Promise<void> {
-    await this.#showPanel('menu')
-    for (const details of this.renderRoot.querySelectorAll<HTMLDetailsElement>('details:is(.saving, .leave)'))
-      details.open = true
-    this.renderRoot.querySelector('.saving')?.scrollIntoView({ block: 'nearest' })
+    await this.#showPanel('finish')
+    for (const details of this.renderRoot.querySelectorAll<HTMLDetailsElement>('.panel details')) details.open = true
   }
 
   #renderPanel(options: StepPanelOptions): unknown {
     const [{ t, panel }, close] = [this, () => this.#showPanel('step')]
     if (panel === 'step') return isInLobby(options.session.lesson) ? this.#renderJoinPanel() : renderStepPanel(options)
-    const titles = { seats: t('Seats'), add: t('Improvise'), menu: t('More'), editor: t('Edit the lesson') }
+    const titles = {
+      seats: t('Seats'),
+      add: t('Improvise'),
+      menu: t('More'),
+      editor: t('Edit the lesson'),
+      finish: t('Finish the lesson'),
+    }
     const content = {
       seats: () => this.#renderSeats(options),
       add: () => renderImprovisePanel(this.#player, t, close),
       menu: () => this.#renderMenu(),
       editor: () => this.#renderEditor(),
+      finish: () => html`${this.#renderSaving()}${this.joined.isRehearsal ? nothing : this.#renderLeaving()}`,
     }
     return html`<div class="heading"><h3>${titles[panel]}</h3><button type="button" aria-label=${t('Close')} @click=${close}>✕</button></div>${content[panel]()}`
   }
@@ -380,7 +389,8 @@ export class SwarmClassConsole extends LitElement {
       ${
         names.length === 0
           ? nothing
-          : html`<section class="arrivals"><h3>${t('Only you see these names')}</h3><p>${names.join(' · ')}</p>
+          : html`<section class="arrivals"><h3>${t('Check these names')}</h3><p>${names.join(' · ')}</p>
+        <p class="quiet small">${t('Later steps show them on the projector.')}</p>
         <button type="button" @click=${() => this.#showPanel('seats')}>${t('Rename or remove a student')}</button></section>`
       }`
   }
@@ -416,7 +426,7 @@ export class SwarmClassConsole extends LitElement {
   }
 
   #renderMenu(): TemplateResult {
-    const [{ t }, { classCode, session, records, recoveryCode, isRehearsal }] = [this, this.joined]
+    const [{ t }, { session, recoveryCode, isRehearsal }] = [this, this.joined]
     const [{ plan }, view] = [this.#player, stepSourceOfView(session.lesson, t)]
     const button = (label: string, run: () => unknown, isEnabled = true) =>
       html`<button type="button" ?disabled=${!isEnabled} @click=${run}>${label}</button>`
@@ -428,8 +438,13 @@ export class SwarmClassConsole extends LitElement {
         ${button(t('Edit the lesson'), () => this.#showPanel('editor'))}
         ${button(t('Save the lesson'), () => saveLessonFile(plan!.source, t), plan !== null)}
       </div>
-      <div>${renderSaving({ classCode, session, seats: records.attendance.all, recordings: this.#labs.synchronizer, t })}
+      <div>${this.#renderSaving()}
         ${isRehearsal ? nothing : [this.#renderConnectionCheck(), renderRecoveryCode(recoveryCode!, t), this.#renderLeaving()]}</div>`
+  }
+
+  #renderSaving(): TemplateResult {
+    const [{ t }, { classCode, session, records }] = [this, this.joined]
+    return renderSaving({ classCode, session, seats: records.attendance.all, recordings: this.#labs.synchronizer, t })
   }
 
   #renderLeaving(): TemplateResult {

@@ -8,7 +8,7 @@ import { formatCode } from '../../network/roster/owner-key.ts'
 import type { Standing } from '../../network/roster/roster-state.ts'
 import { type ClassActivity, groupIndexOf } from '../../services/classroom/class-activity.ts'
 import type { JoinedClass } from '../../services/classroom/joined-class.ts'
-import { isInLobby, sideIndexOf } from '../../services/classroom/lesson.ts'
+import { isInLobby, isStepQuestion, sideIndexOf } from '../../services/classroom/lesson.ts'
 import {
   generatedNameOf,
   imposedNameOf,
@@ -26,7 +26,7 @@ import { Lazy } from '../shared/lazy-loading.ts'
 import { ClassController } from './class-controller.ts'
 import { activityTitleOf } from './class-words.ts'
 import { markdown, markdownStyles } from './markdown.ts'
-import { isStepQuestion, pollStyles, renderBallot } from './prediction-poll-view.ts'
+import { pollStyles, renderBallot } from './prediction-poll-view.ts'
 import { classLabStyles, classroomStyles, runSummaryStyles } from './styles.ts'
 import { WakeLock } from './wake-lock.ts'
 

@@ -235,6 +235,8 @@ export class SwarmClassroom extends LitElement {
     this.errorText = null
     this.joining ??= recoveryCode === null ? 'join' : 'resume'
     this.#hasClassEnded = false
+    // A lesson's questions have the same IDs in every class.
+    if (!remembered('class code')?.startsWith(classCode)) remember('prediction', null)
     remember('class code', keyHash)
     try {
       const records = recoveryCode === null ? emptyRecords() : loadRecords(tabStorage, classCode)

@@ -45,7 +45,7 @@ export interface LessonPlayerOptions {
 
 /** What the Next button is going to do. */
 export type NextMove =
-  | { readonly type: 'reveal' | 'closeQuestion' | 'return' | 'end' }
+  | { readonly type: 'reveal' | 'answer' | 'closeQuestion' | 'return' | 'end' }
   | { readonly type: 'step'; readonly step: PlanStep }
 
 export class LessonPlayer {
@@ -81,6 +81,7 @@ export class LessonPlayer {
     const next = this.#stepAt(number + 1)
     if (question?.phase === 'open') return { type: 'reveal' }
     if (question !== null && !isQuestionOf(this.step, question)) return { type: 'closeQuestion' }
+    if (question?.outcome === null && this.step!.question!.answer !== null) return { type: 'answer' }
     if (isAside) return { type: this.#plan === null ? 'end' : 'return' }
     return next === null ? { type: 'end' } : { type: 'step', step: next }
   }
@@ -126,6 +127,7 @@ export class LessonPlayer {
     return this.#move(async () => {
       const [move, { number }] = [this.nextMove, this.#lesson.step]
       if (move.type === 'reveal') this.#reveal()
+      if (move.type === 'answer') this.#revealAnswer()
       if (move.type === 'closeQuestion') this.#options.session.change({ questions: this.#withQuestionOf(this.step) })
       if (move.type === 'return' || move.type === 'step') await this.#enter(number + Number(move.type === 'step'))
     })
@@ -186,22 +188,25 @@ export class LessonPlayer {
 
   /** The predictions are counted only now, because some may have arrived since the page was drawn. */
   #reveal(): void {
-    const { session } = this.#options
     const question = currentQuestionOf(this.#lesson)!
-    const planned = isQuestionOf(this.step, question) ? this.step!.question : null
-    const counts = countPredictions(question, session.predictions)
-    const revealed = { ...question, phase: 'counted', counts, outcome: planned?.answer ?? null } as const
-    session.change({
-      questions: [...this.#lesson.questions.slice(0, -1), revealed],
-      step: { ...this.#lesson.step, ...(planned && { explanation: planned.explanation }) },
-    })
+    this.changeQuestion({ phase: 'counted', counts: countPredictions(question, this.#options.session.predictions) })
+    if (isQuestionOf(this.step, question) && this.step!.question!.answer === null) this.#revealAnswer()
+  }
+
+  /** This is a move of its own, so that the class can discuss a split vote first. */
+  #revealAnswer(): void {
+    const { answer, explanation } = this.step!.question!
+    this.changeQuestion({ outcome: answer })
+    this.#options.session.change({ step: { ...this.#lesson.step, explanation } })
   }
 
   #enter(number: number, mayContinue = true): Promise<void> {
     const step = this.#stepAt(number)
     return this.#show(step?.subject ?? null, mayContinue ? (this.step?.subject ?? null) : null, () => {
       const questions = this.#withQuestionOf(step)
-      const explanation = questions.at(-1)?.phase === 'counted' ? step!.question!.explanation : ''
+      const [asked, planned] = [questions.at(-1), step?.question]
+      const isAnswered = asked?.phase === 'counted' && (asked.outcome !== null || planned!.answer === null)
+      const explanation = isAnswered ? planned!.explanation : ''
       const { title = '', text = '' } = step ?? {}
       return { questions, step: { lesson: this.#plan?.title ?? '', number, isAside: false, title, text, explanation } }
     })
@@ -235,17 +240,22 @@ export class LessonPlayer {
       void this.#changeFault((previous as DevicesSubject).fault, subject.fault, this.#visit.signal)
       return
     }
-    const running = subject?.type === 'activity' ? this.#activityFor(subject, isSameRun) : { activity: null, sides: [] }
+    const running =
+      subject?.type === 'activity'
+        ? this.#activityFor(subject, isSameRun ? (previous as ActivitySubject) : null)
+        : { activity: null, sides: [] }
     session.change({ ...position(), shown, ...running })
     synchronizer.returnToLesson()
     if (subject?.type === 'devices') this.#startOnDevices(subject, this.#visit.signal).catch(this.#options.onError)
   }
 
-  #activityFor({ settings, fault, isRevealed }: ActivitySubject, isSameRun: boolean) {
-    const { director, withDefaults } = this.#options
-    const activity = (isSameRun && this.#lesson.activity) || director.create(withDefaults(settings))
-    const changes = { settings: withDefaults(settings), isRevealed: isRevealed || activity.isRevealed }
-    return director.withFault({ ...activity, ...changes }, fault)
+  /** `previous` is the step whose run goes on. A fault that goes on keeps its victims, whoever has joined or left since. */
+  #activityFor({ settings, fault, isRevealed }: ActivitySubject, previous: ActivitySubject | null) {
+    const [{ director, withDefaults }, { sides, activity: running }] = [this.#options, this.#lesson]
+    const current = (previous && running) || director.create(withDefaults(settings))
+    const activity = { ...current, settings: withDefaults(settings), isRevealed: isRevealed || current.isRevealed }
+    const isInEffect = fault === 'partition' ? sides.length > 0 : fault === 'crash' && current.crashed.length > 0
+    return previous?.fault === fault && isInEffect ? { activity, sides } : director.withFault(activity, fault)
   }
 
   async #startOnDevices(subject: DevicesSubject, signal: AbortSignal): Promise<void> {

@@ -179,8 +179,14 @@ export function currentQuestionOf({ questions }: Lesson): Question | null {
 export const protocolOf = (shown: ShownRun): string =>
   shown.type === 'live' ? shown.attributes.protocol : (new URLSearchParams(shown.link).get('protocol') ?? '')
 
+/** A step's question is its title, and comes with the step's text and an explanation. */
+export const isStepQuestion = (lesson: Lesson): boolean => currentQuestionOf(lesson)?.text === lesson.step.title
+
 /** While this is true, views leave out captions and anything else that could give the answer away. */
-export const isAsking = (lesson: Lesson): boolean => currentQuestionOf(lesson)?.phase === 'open'
+export function isAsking(lesson: Lesson): boolean {
+  const question = currentQuestionOf(lesson)
+  return question?.phase === 'open' || (question?.outcome === null && isStepQuestion(lesson))
+}
 
 /** Whether the class has nothing to look at yet, so that the projector shows how to join. */
 export const isInLobby = (lesson: Lesson): boolean =>

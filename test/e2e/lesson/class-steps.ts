@@ -14,7 +14,7 @@ export async function submit(view: View, label: string, text: string): Promise<v
 }
 
 /** The lobby must be showing. */
-const classLinkOn = async (instructor: View): Promise<string> =>
+export const classLinkOn = async (instructor: View): Promise<string> =>
   (await instructor.locator('.lobby a').getAttribute('href'))!
 
 /** Starts a class without a lesson, and returns its link. */

@@ -147,7 +147,10 @@ async function answerQuestion({ question }: PlanStep, { instructor, students }: 
   await expect(instructor.getByText(`1 of ${students.length} have predicted.`)).toBeVisible()
   await next(instructor)
   await expect(other.page.locator('.counts .number').last()).toHaveText('1')
-  if (answer !== null) await expect(other.page.locator('.counts .right')).toContainText(options[answer]!)
+  if (answer === null) return
+  await expect(other.page.locator('.counts .right')).toHaveCount(0)
+  await next(instructor)
+  await expect(other.page.locator('.counts .right')).toContainText(options[answer]!)
 }
 
 async function playStep(step: PlanStep, devices: Devices, text: string): Promise<void> {

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { expect as baseExpect, type Page, test } from '@playwright/test'
 import { expectAccessible } from '../elements/accessibility-checks.ts'
 import { teachTo, useRelay } from './class-devices.ts'
-import { askClass, attendanceOn, next, openPanel, predict, press, showLab, submit } from './class-steps.ts'
+import { askClass, attendanceOn, classLinkOn, next, openPanel, predict, press, showLab, submit } from './class-steps.ts'
 
 const expect = baseExpect.configure({ timeout: 45_000 })
 test.describe.configure({ timeout: 240_000 })
@@ -69,8 +69,11 @@ test('the projector window follows a clicker and a reload, and shows neither not
   await Promise.all([instructor.reload(), projector.reload()])
   await expectTitle(/Who gets it\?$/)
   await next(instructor)
-  for (const page of [projector, ann]) await expect(page.locator('.counts .right')).toContainText('Emil')
   await expect(projector.locator('.counts .number').first()).toHaveText('1')
+  await expect(projector.locator('.counts .right')).toHaveCount(0)
+  await next(instructor)
+  for (const page of [projector, ann]) await expect(page.locator('.counts .right')).toContainText('Emil')
+  await expect(ann.getByText('Not this time.')).toBeVisible()
 
   await showLab(instructor, 'ping')
   await expect(titleOn(projector)).toHaveText(/ping/i)
@@ -86,6 +89,18 @@ test('the projector window follows a clicker and a reload, and shows neither not
   await instructor.keyboard.press('PageUp')
   await expectTitle('Committing an entry')
   expect(errors).toEqual([])
+})
+
+test('a student’s prediction does not carry over to another class with the same lesson', async ({ browser }) => {
+  const url = `${classroomUrl()}?lesson=kademlia`
+  const [first, second] = [await teachTo(browser, url, ['Ann']), await teachTo(browser, url, [])]
+  const [ann, link] = [first.students[0]!.page, await classLinkOn(second.instructor)]
+  for (const { instructor } of [first, second]) await goToStep(instructor, 'Which ID is closest')
+  await predict(ann, '01001')
+  await expect(first.instructor.getByText('1 of 1 have predicted.')).toBeVisible()
+  await ann.goto(link)
+  await expect(second.instructor.getByText('0 of 1 have predicted.')).toBeVisible()
+  await expect(ann.getByRole('button', { name: '01001' })).toHaveAttribute('aria-pressed', 'false')
 })
 
 test('a latecomer catches up with an activity, and the instructor clears its text from every screen', async ({

@@ -28,7 +28,9 @@ export const views: ActivityViews<GroupVote, VoteReport> = {
     const { t, peers, activity } = context
     const { vote, isTraitor, decision } = model
     const { n, f } = toleranceOf(vote?.committee.length ?? peers.members.length)
-    const action = isTraitor ? renderTreason(model, context) : renderBallot(model, context)
+    // Students compare their screens after the vote, which must not give the traitor away.
+    const isDisguised = vote?.phase === 'closed' && !activity.isRevealed
+    const action = isTraitor && !isDisguised ? renderTreason(model, context) : renderBallot(model, context)
     return {
       main: html`<p id="question" class="long">${activity.settings.text}</p>${action}
         <div class="stack" role="status">${vote === null ? (decision === null ? nothing : html`<p class="quiet">${t('The vote starts when your group has chosen.')}</p>`) : renderOutcome(vote, context)}

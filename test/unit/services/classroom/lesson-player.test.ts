@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest'
 import type { GossipModel } from '../../../../src/services/activities/gossip/gossip-model.ts'
 import { defaultSettings } from '../../../../src/services/classroom/class-activity.ts'
-import { currentQuestionOf, isInLobby } from '../../../../src/services/classroom/lesson.ts'
+import { currentQuestionOf, isAsking, isInLobby } from '../../../../src/services/classroom/lesson.ts'
 import { parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
 import {
   lessonOf,
@@ -73,7 +73,7 @@ it('plays every step with Next, stays at the last one, and never sends the notes
   const { hall, seen } = await openAt(1)
   expect(isInLobby(seen())).toBe(true)
   const visited: string[] = []
-  for (let press = 0; press < 7; press++) {
+  for (let press = 0; press < 8; press++) {
     await hall.next()
     const { step, shown, activity } = seen()
     visited.push(`${step.number} ${step.title}: ${shown?.type ?? activity?.settings.kind ?? step.text}`)
@@ -81,6 +81,7 @@ it('plays every step with Next, stays at the last one, and never sends the notes
   }
   expect(visited).toEqual([
     '2 Welcome: Today we study gossip.',
+    '3 How many rounds?: simulated',
     '3 How many rounds?: simulated',
     '3 How many rounds?: simulated',
     '4 Spread one: gossip',
@@ -103,12 +104,12 @@ it('goes back as far as the class code', async () => {
 
 it('carries out quick presses in order', async () => {
   const { hall, seen } = await openAt(2)
-  for (let press = 0; press < 2; press++) void hall.player.next()
+  for (let press = 0; press < 3; press++) void hall.player.next()
   await hall.next()
   expect(seen()).toMatchObject({ step: { number: gossipStep }, questions: [{ phase: 'closed', outcome: 1 }] })
 })
 
-it('keeps the answer from students until Next reveals it', async () => {
+it('keeps the answer from students until they have seen the predictions', async () => {
   const { hall, seen } = await openAt(questionStep)
   await predict(hall, 0, 0, 1)
   expect(currentQuestionOf(seen())).toMatchObject({
@@ -119,19 +120,33 @@ it('keeps the answer from students until Next reveals it', async () => {
   })
   expect(JSON.stringify(seen())).not.toContain('doubles')
   await hall.next()
-  expect(currentQuestionOf(seen())).toMatchObject({ phase: 'counted', counts: [2, 1], outcome: 1 })
+  expect(currentQuestionOf(seen())).toMatchObject({ phase: 'counted', counts: [2, 1], outcome: null })
+  expect([isAsking(seen()), seen().step.explanation]).toEqual([true, ''])
+  await hall.next()
+  expect([isAsking(seen()), currentQuestionOf(seen())?.outcome]).toEqual([false, 1])
   expect(seen().step).toMatchObject({ number: questionStep, explanation: 'Each round doubles the informed nodes.' })
 })
 
 it('shows a revealed answer again when the instructor comes back to it', async () => {
   const { hall, seen } = await openAt(questionStep)
   await predict(hall, 1)
-  await hall.next()
-  await hall.next()
+  for (let press = 0; press < 3; press++) await hall.next()
   expect([currentQuestionOf(seen()), seen().step.explanation]).toEqual([null, ''])
   await hall.delivered(hall.player.back())
   expect(currentQuestionOf(seen())).toMatchObject({ phase: 'counted', counts: [0, 1], outcome: 1 })
   expect(seen().step.explanation).toContain('doubles')
+})
+
+it('keeps the sides of a partition that lasts for two steps, although a student has joined in between', async () => {
+  const step = '## Apart\n```step\nactivity: gossip\nfault: partition\n```\n'
+  const hall = await PlayingClass.open(4, `# Sides\n${step}${step}`)
+  await hall.next()
+  const { sides } = hall.instructor.session.lesson
+  expect(sides.map(side => side.length)).toEqual([2, 2])
+  await hall.join('s5')
+  await until(() => hall.instructor.session.students.length === 5)
+  await hall.next()
+  expect(hall.instructor.session.lesson).toMatchObject({ step: { number: 3 }, sides })
 })
 
 it('keeps a skipped question secret, and reopens it with its predictions', async () => {
@@ -223,6 +238,7 @@ it('resumes at an open question after a reload, with its predictions and notes',
   await hall.reloadInstructor()
   expect([hall.player.step?.notes, hall.instructor.session.predictions.size]).toEqual(['Secret note: most say two.', 2])
   await until(() => !hall.instructor.session.isProvisional)
+  await hall.next()
   await hall.next()
   expect(currentQuestionOf(seen())).toMatchObject({ phase: 'counted', counts: [1, 1], outcome: 1 })
 })
