@@ -11,7 +11,7 @@ export const landingStyles = css`
   .top { display: flex; flex-wrap: wrap; gap: var(--space-3); align-items: end; justify-content: space-between; }
   .top h2 { font-size: var(--display); line-height: 1.1; letter-spacing: -0.03em; }
   .top form.row { flex-wrap: nowrap; }
-  .top .code { inline-size: 11rem; }
+  .top .code { inline-size: 9rem; }
   .code { font-family: var(--mono); text-transform: uppercase; }
   .lessons { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17.5rem), 1fr)); gap: var(--space-3); }
   .lesson { display: flex; flex-direction: column; gap: var(--space-1); padding: var(--space-3); overflow: hidden; border: 1px solid var(--line); border-radius: var(--radius-surface); }

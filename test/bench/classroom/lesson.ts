@@ -253,7 +253,7 @@ export class Lesson {
   }
 
   async waitForPresent(count: number): Promise<void> {
-    const status = ['swarm-class-console', '[data-opens=seats] [role=status]']
+    const status = ['swarm-class-console', '[data-opens=seats] span']
     await waitForElement(this.hall.instructor, status, new RegExp(`^${count} student`))
   }
 
