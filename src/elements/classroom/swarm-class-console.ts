@@ -383,9 +383,9 @@ export class SwarmClassConsole extends LitElement {
     if (isRehearsal)
       return html`<p>${t('Five students run on this page, each as a real peer. You operate the phone, and the others act by themselves.')}</p><p>${t('Press Next to play the lesson.')}</p>`
     return html`<p>${hint}</p>
-      ${this.#player.plan === null ? renderImprovisePanel(this.#player, t, () => {}) : nothing}
       ${pageRoom.servers === 'none' ? html`<section><p class="no-relay"><b>${t('This site has no relay, so only tabs of this browser can join for now.')}</b></p>${renderPublicServerConsent(pageRoom, t)}</section>` : nothing}
       ${this.#renderConnectionCheck()}
+      ${this.#player.plan === null ? renderImprovisePanel(this.#player, t, () => {}) : nothing}
       ${
         names.length === 0
           ? nothing

@@ -13,9 +13,9 @@ import { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { type LessonPlan, parseLessonPlan, stepSourceOf } from '../../services/classroom/lesson-plan.ts'
 import { isProjectorWindow } from '../../services/classroom/projector-link.ts'
 import {
-  claimClass,
   forgetClass,
   hasSavedClass,
+  keepClaim,
   restoreSavedClass,
   saveClass,
 } from '../../services/classroom/saved-class.ts'
@@ -256,8 +256,7 @@ export class SwarmClassroom extends LitElement {
         )
       const views = recoveryCode === null ? ['swarm-class-student'] : ['swarm-class-console', 'swarm-class-stage']
       const [room] = await Promise.all([joining, ...views.map(loadElement)])
-      const release = recoveryCode === null ? null : await claimClass(recoveryCode)
-      if (release !== null) room.onLeave(release)
+      if (recoveryCode !== null) await keepClaim(recoveryCode, room.signal)
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode, records, isRehearsal)
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))

@@ -44,6 +44,14 @@ export const claimClass = (recoveryCode: string): Promise<(() => void) | null> =
     .acquire(`tabswarm class ${recoveryCode.slice(0, 4)}`, lockWaitMs)
     .catch(() => null)
 
+/** Holds the claim until the signal aborts. It keeps trying, because a busy page can miss a lock that is free. */
+export async function keepClaim(recoveryCode: string, signal: AbortSignal): Promise<void> {
+  const release = await claimClass(recoveryCode)
+  if (signal.aborted) release?.()
+  else if (release !== null) signal.addEventListener('abort', release)
+  else setTimeout(() => signal.aborted || keepClaim(recoveryCode, signal), lockWaitMs)
+}
+
 /** Rejects with a `StorageError` if the saved class cannot be read. */
 export const hasSavedClass = async (): Promise<boolean> => (await loadSavedClass())?.path === location.pathname
 

@@ -93,6 +93,7 @@ async function predictOutcome(): Promise<void> {
   await next(instructor)
   for (const [index, page] of students.entries()) await predict(page, index < 2 ? 'Cleo' : 'Emil')
   await showPredictions()
+  await press(instructor, /^Next: Show the answer/)
   await expectOutcome('Emil')
   for (const page of students)
     await expect(page.getByText('Seats A and B are committed on every server.').first()).toBeVisible()
