@@ -103,6 +103,8 @@ async function predictOutcome(): Promise<void> {
 
 /** The plan goes on in groups. This instructor first runs one cluster for the whole class. */
 async function runServers(): Promise<void> {
+  await openPanel(instructor, 'step')
+  await instructor.getByLabel('Show all lab controls').check()
   await runOnDevices(instructor)
   for (const page of students) {
     await expect(ownNodeOn(page)).toBeVisible()
