@@ -1,9 +1,8 @@
 // Renders the printable plan of a playable lesson: its introduction, a link that starts it, and a schedule of its steps.
 
-import { msg, type Text } from '../../src/engine/core/text.ts'
 import { labTitleOf } from '../../src/lab/catalog.ts'
 import type { Translator } from '../../src/locales/translator.ts'
-import type { ActivityKind } from '../../src/services/classroom/class-activity.ts'
+import { activityTitles } from '../../src/services/classroom/class-activity.ts'
 import {
   durationOf,
   type LabSubject,
@@ -13,15 +12,6 @@ import {
 } from '../../src/services/classroom/lesson-plan.ts'
 import { escapeHtml } from '../shared/escape-html.ts'
 import { renderChapter } from './render-chapter.ts'
-
-const activityTitles: Readonly<Record<ActivityKind, Text>> = {
-  gossip: msg('Gossip'),
-  dht: msg('DHT lookup'),
-  document: msg('Shared document'),
-  'proof-of-work': msg('Proof of work'),
-  'proof-of-stake': msg('Proof of stake'),
-  vote: msg('Byzantine vote'),
-}
 
 /** `name` is one of `playableLessons`. */
 export function renderLessonPlan(name: string, plan: LessonPlan, t: Translator): string {

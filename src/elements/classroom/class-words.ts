@@ -1,7 +1,7 @@
 // The words of a class that depend on the page's language.
 
 import { english, type Translator } from '../../locales/translator.ts'
-import type { ActivityKind, ActivitySettings } from '../../services/classroom/class-activity.ts'
+import { type ActivityKind, type ActivitySettings, activityTitles } from '../../services/classroom/class-activity.ts'
 import type { ClassWords } from '../../services/classroom/student-names.ts'
 import { animalsIn } from '../shared/animal-names.ts'
 
@@ -11,15 +11,7 @@ export const classWordsIn = (t: Translator): ClassWords => ({
   nameStems: animalsIn(t),
 })
 
-export const activityTitleOf = (kind: ActivityKind, t: Translator): string =>
-  ({
-    gossip: t('Gossip'),
-    dht: t('DHT lookup'),
-    document: t('Shared document'),
-    'proof-of-work': t('Proof of work'),
-    'proof-of-stake': t('Proof of stake'),
-    vote: t('Byzantine vote'),
-  })[kind]
+export const activityTitleOf = (kind: ActivityKind, t: Translator): string => t(activityTitles[kind])
 
 /** A vote needs a question, even if its step names none. */
 export function withDefaultTexts(settings: ActivitySettings, t: Translator): ActivitySettings {

@@ -13,7 +13,7 @@ import type { LabSession } from './session.ts'
 export interface ActionContext {
   readonly session: LabSession
   readonly user: string
-  /** The node that a student has chosen. Defaults to that of the next student. */
+  /** The classmate's node that the action refers to, such as the payee. Defaults to the next student's node. */
   readonly classmate?: PeerId | undefined
   /** Starts the next live run, optionally with a traitor. */
   restartLive(traitor: PeerId | null): void

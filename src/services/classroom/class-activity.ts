@@ -2,12 +2,22 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bool, enumOf, type Infer, intBetween, list, nullable, peer, record, textOf } from '../../engine/core/schema.ts'
+import { msg, type Text } from '../../engine/core/text.ts'
 import { listedMax } from '../../network/roster/roster-state.ts'
 import { fanoutMax, pacesMs } from '../activities/gossip/report.ts'
 import { committeeMax, optionBytesMax } from '../voting/limits.ts'
 
 export const activityKinds = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'] as const
 export type ActivityKind = (typeof activityKinds)[number]
+
+export const activityTitles: Readonly<Record<ActivityKind, Text>> = {
+  gossip: msg('Gossip'),
+  dht: msg('DHT lookup'),
+  document: msg('Shared document'),
+  'proof-of-work': msg('Proof of work'),
+  'proof-of-stake': msg('Proof of stake'),
+  vote: msg('Byzantine vote'),
+}
 
 export const activityTextBytesMax = 200
 export const traitorsMax = 3

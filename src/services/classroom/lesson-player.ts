@@ -249,7 +249,10 @@ export class LessonPlayer {
     if (subject?.type === 'devices') this.#startOnDevices(subject, this.#visit.signal).catch(this.#options.onError)
   }
 
-  /** `previous` is the step whose run goes on. A fault that goes on keeps its victims, whoever has joined or left since. */
+  /**
+   * Continues the activity of the `previous` step, or starts a new one if that is null. If both steps have the same fault,
+   * it affects the same students, even if others have joined or left in between.
+   */
   #activityFor({ settings, fault, isRevealed }: ActivitySubject, previous: ActivitySubject | null) {
     const [{ director, withDefaults }, { sides, activity: running }] = [this.#options, this.#lesson]
     const current = (previous && running) || director.create(withDefaults(settings))
