@@ -29,10 +29,11 @@ const demos = [
   'kit',
   'lab',
   'labs',
+  'notes',
   'playground',
   'room',
 ]
-const examples = ['cursors', 'notes', 'rooms', 'seats']
+const examples = ['cursors', 'rooms', 'seats']
 
 /** Other sites load these by name. They are part of the site's build, so a page that uses several shares their chunks. */
 const publicModules = { elements: 'src/elements/autoloader.ts', tabswarm: 'src/index.ts', yjs: 'yjs' }

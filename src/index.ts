@@ -63,6 +63,8 @@ export type { DistributedHashTable } from './services/dht/distributed-hash-table
 export { DhtError } from './services/dht/distributed-hash-table.ts'
 export { type OpenDocumentOptions, openDocument } from './services/documents/open-document.ts'
 export type {
+  DocumentAuthor,
+  DocumentAuthors,
   DocumentEvents,
   DocumentStatus,
   DocumentVersion,

@@ -11,7 +11,7 @@ const destinations = {
   course: { title: msg('Course'), path: 'demo/course.html' },
   assignments: { title: msg('Assignments'), path: 'demo/assignments.html' },
   classroom: { title: msg('Classroom'), path: 'demo/classroom.html' },
-  notes: { title: msg('Notes'), path: 'demo/documents.html' },
+  notes: { title: msg('Notes'), path: 'demo/notes.html' },
   developers: { title: msg('Developers'), path: 'demo/docs/pages/index.html' },
   docs: { title: msg('Docs'), path: 'demo/docs/pages/index.html' },
   playground: { title: msg('Playground'), path: 'demo/playground.html' },
@@ -25,7 +25,7 @@ const sections: readonly (readonly [Destination, pages: readonly string[]])[] = 
   ['labs', ['labs', 'lab']],
   ['course', ['course', 'assignments']],
   ['classroom', ['classroom']],
-  ['notes', ['documents']],
+  ['notes', ['notes']],
   ['developers', ['docs', 'playground', 'kit']],
 ]
 

@@ -1,7 +1,7 @@
 // Builds the site and the test pages once for all specs. Set TABSWARM_PAGES to a folder to reuse one build across runs.
 
 import { existsSync } from 'node:fs'
-import { rm } from 'node:fs/promises'
+import { cp, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { build } from 'vite'
 import { localesPlugin } from '../../src/tooling/locales/plugin.ts'
@@ -24,6 +24,7 @@ const testPages = {
 export default async function buildPages(): Promise<void> {
   if (process.env.TABSWARM_PAGES && existsSync(builtTestPagesFolder())) return
   await build({ root, logLevel: 'error', build: { outDir: builtSiteFolder(), emptyOutDir: true } })
+  await cp(join(import.meta.dirname, 'elements/pages/host'), join(builtSiteFolder(), 'host'), { recursive: true })
   for (const folder of [builtTestPagesFolder(), downloadsFolder()]) await rm(folder, { recursive: true, force: true })
   for (const [module, pages] of Object.entries(testPages)) {
     await buildTestPages({ root: join(import.meta.dirname, module, 'pages'), pages, folder: builtTestPagesFolder() })

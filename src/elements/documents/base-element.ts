@@ -1,7 +1,7 @@
 // Base class of elements that show a shared document: attributes, status, collaborators, toolbar and panels.
 
 import { html, LitElement, nothing, type PropertyDeclarations, type TemplateResult } from 'lit'
-import type { Doc, UndoManager } from 'yjs'
+import type { UndoManager } from 'yjs'
 import { randomId } from '../../network/identity/random-id.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { rename } from '../../services/page/person.ts'
@@ -11,7 +11,7 @@ import { type Tool, Toolbar, toolIcons } from '../shared/roving-tabindex-toolbar
 import { isSingleFile } from '../shared/site-url.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
 import { renderCollaboratorList } from './collaborator-list.ts'
-import { sanitizeDisplayName } from './collaborators.ts'
+import { type Collaborator, displayNameOf, sanitizeDisplayName } from './collaborators.ts'
 import {
   DocumentConnectionController,
   type DocumentConnectionHost,
@@ -19,9 +19,7 @@ import {
 } from './connection-controller.ts'
 import { InvitationPanel } from './invitation-panel.ts'
 import { renderSyncStatusBadge } from './sync-status-badge.ts'
-import { VersionHistoryPanel } from './version-history-panel.ts'
-
-type OpenPanel = 'none' | 'versions' | 'invite'
+import { type ShownVersion, VersionHistoryPanel } from './version-history-panel.ts'
 
 /**
  * @fires {CustomEvent} swarm-document-opened - The document was opened. `detail` has the shared `document` and its `room`.
@@ -30,8 +28,10 @@ type OpenPanel = 'none' | 'versions' | 'invite'
  * @fires {CustomEvent} swarm-document-closed - The document was closed. `detail.document` is its name.
  * @fires {CustomEvent} swarm-error - The document could not be opened. `detail.message` explains why.
  * @slot title - Replaces the document's name.
+ * @slot actions - Replaces the Invite and Embed buttons.
  * @slot footer - Content below the document.
  * @csspart bar
+ * @csspart history
  * @csspart invite
  * @csspart people
  * @csspart qr
@@ -40,7 +40,6 @@ type OpenPanel = 'none' | 'versions' | 'invite'
  * @csspart tool
  * @csspart toolbar
  * @csspart version
- * @csspart versions
  */
 export abstract class DocumentElement extends LitElement implements DocumentConnectionHost {
   static override readonly properties: PropertyDeclarations = {
@@ -53,7 +52,10 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     owner: textAttribute,
     permit: { attribute: false },
     readonly: { type: Boolean, reflect: true },
-    panel: { state: true },
+    storageKey: { ...textAttribute, attribute: 'storage-key' },
+    expectContent: { type: Boolean, attribute: 'expect-content' },
+    loading: textAttribute,
+    isInviting: { state: true },
     isNameFormOpen: { state: true },
   }
 
@@ -75,16 +77,18 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   declare permit: WritePermit | null
   /** Disables editing in this element. */
   declare readonly: boolean
-  declare private panel: OpenPanel
+  /** Saves the document under this key, so that it keeps its content and history if you change `room`, `password` or `owner`. */
+  declare storageKey: string
+  /** For a document that someone else has created. Until it arrives, the element says so and offers no empty editor. */
+  declare expectContent: boolean
+  /** Set to `eager` to open and synchronize the document even while the element is not visible. */
+  declare loading: string
+  declare private isInviting: boolean
   declare private isNameFormOpen: boolean
   protected readonly connection = new DocumentConnectionController(this)
   readonly #toolbar = new Toolbar(this)
   readonly #invitationPanel = new InvitationPanel(this)
-  readonly #versionHistoryPanel = new VersionHistoryPanel(this, {
-    translator: () => this.language.t,
-    renderVersion: doc => this.renderVersion(doc),
-    announce: announcement => this.connection.announce(announcement),
-  })
+  protected readonly history = new VersionHistoryPanel(this, () => this.language.t)
 
   abstract readonly language: LocalizeController
   /** Loads the code for this type of document. */
@@ -93,12 +97,14 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   abstract unbindDocument(): void
   protected abstract readonly undoManager: UndoManager | null
   protected abstract renderDocument(handle: DocumentHandle): TemplateResult
-  /** An older version, compared with the current one. */
-  protected abstract renderVersion(doc: Doc): TemplateResult
+  /** What a version changed. */
+  protected abstract renderVersion(shown: ShownVersion, handle: DocumentHandle): TemplateResult
   /** Toolbar buttons for editing. */
   protected abstract editingTools(): readonly Tool[]
-  /** Toolbar buttons that are also available without write permission. */
-  protected abstract readerTools(): readonly Tool[]
+  /** Controls next to the toolbar, which need no write permission. */
+  protected abstract renderViewControls(handle: DocumentHandle): TemplateResult | typeof nothing
+  /** Scrolls to where a collaborator is working. Returns false if that is unknown. */
+  protected abstract reveal(collaborator: Collaborator): boolean
 
   constructor() {
     super()
@@ -111,7 +117,10 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     this.owner = ''
     this.permit = null
     this.readonly = false
-    this.panel = 'none'
+    this.storageKey = ''
+    this.expectContent = false
+    this.loading = ''
+    this.isInviting = false
     this.isNameFormOpen = false
   }
 
@@ -121,28 +130,32 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
 
   get #readOnlyReason(): string | null {
     const { t } = this.language
-    if (this.connection.handle?.document.status.canWrite === false)
-      return t('Read only: the owner has not given you write permission')
-    return this.readonly ? t('Read only') : null
+    return this.readonly || this.connection.handle?.document.status.canWrite === false ? t('view only') : null
   }
 
   offerInvitation(handed: string): void {
-    this.panel = 'invite'
+    this.isInviting = true
     void this.#invitationPanel.offer(handed)
   }
 
   /** Closes the panels when the document is closed. */
   protected override willUpdate(): void {
     if (this.connection.handle !== null) return
-    this.panel = 'none'
+    this.history.close()
+    this.isInviting = false
     this.isNameFormOpen = false
     this.#invitationPanel.reset()
   }
 
   protected override render(): TemplateResult {
-    const { state, announcement } = this.connection
-    return html`<section class="sheet" part="sheet" aria-label=${this.document}>
-      ${state.type === 'open' ? this.#renderOpenDocument(state.handle) : this.#renderOpeningOrError()}
+    const { handle, announcement } = this.connection
+    return html`<section class="sheet" part="sheet" aria-label=${this.ariaLabel ?? this.document}>
+      <header class="bar" part="bar">
+        <slot name="title"><strong class="title">${this.document}</strong></slot>
+        ${handle === null ? nothing : this.#renderStatusAndPeople(handle)}
+        <slot name="actions">${handle === null ? nothing : this.#renderDefaultActions(handle)}</slot>
+      </header>
+      ${handle === null ? this.#renderOpeningOrError() : this.#renderOpenDocument(handle)}
       <p class="unseen" aria-live="polite">${announcement}</p>
     </section>`
   }
@@ -155,41 +168,79 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
       : html`<p class="error" role="alert">${t('Could not open')}: ${warning}</p>`
   }
 
+  #renderStatusAndPeople(handle: DocumentHandle): TemplateResult {
+    const { t } = this.language
+    const { status, reach } = this.connection
+    const { people } = handle.collaborators
+    const isAwaited = this.#isAwaited(handle)
+    const others = people.filter(one => !one.isSelf && one.isReachable).map(one => displayNameOf(one, t('Guest')))
+    return html`${isAwaited ? nothing : renderSyncStatusBadge({ status, reach, others, readOnlyReason: this.#readOnlyReason, t })}
+      <div class="company">${renderCollaboratorList({
+        collaborators: people,
+        // There is no need to mark the writers unless there are readers.
+        mayWrite: people.every(({ clientId }) => handle.document.mayWrite(clientId))
+          ? null
+          : ({ clientId }) => handle.document.mayWrite(clientId),
+        t,
+        isNameFormOpen: this.isNameFormOpen,
+        toggleNameForm: () => void this.#toggleNameForm(),
+        rename: name => this.#rename(name),
+        reveal: collaborator => void this.#reveal(collaborator),
+      })}</div>
+      <button type="button" class="history-button" aria-expanded=${this.history.isOpen} ?hidden=${isAwaited}
+        @click=${() => (this.history.isOpen ? this.history.close() : this.history.open(handle))}>${t('History')}</button>`
+  }
+
+  #renderDefaultActions({ room }: DocumentHandle): TemplateResult {
+    const { t } = this.language
+    // The readers get a new room, because the name of this one may be all that protects it.
+    const embed = () =>
+      void openEmbedDialog(this, {
+        title: this.document,
+        attributes: { document: this.document, room: randomId() + randomId() },
+      })
+    return html`${room === null ? nothing : html`<button type="button" aria-expanded=${this.isInviting} @click=${() => (this.isInviting = !this.isInviting)}>${t('Invite')}</button>`}
+      ${isSingleFile ? nothing : html`<button type="button" @click=${embed}>${t('Embed')}</button>`}`
+  }
+
   #renderOpenDocument(handle: DocumentHandle): TemplateResult {
     const { t } = this.language
     const { warning } = this.connection
-    return html`<header class="bar" part="bar">
-        <div><slot name="title"><strong class="title">${this.document}</strong></slot>
-          ${renderSyncStatusBadge({
-            status: handle.document.status,
-            isInRoom: handle.room !== null,
-            readOnlyReason: this.#readOnlyReason,
-            t,
-          })}</div>
-        <div class="company">${renderCollaboratorList({
-          collaborators: handle.collaborators.list,
-          mayWrite: this.owner === '' ? null : ({ clientId }) => handle.document.mayWrite(clientId),
-          t,
-          isNameFormOpen: this.isNameFormOpen,
-          toggleNameForm: () => void (this.isNameFormOpen = !this.isNameFormOpen),
-          rename: name => this.#rename(handle, name),
-        })}</div>
-      </header>
-      ${this.connection.notice.render()}
-      ${this.#toolbar.render(t('Tools'), [
-        ...(this.isReadOnly ? [] : [...this.editingTools(), ...this.#undoTools()]),
-        ...this.readerTools(),
-        ...this.#commonTools(handle),
-      ])}
+    const { shown } = this.history
+    const isAwaited = this.#isAwaited(handle)
+    const isCovered = isAwaited || shown !== null
+    return html`${this.connection.notice.render()}
       ${warning === '' ? nothing : html`<p class="error" role="alert">${warning}</p>`}
-      ${this.panel === 'versions' ? this.#versionHistoryPanel.render(this.isReadOnly) : nothing}
-      ${
-        this.panel === 'invite' && handle.room !== null
-          ? this.#invitationPanel.render(handle.room, this.language.t)
-          : nothing
-      }
-      ${this.renderDocument(handle)}
+      ${this.isInviting && handle.room !== null ? this.#invitationPanel.render(handle.room, t) : nothing}
+      <div class="controls" ?hidden=${isCovered}>
+        ${this.isReadOnly ? nothing : this.#toolbar.render(t('Tools'), [...this.editingTools(), ...this.#undoTools()])}
+        ${this.renderViewControls(handle)}
+      </div>
+      <div class="content" ?hidden=${isCovered}>${this.renderDocument(handle)}</div>
+      ${isAwaited ? this.#renderAwaited() : nothing}
+      ${shown === null ? nothing : html`<div class="content version" part="version">${this.renderVersion(shown, handle)}</div>`}
+      ${this.history.render(this.isReadOnly)}
       <slot name="footer"></slot>`
+  }
+
+  /** Whether the document exists elsewhere and has not arrived yet. A reader cannot have created it. */
+  #isAwaited({ document: { doc, status }, room }: DocumentHandle): boolean {
+    if (room === null || doc.store.clients.size > 0) return false
+    return this.expectContent || (!status.canWrite && (status.writerCount === 0 || status.sync !== 'synced'))
+  }
+
+  #renderAwaited(): TemplateResult {
+    const { t } = this.language
+    const { status, reach, isSearching } = this.connection
+    const [title, advice] =
+      status.sync === 'syncing'
+        ? [t('Downloading…'), status.progress === null ? '' : t('{percent} %', { percent: Math.floor(100 * status.progress) })]
+        : reach === 'offline'
+          ? [t('You are offline'), t('This document is not on this device yet. It will open here once you are connected.')]
+          : isSearching
+            ? [t('Looking for this document…'), '']
+            : [t('No one who has this document is online'), t('It is stored on its editors’ devices. It will open here as soon as an editor or an always-on peer is online.')]
+    return html`<div class="content awaited" role="status"><h3>${title}</h3><p class="quiet">${advice}</p></div>`
   }
 
   #undoTools(): readonly Tool[] {
@@ -214,47 +265,24 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     ]
   }
 
-  #commonTools({ document, room }: DocumentHandle): readonly Tool[] {
+  async #reveal(collaborator: Collaborator): Promise<void> {
     const { t } = this.language
-    const versions: Tool = {
-      name: 'versions',
-      label: t('Versions'),
-      icon: toolIcons.versions,
-      hasGapBefore: true,
-      isPressed: this.panel === 'versions',
-      run: () => {
-        this.#togglePanel('versions')
-        void this.#versionHistoryPanel.open(document.versions)
-      },
-    }
-    const invite: Tool = {
-      name: 'invite',
-      label: t('Invite'),
-      icon: toolIcons.invite,
-      isPressed: this.panel === 'invite',
-      run: () => this.#togglePanel('invite'),
-    }
-    const embed: Tool = {
-      name: 'embed',
-      label: t('Embed'),
-      icon: toolIcons.embed,
-      // The readers get a new room, because the name of this one may be all that protects it.
-      run: () =>
-        void openEmbedDialog(this, {
-          title: this.document,
-          attributes: { document: this.document, room: randomId() + randomId() },
-        }),
-    }
-    return [versions, ...(room === null ? [] : [invite]), ...(isSingleFile ? [] : [embed])]
+    this.history.close()
+    await this.updateComplete
+    const name = displayNameOf(collaborator, t('Guest'))
+    const isFound = !collaborator.isAway && this.reveal(collaborator)
+    this.connection.announce(isFound ? t('Showing {name}’s cursor.', { name }) : t('{name} has no cursor here right now.', { name }))
   }
 
-  #togglePanel(panel: OpenPanel): void {
-    this.panel = this.panel === panel ? 'none' : panel
+  async #toggleNameForm(): Promise<void> {
+    this.isNameFormOpen = !this.isNameFormOpen
+    await this.updateComplete
+    this.renderRoot.querySelector<HTMLInputElement>('.naming input')?.select()
   }
 
-  #rename(handle: DocumentHandle, typed: string): void {
+  #rename(typed: string): void {
     this.name = ''
-    rename(handle, sanitizeDisplayName(typed))
+    rename({ tabIndex: 0 }, sanitizeDisplayName(typed))
     this.isNameFormOpen = false
     this.renderRoot.querySelector<HTMLElement>('button.person')?.focus()
   }

@@ -2,7 +2,7 @@
 
 import type { Awareness } from 'y-protocols/awareness'
 import { controlCharacters } from '../../network/encoding/control-characters.ts'
-import type { SharedDocument } from '../../services/documents/public-types.ts'
+import type { DocumentAuthor, SharedDocument } from '../../services/documents/public-types.ts'
 import type { Profile } from '../../services/page/person.ts'
 import { personColors } from '../shared/person-colors.ts'
 
@@ -10,29 +10,69 @@ export const displayNameLengthMax = 40
 /** Further collaborators are ignored. */
 export const collaboratorsMax = 64
 
+/** Someone who has written part of the document, whether or not they are here now. */
+export interface Author {
+  readonly id: string
+  readonly name: string
+  readonly colorIndex: number
+}
+
+/** A tab that has the document open. */
 export interface Collaborator {
   readonly clientId: number
+  /** The same for all of a person's tabs. */
+  readonly personId: string
   /** Empty if none was given. */
   readonly name: string
-  readonly colourIndex: number
+  readonly colorIndex: number
+  /** The tab is synchronizing the document without showing it. */
+  readonly isAway: boolean
   readonly isSelf: boolean
   readonly isReachable: boolean
   /** Exactly as the peer sent it, without validation. */
   readonly awarenessState: Readonly<Record<string, unknown>>
 }
 
+type CollaboratorSource = Pick<SharedDocument, 'awareness' | 'authors' | 'mayWrite' | 'isReachable'>
+
 export class Collaborators {
+  readonly #document: CollaboratorSource
   readonly #awareness: Awareness
-  readonly #mayWrite: (client: number) => boolean
-  readonly #isReachable: (client: number) => boolean
   readonly #changed: () => void
 
-  constructor(document: Pick<SharedDocument, 'awareness' | 'mayWrite' | 'isReachable'>, changed: () => void) {
+  constructor(document: CollaboratorSource, changed: () => void) {
+    this.#document = document
     this.#awareness = document.awareness
-    this.#mayWrite = client => document.mayWrite(client)
-    this.#isReachable = client => document.isReachable(client)
     this.#changed = changed
     this.#awareness.on('change', changed)
+  }
+
+  /** By ID, in the order of their first edits. That order is the same on every device, so the colors are too. */
+  get authors(): ReadonlyMap<string, Author> {
+    const taken = new Set<number>()
+    return new Map(
+      this.#document.authors.list.map(({ id, name, color }) => {
+        const colorIndex = freeColorFrom(color, taken)
+        taken.add(colorIndex)
+        return [id, { id, name: sanitizeDisplayName(name), colorIndex }]
+      }),
+    )
+  }
+
+  /** Returns a function that looks up the author of a yjs client, as of now. */
+  authorsByClient(): (client: number) => Author | undefined {
+    const { authors } = this
+    return client => authors.get(this.#document.authors.of(client)?.id ?? '')
+  }
+
+  /** Like `list`, with one entry for each person: a tab that shows the document, if they have one. */
+  get people(): readonly Collaborator[] {
+    const byPerson = new Map<string, Collaborator>()
+    for (const one of this.list) {
+      const known = byPerson.get(one.personId)
+      if (known === undefined || (known.isAway && !known.isSelf)) byPerson.set(one.personId, one)
+    }
+    return [...byPerson.values()]
   }
 
   /**
@@ -43,18 +83,26 @@ export class Collaborators {
     const self = this.#awareness.clientID
     const states = this.#awareness.getStates()
     const present = [...states.keys()].sort((one, other) => one - other)
-    const shown = [...new Set([self, ...present.filter(this.#mayWrite), ...present])].slice(0, collaboratorsMax)
-    const taken = new Set<number>()
+    const writers = present.filter(client => this.#document.mayWrite(client))
+    const shown = [...new Set([self, ...writers, ...present])].slice(0, collaboratorsMax)
+    const colors = new Map([...this.authors.values()].map(({ id, colorIndex }) => [id, colorIndex]))
     return shown.map(clientId => {
       const awarenessState = states.get(clientId) ?? {}
-      const colourIndex = freeColorFrom(colorInAwareness(awarenessState) ?? clientId, taken)
-      taken.add(colourIndex)
+      const { id, name, color } = (awarenessState.user ?? {}) as Readonly<Record<string, unknown>>
+      const personId = typeof id === 'string' ? id : `${clientId}`
+      // Only a color from our palette counts.
+      const preferred = personColors.findIndex(({ light }) => light === color)
+      const colorIndex =
+        colors.get(personId) ?? freeColorFrom(preferred < 0 ? clientId : preferred, new Set(colors.values()))
+      colors.set(personId, colorIndex)
       return {
         clientId,
-        name: nameInAwareness(awarenessState),
-        colourIndex,
+        personId,
+        name: typeof name === 'string' ? sanitizeDisplayName(name) : '',
+        colorIndex,
+        isAway: awarenessState.isAway === true,
         isSelf: clientId === self,
-        isReachable: this.#isReachable(clientId),
+        isReachable: this.#document.isReachable(clientId),
         awarenessState,
       }
     })
@@ -65,13 +113,10 @@ export class Collaborators {
   }
 
   /** The `user` field is the convention of yjs bindings. */
-  publishProfile({ name, color }: Profile): void {
-    const colour = personColors[color]!
-    this.#awareness.setLocalStateField('user', {
-      name: sanitizeDisplayName(name),
-      color: colour.light,
-      colorLight: `${colour.light}33`,
-    })
+  publishProfile({ id, name, color }: Profile & Partial<DocumentAuthor>): void {
+    const { light } = personColors[color]!
+    const user = { id, name: sanitizeDisplayName(name), color: light, colorLight: `${light}33` }
+    this.#awareness.setLocalStateField('user', user)
   }
 
   /** Publishes what this user is doing, such as the cursor position, in the awareness state. */
@@ -80,21 +125,10 @@ export class Collaborators {
   }
 }
 
-/** Only a color from our palette counts. */
-function colorInAwareness({ user }: Readonly<Record<string, unknown>>): number | null {
-  const index = personColors.findIndex(({ light }) => light === (user as { color?: unknown } | null | undefined)?.color)
-  return index < 0 ? null : index
-}
-
 /** Cursors are told apart by color, so if two people have the same one, the later in the list gets the next free one. */
 function freeColorFrom(preferred: number, taken: ReadonlySet<number>): number {
   const candidates = personColors.map((_, step) => (preferred + step) % personColors.length)
   return candidates.find(index => !taken.has(index)) ?? candidates[0]!
-}
-
-function nameInAwareness(awarenessState: Readonly<Record<string, unknown>>): string {
-  const user = awarenessState.user as { name?: unknown } | null | undefined
-  return typeof user?.name === 'string' ? sanitizeDisplayName(user.name) : ''
 }
 
 /** Removes control characters and text direction marks, which could change the text around the name. */

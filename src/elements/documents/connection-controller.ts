@@ -7,7 +7,8 @@ import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { DocumentStatus, DocumentWarning } from '../../services/documents/public-types.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
-import { onProfileChange, profileIn } from '../../services/page/person.ts'
+import { connectionStatusOf } from '../../services/page/connection-status.ts'
+import { authorIn, onProfileChange } from '../../services/page/person.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
 import { takeInvitationFromLink } from '../room/invitation-controller.ts'
@@ -16,7 +17,7 @@ import { reachabilityAnnouncement } from '../room/reachability-announcement.ts'
 import { animalsIn } from '../shared/animal-names.ts'
 import type { LocalizeController } from '../shared/localize-controller.ts'
 import { VisibilityController } from '../shared/visibility-controller.ts'
-import { type Collaborator, Collaborators, displayNameOf } from './collaborators.ts'
+import { type Collaborator, Collaborators, displayNameOf, sanitizeDisplayName } from './collaborators.ts'
 import { dispatchDocumentEvent } from './events.ts'
 import type { DocumentReference, OpenedDocument } from './reference-counted-documents.ts'
 
@@ -43,6 +44,8 @@ export interface DocumentConnectionHost extends LitElement {
   readonly document: string
   readonly owner: string
   readonly permit: WritePermit | null
+  readonly storageKey: string
+  readonly loading: string
   readonly language: LocalizeController
   /** Loads the code for this type of document. */
   loadModules(): Promise<void>
@@ -55,6 +58,10 @@ export interface DocumentConnectionHost extends LitElement {
 /** The share of main-thread time that reader-triggered updates may use, not counting layout. */
 const updateTimeShareMax = 1 / 20
 const updateIntervalMsMax = 1000
+/** Each keystroke is saved within milliseconds. Saying so only after a pause keeps the status from flickering. */
+const savedStatusDelayMs = 600
+/** Finding a peer through a relay rarely takes longer. */
+const searchMs = 5000
 
 export class DocumentConnectionController implements ReactiveController {
   readonly notice: ConnectionNotice
@@ -71,6 +78,10 @@ export class DocumentConnectionController implements ReactiveController {
   #collaboratorsById: ReadonlyMap<number, Collaborator> = new Map()
   #requestedFrame: number | null = null
   #nextUpdateMs = 0
+  #isAway = false
+  #savingTimer: ReturnType<typeof setTimeout> | undefined
+  /** The document was opened so recently that its peers may not have been found yet. */
+  isSearching = false
   /** Text of the live region for screen readers. */
   announcement = ''
 
@@ -89,6 +100,18 @@ export class DocumentConnectionController implements ReactiveController {
     return this.#state.type === 'open' ? this.#state.handle : null
   }
 
+  /** The status to show, while the document is open. */
+  get status(): DocumentStatus {
+    const { status } = this.handle!.document
+    return status.storage === 'saved' && this.#savingTimer !== undefined ? { ...status, storage: 'saving' } : status
+  }
+
+  get reach(): 'browser' | 'offline' | 'online' {
+    const room = this.handle?.room
+    if (!room) return 'browser'
+    return navigator.onLine && connectionStatusOf(room).servers !== 'failed' ? 'online' : 'offline'
+  }
+
   /** The current error in the user's language; empty if there is none. */
   get warning(): string {
     if (this.state.type === 'failed') return this.#openingErrorText(this.state.error)
@@ -101,19 +124,23 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   hostUpdate(): void {
-    const { room, password, relays, meet, document, owner } = this.#host
-    const addressKey = JSON.stringify([room, password, relays, meet, document, owner])
+    const { room, password, relays, meet, document, owner, storageKey } = this.#host
+    const addressKey = JSON.stringify([room, password, relays, meet, document, owner, storageKey])
     if (addressKey !== this.#addressKey && this.#state.type !== 'waiting') this.#disconnect()
     this.#addressKey = addressKey
     if (this.#host.name !== this.#publishedName && this.handle !== null) this.#publishProfile(this.handle)
     this.#publishedName = this.#host.name
+    if (this.#isAway === this.#visibility.isHidden) return
+    this.#isAway = this.#visibility.isHidden
+    this.handle?.collaborators.publishField('isAway', this.#isAway)
   }
 
   hostUpdated(): void {
     const permitKey = JSON.stringify(this.#host.permit)
     if (permitKey !== this.#permitKey && this.#state.type !== 'waiting') this.#changePermit()
     this.#permitKey = permitKey
-    if (this.#state.type === 'waiting' && this.#visibility.isVisible) void this.#open()
+    const isWanted = this.#visibility.isVisible || (this.#host.loading === 'eager' && this.#host.isConnected)
+    if (this.#state.type === 'waiting' && isWanted) void this.#open()
   }
 
   /** Announces a text once to screen readers. */
@@ -162,7 +189,7 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   async #acquireReference(): Promise<DocumentReference> {
-    const { room, password, relays, meet, document, owner, permit = null, language } = this.#host
+    const { room, password, relays, meet, document, owner, permit = null, storageKey, language } = this.#host
     await Promise.all([language.loaded, this.notice.language.loaded])
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
@@ -171,13 +198,14 @@ export class DocumentConnectionController implements ReactiveController {
       import('./reference-counted-documents.ts'),
       this.#host.loadModules(),
     ])
-    return acquireDocument({ room, password, relays, meet, document, owner, permit })
+    return acquireDocument({ room, password, relays, meet, document, owner, permit, storageKey })
   }
 
   #publishProfile(handle: DocumentHandle): void {
-    const profile = profileIn(handle, animalsIn(this.notice.language.t))
-    const name = this.#host.name || profile.name
-    handle.collaborators.publishProfile({ ...profile, name })
+    const author = authorIn(animalsIn(this.notice.language.t), sanitizeDisplayName(this.#host.name))
+    const name = sanitizeDisplayName(author.name)
+    handle.collaborators.publishProfile(author)
+    handle.document.authors.identify({ ...author, name })
     if (handle.room !== null && handle.room.name !== name) handle.room.setName(name)
   }
 
@@ -200,7 +228,15 @@ export class DocumentConnectionController implements ReactiveController {
     const network = () => this.#host.requestUpdate()
     addEventListener('online', network)
     addEventListener('offline', network)
+    this.isSearching = true
+    const searchTimer = setTimeout(() => {
+      this.isSearching = false
+      this.#host.requestUpdate()
+    }, searchMs)
     this.#unsubscribers = [
+      () => clearTimeout(searchTimer),
+      ...(room === null ? [] : [room.on('relay-change', () => this.#updateThrottled())]),
+      document.on('authors-change', () => this.#updateThrottled()),
       document.on('status-change', status => this.#statusChanged(status)),
       document.on('warning', warning => {
         this.#updateThrottled()
@@ -211,6 +247,7 @@ export class DocumentConnectionController implements ReactiveController {
       () => removeEventListener('offline', network),
     ]
     this.#publishProfile(handle)
+    if (this.#isAway) collaborators.publishField('isAway', true)
     this.#collaboratorsById = byClientId(collaborators)
     this.#setState({ type: 'open', handle })
     this.#host.bindDocument(handle)
@@ -240,6 +277,13 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   #statusChanged(status: DocumentStatus): void {
+    if (status.storage === 'saving') {
+      clearTimeout(this.#savingTimer)
+      this.#savingTimer = setTimeout(() => {
+        this.#savingTimer = undefined
+        this.#updateThrottled()
+      }, savedStatusDelayMs)
+    }
     this.#updateThrottled()
     dispatchDocumentEvent(this.#host, 'swarm-document-status', status)
   }
@@ -285,13 +329,13 @@ export class DocumentConnectionController implements ReactiveController {
   }
 }
 
-const byClientId = ({ list }: Collaborators): ReadonlyMap<number, Collaborator> =>
-  new Map(list.map(one => [one.clientId, one]))
+const byClientId = ({ people }: Collaborators): ReadonlyMap<number, Collaborator> =>
+  new Map(people.map(one => [one.clientId, one]))
 
 const storageErrorMessages = {
   missing: msg('This browser cannot store data for this page. Save a copy before you close the tab.'),
   blocked: msg('Another tab prevents this document from being saved. Saving will be tried again.'),
-  full: msg('The disk is full. New changes exist only in this tab until there is free space.'),
+  full: msg('There is no storage space left. New changes exist only in this tab, so keep it open until you have freed some.'),
   damaged: msg('Some of the stored data is damaged and could not be read. The rest was loaded.'),
   newer: msg('A newer version of this page saved this document. Reload the page to open it.'),
   failed: msg('Saving failed and will be tried again.'),

@@ -17,14 +17,14 @@ export interface DocumentAddress extends Pick<RoomAttributes, 'room' | 'password
   /** Empty if everyone in the room may write. */
   readonly owner: string
   readonly permit: WritePermit | null
+  /** Empty to save the document under its room, name and owner. */
+  readonly storageKey: string
 }
 
 export interface OpenedDocument {
   readonly document: SharedDocument
   /** Null if the document is private to this browser. */
   readonly room: Room | null
-  /** The room's, or else this tab's among those that have private documents open. */
-  readonly tabIndex: number
   /** Includes warnings raised before this element subscribed. */
   shownWarning(): DocumentWarning | null
 }
@@ -55,12 +55,12 @@ const roomsOfThisPage = new ReferenceCountedMap<Room>(room => void room.leave())
 const roomKeyOf = ({ room, password = '', relays = '', meet = '' }: DocumentAddress): string =>
   room === '' ? '' : JSON.stringify([room, password, relays, meet])
 
-const joinRoomOf = ({ room, password = '', relays = '', meet = '' }: DocumentAddress): Promise<Room> =>
+const joinRoomOf = async ({ room, password = '', relays = '', meet = '' }: DocumentAddress): Promise<Room> =>
   room === '' ? joinBrowserRoom() : joinRoomOfElement({ purpose: 'documents', room, password, relays, meet })
 
 export async function acquireDocument(address: DocumentAddress): Promise<DocumentReference> {
   checkPermit(address)
-  const key = JSON.stringify([roomKeyOf(address), address.document, address.owner])
+  const key = JSON.stringify([roomKeyOf(address), address.document, address.owner, address.storageKey])
   const { value: entry, release } = await documentsOfThisPage.acquire(key, () => openEntry(address))
   const holder = { permit: address.permit }
   entry.holders.add(holder)
@@ -99,16 +99,17 @@ function applyPermits({ opened, holders }: OpenDocumentEntry): void {
   opened.document.setPermit([...holders].find(holder => holder.permit !== null)?.permit ?? null)
 }
 
-function open(room: Room, { room: roomName, document: name, owner, permit }: DocumentAddress): OpenedDocument {
+function open(room: Room, { room: roomName, document: name, owner, permit, storageKey }: DocumentAddress): OpenedDocument {
   const document = openDocument(room, name, {
     storage: 'browser',
+    storageKey,
+    history: true,
     ...(owner !== '' && { owner }),
     ...(permit !== null && { permit }),
   })
   return {
     document,
     room: roomName === '' ? null : room,
-    tabIndex: room.tabIndex,
     shownWarning: trackShownWarning(document),
   }
 }

@@ -3,53 +3,65 @@
 import { css } from 'lit'
 import { connectionNoticeStyles } from '../room/connection-notice.ts'
 import { inviteStyles } from '../room/styles.ts'
+import { historyStyles } from './version-history-panel.ts'
 
 export const documentStyles = css`
   ${connectionNoticeStyles}
-  .connection-notice { padding: 0 var(--space-3) var(--space-2); }
+  .connection-notice, .sheet > .invitation { padding: var(--space-2) var(--space-3); }
   ${inviteStyles}
+  [hidden] { display: none !important; }
+  /* The sheet fills the element if the page gives that a height. */
   .sheet {
-    display: grid;
+    display: flex;
+    flex-direction: column;
+    block-size: 100%;
     overflow: clip;
     border: 1px solid var(--line);
     border-radius: var(--radius-surface);
     background: var(--ground);
   }
+  .content { display: flex; flex: 1 1 auto; flex-direction: column; min-block-size: 0; }
   .waiting { padding: var(--space-5) var(--space-4); }
+  .awaited { justify-content: center; align-items: center; gap: var(--space-2); padding: var(--space-6) var(--space-4); text-align: center; }
+  .awaited p { max-inline-size: 28rem; }
   .error { margin: var(--space-3); border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
   .bar {
     display: flex;
     flex-wrap: wrap;
-    justify-content: space-between;
-    gap: var(--space-2) var(--space-4);
-    padding: var(--space-3) var(--space-3) var(--space-2);
-  }
-  .title { overflow-wrap: anywhere; font-size: var(--text); line-height: 1.3; }
-  .badge { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--space-2); color: var(--quiet); font-size: var(--small); }
-  .badge span + span::before { content: '·'; margin-inline-end: var(--space-2); }
-  .badge svg {
-    inline-size: 1rem;
-    block-size: 1rem;
-    fill: none;
-    stroke: var(--accent);
-    stroke-width: 2;
-    stroke-linecap: round;
-    stroke-linejoin: round;
-  }
-  .company { display: grid; gap: var(--space-2); justify-items: end; align-content: start; min-inline-size: 0; }
-  .people { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-1); min-inline-size: 0; }
-  .person {
-    display: flex;
+    justify-content: end;
     align-items: center;
-    gap: var(--space-2);
-    max-inline-size: 14rem;
+    gap: var(--space-1) var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-block-end: 1px solid var(--line);
+  }
+  .bar > button, .bar slot > button { font-size: var(--small); font-weight: 600; }
+  .bar button[aria-expanded='true']:not(.person) { border-color: var(--accent); color: var(--accent); }
+  [aria-disabled='true'] { opacity: 0.45; cursor: default; }
+  .title { margin-inline-end: auto; overflow-wrap: anywhere; font-size: var(--text); line-height: 1.3; }
+  .badge { flex: 1 1 12rem; min-inline-size: 0; color: var(--quiet); font-size: var(--small); line-height: 1.3; }
+  .badge > span + span:not(:empty)::before { content: '· '; }
+  /* The dot is filled once another device has the document too. */
+  .storage::before { content: ''; display: inline-block; inline-size: 0.65em; block-size: 0.65em; margin-inline-end: var(--space-2); border: 2px solid var(--green); border-radius: 50%; }
+  :is([data-sharing='synced'], [data-sharing='alwaysOn']) .storage::before { background: var(--green); }
+  :is([data-sharing='offline'], [data-sharing='reconnecting']) .storage::before { border-color: var(--field); }
+  [data-storage='memory'] .storage { color: var(--ink); font-weight: 700; }
+  [data-storage='memory'] .storage::before { border-color: var(--vermillion); background: var(--vermillion); }
+  .company { position: relative; min-inline-size: 0; }
+  .people { display: flex; flex-wrap: wrap; align-items: center; min-inline-size: 0; }
+  .person {
+    position: relative;
+    display: flex;
+    justify-content: center;
+    align-items: center;
+    gap: var(--space-1);
+    max-inline-size: 12rem;
     min-block-size: 2.25rem;
-    padding: 0 var(--space-2) 0 var(--space-1);
+    padding: 0 var(--space-1);
+    border-color: transparent;
+    border-radius: var(--radius-round);
     font-size: var(--small);
   }
-  button.person { border-radius: var(--radius-round); }
-  .person:has(.reconnecting) { max-inline-size: none; }
-  .reconnecting { padding-inline-end: var(--space-1); font-style: italic; }
+  .person.absent .face { border: 2px dashed var(--hue); background: none; color: var(--hue); }
   .who { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; unicode-bidi: isolate; }
   .pen { flex: none; inline-size: 0.9rem; block-size: 0.9rem; fill: none; stroke: currentcolor; stroke-width: 2; }
   .face {
@@ -66,9 +78,22 @@ export const documentStyles = css`
     letter-spacing: 0.02em;
     forced-color-adjust: none;
   }
-  .naming, .keeping, .row { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2); }
-  .naming label, .keeping label { display: grid; gap: var(--space-1); font-size: var(--small); }
-  input:not([type='range']), textarea {
+  .naming, .row { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2); }
+  .naming {
+    position: absolute;
+    inset-block-start: 100%;
+    inset-inline-start: 0;
+    z-index: 3;
+    flex-wrap: nowrap;
+    inline-size: 16rem;
+    padding: var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-surface);
+    background: var(--ground);
+    box-shadow: 0 8px 30px rgb(0 0 0 / 0.15);
+  }
+  .naming label { display: grid; gap: var(--space-1); font-size: var(--small); }
+  input:not([type='checkbox']), textarea, select {
     min-block-size: 2.25rem;
     inline-size: 100%;
     padding: var(--space-1) var(--space-2);
@@ -77,27 +102,20 @@ export const documentStyles = css`
     background: var(--ground);
   }
   ::placeholder { color: var(--quiet); opacity: 1; }
-  .toolbar {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1);
-    padding: var(--space-1) var(--space-3);
-    border-block: 1px solid var(--line);
-    background: var(--raised);
-  }
+  .controls { display: flex; align-items: center; gap: var(--space-2); padding-inline: var(--space-2) var(--space-3); }
+  .toolbar { display: flex; flex: 1; min-inline-size: 0; padding-block: var(--space-1); overflow-x: auto; scrollbar-width: none; }
   .tool {
     display: grid;
+    flex: none;
     place-items: center;
     min-inline-size: 2.25rem;
+    outline-offset: -3px;
     padding: 0 var(--space-1);
     border-color: transparent;
     background: none;
     font-weight: 700;
   }
   .tool.apart:not(:first-child) { margin-inline-start: var(--space-2); }
-  .tool:hover:not([aria-disabled='true']) { background: var(--ground); }
-  .tool[aria-disabled='true'] { opacity: 0.45; cursor: default; }
-  .tool[aria-pressed='true'] { border-color: var(--accent); background: var(--ground); color: var(--accent); }
   .tool svg {
     inline-size: 1.3rem;
     block-size: 1.3rem;
@@ -114,19 +132,16 @@ export const documentStyles = css`
   .invite svg { display: block; border: 1px solid var(--line); border-radius: var(--radius-cell); }
   .command { display: grid; gap: var(--space-1); inline-size: 100%; }
   .command textarea { field-sizing: content; resize: vertical; word-break: break-all; font: var(--small) / 1.4 var(--mono); }
-  .slider { display: grid; gap: var(--space-1); font-size: var(--small); }
-  .slider input { inline-size: 100%; min-block-size: 24px; accent-color: var(--accent); }
-  .older {
-    max-block-size: 20rem;
-    overflow: auto;
-    padding: var(--space-3);
-    border: 1px dashed var(--field);
-    border-radius: var(--radius-cell);
-    overflow-wrap: anywhere;
-  }
-  @container (max-width: 34rem) {
-    .company { justify-items: start; inline-size: 100%; }
-    li.person .who { position: absolute; inline-size: 1px; block-size: 1px; clip-path: inset(50%); }
+  ${historyStyles}
+  .version :is(ins, del) { border-radius: var(--radius-cell); text-decoration-thickness: 2px; }
+  .version ins { background: color-mix(in oklab, var(--hue, var(--green)) 16%, transparent); text-decoration-color: var(--hue, var(--green)); }
+  .version del { background: var(--bad-ground); text-decoration-color: var(--vermillion); }
+  .key { padding: var(--space-2) var(--space-3); font-size: var(--small); }
+  @container (max-width: 40rem) {
+    .bar { position: relative; padding-block: var(--space-1); }
+    .badge { order: 1; flex-basis: 100%; }
+    .who { position: absolute; inline-size: 1px; block-size: 1px; clip-path: inset(50%); }
+    .company { position: static; }
   }
   @media (pointer: coarse) {
     .tool, .person { min-block-size: 44px; }

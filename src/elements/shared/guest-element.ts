@@ -15,6 +15,7 @@ const allowedValues: Readonly<Record<string, readonly string[]>> = {
   keys: ['on', 'off'],
   links: ['on', 'off'],
   loading: ['eager', 'lazy'],
+  view: ['write', 'split', 'read'],
 }
 
 const connectedGuests = new Set<LitElement>()

@@ -1,6 +1,6 @@
 // Toolbar with roving focus: one tab stop, arrow keys move between the buttons.
 
-import { html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
+import { html, type LitElement, type ReactiveController, type TemplateResult } from 'lit'
 
 export interface Tool {
   readonly name: string
@@ -10,8 +10,6 @@ export interface Tool {
   /** Shown instead of the icon. */
   readonly letter?: string
   readonly isDisabled?: boolean
-  /** Null if the button is not a toggle. */
-  readonly isPressed?: boolean | null
   readonly hasGapBefore?: boolean
   readonly run: () => void
 }
@@ -37,7 +35,7 @@ export class Toolbar implements ReactiveController {
   }
 
   #renderTool(
-    { name, label, icon, letter, isDisabled = false, isPressed = null, hasGapBefore, run }: Tool,
+    { name, label, icon, letter, isDisabled = false, hasGapBefore, run }: Tool,
     index: number,
     isCurrent: boolean,
   ) {
@@ -48,7 +46,6 @@ export class Toolbar implements ReactiveController {
       data-tool=${name}
       title=${label}
       aria-label=${label}
-      aria-pressed=${isPressed === null ? nothing : `${isPressed}`}
       aria-disabled=${`${isDisabled}`}
       tabindex=${isCurrent ? 0 : -1}
       @click=${() => {
@@ -86,7 +83,4 @@ export class Toolbar implements ReactiveController {
 export const toolIcons = {
   undo: 'M9 7 4 12l5 5M4 12h10a6 6 0 0 1 6 6',
   redo: 'M15 7l5 5-5 5M20 12H10a6 6 0 0 0-6 6',
-  versions: 'M4 5v5h5M4.6 10a8 8 0 1 1-.4 4M12 8v4l3 2',
-  invite: 'M15 19a5 5 0 0 0-10 0M10 11a3 3 0 1 0 0-6 3 3 0 0 0 0 6M18 8v6M15 11h6',
-  embed: 'M8 7l-5 5 5 5M16 7l5 5-5 5M13.5 5l-3 14',
 } as const

@@ -7,6 +7,7 @@ import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
 import type { Room } from '../../network/room/room.ts'
 import { openStorage, type StorageOption } from '../../storage/open-storage.ts'
+import { StoredAuthors } from './authors.ts'
 import { documentNameLengthMax } from './limits.ts'
 import {
   type DocumentChannel,
@@ -15,7 +16,8 @@ import {
   documentMuxOf,
 } from './network/document-mux.ts'
 import type { AlwaysOnRequest, AlwaysOnResponse, WriterProof } from './network/messages.ts'
-import type { DocumentEvents, DocumentStatus, DocumentWarning, SharedDocument, VersionHistory } from './public-types.ts'
+import type { DocumentEvents, DocumentStatus, DocumentWarning, SharedDocument } from './public-types.ts'
+import { tableOfStorageKey } from './storage/document-store.ts'
 import { DocumentPersistence } from './storage/persistence.ts'
 import { StoredVersionHistory } from './storage/version-history.ts'
 import { AwarenessSync } from './sync/awareness.ts'
@@ -36,6 +38,13 @@ import {
 export interface OpenDocumentOptions {
   /** Where to save the document. Defaults to the room's storage, or to `browser` without a room. Pass `memory` to save nothing. */
   readonly storage?: StorageOption
+  /**
+   * Saves the document under a key of your choice, rather than under its room, name and owner. It then keeps its content and its
+   * versions when you open it in another room, and shares that content with the new room.
+   */
+  readonly storageKey?: string
+  /** Saves versions automatically: about once a minute while people edit, and around each merge or large deletion. */
+  readonly history?: boolean
   /** The owner's public key. Without one, everyone in the room may write. */
   readonly owner?: string
   /** Proves that this tab may edit a document that has an owner. */
@@ -43,7 +52,7 @@ export interface OpenDocumentOptions {
 }
 
 /** Documents that are still saving their last edits, by table. Reopening one has to wait for that. */
-const closingTables = new Map<string, Promise<void>>()
+const closingTables = new Map<string, Promise<unknown>>()
 
 /**
  * Opens a Yjs document that is synchronized with the room and saved in this browser. Await its `loaded` promise before
@@ -61,7 +70,8 @@ class OpenDocument implements SharedDocument {
   readonly name: string
   readonly doc = withoutFormatCleanup(new Doc())
   readonly loaded: Promise<void>
-  readonly versions: VersionHistory
+  readonly versions: StoredVersionHistory
+  readonly authors: StoredAuthors
   readonly #events = new EventEmitter<DocumentEvents>()
   readonly #updates = new DocumentUpdates(this.doc)
   readonly #identity: DocumentIdentity
@@ -79,7 +89,7 @@ class OpenDocument implements SharedDocument {
   constructor(
     room: Room | null,
     name: string,
-    { owner, permit, storage = room?.storage ?? 'browser' }: OpenDocumentOptions,
+    { owner, permit, storageKey, history = false, storage = room?.storage ?? 'browser' }: OpenDocumentOptions,
     isAlwaysOn: boolean,
   ) {
     if (name.length === 0 || name.length > documentNameLengthMax)
@@ -123,7 +133,7 @@ class OpenDocument implements SharedDocument {
       onWarning,
       onMisbehavingPeer,
     })
-    this.#table = `documents/${room?.id ?? ''}/${toHex(documentId)}`
+    this.#table = storageKey ? tableOfStorageKey(storageKey) : `documents/${room?.id ?? ''}/${toHex(documentId)}`
     const opening = Promise.resolve(closingTables.get(this.#table)).then(() => openStorage(storage))
     this.#persistence = new DocumentPersistence({
       updates,
@@ -136,11 +146,18 @@ class OpenDocument implements SharedDocument {
     updates.listen({ onLocalUpdate: onStatusChange, onIncomingUpdate() {}, onUnreportedChange: onStatusChange })
     this.#status = this.#currentStatus()
     this.loaded = this.#persistence.loaded.then(() => this.#synchronizer.start())
-    this.versions = new StoredVersionHistory({
+    this.authors = new StoredAuthors({
       doc,
+      canWrite: () => this.#canWrite,
+      onChange: () => void this.#events.emit('authors-change', undefined),
+    })
+    this.versions = new StoredVersionHistory({
+      updates,
+      authors: this.authors,
       loaded: this.loaded,
       store: this.#persistence.store,
-      now: () => Date.now(),
+      isAutomatic: history,
+      onChange: () => void this.#events.emit('versions-change', undefined),
     })
     globalThis.addEventListener?.('pagehide', this.#flushOnPageHide)
   }
@@ -212,7 +229,8 @@ class OpenDocument implements SharedDocument {
     this.#awarenessSync.close()
     const drained = this.#synchronizer.deliverEdits()
     this.#synchronizer.close()
-    const saved = this.#persistence.close()
+    this.authors.close()
+    const saved = Promise.all([this.#persistence.close(), this.versions.close()])
     closingTables.set(this.#table, saved)
     await Promise.all([this.#channel?.close(drained), saved]).finally(() => {
       if (closingTables.get(this.#table) === saved) closingTables.delete(this.#table)

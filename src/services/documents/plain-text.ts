@@ -1,7 +1,19 @@
 // Treats a yjs text as plain text with exactly one character per yjs position. A peer can insert arbitrary content,
 // which some `Text` methods count and others skip, so edits would otherwise land at the wrong position.
 
-import { ContentString, createID, getItemCleanStart, type Item, type Text, type YTextEvent } from 'yjs'
+import {
+  applyUpdate,
+  ContentString,
+  createID,
+  Doc,
+  encodeStateAsUpdate,
+  getItemCleanStart,
+  type ID,
+  type Item,
+  snapshot,
+  type Text,
+  type YTextEvent,
+} from 'yjs'
 
 /** The name of the yjs text that editors show. */
 export const yjsTextName = 'text'
@@ -42,6 +54,28 @@ export function plainTextChangesOf(event: YTextEvent): readonly PlainTextChange[
     else if (event.deletes(item)) add(at + item.length, '')
   }
   return changes
+}
+
+/** A piece of text that two versions have in common, or that the later one has `added` or `removed`. */
+export interface ComparedText {
+  readonly text: string
+  readonly change: { readonly type: 'added' | 'removed'; readonly client: number } | null
+}
+
+/** Every character has an ID, so unlike a diff algorithm, this never has to guess what changed. */
+export function compareTexts(earlier: Doc, later: Doc): ComparedText[] {
+  const both = new Doc({ gc: false })
+  const [before, after] = [earlier, later].map(version => {
+    applyUpdate(both, encodeStateAsUpdate(version))
+    return snapshot(both)
+  })
+  const parts: { insert: unknown; attributes?: { ychange?: ComparedText['change'] } }[] = both
+    .getText(yjsTextName)
+    .toDelta(after, before, (type, { client }: ID) => ({ type, client }))
+  return parts.map(({ insert, attributes }) => ({
+    text: typeof insert === 'string' ? insert : objectCharacter,
+    change: attributes?.ychange ?? null,
+  }))
 }
 
 /** `Text.delete` would skip the values of an array, and `Array.delete` would count formats as characters. */

@@ -17,8 +17,10 @@ export interface SharedDocument {
   readonly status: DocumentStatus
   /** Resolves when `doc` contains what was stored in this browser, or when storage is unavailable. */
   readonly loaded: Promise<void>
-  /** The named versions that this browser has saved. */
+  /** The versions that this browser has saved. */
   readonly versions: VersionHistory
+  /** Who inserted what. */
+  readonly authors: DocumentAuthors
   /** Whether the participant with this `awareness` client ID may edit. */
   mayWrite(client: number): boolean
   /** False while the participant with this `awareness` client ID is reconnecting. */
@@ -75,6 +77,10 @@ export interface DocumentEvents {
     readonly bytes: number
   }
   warning: DocumentWarning
+  /** This tab has saved, named or removed a version. */
+  'versions-change': undefined
+  /** An author has made their first edit under a new client ID, or has changed their name. */
+  'authors-change': undefined
 }
 
 /** A problem with a document. The `is` field identifies its kind. */
@@ -97,16 +103,23 @@ export type DocumentWarning =
   /** This tab edited `doc` without write permission, so the edit is not shared. */
   | { readonly is: 'unshared' }
 
-/** Named versions of a document, stored in this browser. */
+/** Versions of a document, stored in this browser. Unnamed ones are thinned as they age. */
 export interface VersionHistory {
   /** Lists the versions from oldest to newest. */
   list(): Promise<readonly DocumentVersion[]>
-  /** Saves the current state as a version. */
-  save(name: string): Promise<DocumentVersion>
+  /** Saves the current state as a version, unless it already is one. */
+  save(name?: string): Promise<DocumentVersion>
+  /** A version with a name is never removed automatically. */
+  rename(id: number, name: string): Promise<void>
   /** Returns the version as a separate document. */
   read(id: number): Promise<Doc>
-  /** Reverts `doc` with an edit that other peers also receive. The current state is saved as a version first. */
-  restore(id: number): Promise<void>
+  /**
+   * Returns `doc` to a version, with an edit that other peers also receive. The states before and after that edit are saved as
+   * versions. Resolves to the latter, which you can pass to `revert`.
+   */
+  restore(id: number): Promise<DocumentVersion>
+  /** Like `restore`, but undoes only the changes between this version and the one before it. Later edits stay. */
+  revert(id: number): Promise<DocumentVersion>
   /** Deletes a version. */
   remove(id: number): Promise<void>
 }
@@ -114,9 +127,33 @@ export interface VersionHistory {
 /** Describes a saved version of a document. */
 export interface DocumentVersion {
   readonly id: number
+  /** Empty for a version that was saved automatically. */
   readonly name: string
-  /** `replaced`: saved automatically before another version was restored. */
-  readonly kind: 'saved' | 'replaced'
-  /** When the version was saved, in milliseconds since the Unix epoch. */
+  /**
+   * What led from the previous version to this one: ordinary edits, a merge of edits that were made while peers were apart, a
+   * large deletion, or a call to `restore` or `revert`.
+   */
+  readonly kind: 'edit' | 'merge' | 'deletion' | 'restore'
+  /** When the document reached this state, in milliseconds since the Unix epoch. */
   readonly savedMs: number
+  /** The Yjs clients that have inserted something since the previous version. Pass them to `authors.of`. */
+  readonly clients: readonly number[]
+}
+
+/** Maps Yjs client IDs to people. The mapping is part of the document, so any writer can forge it. */
+export interface DocumentAuthors {
+  /** Everyone who has inserted something, in the order of their first edits. */
+  readonly list: readonly DocumentAuthor[]
+  /** Null if the client never identified itself. */
+  of(client: number): DocumentAuthor | null
+  /** Credits this tab's insertions to an author from now on. A new name also applies to that author's earlier edits. */
+  identify(author: DocumentAuthor): void
+}
+
+export interface DocumentAuthor {
+  /** Stays the same across reloads and changes of name. */
+  readonly id: string
+  readonly name: string
+  /** An index into a palette of your choice. */
+  readonly color: number
 }

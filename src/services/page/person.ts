@@ -3,7 +3,7 @@
 
 import { type Infer, record, textOf, uint } from '../../engine/core/schema.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
-import { randomElement, randomInteger } from '../../network/identity/random-id.ts'
+import { randomElement, randomId, randomInteger } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { load, loadText, save, saveText } from './web-storage.ts'
 
@@ -19,10 +19,11 @@ export interface Profile {
 const chosenNameKey = 'tabswarm name'
 const tabNameKey = 'tabswarm tab name'
 const generatedKey = 'tabswarm person'
+const idKey = 'tabswarm person id'
 const generated = record({ name: textOf(64), number: uint })
 
 const events = new EventEmitter<{ change: undefined }>()
-const unsaved: { person?: Infer<typeof generated>; name?: string | undefined; tabName?: string | undefined } = {}
+const unsaved: { person?: Infer<typeof generated>; id?: string; name?: string | undefined; tabName?: string | undefined } = {}
 let clientAlias: string | null = null
 
 const personName = (): string => unsaved.name ?? loadText('localStorage', chosenNameKey)
@@ -66,6 +67,17 @@ export function profileIn(
       ? { name: personName() || person.name, color: person.number % colorCount }
       : (fallback ?? generatedProfile(tabIndex, animals))
   return { name: tabName() || name, color }
+}
+
+/**
+ * Who writes a document in this tab. Authorship outlasts a tab, so every tab counts as the person, unless it has a name of its own.
+ * The ID is random, and lets a later change of name apply to earlier edits.
+ */
+export function authorIn(animals: readonly string[], ownName = ''): Profile & { readonly id: string } {
+  unsaved.id = loadText('localStorage', idKey) || unsaved.id || randomId()
+  saveText('localStorage', idKey, unsaved.id)
+  const { name, color } = profileIn({ tabIndex: 0 }, animals)
+  return { id: `${unsaved.id} ${ownName || tabName()}`.trim(), name: ownName || name, color }
 }
 
 /** Renames the person, or only this tab if it is an additional one. An empty name restores the generated one. */

@@ -1,4 +1,4 @@
-// Fixture that opens the documents page, and collects its errors and violations of the content security policy.
+// Fixture that opens a page with an embedded editor and board, and collects its errors and violations of the content security policy.
 
 import { type BrowserContext, test as base, expect, type Page } from '@playwright/test'
 import type { SharedDocument } from '../../../src/services/documents/public-types.ts'
@@ -23,7 +23,7 @@ export class DocumentsPageFixture {
     this.#origin = origin
   }
 
-  /** `address` is a URL, or a fragment for the documents page. */
+  /** `address` is a URL, or a fragment for that page. */
   async open(context: BrowserContext, name: string, address: string): Promise<Page> {
     const page = await openWindow(context)
     page.on('pageerror', ({ message }) => this.errors.push(message))
@@ -40,7 +40,7 @@ export class DocumentsPageFixture {
         if (sourceFile !== '') console.error(`${sourceFile} breaks ${effectiveDirective}`)
       })
     }, name)
-    await page.goto(new URL(address, `${this.#origin}demo/documents.html`).href)
+    await page.goto(new URL(address, `${this.#origin}host/documents.html`).href)
     return page
   }
 }

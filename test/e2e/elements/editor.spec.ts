@@ -265,7 +265,7 @@ test('a remote selection never splits a character', async ({ context }) => {
 })
 
 test('an invalid attribute is named in an error and reported to the page', async ({ page, pages }) => {
-  await page.goto(`${pages.origin}demo/documents.html`)
+  await page.goto(`${pages.origin}host/documents.html`)
   await expect(textIn(page)).toBeVisible()
   const alert = editorIn(page).getByRole('alert')
   const set = (name: string, value: string) =>
@@ -472,7 +472,7 @@ test('an offscreen editor loads lazily, and one without a room never loads the n
   page.on('request', request => asked.push(new URL(request.url()).pathname.split('/').at(-1)!))
   const loaded = (name: string) => asked.some(path => path.startsWith(name))
   await page.setViewportSize({ width: 800, height: 120 })
-  await page.goto(`${pages.origin}demo/documents.html`)
+  await page.goto(`${pages.origin}host/documents.html`)
   await expect.poll(() => loaded('swarm-editor')).toBe(true)
   await page.waitForLoadState('networkidle')
   expect(loaded('codemirror-editor')).toBe(false)

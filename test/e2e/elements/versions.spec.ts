@@ -18,7 +18,7 @@ async function serveWithRelay(wireVersion: number): Promise<string> {
 }
 
 test('an editor asks for a reload when its relay is newer', async ({ page }) => {
-  await page.goto(`${await serveWithRelay(wireVersion + 1)}demo/documents.html?room=cs101`)
+  await page.goto(`${await serveWithRelay(wireVersion + 1)}host/documents.html#room=cs101`)
   await expect(page.getByRole('alert').filter({ hasText: 'Reload this page to update.' })).toBeVisible()
 })
 

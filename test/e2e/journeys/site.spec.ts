@@ -16,7 +16,7 @@ test('the header leads to five sections and marks the current one', async ({ new
     Labs: /labs\.html$/,
     Course: /course\/en\/index\.html$/,
     Classroom: /classroom\.html/,
-    Notes: /documents\.html/,
+    Notes: /notes\.html/,
     Developers: /docs\/pages\/index\.html/,
   }
   for (const [name, url] of Object.entries(urls)) {

@@ -43,7 +43,7 @@ async function expectDraftAndVersion(document: Omit<SharedDocument, 'close'>): P
   await document.loaded
   expect([document.doc.getText('text').toString(), document.status.storage]).toEqual(['final draft', 'saved'])
   const [version, ...others] = await document.versions.list()
-  expect([version, others]).toMatchObject([{ name: 'first', kind: 'saved' }, []])
+  expect([version, others]).toMatchObject([{ name: 'first', kind: 'edit' }, []])
   expect((await document.versions.read(version!.id)).getText('text').toString()).toBe('draft')
 }
 

@@ -1,9 +1,9 @@
 // The card's editor, with the other peers' cursors and the text colored by author. Unlike a textarea, CodeMirror keeps a phone
 // keyboard's unfinished word intact when a remote edit arrives. It is large, so it loads only once a card is shown.
 
-import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { DocumentModel } from '../../../services/activities/document/document-model.ts'
 import { type Collaborator, Collaborators } from '../../documents/collaborators.ts'
+import type { AuthorLook } from '../../documents/editor/author-colors.ts'
 import { CodeMirrorEditor } from '../../documents/editor/codemirror-editor.ts'
 import type { CardContext } from '../frame/scene.ts'
 
@@ -44,7 +44,7 @@ class ReplicaEditor {
       isReadOnly: false,
       doesTabIndent: false,
       changed: () => {},
-      extension: EditorView.decorations.of(() => this.#authorMarks()),
+      authorLooks: () => client => this.#lookOf(client),
     })
     model.signal.addEventListener('abort', () => this.#editor.close())
   }
@@ -59,26 +59,19 @@ class ReplicaEditor {
     if (legend === this.#legend) return
     this.#legend = legend
     const self = peers.get(this.#model.self)
-    if (self !== undefined) this.#collaborators.publishProfile(self)
-    EditorView.findFromDOM(element)!.dispatch({})
+    if (self !== undefined) this.#collaborators.publishProfile({ name: self.name, color: self.color })
+    this.#editor.redraw()
   }
 
   #inPeerColor(other: Collaborator): Collaborator {
     const author = this.#model.authorOf(other.clientId)
     const member = author === null ? undefined : this.#context.peers.get(author)
-    return member === undefined ? other : { ...other, name: member.name, colourIndex: member.color }
+    return member === undefined ? other : { ...other, name: member.name, colorIndex: member.color }
   }
 
-  #authorMarks(): DecorationSet {
+  #lookOf(client: number): AuthorLook | undefined {
     const { peers } = this.#context
-    let end = 0
-    return Decoration.set(
-      this.#model.runs.flatMap(({ author, text }) => {
-        end += text.length
-        if (author === null) return []
-        const mark = { class: `written ${peers.hueOf(author)}`, attributes: { title: peers.labelOf(author) } }
-        return Decoration.mark(mark).range(end - text.length, end)
-      }),
-    )
+    const author = this.#model.authorOf(client)
+    return author === null ? undefined : { name: peers.labelOf(author), hue: peers.hueOf(author) }
   }
 }

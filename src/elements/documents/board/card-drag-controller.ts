@@ -159,6 +159,10 @@ export class CardDragController implements ReactiveController {
     const columns = this.#host.renderRoot.querySelector('.columns')!
     const { left, right } = columns.getBoundingClientRect()
     columns.scrollBy({ left: autoScrollStep(x - left, right - x) })
+    // The content scrolls if the page has given the element a height.
+    const content = columns.closest('.content')!
+    const { top, bottom } = content.getBoundingClientRect()
+    content.scrollBy({ top: autoScrollStep(y - top, bottom - y) })
     window.scrollBy({ top: autoScrollStep(y, innerHeight - y) })
     this.#updateDrag(grab)
     requestAnimationFrame(this.#autoScroll)

@@ -70,7 +70,7 @@ export function renderCard(view: CardViewOptions): TemplateResult {
 }
 
 /** A peer's awareness state is untrusted and can have any shape. */
-const hasFocusOnCard = ({ awarenessState, isSelf }: Collaborator, id: string): boolean =>
+export const hasFocusOnCard = ({ awarenessState, isSelf }: Collaborator, id: string): boolean =>
   !isSelf && (awarenessState.board as { card?: unknown } | null | undefined)?.card === id
 
 function renderFocusedCollaborators(focused: readonly Collaborator[], t: Translator): TemplateResult | typeof nothing {

@@ -3,7 +3,8 @@
 import { css } from 'lit'
 
 export const boardStyles = css`
-  .board { position: relative; min-inline-size: 0; overflow: clip; }
+  .content { overflow: hidden auto; }
+  .board { position: relative; flex: 1 0 auto; min-inline-size: 0; overflow: clip; }
   .columns { display: grid; gap: var(--space-3); padding: var(--space-3); align-items: start; }
   .column {
     display: grid;

@@ -1,6 +1,6 @@
 // The <swarm-board> element.
 
-import { html, type PropertyDeclarations, type PropertyValues, type TemplateResult } from 'lit'
+import { html, nothing, type PropertyDeclarations, type PropertyValues, type TemplateResult } from 'lit'
 import type { Doc, UndoManager } from 'yjs'
 import type { Translator } from '../../../locales/translator.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
@@ -9,11 +9,13 @@ import { LocalizeController } from '../../shared/localize-controller.ts'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import type { Tool } from '../../shared/roving-tabindex-toolbar.ts'
 import { DocumentElement } from '../base-element.ts'
+import type { Collaborator } from '../collaborators.ts'
 import type { DocumentHandle } from '../connection-controller.ts'
 import { documentStyles } from '../styles.ts'
+import type { ShownVersion } from '../version-history-panel.ts'
 import type { BoardEdits, CardPosition } from './card-and-column-edits.ts'
 import { CardDragController } from './card-drag-controller.ts'
-import { accessibleCardName } from './card-view.ts'
+import { accessibleCardName, hasFocusOnCard } from './card-view.ts'
 import { type BoardActions, columnTitleOf, type InlineEdit, renderBoard } from './columns-view.ts'
 import type { Card, Column } from './document-reader.ts'
 import { DraftController } from './draft-controller.ts'
@@ -103,8 +105,15 @@ export class SwarmBoard extends DocumentElement {
     return []
   }
 
-  protected override readerTools(): readonly Tool[] {
-    return []
+  protected override renderViewControls(): typeof nothing {
+    return nothing
+  }
+
+  protected override reveal(collaborator: Collaborator): boolean {
+    const card = this.#columns.flatMap(({ cards }) => cards).find(({ id }) => hasFocusOnCard(collaborator, id))
+    if (card !== undefined)
+      this.renderRoot.querySelector(`[data-card=${CSS.escape(card.id)}]`)?.scrollIntoView({ block: 'center', inline: 'center' })
+    return card !== undefined
   }
 
   protected override updated(changed: PropertyValues): void {
@@ -132,16 +141,25 @@ export class SwarmBoard extends DocumentElement {
       <p class="keys quiet" id="keys" ?hidden=${isReadOnly}>${t('Drag a card to move it, or press Alt and an arrow key. Enter edits it, Delete deletes it.')}</p>`
   }
 
-  protected override renderVersion(doc: Doc): TemplateResult {
-    const { columns } = yjsBundle.value!.readBoard(doc)
+  /** A card that was edited or moved appears twice: as it was, and as it is. */
+  protected override renderVersion({ doc, previous }: ShownVersion): TemplateResult {
     const { t } = this.language
-    return html`<div class="columns">${columns.map(
-      column => html`<section class="column"><strong class="column-title">${columnTitleOf(column, t)}</strong>
-        <ol class="cards">${column.cards.map(
-          card => html`<li class="card"><p class="words">${card.text || t('(empty)')}</p></li>`,
-        )}</ol>
-      </section>`,
-    )}</div>`
+    const { readBoard } = yjsBundle.value!
+    const [after, before] = [readBoard(doc).columns, previous === null ? [] : readBoard(previous).columns]
+    const cardsIn = (columns: readonly Column[], column: Column) => columns.find(({ id }) => id === column.id)?.cards ?? []
+    const isAmong = (cards: readonly Card[], card: Card) => cards.some(({ id, text }) => id === card.id && text === card.text)
+    const renderCard = (text: unknown) => html`<li class="card"><p class="words">${text}</p></li>`
+    const renderColumn = (column: Column) => {
+      const [now, earlier] = [cardsIn(after, column), cardsIn(before, column)]
+      return html`<section class="column"><strong class="column-title">${columnTitleOf(column, t)}</strong>
+        <ol class="cards">
+          ${now.map(card => renderCard(isAmong(earlier, card) ? card.text : html`<ins>${card.text}</ins>`))}
+          ${earlier.filter(card => !isAmong(now, card)).map(card => renderCard(html`<del>${card.text}</del>`))}
+        </ol>
+      </section>`
+    }
+    const removed = before.filter(column => !after.some(({ id }) => id === column.id))
+    return html`<div class="board" tabindex="0"><div class="columns">${[...after, ...removed].map(renderColumn)}</div></div>`
   }
 
   get #columns(): readonly Column[] {

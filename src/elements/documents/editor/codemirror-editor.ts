@@ -2,17 +2,18 @@
 
 import { defaultKeymap, indentWithTab } from '@codemirror/commands'
 import { Compartment, EditorState, type Extension, type Text as Page, Prec } from '@codemirror/state'
-import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
+import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
 import { yUndoManagerKeymap } from 'y-codemirror.next'
-import { type Text, UndoManager } from 'yjs'
+import { Doc, type Text, UndoManager } from 'yjs'
 import type { Translator } from '../../../locales/translator.ts'
-import { plainTextOf, yjsTextName } from '../../../services/documents/plain-text.ts'
+import { compareTexts, plainTextOf, yjsTextName } from '../../../services/documents/plain-text.ts'
 import type { SharedDocument } from '../../../services/documents/public-types.ts'
 import type { Collaborators } from '../collaborators.ts'
+import { type AuthorLookOf, authorColors } from './author-colors.ts'
 import { type MarkdownFormat, toggleMarkdownFormat } from './markdown-formatting-commands.ts'
 import { markdownHighlighting } from './markdown-highlighting.ts'
 import { markdownSupport } from './markdown-support.ts'
-import { remoteCursors } from './remote-cursors.ts'
+import { remoteCursors, revealCursor } from './remote-cursors.ts'
 import { yjsBinding } from './yjs-codemirror-binding.ts'
 
 interface CodeMirrorEditorOptions {
@@ -24,7 +25,8 @@ interface CodeMirrorEditorOptions {
   readonly doesTabIndent: boolean
   /** Called when the text or the undo stack changes. */
   readonly changed: () => void
-  readonly extension?: Extension
+  /** Colors the text by author, unless it returns null. Call `redraw` when its answers change. */
+  readonly authorLooks?: () => AuthorLookOf | null
 }
 
 export class CodeMirrorEditor {
@@ -36,7 +38,7 @@ export class CodeMirrorEditor {
   readonly #doesTabIndent: boolean
   #t: Translator
 
-  constructor({ handle, root, t, isReadOnly, doesTabIndent, changed, extension = [] }: CodeMirrorEditorOptions) {
+  constructor({ handle, root, t, isReadOnly, doesTabIndent, changed, authorLooks }: CodeMirrorEditorOptions) {
     const { document, collaborators } = handle
     this.text = document.doc.getText(yjsTextName)
     this.undoManager = new UndoManager(this.text)
@@ -48,10 +50,8 @@ export class CodeMirrorEditor {
       state: EditorState.create({
         doc: plainTextOf(this.text),
         extensions: [
-          EditorState.lineSeparator.of('\n'), // yjs counts one character per line break
+          plainText,
           EditorView.clipboardInputFilter.of(pasted => pasted.replace(/\r\n?/g, '\n')),
-          EditorView.lineWrapping,
-          highlightSpecialChars({ render: renderCodePoint }),
           keymap.of([
             escapeKeyBinding,
             ...formatKeyBindings,
@@ -69,7 +69,7 @@ export class CodeMirrorEditor {
             unnamed: () => this.#t('Guest'),
           }),
           this.#accessCompartment.of(accessExtensions(t, isReadOnly, doesTabIndent)),
-          extension,
+          authorLooks === undefined ? [] : authorColors(this.text, authorLooks),
         ],
       }),
     })
@@ -85,6 +85,19 @@ export class CodeMirrorEditor {
   /** The current text; immutable, so that a change yields a new object. */
   get content(): Page {
     return this.#view.state.doc
+  }
+
+  focus(): void {
+    this.#view.focus()
+  }
+
+  redraw(): void {
+    this.#view.dispatch({})
+  }
+
+  /** Scrolls to a collaborator's cursor. Returns false if they have none. */
+  revealCursor(clientId: number): boolean {
+    return revealCursor(this.#view, clientId)
   }
 
   toggleFormat(format: MarkdownFormat): void {
@@ -110,6 +123,43 @@ export class CodeMirrorEditor {
     this.#view.destroy()
   }
 }
+
+/** Shows the changes between two versions, scrolled to the first one. */
+export function showChanges(
+  parent: Element,
+  [earlier, later]: readonly [Doc | null, Doc],
+  lookOf: AuthorLookOf,
+  t: Translator,
+): { readonly hasChanges: boolean; close(): void } {
+  const parts = compareTexts(earlier ?? new Doc(), later)
+  let end = 0
+  const marks = parts.flatMap(({ text, change }) => {
+    end += text.length
+    if (change === null || text === '') return []
+    const look = change.type === 'added' ? lookOf(change.client) : undefined
+    const author = look && { class: look.hue, attributes: { title: look.name } }
+    return Decoration.mark({ tagName: change.type === 'added' ? 'ins' : 'del', ...author }).range(end - text.length, end)
+  })
+  const view = new EditorView({
+    parent,
+    root: parent.getRootNode() as ShadowRoot,
+    doc: parts.map(({ text }) => text).join(''),
+    scrollTo: EditorView.scrollIntoView(marks[0]?.from ?? 0, { y: 'nearest', yMargin: 100 }),
+    extensions: [
+      plainText,
+      EditorView.decorations.of(Decoration.set(marks)),
+      EditorView.editable.of(false),
+      EditorView.contentAttributes.of({ 'aria-label': t('Changes in this version'), 'aria-readonly': 'true', tabindex: '0' }),
+    ],
+  })
+  return { hasChanges: marks.length > 0, close: () => view.destroy() }
+}
+
+const plainText: Extension = [
+  EditorState.lineSeparator.of('\n'), // yjs counts one character per line break
+  EditorView.lineWrapping,
+  highlightSpecialChars({ render: renderCodePoint }),
+]
 
 /** A read-only text stays focusable for keyboard scrolling. */
 const accessExtensions = (t: Translator, isReadOnly: boolean, doesTabIndent: boolean): Extension => [

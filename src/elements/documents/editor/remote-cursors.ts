@@ -6,7 +6,7 @@ import { EditorSelection, type EditorState, type Extension, type Range, StateEff
 import {
   Decoration,
   type DecorationSet,
-  type EditorView,
+  EditorView,
   layer,
   type PluginValue,
   RectangleMarker,
@@ -35,16 +35,26 @@ interface RemoteCursorsOptions {
 
 const remoteCursorsMoved = StateEffect.define<null>()
 
+const plugin = ViewPlugin.define((view, options: RemoteCursorsOptions) => new RemoteCursors(view, options), {
+  decorations: ({ selections }) => selections,
+})
+
 export function remoteCursors(options: RemoteCursorsOptions): Extension {
-  const plugin = ViewPlugin.define(view => new RemoteCursors(view, options), {
-    decorations: ({ selections }) => selections,
-  })
   const carets = layer({
     above: true,
     update: haveCursorsMoved,
     markers: view => view.plugin(plugin)!.carets.flatMap(caret => CaretMarker.for(view, caret)),
   })
-  return [plugin, carets]
+  return [plugin.of(options), carets]
+}
+
+export function revealCursor(view: EditorView, clientId: number): boolean {
+  const cursors = view.plugin(plugin)!
+  const caret = cursors.carets.find(caret => caret.clientId === clientId)
+  if (caret === undefined) return false
+  cursors.revealCount++
+  view.dispatch({ effects: [EditorView.scrollIntoView(caret.index, { y: 'center' }), remoteCursorsMoved.of(null)] })
+  return true
 }
 
 const haveCursorsMoved = ({ docChanged, transactions }: ViewUpdate): boolean =>
@@ -55,6 +65,8 @@ type AwarenessChange = { readonly added: number[]; readonly updated: number[]; r
 class RemoteCursors implements PluginValue {
   selections: DecorationSet = Decoration.none
   carets: readonly Caret[] = []
+  /** Jumping to a cursor shows the names again. */
+  revealCount = 0
   readonly #view: EditorView
   readonly #options: RemoteCursorsOptions
   #frame: number | null = null
@@ -104,22 +116,23 @@ class RemoteCursors implements PluginValue {
     const selections: Range<Decoration>[] = []
     const carets: Caret[] = []
     for (const collaborator of this.#options.collaborators.list) {
-      if (collaborator.isSelf) continue
+      if (collaborator.isSelf || collaborator.isAway) continue
       const cursor = fieldsOf(collaborator.awarenessState.cursor)
       const headPosition = parseRelativePosition(cursor.head, this.#options.name)
       const anchor = this.#indexOf(parseRelativePosition(cursor.anchor, this.#options.name), state)
       const head = this.#indexOf(headPosition, state)
       if (anchor === null || head === null) continue
       const [from, to] = [Math.min(anchor, head), Math.max(anchor, head)]
-      const { colourIndex } = collaborator
-      if (from < to) selections.push(Decoration.mark({ class: `peer-selection hue-${colourIndex}` }).range(from, to))
+      const { colorIndex } = collaborator
+      if (from < to) selections.push(Decoration.mark({ class: `peer-selection hue-${colorIndex}` }).range(from, to))
       carets.push({
+        clientId: collaborator.clientId,
         index: head,
         side: head > anchor ? -1 : 1,
         name: displayNameOf(collaborator, this.#options.unnamed()),
         initials: avatarTextOf(collaborator),
-        colourIndex,
-        position: JSON.stringify(headPosition),
+        colorIndex,
+        position: JSON.stringify([headPosition, this.revealCount]),
       })
     }
     this.selections = Decoration.set(selections, true)
@@ -157,12 +170,13 @@ const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
 
 interface Caret {
+  readonly clientId: number
   readonly index: number
   readonly side: -1 | 1
   readonly name: string
   /** Shown instead of the name after a few seconds. */
   readonly initials: string
-  readonly colourIndex: number
+  readonly colorIndex: number
   /** The position as the collaborator sent it. When it changes, their name is shown again. */
   readonly position: string
 }
@@ -171,7 +185,7 @@ class CaretMarker extends RectangleMarker {
   readonly #caret: Caret
 
   constructor(caret: Caret, { left, top, height }: RectangleMarker) {
-    super(`peer-caret hue-${caret.colourIndex}`, left, top, null, height)
+    super(`peer-caret hue-${caret.colorIndex}`, left, top, null, height)
     this.#caret = caret
   }
 

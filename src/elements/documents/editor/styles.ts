@@ -5,14 +5,25 @@ import { codeMirrorStyles } from './codemirror-styles.ts'
 
 export const editorStyles = css`
   ${codeMirrorStyles}
-  .work { display: grid; min-inline-size: 0; }
-  .text, .preview { min-inline-size: 0; block-size: var(--swarm-editor-height, 22rem); }
-  .preview {
-    overflow: auto;
-    padding: var(--space-3) var(--space-4);
-    border-block-start: 1px solid var(--line);
-    overflow-wrap: anywhere;
-  }
+  .work { display: grid; flex: 1 1 auto; grid-auto-rows: minmax(0, 1fr); block-size: var(--swarm-editor-height, 22rem); min-block-size: 0; }
+  .work > * { min-inline-size: 0; min-block-size: 0; }
+  .work[data-view='write'] .preview, .work[data-view='read'] .text { display: none; }
+  /* The whole width scrolls and takes clicks, but lines stay short enough to read. */
+  .work .cm-editor .cm-content, .preview { padding-inline: max(0px, (100% - 46rem) / 2); }
+  .work[data-view='split'] .preview { padding-inline: 0; border-block-start: 1px solid var(--line); }
+  .work .cm-editor.cm-focused { outline: 0; }
+  .preview { overflow: auto; overflow-wrap: anywhere; outline-offset: -3px; }
+  .preview > * { padding: var(--space-4) var(--space-3) var(--space-3); }
+  .written, .author { border-radius: var(--radius-cell); background: color-mix(in oklab, var(--hue) 16%, transparent); }
+  .author { padding-inline: var(--space-1); }
+  .views { display: flex; margin: var(--space-1) 0; margin-inline-start: auto; border: 1px solid var(--line); border-radius: var(--radius-control); }
+  .views button { min-block-size: 1.75rem; padding-inline: calc(1.5 * var(--space-2)); border: 0; font-size: var(--small); }
+  .views button[aria-pressed='true'], .views button[aria-pressed='true']:hover { background: var(--ink); color: var(--ground); font-weight: 600; }
+  .below { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--space-2); padding-inline: var(--space-3); font-size: var(--small); }
+  .below label { display: flex; align-items: center; gap: var(--space-1); min-block-size: 1.75rem; }
+  .below input { accent-color: var(--accent); }
+  .keys { margin-inline-start: auto; padding-block: var(--space-1); }
+  .work:not(:focus-within) + .below .keys { visibility: hidden; }
   .preview-page > * { content-visibility: auto; contain-intrinsic-block-size: auto 1.6rem; }
   .preview-page > *, .preview-page blockquote > * { margin-block: 0; }
   .preview-page > * + *, .preview-page blockquote > * + * { margin-block-start: var(--space-3); }
@@ -31,15 +42,15 @@ export const editorStyles = css`
   .preview-page table { border-collapse: collapse; }
   .preview-page :is(th, td) { padding: var(--space-1) var(--space-2); border: 1px solid var(--line); text-align: start; }
   .preview-page hr { border: 0; border-block-start: 1px solid var(--line); }
-  .keys { padding: var(--space-1) var(--space-3); border-block-start: 1px solid var(--line); font-size: var(--small); }
-  .older pre { margin: 0; font: inherit; white-space: pre-wrap; }
-  .older pre::before { display: inline-block; inline-size: 1.2rem; content: ''; font-family: var(--mono); }
-  .older .then::before { content: '+'; }
-  .older .since::before { content: '−'; }
-  .older ins { text-decoration: underline; text-decoration-color: var(--green); text-decoration-thickness: 2px; }
-  .older del { color: var(--quiet); text-decoration-color: var(--vermillion); text-decoration-thickness: 2px; }
-  @container (min-width: 46rem) {
-    .work:has(.preview) { grid-template-columns: 1fr 1fr; }
-    .preview { border-block-start: 0; border-inline-start: 1px solid var(--line); }
+  @media (pointer: coarse) {
+    .keys { display: none; }
+    .views button, .below label { min-block-size: 44px; }
+  }
+  @container (width < 46rem) {
+    .views [data-view='split'][aria-pressed='false'] { display: none; }
+  }
+  @container (width >= 46rem) {
+    .work[data-view='split'] { grid-template-columns: 1fr 1fr; }
+    .work[data-view='split'] .preview { border-block-start: 0; border-inline-start: 1px solid var(--line); }
   }
 `

@@ -1,8 +1,7 @@
 // The <swarm-editor> element.
 
 import { html, nothing, type PropertyDeclarations, type PropertyValues, type TemplateResult } from 'lit'
-import { guard } from 'lit/directives/guard.js'
-import type { Doc, UndoManager } from 'yjs'
+import type { UndoManager } from 'yjs'
 import { msg } from '../../../engine/core/text.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { Lazy } from '../../shared/lazy-loading.ts'
@@ -10,13 +9,14 @@ import { LocalizeController } from '../../shared/localize-controller.ts'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import type { Tool } from '../../shared/roving-tabindex-toolbar.ts'
 import { DocumentElement } from '../base-element.ts'
+import type { Author, Collaborator } from '../collaborators.ts'
 import type { DocumentHandle } from '../connection-controller.ts'
 import { documentStyles } from '../styles.ts'
-import type { CodeMirrorEditor } from './codemirror-editor.ts'
-import { type DiffHunk, diffLines, shownTextsOf } from './line-diff.ts'
+import type { ShownVersion } from '../version-history-panel.ts'
+import type { AuthorLookOf } from './author-colors.ts'
+import type { CodeMirrorEditor, showChanges } from './codemirror-editor.ts'
 import type { MarkdownFormat } from './markdown-formatting-commands.ts'
 import { PreviewController } from './preview-controller.ts'
-import { splitLongParagraph, splitLongWords } from './split-long-text.ts'
 import { editorStyles } from './styles.ts'
 
 const codeMirrorEditor = new Lazy(() => import('./codemirror-editor.ts'))
@@ -31,26 +31,51 @@ const formatLabels = {
   quote: msg('Quote'),
 }
 
+const viewLabels = {
+  write: msg('Write', undefined, 'editor view'),
+  split: msg('Split', undefined, 'editor view'),
+  read: msg('Read', undefined, 'editor view'),
+}
+type EditorViewName = keyof typeof viewLabels
+
 /**
  * A collaborative Markdown editor with a live preview.
  *
  * @tag swarm-editor
+ * @fires {CustomEvent} swarm-editor-view - The user has changed `view` or `authors`.
  * @csspart preview
  * @csspart text
  */
 export class SwarmEditor extends DocumentElement {
   static override readonly styles = [baseStyles, documentStyles, personColorStyles, editorStyles]
-  static override readonly properties: PropertyDeclarations = { preview: { type: Boolean, reflect: true } }
+  static override readonly properties: PropertyDeclarations = {
+    view: { converter: (value: string | null) => value ?? 'write' },
+    authors: { type: Boolean },
+  }
 
-  /** Shows the rendered Markdown beside the text. */
-  declare preview: boolean
+  /** `write` shows the Markdown source, `read` the rendered text and `split` both. */
+  declare view: 'write' | 'split' | 'read'
+  /** Colors the text by who inserted it, once there is more than one person. The names are not authenticated. */
+  declare authors: boolean
   readonly language: LocalizeController = new LocalizeController(this)
   #editor: CodeMirrorEditor | null = null
+  #changes: (ReturnType<typeof showChanges> & { readonly shown: ShownVersion }) | null = null
+  /** The authors whose colors the text has. */
+  #legend: readonly Author[] = []
   readonly #previewController = new PreviewController(this)
 
   constructor() {
     super()
-    this.preview = false
+    this.view = 'write'
+    this.authors = false
+  }
+
+  /** Puts the caret in the text, or focuses the rendered text if only that is shown. */
+  override focus(): void {
+    void this.updateComplete.then(() => {
+      if (this.view === 'read') this.renderRoot.querySelector<HTMLElement>('.preview')?.focus()
+      else this.#editor?.focus()
+    })
   }
 
   protected override get undoManager(): UndoManager | null {
@@ -70,19 +95,31 @@ export class SwarmEditor extends DocumentElement {
       isReadOnly: this.isReadOnly,
       doesTabIndent: true,
       changed: () => this.requestUpdate(),
+      authorLooks: () => (this.#legend.length > 0 ? authorLooksIn(handle) : null),
     })
   }
 
   override unbindDocument(): void {
     this.#editor?.close()
     this.#editor = null
+    this.#legend = []
     this.#previewController.reset()
+  }
+
+  protected override willUpdate(): void {
+    super.willUpdate()
+    const { handle } = this.connection
+    const legend = this.authors && handle !== null && hasSeveralPeople(handle) ? [...handle.collaborators.authors.values()] : []
+    if (JSON.stringify(legend) === JSON.stringify(this.#legend)) return
+    this.#legend = legend
+    this.#editor?.redraw()
   }
 
   protected override updated(changed: PropertyValues): void {
     super.updated(changed)
     this.#editor?.configure(this.language.t, this.isReadOnly)
-    if (this.preview && this.#editor !== null) this.#previewController.update(this.#editor.content)
+    if (this.view !== 'write' && this.#editor !== null) this.#previewController.update(this.#editor.content)
+    this.#updateChanges()
   }
 
   protected override editingTools(): readonly Tool[] {
@@ -92,6 +129,7 @@ export class SwarmEditor extends DocumentElement {
       label: t(formatLabels[name]),
       icon,
       ...(letter !== undefined && { letter }),
+      isDisabled: this.view === 'read',
       run: () => this.#editor?.toggleFormat(name),
     })
     return [
@@ -105,58 +143,79 @@ export class SwarmEditor extends DocumentElement {
     ]
   }
 
-  protected override readerTools(): readonly Tool[] {
-    return [
-      {
-        name: 'preview',
-        label: this.language.t('Preview'),
-        icon: icons.preview,
-        hasGapBefore: true,
-        isPressed: this.preview,
-        run: () => {
-          this.preview = !this.preview
-        },
-      },
-    ]
+  protected override renderViewControls(): TemplateResult {
+    const { t } = this.language
+    const button = (view: EditorViewName) =>
+      html`<button type="button" data-view=${view} aria-pressed=${this.view === view} @click=${() => this.#changeView({ view })}>${view === 'write' && this.isReadOnly ? t('Source') : t(viewLabels[view])}</button>`
+    return html`<div class="views" role="group" aria-label=${t('View')}>${(['write', 'split', 'read'] as const).map(button)}</div>`
   }
 
-  protected override renderDocument(): TemplateResult {
+  protected override renderDocument(handle: DocumentHandle): TemplateResult {
     const { t } = this.language
-    return html`<div class="work">
+    return html`<div class="work" data-view=${this.view}>
         <div class="text" part="text">${this.#editor?.element}</div>
-        ${
-          this.preview
-            ? html`<section class="preview" part="preview" tabindex="0" aria-label=${t('Preview')}>
+        <section class="preview" part="preview" tabindex="0" aria-label=${t('Preview')}>
           <div class="preview-page"></div>
-          ${this.#previewController.isTruncated ? html`<p class="quiet">${t('The text is too long: the preview shows only its beginning.')}</p>` : nothing}</section>`
-            : nothing
-        }
+          ${this.#previewController.isTruncated ? html`<p class="quiet">${t('The text is too long: the preview shows only its beginning.')}</p>` : nothing}
+        </section>
       </div>
-      ${this.isReadOnly ? nothing : html`<p class="keys quiet" id="keys">${t('Tab indents. To leave the text, press Escape, then Tab.')}</p>`}`
+      <footer class="below" ?hidden=${this.view === 'read'}>
+        ${hasSeveralPeople(handle) ? this.#renderAuthors() : nothing}
+        ${this.isReadOnly ? nothing : html`<p class="keys quiet" id="keys">${t('Tab indents. To leave the text, press Escape, then Tab.')}</p>`}
+      </footer>`
   }
 
-  /** Cached because every presence update renders the element, and diffing long texts takes tens of milliseconds. */
-  protected override renderVersion(doc: Doc): TemplateResult {
-    return html`${guard([doc, this.#editor?.content, this.language.t], () => this.#renderDifferences(doc))}`
-  }
-
-  #renderDifferences(doc: Doc): TemplateResult {
-    const hunks = diffLines(doc.getText('text').toString(), `${this.#editor?.content ?? ''}`)
-    const isSame = hunks.every(({ type }) => type === 'same')
+  #renderAuthors(): TemplateResult {
     const { t } = this.language
-    const parts = shownTextsOf(hunks).flatMap((text, index) =>
-      splitLongParagraph(text).map(part => this.#renderHunk(hunks[index]!, part)),
-    )
-    return html`${isSame ? html`<p class="quiet">${t('This version is identical to the current one.')}</p>` : nothing}${parts}`
+    return html`<label><input type="checkbox" .checked=${this.authors} @change=${() => this.#changeView({ authors: !this.authors })} /> ${t('Show authors')}</label>
+      ${this.#legend.map(({ name, colorIndex }) => html`<bdi class="author hue-${colorIndex}">${name}</bdi>`)}`
   }
 
-  #renderHunk({ type }: DiffHunk, shown: string): TemplateResult {
+  protected override renderVersion(): TemplateResult {
     const { t } = this.language
-    const text = splitLongWords([shown])[0]!.map((part, index) => (index === 0 ? part : html`<wbr />${part}`))
-    if (type === 'same') return html`<pre>${text}</pre>`
-    if (type === 'older')
-      return html`<pre class="then"><ins title=${t('Deleted since this version')}>${text}</ins></pre>`
-    return html`<pre class="since"><del title=${t('Added since this version')}>${text}</del></pre>`
+    return html`<p class="key quiet">${
+      this.#changes?.hasChanges === false
+        ? t('This version does not change the text.')
+        : html`${t('Changes in this version')}: <ins>${t('added')}</ins> <del>${t('deleted')}</del>`
+    }</p>
+      <div class="work"><div class="text changes"></div></div>`
+  }
+
+  protected override reveal({ clientId }: Collaborator): boolean {
+    if (this.view === 'read') {
+      this.view = 'write'
+      this.performUpdate()
+    }
+    return this.#editor?.revealCursor(clientId) ?? false
+  }
+
+  #changeView(change: Partial<Pick<SwarmEditor, 'view' | 'authors'>>): void {
+    Object.assign(this, change)
+    this.dispatchEvent(new CustomEvent('swarm-editor-view', { bubbles: true, composed: true }))
+  }
+
+  #updateChanges(): void {
+    const { shown } = this.history
+    if (shown === (this.#changes?.shown ?? null)) return
+    this.#changes?.close()
+    const parent = this.renderRoot.querySelector('.changes')!
+    const { showChanges } = codeMirrorEditor.value!
+    this.#changes = shown && {
+      shown,
+      ...showChanges(parent, [shown.previous, shown.doc], authorLooksIn(this.connection.handle!), this.language.t),
+    }
+    this.requestUpdate()
+  }
+}
+
+const hasSeveralPeople = ({ collaborators: { authors, people } }: DocumentHandle): boolean =>
+  authors.size > 0 && new Set([...authors.keys(), ...people.map(({ personId }) => personId)]).size > 1
+
+function authorLooksIn({ collaborators }: DocumentHandle): AuthorLookOf {
+  const authorOf = collaborators.authorsByClient()
+  return client => {
+    const author = authorOf(client)
+    return author && { name: author.name, hue: `hue-${author.colorIndex}` }
   }
 }
 
@@ -167,6 +226,4 @@ const icons = {
   quote: 'M5 5v14M10 8h9M10 12h9M10 16h6',
   code: 'M8 7l-5 5 5 5M16 7l5 5-5 5',
   link: 'M10 14a4 4 0 0 0 6 .5l3-3a4 4 0 0 0-6-6l-1 1M14 10a4 4 0 0 0-6-.5l-3 3a4 4 0 0 0 6 6l1-1',
-  preview:
-    'M2.5 12S6 5.5 12 5.5 21.5 12 21.5 12 18 18.5 12 18.5 2.5 12 2.5 12M12 9.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5',
 } as const

@@ -1,21 +1,46 @@
 // Keeps a document's updates and versions in two tables. An entry is never overwritten, and compaction deletes only the updates
 // that it has merged, so several tabs can append and compact at once.
 
-import { bytesOf, enumOf, record, textOf, uint } from '../../../engine/core/schema.ts'
+import { bytesOf, enumOf, type Infer, record, textOf, uint } from '../../../engine/core/schema.ts'
 import { randomId, randomInteger } from '../../../network/identity/random-id.ts'
 import { SavedFormat } from '../../../storage/format.ts'
-import { type KeyValueStorage, keysWithPrefix, numberKey, onlyKey, StorageError } from '../../../storage/storage.ts'
-import type { DocumentVersion } from '../public-types.ts'
+import { allKeys, type KeyValueStorage, keysWithPrefix, numberKey, onlyKey, StorageError } from '../../../storage/storage.ts'
+import { stateVectorBytesMax } from '../limits.ts'
 
 export const updateFormat = new SavedFormat('document update', 1, bytesOf(2 ** 31))
+
+const versionFields = { id: uint, name: textOf(2 ** 16) }
+const storedVersion = record({
+  ...versionFields,
+  kind: enumOf('edit', 'merge', 'deletion', 'restore'),
+  savedMs: uint,
+  /** Equal for versions of the same state. Both this and the state vector are empty if an earlier release saved the version. */
+  digest: textOf(64),
+  stateVector: bytesOf(stateVectorBytesMax),
+})
+export type StoredVersion = Infer<typeof storedVersion>
+
 /** @public */
-export const versionFormat = new SavedFormat(
-  'document version',
-  1,
-  record({ id: uint, name: textOf(2 ** 16), kind: enumOf('saved', 'replaced'), savedMs: uint }),
-)
+export const versionFormat = new SavedFormat('document version', 2, storedVersion, {
+  1(from): StoredVersion {
+    const { id, name, kind, savedMs } = record({
+      ...versionFields,
+      kind: enumOf('saved', 'replaced'),
+      savedMs: uint,
+    }).read(from)
+    return { id, name: kind === 'saved' ? name : '', kind: 'edit', savedMs, digest: '', stateVector: new Uint8Array() }
+  },
+})
+
+/** The table of a document that was opened with a `storageKey`. */
+export const tableOfStorageKey = (storageKey: string): string => `documents/keyed/${encodeURIComponent(storageKey)}`
+
+/** Keys and version IDs are times, with this many random bits below the milliseconds. */
+const randomBits = 10
 
 export class DocumentStore {
+  /** When the latest of the loaded updates was stored. Null if there is none, or if compaction has erased that. */
+  loadedEditMs: number | null = null
   readonly #storage: KeyValueStorage
   readonly #updates: string
   readonly #versions: string
@@ -33,6 +58,7 @@ export class DocumentStore {
   async load(): Promise<(Uint8Array | null)[]> {
     const entries = await this.#storage.read(this.#updates)
     this.#updateCount = entries.length
+    this.loadedEditMs = Math.floor(Number.parseInt(entries.at(-1)?.key ?? '', 10) / 2 ** randomBits) || null
     return entries.map(({ value }) => {
       try {
         return updateFormat.decode(value)
@@ -64,12 +90,12 @@ export class DocumentStore {
   }
 
   /** The oldest comes first. */
-  async listVersions(): Promise<DocumentVersion[]> {
+  async listVersions(): Promise<StoredVersion[]> {
     const entries = await this.#storage.read(this.#versions, keysWithPrefix('version '))
     return entries.map(({ value }) => versionFormat.decode(value))
   }
 
-  async addVersion(fields: Omit<DocumentVersion, 'id'>, update: Uint8Array): Promise<DocumentVersion> {
+  async addVersion(fields: Omit<StoredVersion, 'id'>, update: Uint8Array): Promise<StoredVersion> {
     const version = { ...fields, id: this.#nextTime() }
     const key = numberKey(version.id)
     const entries = [versionFormat.entry(`version ${key}`, version), updateFormat.entry(`content ${key}`, update)]
@@ -77,18 +103,30 @@ export class DocumentStore {
     return version
   }
 
+  replaceVersion(version: StoredVersion): Promise<void> {
+    return this.#storage.write(this.#versions, [versionFormat.entry(`version ${numberKey(version.id)}`, version)])
+  }
+
   loadVersion(id: number): Promise<Uint8Array | undefined> {
     return updateFormat.load(this.#storage, this.#versions, `content ${numberKey(id)}`)
   }
 
-  removeVersion(id: number): Promise<void> {
-    const changes = ['version', 'content'].map(part => ({ delete: onlyKey(`${part} ${numberKey(id)}`) }))
-    return this.#storage.write(this.#versions, changes)
+  removeVersions(ids: readonly number[]): Promise<void> {
+    const keys = ids.flatMap(id => ['version', 'content'].map(part => `${part} ${numberKey(id)}`))
+    return this.#storage.write(
+      this.#versions,
+      keys.map(key => ({ delete: onlyKey(key) })),
+    )
+  }
+
+  /** Deletes the document and its versions. */
+  async clear(): Promise<void> {
+    for (const table of [this.#versions, this.#updates]) await this.#storage.write(table, [{ delete: allKeys }])
   }
 
   /** Increases with every call. The random part keeps two tabs apart within a millisecond. */
   #nextTime(): number {
-    this.#lastTime = Math.max(Date.now() * 2 ** 10 + randomInteger(10), this.#lastTime + 1)
+    this.#lastTime = Math.max(Date.now() * 2 ** randomBits + randomInteger(randomBits), this.#lastTime + 1)
     return this.#lastTime
   }
 }

@@ -80,7 +80,7 @@ export class IncomingUpdates {
 
   #apply({ from, update, summary }: ReceivedUpdate, kind: UpdateKind): 'applied' | Rejection {
     if (!this.#size.fits(summary, kind)) return 'tooLarge'
-    return this.#options.updates.applyRemote(update, from) ? 'applied' : 'incompatible'
+    return this.#options.updates.applyRemote(update, from, kind !== 'edit') ? 'applied' : 'incompatible'
   }
 
   #applyEdit(edit: ReceivedUpdate): void {

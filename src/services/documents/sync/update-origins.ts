@@ -17,7 +17,8 @@ class IncomingOrigin {
 
 export interface UpdateListener {
   onLocalUpdate(update: Uint8Array): void
-  onIncomingUpdate(update: Uint8Array, from: PeerId | null): void
+  /** A diff holds the edits that this copy had missed, rather than one that was just made. */
+  onIncomingUpdate(update: Uint8Array, from: PeerId | null, isDiff: boolean): void
   /** A transaction failed halfway, so the document may have changed without an update. */
   onUnreportedChange?(): void
 }
@@ -52,7 +53,7 @@ export class DocumentUpdates {
   applyStored(updates: readonly Uint8Array[]): number {
     if (updates.length === 0) return 0
     let damagedCount = 0
-    this.#transact(null, () => {
+    this.#transact(null, false, () => {
       this.#verbatim = updates
       for (const update of updates) {
         try {
@@ -68,12 +69,12 @@ export class DocumentUpdates {
   }
 
   /** Returns false if yjs could not apply all of the update, although it is well formed. */
-  applyRemote(update: Uint8Array, from: PeerId): boolean {
+  applyRemote(update: Uint8Array, from: PeerId, isDiff: boolean): boolean {
     const { store } = this.doc
     const hasPending = () => store.pendingStructs !== null || store.pendingDs !== null
     const wasEmpty = store.clients.size === 0 && !hasPending()
     let isApplied = true
-    this.#transact(from, () => {
+    this.#transact(from, isDiff, () => {
       try {
         applyUpdate(this.doc, update)
         if (wasEmpty && !hasPending()) this.#verbatim = [update]
@@ -93,7 +94,7 @@ export class DocumentUpdates {
     this.doc.off('beforeAllTransactions', this.#watchTransactions)
   }
 
-  #transact(from: PeerId | null, apply: () => void): void {
+  #transact(from: PeerId | null, isDiff: boolean, apply: () => void): void {
     try {
       this.doc.transact(apply, new IncomingOrigin(from))
     } catch (error) {
@@ -103,7 +104,7 @@ export class DocumentUpdates {
     this.#applied = []
     this.#verbatim = null
     for (const { onIncomingUpdate } of [...this.#listeners])
-      for (const update of applied) onIncomingUpdate(update, from)
+      for (const update of applied) onIncomingUpdate(update, from, isDiff)
   }
 
   readonly #onUpdate = (update: Uint8Array, origin: unknown): void => {

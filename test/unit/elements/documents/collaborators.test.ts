@@ -28,7 +28,7 @@ test('lists the user first and the rest by client ID, with distinct colors until
     ['Ann', false],
     ['Bob', false],
   ])
-  expect(new Set(list.map(({ colourIndex }) => colourIndex)).size).toBe(3)
+  expect(new Set(list.map(({ colorIndex }) => colorIndex)).size).toBe(3)
 })
 
 test('a collaborator has the color that they published, unless it is taken or not in the palette', () => {
@@ -39,7 +39,7 @@ test('a collaborator has the color that they published, unless it is taken or no
     3: withColor('url(x)'),
   })
   people.publishProfile({ name: 'Ann', color: 0 })
-  expect(people.list.map(({ colourIndex }) => colourIndex)).toEqual([0, 5, 6, 3])
+  expect(people.list.map(({ colorIndex }) => colorIndex)).toEqual([0, 5, 6, 3])
 })
 
 test.each([

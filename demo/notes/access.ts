@@ -1,0 +1,112 @@
+// How a shared note is reached, and the links that say so. Each note has a room of its own, whose password keeps the relay from
+// reading it, and a key pair. The edit link holds the secret key. The view link holds only the public one, so peers reject its edits.
+
+import { publicKeyOf } from '../../src/algorithms/crypto/ed25519.ts'
+import { fromHex, toHex } from '../../src/engine/core/bytes.ts'
+import { accepts } from '../../src/engine/core/codec.ts'
+import { peerId } from '../../src/engine/core/ids.ts'
+import { enumOf, type Infer, record, textOf } from '../../src/engine/core/schema.ts'
+import { randomId } from '../../src/network/identity/random-id.ts'
+import { linkFields, parseRoomLink, RoomLinkError, roomLink } from '../../src/network/room/link.ts'
+import { relaysOfPage, siteOfPage } from '../../src/network/room/site.ts'
+import {
+  createWriterProof,
+  documentIdOf,
+  newDocumentKeys,
+  type WritePermit,
+} from '../../src/services/documents/write-permission.ts'
+
+export const noteKind = enumOf('text', 'board')
+export type NoteKind = Infer<typeof noteKind>
+
+/** Links to the former Documents page name other documents, have no password, and may have a grant or no owner. */
+export const noteAccess = record({
+  room: textOf(256),
+  password: textOf(256),
+  document: textOf(256),
+  owner: textOf(64),
+  secret: textOf(64),
+  grant: textOf(128),
+  /** Only the user can change `ask` to `allowed`. A link or a file never does. */
+  publicServers: enumOf('unused', 'ask', 'allowed'),
+})
+export type NoteAccess = Infer<typeof noteAccess>
+
+const documentName = 'note'
+
+/** A static host has no relay, so its devices can meet only through public servers. */
+export const hasRelay = (): boolean => relaysOfPage().length > 0
+
+/** Call this only when the user has asked to share, and has been told about any public servers. */
+export function newAccess(): NoteAccess {
+  const { secretKey: secret, publicKey: owner } = newDocumentKeys()
+  const publicServers = hasRelay() ? 'unused' : 'allowed'
+  return { room: randomId(), password: randomId() + randomId(), document: documentName, owner, secret, grant: '', publicServers }
+}
+
+export const canEdit = (access: NoteAccess | null): boolean => access === null || access.owner === '' || access.secret !== ''
+
+export const permitOf = ({ secret, grant }: NoteAccess): WritePermit | null =>
+  secret === '' ? null : { secretKey: secret, ...(grant !== '' && { grant }) }
+
+export const isSameNote = (one: NoteAccess | null, other: NoteAccess | null): boolean =>
+  one !== null && (['room', 'password', 'document', 'owner'] as const).every(field => one[field] === other?.[field])
+
+/** The key comes last, so that a link which was cut short is recognized as damaged. */
+export function linkTo(kind: NoteKind, access: NoteAccess, right: 'edit' | 'view'): string {
+  const { room, password, document, owner, secret, grant, publicServers } = access
+  const isEdit = right === 'edit'
+  const fields = {
+    kind: kind === 'board' ? kind : '',
+    document: document === documentName ? '' : document,
+    key: isEdit && grant === '' ? '' : owner,
+    ...(isEdit && { grant, secret }),
+  }
+  const address = {
+    room,
+    site: siteOfPage(),
+    relays: relaysOfPage().map(relay => new URL(relay, location.href).href),
+    ...(publicServers !== 'unused' && { meet: 'anywhere' as const }),
+    ...(password !== '' && { password }),
+    hasPassword: password !== '',
+  }
+  const link = roomLink(
+    { address },
+    { includePassword: true, fields: Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '')) },
+  )
+  return Object.assign(new URL(link), { search: '' }).href // The recipient's browser chooses their language.
+}
+
+/** Null if the URL names no room. Throws `RoomLinkError` if it is damaged. */
+export function parseNoteLink(link: string): { readonly kind: NoteKind; readonly access: NoteAccess; readonly site: string } | null {
+  const address = parseRoomLink(link)
+  if (address === null) return null
+  const fields = linkFields(link)
+  const secret = fields.get('secret') ?? ''
+  const access: NoteAccess = {
+    room: address.room,
+    password: address.password ?? '',
+    document: fields.get('document') ?? documentName,
+    owner: fields.get('key') ?? (/^[0-9a-f]{64}$/.test(secret) ? toHex(publicKeyOf(fromHex(secret))) : ''),
+    secret,
+    grant: fields.get('grant') ?? '',
+    publicServers: address.meet === 'anywhere' ? 'ask' : 'unused',
+  }
+  if (!isValidAccess(access)) throw new RoomLinkError('invalid', 'This is not a complete link to a note.')
+  return { kind: fields.get('kind') === 'board' ? 'board' : 'text', access, site: address.site }
+}
+
+export function isValidAccess(access: NoteAccess): boolean {
+  const { room, password, document: name, owner } = access
+  if (!accepts(noteAccess, access) || room === '' || room.length > 64 || name === '') return false
+  if (name === documentName && (password === '' || owner === '')) return false
+  const permit = permitOf(access)
+  if (owner === '') return permit === null
+  try {
+    if (permit === null) documentIdOf({ name, owner })
+    else createWriterProof({ name, owner }, peerId('alone'), permit)
+    return true
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,424 @@
+// The Notes app: a list of notes next to a <swarm-editor> or a <swarm-board>. A note that syncs in the background is simply one
+// more of those elements, hidden, so it also keeps its caret and its undo history.
+
+import { html, LitElement, nothing, type TemplateResult } from 'lit'
+import { guard } from 'lit/directives/guard.js'
+import { live } from 'lit/directives/live.js'
+import { literal, html as staticHtml } from 'lit/static-html.js'
+import type { SwarmEditor } from '../../src/elements/documents/editor/swarm-editor.ts'
+import type { DocumentEventMap } from '../../src/elements/documents/events.ts'
+import { loadElement } from '../../src/elements/element-loaders.ts'
+import { baseStyles } from '../../src/elements/shared/base-styles.ts'
+import { downloadFile } from '../../src/elements/shared/download-file.ts'
+import { LocalizeController } from '../../src/elements/shared/localize-controller.ts'
+import { bool, enumOf, record } from '../../src/engine/core/schema.ts'
+import type { Translator } from '../../src/locales/translator.ts'
+import { linkFields, RoomLinkError } from '../../src/network/room/link.ts'
+import { load, save } from '../../src/services/page/web-storage.ts'
+import { memoryStorage } from '../../src/storage/memory.ts'
+import { openStorage } from '../../src/storage/open-storage.ts'
+import { StorageError } from '../../src/storage/storage.ts'
+import { replacePageUrl } from '../shared/page-url.ts'
+import { canEdit, type NoteAccess, type NoteKind, parseNoteLink, permitOf } from './access.ts'
+import { displayedTitle, fieldsOf, fileNameOf, markdownOf, titleLengthMax } from './content.ts'
+import { copyEarlierDocuments, followEarlierLink } from './earlier-documents.ts'
+import type { ImportError, Job } from './files.ts'
+import { type Note, NoteLibrary, storageKeyOf } from './library.ts'
+import { renderNoteList, renderTrash } from './note-list.ts'
+import { OpenNotes } from './open-notes.ts'
+import { NoteSearch } from './search.ts'
+import { publicServersText, ShareDialog } from './share-dialog.ts'
+import { notesStyles } from './styles.ts'
+
+const preferencesKey = 'tabswarm notes view'
+const preferences = record({ view: enumOf('write', 'split', 'read'), authors: bool })
+
+const tags = { text: literal`swarm-editor`, board: literal`swarm-board` }
+
+/** Shown above the note until it is closed or replaced. */
+interface Notice {
+  readonly text: string
+  readonly isError?: boolean
+  readonly action?: { readonly label: string; readonly run: () => void }
+}
+
+export class NotesApp extends LitElement {
+  static override readonly styles = [baseStyles, notesStyles]
+  static override readonly properties = { query: { state: true }, notice: { state: true }, isPersisted: { state: true } }
+
+  declare private query: string
+  declare private notice: Notice | null
+  /** Whether the browser has promised not to evict this site's data. */
+  declare private isPersisted: boolean
+  readonly #language = new LocalizeController(this, 'site')
+  readonly #shareDialog = new ShareDialog(this)
+  #library!: NoteLibrary
+  #open!: OpenNotes
+  #search!: NoteSearch
+  #isStarted = false
+  #hasAskedToPersist = false
+  /** Every note that has had an element. Each keeps its place, because moving an element would close its document. */
+  readonly #mountedIds = new Set<string>()
+  #preferences = load('localStorage', preferencesKey, preferences) ?? { view: 'write', authors: true }
+  /** The note that gets the focus as soon as it is open. */
+  #idToFocus: string | null = null
+
+  constructor() {
+    super()
+    this.query = ''
+    this.notice = null
+    this.isPersisted = false
+  }
+
+  protected override async firstUpdated(): Promise<void> {
+    const [storage] = await Promise.all([openStorage().catch(() => memoryStorage()), this.#language.loaded])
+    const library = new NoteLibrary(storage)
+    this.#library = library
+    this.#open = new OpenNotes(library, () => void this.#askToPersist())
+    this.#search = new NoteSearch(library, () => this.requestUpdate())
+    await library.refresh()
+    await this.#attempt(() => copyEarlierDocuments(library))
+    if (library.loadError !== null)
+      this.notice = { text: this.#t('Some notes could not be read, and were left untouched. {reason}', { reason: library.loadError.message }), isError: true }
+    await this.#followUrl()
+    this.#isStarted = true
+    this.requestUpdate()
+
+    library.subscribe(() => {
+      // It may have been deleted here or in another tab.
+      if (this.#open.currentId !== null && this.#current === undefined) void this.#showLatest()
+      this.requestUpdate()
+    })
+    addEventListener('hashchange', () => void this.#followUrl())
+    // A frozen page misses the other tabs' messages.
+    addEventListener('pageshow', ({ persisted }) => persisted && void library.refresh())
+    addEventListener('beforeunload', event => this.#open.hasUnsavedEdits && event.preventDefault())
+    setInterval(() => this.requestUpdate(), 60_000) // The list says how long ago each note was edited.
+    this.isPersisted = (await navigator.storage?.persisted().catch(() => false)) ?? false
+    await this.#attempt(() => library.purgeExpired())
+  }
+
+  get #t(): Translator {
+    return this.#language.t
+  }
+
+  get #notes(): Note[] {
+    return this.#library.notes.filter(({ deletedMs }) => deletedMs === null)
+  }
+
+  get #current(): Note | undefined {
+    const note = this.#library.get(this.#open.currentId ?? '')
+    return note?.deletedMs === null ? note : undefined
+  }
+
+  get #currentElement(): HTMLElement | null {
+    return this.renderRoot.querySelector('.note:not([hidden])')
+  }
+
+  protected override updated(): void {
+    const note = this.#isStarted ? this.#current : undefined
+    if (note === undefined) return
+    document.title = `${displayedTitle(note, this.#t)} · Tabswarm`
+    if (this.#idToFocus !== note.id || this.#open.docOf(note.id) === undefined) return
+    this.#idToFocus = null
+    const element = this.#currentElement!
+    const isUntitledBoard = note.kind === 'board' && note.title === ''
+    ;(isUntitledBoard ? element.querySelector('input')! : element).focus()
+  }
+
+  protected override render(): TemplateResult | typeof nothing {
+    if (!this.#isStarted) return nothing
+    const t = this.#t
+    const current = this.#current
+    const wanted = this.#open.wantedIds
+    for (const id of wanted) this.#mountedIds.add(id)
+    return html`${this.#renderSidebar(t)}
+      <main>
+        <h1 class="unseen">${t('Notes')}</h1>
+        ${this.#renderNotice(t)}
+        ${[...this.#mountedIds].map(id => (wanted.has(id) ? this.#renderNote(this.#library.get(id)!, t) : nothing))}
+      </main>
+      ${current && this.#shareDialog.render({ note: current, notes: this.#notes, setAccess: access => this.#setAccess(current, access), t })}`
+  }
+
+  /** On a phone, this is a drawer. */
+  #renderSidebar(t: Translator): TemplateResult {
+    const { matches, isComplete } = this.#search.find(this.query, this.#notes, t)
+    const trashActions = {
+      restore: (note: Note) => this.#undelete(note),
+      purge: (note: Note) =>
+        confirm(t('Delete “{title}” and its history permanently?', { title: displayedTitle(note, t) })) &&
+        this.#attempt(() => this.#library.purge(note.id)),
+    }
+    const openFirstMatch = (event: SubmitEvent) => {
+      event.preventDefault()
+      if (matches[0] !== undefined) this.#navigate(matches[0].note.id)
+    }
+    return html`<nav id="sidebar" popover aria-label=${t('Your notes')}>
+      <div class="row">
+        <button type="button" class="primary" @click=${() => this.#create('text')}>${t('New note')}</button>
+        <button type="button" @click=${() => this.#create('board')}>${t('New board')}</button>
+      </div>
+      <form role="search" @submit=${openFirstMatch}>
+        <input type="search" aria-label=${t('Search your notes')} placeholder=${t('Search your notes')} .value=${this.query}
+          @input=${({ target }: Event) => (this.query = (target as HTMLInputElement).value)} />
+      </form>
+      <div class="list" @click=${({ target }: Event) => (target as Element).closest('a[aria-current]') && this.#show(this.#current!)}>
+        ${renderNoteList(matches, this.#open.currentId, t)}
+        <p class="quiet" role="status">${!isComplete ? t('Searching…') : matches.length === 0 ? t('No notes match.') : nothing}</p>
+        ${renderTrash(this.#library.notes.filter(({ deletedMs }) => deletedMs !== null), trashActions, t)}
+      </div>
+      <footer>
+        <p class="quiet">${this.isPersisted ? t('Notes are stored in this browser.') : t('Notes are stored in this browser, which may clear them. Keep a backup.')}</p>
+        <p>
+          <button type="button" class="link" @click=${() => this.renderRoot.querySelector<HTMLElement>('[type=file]')!.click()}>${t('Import or restore')}</button> ·
+          <button type="button" class="link" @click=${() => this.#backUp()}>${t('Back up all')}</button>
+        </p>
+        <input type="file" hidden multiple accept=".md,.markdown,.txt,.zip" @change=${({ target }: Event) => this.#import(target as HTMLInputElement)} />
+      </footer>
+    </nav>`
+  }
+
+  #renderNotice(t: Translator): TemplateResult {
+    const { notice } = this
+    const current = this.#current
+    const allow = () => this.#attempt(() => this.#library.change(current!.id, { access: { ...current!.access!, publicServers: 'allowed' } }))
+    return html`<div class="notice ${notice?.isError ? 'bad' : ''}" ?hidden=${notice === null}>
+        <p role=${notice?.isError ? 'alert' : 'status'}>${notice?.text}</p>
+        ${notice?.action && html`<button type="button" class="action" @click=${notice.action.run}>${notice.action.label}</button>`}
+        <button type="button" @click=${() => (this.notice = null)}>${t('Close')}</button>
+      </div>
+      ${
+        current?.access?.publicServers === 'ask'
+          ? html`<div class="notice"><p>${publicServersText(t)}</p>
+            <button type="button" class="primary" @click=${allow}>${t('Use public servers')}</button></div>`
+          : nothing
+      }`
+  }
+
+  #renderNote(note: Note, t: Translator): TemplateResult {
+    const { id, kind, access } = note
+    if (kind === 'board') void loadElement('swarm-board')
+    const isCurrent = id === this.#open.currentId
+    const onOpened = ({ detail }: DocumentEventMap['swarm-document-opened']) => {
+      this.#open.handleOpened(note, detail.document)
+      this.requestUpdate()
+    }
+    return staticHtml`<${tags[kind]} class="note" role="group" aria-label=${displayedTitle(note, t)} loading="eager" ?hidden=${!isCurrent}
+      storage-key=${storageKeyOf(id)} document=${access?.document ?? storageKeyOf(id)}
+      room=${access?.room ?? ''} password=${access?.password ?? ''} owner=${access?.owner ?? ''} .permit=${guard([access], () => access && permitOf(access))}
+      meet=${access?.publicServers === 'allowed' ? 'anywhere' : ''} ?expect-content=${Boolean(access?.owner)}
+      view=${guard([canEdit(access)], () => this.#firstViewOf(note))} .authors=${this.#preferences.authors}
+      @swarm-document-opened=${onOpened} @swarm-document-closed=${() => this.#open.handleClosed(id)} @swarm-editor-view=${this.#savePreferences}>
+      ${isCurrent ? this.#renderNoteControls(note, t) : nothing}
+    </${tags[kind]}>`
+  }
+
+  #renderNoteControls(note: Note, t: Translator): TemplateResult {
+    const doc = this.#open.docOf(note.id)
+    const boardTitle = note.kind === 'board' && doc !== undefined ? fieldsOf(doc).get('title') : ''
+    const item = (label: string, run: () => unknown) =>
+      html`<button type="button" popovertarget="actions" popovertargetaction="hide" @click=${run}>${label}</button>`
+    return html`<div slot="title" class="title">
+        <button type="button" class="icon drawer" popovertarget="sidebar" aria-label=${t('Your notes')}>
+          <svg viewBox="0 0 16 16" aria-hidden="true"><rect x="1.5" y="2.5" width="13" height="11" rx="2" /><path d="M6 2.5v11" /></svg>
+          <span>${t('Notes')}</span>
+        </button>
+        ${
+          note.kind === 'board' && doc !== undefined && (note.access === null || doc.store.clients.size > 0 || note.access.owner === '')
+            ? html`<input aria-label=${t('Title of the board')} placeholder=${t('Untitled board')} maxlength=${titleLengthMax} ?readonly=${!canEdit(note.access)}
+              .value=${live(typeof boardTitle === 'string' ? boardTitle : '')} @input=${({ target }: Event) => fieldsOf(doc).set('title', (target as HTMLInputElement).value)} />`
+            : nothing
+        }
+      </div>
+      <div slot="actions" class="row">
+        <button type="button" class="primary" aria-haspopup="dialog" @click=${() => this.#shareDialog.open()}>${t('Share')}</button>
+        <button type="button" class="icon more" popovertarget="actions" aria-label=${t('More actions')}>
+          <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M3 8h.01M8 8h.01M13 8h.01" /></svg>
+        </button>
+        <div id="actions" popover>
+          ${doc && item(t('Download Markdown'), () => downloadFile(`${fileNameOf(displayedTitle(note, t))}.md`, new Blob([markdownOf(note.kind, doc, t)], { type: 'text/markdown' })))}
+          ${doc && item(t('Print'), () => (note.kind === 'text' ? (this.#currentElement as SwarmEditor).print() : print()))}
+          ${item(note.access === null ? t('Delete') : t('Delete from this device'), () => this.#delete(note))}
+        </div>
+      </div>`
+  }
+
+  #firstViewOf({ access, title }: Note): SwarmEditor['view'] {
+    const { view } = this.#preferences
+    if (!canEdit(access)) return 'read'
+    return view === 'read' && title === '' ? 'write' : view
+  }
+
+  readonly #savePreferences = ({ target }: Event): void => {
+    const { view, authors } = target as SwarmEditor
+    this.#preferences = { view: canEdit(this.#current!.access) ? view : this.#preferences.view, authors }
+    save('localStorage', preferencesKey, this.#preferences)
+    this.requestUpdate()
+  }
+
+  /** The URL holds either a link from the Share dialog, or the ID of a note on this device. */
+  async #followUrl(): Promise<void> {
+    const library = this.#library
+    const id = linkFields(location.href).get('note')
+    const linked = await this.#attempt(async () => {
+      const link = parseNoteLink(location.href)
+      if (link === null) return undefined
+      await library.refresh()
+      await followEarlierLink(library, link.access, link.site)
+      return await library.follow(link.kind, link.access)
+    })
+    const note = linked ?? this.#notes.find(one => one.id === id)
+    if (note !== undefined) return this.#show(note)
+    if (id !== null && !library.isTaken(id))
+      this.notice = { text: this.#t('That note is not on this device. To open someone else’s note, ask them for a link from its Share dialog.'), isError: true }
+    await this.#showLatest()
+  }
+
+  async #showLatest(): Promise<void> {
+    this.#open.currentId = null
+    const [latest] = this.#notes.sort((one, other) => other.openedMs - one.openedMs)
+    this.#show(latest ?? (await this.#library.create('text')))
+  }
+
+  #navigate(id: string): void {
+    if (id !== this.#open.currentId) history.pushState(null, '', `#note=${id}`)
+    this.#show(this.#library.get(id)!)
+  }
+
+  /** A link's secrets leave the address bar once they are saved, so that copying the address never grants access by accident. */
+  #show({ id, access }: Note): void {
+    if (this.#library.isSaved(id) || access === null) replacePageUrl(`#note=${id}`)
+    if (id !== this.#open.currentId) this.#shareDialog.close()
+    this.#open.currentId = this.#idToFocus = id
+    this.renderRoot.querySelector<HTMLElement>('#sidebar:popover-open')?.hidePopover()
+    void this.#library.summarize(id, { openedMs: Date.now() })
+    this.requestUpdate()
+  }
+
+  async #create(kind: NoteKind): Promise<void> {
+    const current = this.#current
+    const isBlank = current?.kind === kind && current.access === null && this.#open.docOf(current.id)?.store.clients.size === 0
+    this.query = ''
+    this.#navigate((isBlank ? current : await this.#library.create(kind)).id)
+  }
+
+  async #delete(note: Note): Promise<void> {
+    const t = this.#t
+    await this.#attempt(async () => {
+      await this.#library.change(note.id, { deletedMs: Date.now() })
+      const title = displayedTitle(note, t)
+      this.notice = {
+        text: note.access === null ? t('“{title}” was deleted.', { title }) : t('“{title}” was deleted from this device. Others keep their copies.', { title }),
+        action: { label: t('Undo'), run: () => void this.#undelete(note) },
+      }
+    })
+  }
+
+  async #undelete({ id }: Note): Promise<void> {
+    this.notice = null
+    await this.#attempt(async () => {
+      await this.#library.change(id, { deletedMs: null })
+      this.#navigate(id)
+    })
+  }
+
+  async #setAccess({ id, kind }: Note, access: NoteAccess | null): Promise<string | null> {
+    const doc = this.#open.docOf(id)
+    // Other devices take a document without any edit for one that has not arrived yet.
+    if (this.#library.get(id)?.access === null && doc?.store.clients.size === 0) fieldsOf(doc).set('kind', kind)
+    return await this.#library.change(id, { access }).then(
+      () => null,
+      error => errorText(error, this.#t),
+    )
+  }
+
+  async #backUp(): Promise<void> {
+    const t = this.#t
+    await this.#runJob(async job => {
+      const { backUp } = await import('./files.ts')
+      const { file, count, damaged } = await backUp(job, t)
+      downloadFile(`notes-${new Date().toLocaleDateString('sv')}.zip`, file) // Swedish dates are ISO dates in local time.
+      const sentences = [
+        t('{count, plural, one {Backed up # note.} other {Backed up # notes.}} The file also contains history and links, so keep it private.', { count }),
+        ...damaged.map(note => t('Part of “{title}” is damaged and was left out.', { title: displayedTitle(note, t) })),
+        ...(this.#library.loadError === null ? [] : [t('Some notes could not be read, and were left untouched. {reason}', { reason: this.#library.loadError.message })]),
+      ]
+      return { text: sentences.join(' '), isError: sentences.length > 1 }
+    })
+  }
+
+  async #import(input: HTMLInputElement): Promise<void> {
+    const t = this.#t
+    const files = [...input.files!]
+    input.value = '' // Choosing the same file again counts as a change.
+    await this.#runJob(async job => {
+      const { importFile } = await import('./files.ts')
+      const countBefore = this.#library.notes.length
+      const problems: string[] = []
+      let [presentCount, copyCount] = [0, 0]
+      for (const file of files) {
+        try {
+          const imported = await importFile(file, job)
+          presentCount += imported.presentCount
+          copyCount += imported.copyCount
+          if (imported.added[0] !== undefined && file === files.at(-1)) this.#navigate(imported.added[0])
+        } catch (error) {
+          job.signal.throwIfAborted()
+          problems.push(`${file.name}: ${errorText(error, t)}`)
+        }
+      }
+      const count = this.#library.notes.length - countBefore
+      const sentences = [
+        ...problems,
+        t('{count, plural, =0 {No notes were added.} one {Added # note.} other {Added # notes.}}', { count }),
+        presentCount > 0 && t('{count, plural, one {# note was already here.} other {# notes were already here.}}', { count: presentCount }),
+        copyCount > 0 && t('{count, plural, one {# note differs from the one here, so it was added as a private copy.} other {# notes differ from the ones here, so they were added as private copies.}}', { count: copyCount }),
+      ]
+      return { text: sentences.filter(Boolean).join(' '), isError: problems.length > 0 }
+    })
+  }
+
+  async #runJob(run: (job: Job) => Promise<Notice>): Promise<void> {
+    const t = this.#t
+    const canceled = new AbortController()
+    const action = { label: t('Cancel'), run: () => canceled.abort() }
+    this.renderRoot.querySelector<HTMLElement>('#sidebar:popover-open')?.hidePopover()
+    this.query = ''
+    this.notice = await run({
+      library: this.#library,
+      openDocOf: id => this.#open.docOf(id),
+      signal: canceled.signal,
+      onProgress: (done, total) => (this.notice = { text: t('Working on note {number} of {total}…', { number: done + 1, total }), action }),
+    }).catch(error => (canceled.signal.aborted ? { text: t('Canceled.') } : { text: errorText(error, t), isError: true }))
+  }
+
+  /** Firefox asks the user, so this waits until there is something to keep. */
+  async #askToPersist(): Promise<void> {
+    if (this.#hasAskedToPersist || this.isPersisted) return
+    this.#hasAskedToPersist = true
+    this.isPersisted = (await navigator.storage?.persist().catch(() => false)) ?? false
+  }
+
+  async #attempt<Result>(run: () => Promise<Result>): Promise<Result | undefined> {
+    try {
+      return await run()
+    } catch (error) {
+      this.notice = { text: errorText(error, this.#t), isError: true }
+      return undefined
+    }
+  }
+}
+
+function errorText(error: unknown, t: Translator): string {
+  if (error instanceof RoomLinkError) return t('This link is incomplete or damaged. Ask for it again, and copy all of it.')
+  if (error instanceof StorageError && error.reason === 'full')
+    return t('There is no storage space left. Your notes are unchanged. Free some space and try again.')
+  const { name, message, reason } = error as ImportError
+  if (name !== 'ImportError') return t('Something went wrong: {reason}', { reason: message })
+  if (reason === 'notText') return t('This is neither a Markdown file in UTF-8 nor a backup.')
+  if (reason === 'tooLarge') return t('This file is larger than 16 MB.')
+  return reason === 'newer'
+    ? t('A newer version of Notes made this backup. Reload the page to update.')
+    : t('This file is damaged, or is not a backup of Notes.')
+}
