@@ -1,4 +1,4 @@
-// The `tabswarm peer` command, which keeps a room's documents on disk and serves them until it is stopped.
+// The `tabswarm peer` command, which keeps the documents of one or more rooms on disk and serves them until it is stopped.
 
 import { readFileSync } from 'node:fs'
 import { isRecord } from '../../engine/core/schema.ts'
@@ -6,30 +6,38 @@ import type { PeerEvent, PeerOptions } from '../../server/peer/peer.ts'
 import { BadArgument, type ParsedArguments } from '../arguments.ts'
 import type { Command } from '../command-definition.ts'
 import { continueAfterExceptions, waitForStopSignal, writeLogLine } from '../long-running-process.ts'
+import { readTextFile } from '../read-text-file.ts'
 
 export const runPeer: Command = {
   name: 'peer',
-  positionalsUsage: 'LINK',
-  description: "Keeps a room's documents on disk and serves them after every browser has closed.",
+  positionalsUsage: 'LINK...',
+  description: 'Keeps notes and other documents on disk and serves them after every browser has closed.',
   options: {
     data: { valueName: 'DIR', description: "Where to keep the documents and the peer's identity. Required." },
+    links: {
+      valueName: 'FILE',
+      description: 'Reads links from a file, one per line, to keep them off the command line.',
+    },
     permits: { valueName: 'FILE', description: 'A JSON list of write permits, for documents that have an owner.' },
     name: { valueName: 'TEXT', description: 'The name that other members see; default: Always-on peer.' },
   },
   async run(args, io) {
-    const options = parsePeerOptions(args)
-    const log = (event: PeerEvent) => (args.has('json') ? writeLogLine(io, event) : io.writeOutput(describe(event)))
-    const { startPeer } = await import('../../server/peer/peer.ts') // Other commands should not have to load libp2p.
+    const links = readLinks(args)
+    const options = { ...parsePeerOptions(args), link: links.map(({ link }) => link) }
+    const log = (event: PeerEvent) =>
+      args.has('json') ? writeLogLine(io, event) : io.writeOutput(prefixOf(event, links) + describe(event))
+    const { PeerLinkError, startPeer } = await import('../../server/peer/peer.ts') // Other commands should not have to load libp2p.
     try {
       const peer = await startPeer({ ...options, log })
       continueAfterExceptions(io, 'peer')
       await waitForStopSignal(io)
       await peer.stop()
     } catch (error) {
-      const { name, message, reason } = error as Error & { readonly reason?: string }
-      const hint = reason === 'needsPassword' ? ' Set TABSWARM_PASSWORD.' : ''
-      if (name === 'RoomLinkError') throw new BadArgument('LINK', message + hint)
-      io.writeError(message)
+      if (error instanceof PeerLinkError) {
+        const hint = error.reason === 'needsPassword' ? ' Set TABSWARM_PASSWORD.' : ''
+        throw new BadArgument(links[error.linkIndex]!.source, error.message + hint)
+      }
+      io.writeError((error as Error).message)
       return 1
     }
     if (args.has('json')) writeLogLine(io, { event: 'stopped' })
@@ -38,13 +46,32 @@ export const runPeer: Command = {
   },
 }
 
-function parsePeerOptions(args: ParsedArguments): PeerOptions {
-  const link = args.onlyPositional('LINK')
+interface GivenLink {
+  readonly link: string
+  /** Where the user wrote it. Messages show this instead of the link, which holds secrets. */
+  readonly source: string
+}
+
+function readLinks(args: ParsedArguments): GivenLink[] {
+  const path = args.textOption('links')
+  // The error about a missing file would quote the link.
+  if (path?.includes('room=')) throw new BadArgument('--links', 'expected a file of links, got a link')
+  const lines = path === null ? [] : readTextFile('--links', path).split('\n')
+  const links = [
+    ...args.positionals.map((link, index, all) => ({ link, source: all.length === 1 ? 'LINK' : `LINK ${index + 1}` })),
+    ...lines
+      .map((line, index) => ({ link: line.trim(), source: `${path}:${index + 1}` }))
+      .filter(({ link }) => link !== '' && !link.startsWith('#')),
+  ]
+  if (links.length === 0) throw new BadArgument('LINK', 'expected at least one, here or in the file of --links')
+  return links
+}
+
+function parsePeerOptions(args: ParsedArguments): Omit<PeerOptions, 'link'> {
   const [dataDirectory, permitsFile, name] = ['data', 'permits', 'name'].map(option => args.textOption(option))
   if (!dataDirectory) throw new BadArgument('--data', 'expected a directory for the documents, got nothing')
   const password = process.env.TABSWARM_PASSWORD
   return {
-    link,
     dataDirectory,
     ...(password && { password }),
     ...(permitsFile && { permits: readPermits(permitsFile) }),
@@ -87,10 +114,16 @@ const editProblems = {
 /** Names come from other members, and a line break in one could fake a log line. */
 const quote = JSON.stringify
 
+/** A note's room has a random name, so the link's source helps to recognize it. */
+const prefixOf = (event: PeerEvent, links: readonly GivenLink[]): string =>
+  links.length > 1 && 'room' in event ? `Room ${quote(event.room)} (${links[event.linkIndex]!.source}): ` : ''
+
 function describe(event: PeerEvent): string {
   switch (event.event) {
     case 'started':
       return `Always-on peer ${event.id} is starting for room ${quote(event.room)}. Press Ctrl-C to stop it.`
+    case 'view-link':
+      return 'This is a view link. The note cannot be served without its edit link.'
     case 'relay':
       return event.error === null
         ? `Connected to the relay ${event.url}.`
@@ -101,7 +134,7 @@ function describe(event: PeerEvent): string {
     case 'peer-leave':
       return `${event.name ? quote(event.name) : 'A member'} ${event.event === 'peer-join' ? 'joined' : 'left'} (${event.id}).`
     case 'other-password':
-      return 'A member uses a different password. If nobody joins, check TABSWARM_PASSWORD.'
+      return 'A member uses a different password. If nobody joins, check the link and TABSWARM_PASSWORD.'
     case 'incompatible': {
       const subject = `${event.kind === 'relay' ? 'The relay' : 'Member'} ${quote(event.id)}`
       return event.mustUpdate === 'self'
@@ -111,7 +144,7 @@ function describe(event: PeerEvent): string {
     case 'document':
       return event.isServed
         ? `Keeping ${quote(event.document)}.`
-        : `Keeping ${quote(event.document)}, but it has an owner and cannot be served without a write permit. See --permits.`
+        : `Keeping ${quote(event.document)}, but it has an owner and cannot be served without its edit link or a write permit. See --permits.`
     case 'document-recovered':
       return `Saving ${quote(event.document)} works again.`
     case 'document-warning': {

@@ -1,26 +1,27 @@
-// The always-on peer, published as `tabswarm/peer`. It is an ordinary room member that keeps the room's documents on disk.
+// The always-on peer, published as `tabswarm/peer`. It is an ordinary member of one or more rooms, and keeps their documents on disk.
 
 import WebSocket from 'ws'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { loadOrCreateSeed } from '../../network/identity/tab-identity.ts'
-import { joinOptionsOfLink, linkFields } from '../../network/room/link.ts'
 import type { Standing } from '../../network/roster/roster-state.ts'
 import type { Incompatibility } from '../../network/versions/version-tracker.ts'
 import { DocumentKeeper } from '../../services/documents/document-keeper.ts'
 import type { DocumentWarning, SharedDocument } from '../../services/documents/public-types.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { joinRoom, type RoomWithServices } from '../../services/join-room.ts'
-import { StorageError } from '../../storage/storage.ts'
+import { type KeyValueStorage, StorageError } from '../../storage/storage.ts'
 import { openDataDirectory } from './data-directory.ts'
+import { type LinkedRoom, roomsOfLinks } from './rooms-of-links.ts'
 
 export { DataDirectoryError } from './data-directory.ts'
+export { PeerLinkError } from './rooms-of-links.ts'
 
 export interface PeerOptions {
-  /** An element's invitation link, or one from `roomLink(room)`. */
-  readonly link: string
+  /** An element's invitation link, a note's edit link, or one from `roomLink(room)`. Pass a list to keep several rooms. */
+  readonly link: string | readonly string[]
   /** Created if it does not exist. */
   readonly dataDirectory: string
-  /** Needed if the room has a password that the link does not contain. */
+  /** Needed if the room has a password that the link does not contain. Of several links, only those that say `protected` use it. */
   readonly password?: string
   /** Let the peer serve documents that have an owner. Each permit is used for the documents that it is valid for. */
   readonly permits?: readonly WritePermit[]
@@ -31,8 +32,15 @@ export interface PeerOptions {
   readonly wireVersion?: number
 }
 
+/** Every event names its room and the position of that room's first link, except for errors about the whole data directory. */
 export type PeerEvent =
-  | { readonly event: 'started'; readonly id: PeerId; readonly room: string }
+  | (PeerRoomEvent & { readonly room: string; readonly linkIndex: number })
+  | { readonly event: 'error'; readonly message: string }
+
+export type PeerRoomEvent =
+  | { readonly event: 'started'; readonly id: PeerId }
+  /** The peer has only a note's view link and no permits, so it cannot serve the note. */
+  | { readonly event: 'view-link' }
   /** The peer has joined the room at this relay, or has failed to and keeps trying. */
   | { readonly event: 'relay'; readonly url: string; readonly error: string | null }
   /** In a room with an owner, the peer can only do its job as a `member`. */
@@ -48,73 +56,101 @@ export type PeerEvent =
   | { readonly event: 'document-recovered'; readonly document: string }
   | { readonly event: 'error'; readonly message: string }
 
-export interface AlwaysOnPeer {
+export interface KeptRoom {
   readonly room: RoomWithServices
   /** Use this instead of `openDocument(peer.room, name)`. The document stays open until the peer stops. */
   openDocument(name: string, options?: { readonly owner?: string }): Omit<SharedDocument, 'close'>
-  /** Saves everything, leaves the room and unlocks the directory. Then it rejects with a `StorageError` if any edits were not saved. */
+}
+
+/** Its own `room` and `openDocument` belong to the first link. */
+export interface AlwaysOnPeer extends KeptRoom {
+  /** In the order of the links. A room with several links appears once. */
+  readonly rooms: readonly KeptRoom[]
+  /** Saves everything, leaves the rooms and unlocks the directory. Then it rejects with a `StorageError` if any edits were not saved. */
   stop(): Promise<void>
 }
 
 /**
- * Resolves without waiting for a relay. Throws `RoomLinkError` if the link cannot work, and `DataDirectoryError` if another peer is
- * using the directory.
+ * Resolves without waiting for a relay. Throws `PeerLinkError`, which is a `RoomLinkError`, if a link cannot work, and
+ * `DataDirectoryError` if another peer is using the directory.
  */
 export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
-  const { dataDirectory, password, permits = [], name = 'Always-on peer', log = () => {} } = options
-  const access = password === undefined ? {} : { password }
-  const address = joinOptionsOfLink({ link: options.link, ...access })
-  const directory = await openDataDirectory(dataDirectory, ({ message }) => log({ event: 'error', message }))
-  const { storage } = directory
-  const logError = (subject: string, { message }: Error) => log({ event: 'error', message: `${subject}: ${message}` })
-  // A directory has one peer at a time, so its identity needs no slots.
-  const room = await loadOrCreateSeed(storage, 'always-on peer')
-    .then(seed =>
-      joinRoom({
-        ...address,
-        ...access,
-        name,
-        storage,
-        seed,
-        wireVersion: options.wireVersion,
-        openWebSocket: url => new WebSocket(url),
+  const linkedRooms = roomsOfLinks([options.link].flat(), options.password)
+  if (linkedRooms.length === 0) throw new TypeError('startPeer: expected at least one link')
+  const directory = await openDataDirectory(options.dataDirectory, ({ message }) =>
+    options.log?.({ event: 'error', message }),
+  )
+  const joined: JoinedRoom[] = []
+
+  /** Returns the names of the documents that could not be saved. */
+  async function close(): Promise<string[]> {
+    const unsaved = await Promise.all(
+      joined.map(async ({ room, keeper }) => {
+        const names = await keeper.close()
+        await room.leave()
+        return joined.length === 1 ? names : names.map(name => `${name} in room ${JSON.stringify(room.address!.room)}`)
       }),
     )
-    .catch(async error => {
-      await directory.close()
-      throw error
-    })
-  const keeper = new DocumentKeeper(room, {
-    permits: [...permits, ...permitsInLink(options.link)],
-    onOpened: document => logDocument(document, log),
-    onError: (document, error) => logError(`Cannot open "${document}"`, error),
-  })
-  log({ event: 'started', id: room.self, room: address.room })
-  logRoom(room, log)
+    await directory.close()
+    return unsaved.flat()
+  }
+
+  try {
+    // A directory has one peer at a time, so its identity needs no slots. All of its rooms share that identity.
+    const seed = await loadOrCreateSeed(directory.storage, 'always-on peer')
+    for (const linked of linkedRooms) joined.push(await keepRoom(linked, directory.storage, seed, options))
+  } catch (error) {
+    await close()
+    throw error
+  }
 
   let stopping: Promise<void> | undefined
   async function stop(): Promise<void> {
-    const unsaved = await keeper.close()
-    await room.leave()
-    await directory.close()
+    const unsaved = await close()
     if (unsaved.length > 0)
       throw new StorageError('failed', `Could not save the latest edits to: ${unsaved.join(', ')}.`)
   }
-  return {
-    room,
-    openDocument: (name, { owner } = {}) => keeper.pin({ name, owner }),
-    stop: () => (stopping ??= stop()),
-  }
+  const rooms = joined.map(
+    ({ room, keeper }): KeptRoom => ({ room, openDocument: (name, { owner } = {}) => keeper.pin({ name, owner }) }),
+  )
+  return { ...rooms[0]!, rooms, stop: () => (stopping ??= stop()) }
 }
 
-/** The Documents page puts a writer's permit in the fragment of its link. */
-function permitsInLink(link: string): WritePermit[] {
-  const fields = linkFields(link)
-  const [secretKey, grant] = [fields.get('secret'), fields.get('grant')]
-  return secretKey === null ? [] : [{ secretKey, ...(grant !== null && { grant }) }]
+interface JoinedRoom {
+  readonly room: RoomWithServices
+  readonly keeper: DocumentKeeper
 }
 
-function logRoom(room: RoomWithServices, log: (event: PeerEvent) => void): void {
+async function keepRoom(
+  linked: LinkedRoom,
+  storage: KeyValueStorage,
+  seed: Uint8Array,
+  options: PeerOptions,
+): Promise<JoinedRoom> {
+  const { address, linkIndex } = linked
+  const log = (event: PeerRoomEvent) => options.log?.({ ...event, room: address.room, linkIndex })
+  const room = await joinRoom({
+    ...address,
+    relays: [...linked.relays],
+    name: options.name ?? 'Always-on peer',
+    storage,
+    seed,
+    wireVersion: options.wireVersion,
+    openWebSocket: url => new WebSocket(url),
+  })
+  const permits = [...(options.permits ?? []), ...linked.permits]
+  const keeper = new DocumentKeeper(room, {
+    permits,
+    onOpened: document => logDocument(document, log),
+    onError: (document, { message }) => log({ event: 'error', message: `Cannot open "${document}": ${message}` }),
+  })
+  log({ event: 'started', id: room.self })
+  if (linked.hasViewLink && permits.length === 0) log({ event: 'view-link' })
+  logRoom(room, log)
+  return { room, keeper }
+}
+
+function logRoom(room: RoomWithServices, log: (event: PeerRoomEvent) => void): void {
   // A relay that is down is retried every two seconds, so only changes are logged.
   const joinedRelays = new Map<string, boolean>()
   room.on('relay-change', ({ url, isJoined, error }) => {
@@ -138,7 +174,7 @@ function logRoom(room: RoomWithServices, log: (event: PeerEvent) => void): void 
   })
 }
 
-function logDocument(opened: SharedDocument, log: (event: PeerEvent) => void): void {
+function logDocument(opened: SharedDocument, log: (event: PeerRoomEvent) => void): void {
   const document = opened.name
   log({ event: 'document', document, isServed: opened.status.canWrite })
   opened.on('warning', warning => log({ event: 'document-warning', document, warning }))

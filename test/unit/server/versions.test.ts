@@ -43,7 +43,7 @@ it('tells an outdated always-on peer, the updated members and its own operator',
   const outdatedPeer = { kind: 'peer', id: peer.room.self, mustUpdate: 'other', version: wireVersion }
   const newerRelay = { kind: 'relay', id: urlOf(relay), mustUpdate: 'self', version: nextVersion }
   await eventually(() => [early.incompatibilities, peer.room.incompatibilities]).toEqual([[outdatedPeer], [newerRelay]])
-  expect(peerLog).toHaveBeenCalledWith({ event: 'incompatible', ...newerRelay })
+  expect(peerLog).toHaveBeenCalledWith({ event: 'incompatible', ...newerRelay, room: 'team', linkIndex: 0 })
   expect(relayLog).toHaveBeenCalledWith({
     event: 'incompatible',
     peer: peer.room.self,

@@ -11,7 +11,8 @@ import { roomLink } from '../../../../src/network/room/link.ts'
 import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
 import { startPeer } from '../../../../src/server/peer/peer.ts'
 import { type RelayOptions, startRelay } from '../../../../src/server/server.ts'
-import { openDocument } from '../../../../src/services/documents/open-document.ts'
+import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
+import { newDocumentKeys } from '../../../../src/services/documents/write-permission.ts'
 import {
   createReplicatedState,
   joinReplicatedState,
@@ -31,19 +32,120 @@ async function relayOn(options: RelayOptions = {}) {
   return { ...relay, stop, relays: [`ws://127.0.0.1:${relay.port}/relay`] }
 }
 
-function startCommand(link: string, directory: string, password = ''): PeerProcess {
-  const peer = new PeerProcess([link, '--data', files.path(directory)], { password })
+function startCommand(links: string | string[], directory: string, password = ''): PeerProcess {
+  const peer = new PeerProcess([...[links].flat(), '--data', files.path(directory)], { password })
   onTestFinished(async () => void (await peer.stop('SIGKILL')))
   return peer
 }
 
-async function join(options: JoinOptions) {
+async function join(options: JoinOptions, name = 'notes', access: OpenDocumentOptions = {}) {
   const room = await joinRoom({ ...options, storage: 'memory', openWebSocket: url => new WebSocket(url) })
-  const document = openDocument(room, 'notes', { storage: 'memory' })
+  const document = openDocument(room, name, { ...access, storage: 'memory' })
   const leave = () => document.close().then(() => room.leave())
   onTestFinished(leave)
   return { room, document, text: document.doc.getText('text'), leave, alwaysOn: () => document.status.alwaysOn }
 }
+
+/** A shared note as the Notes page creates it: a room with a password, and one document with an owner. */
+function newNote(room: string, port: number) {
+  const { secretKey, publicKey: owner } = newDocumentKeys()
+  const password = `password-of-${room}`
+  const link = `http://127.0.0.1:${port}/demo/notes.html#room=${room}&site=notes&relay=%2Frelay&password=${password}`
+  const [editLink, viewLink] = [`${link}&secret=${secretKey}`, `${link}&key=${owner}`]
+  return {
+    editLink,
+    viewLink,
+    secrets: [password, secretKey, owner],
+    edit: () => join({ link: editLink }, 'note', { owner, permit: { secretKey } }),
+    view: () => join({ link: viewLink }, 'note', { owner }),
+  }
+}
+
+async function saveOnPeer(note: ReturnType<typeof newNote>, text: string): Promise<void> {
+  const writer = await note.edit()
+  writer.text.insert(0, text)
+  await eventually(writer.alwaysOn).toBe('saved')
+  await writer.leave()
+}
+
+/** Returns the members that the reader has met. */
+async function expectServed(note: ReturnType<typeof newNote>, text: string): Promise<string[]> {
+  const reader = await note.view()
+  await eventually(() => reader.text.toString()).toBe(text)
+  const members = [...reader.room.peers.keys()]
+  await reader.leave()
+  return members
+}
+
+it('serves each of two notes to a reader after it is killed, and logs their rooms but no secrets', async () => {
+  const { port } = await relayOn()
+  const [agenda, budget] = [newNote('agenda', port), newNote('budget', port)]
+  const first = startCommand([agenda.editLink, budget.editLink], 'two')
+  await Promise.all([saveOnPeer(agenda, 'Agenda'), saveOnPeer(budget, 'Budget')])
+  await first.stop('SIGKILL')
+
+  const links = files.write('two.txt', `${budget.viewLink}\n${agenda.editLink}\n${budget.editLink}\n`)
+  const second = startCommand(['--links', links], 'two')
+  const id = await first.waitFor(/(?<=Always-on peer )\S+/)
+  expect(await Promise.all([expectServed(agenda, 'Agenda'), expectServed(budget, 'Budget')])).toEqual([[id], [id]])
+  expect(await second.stop('SIGTERM')).toBe(0)
+
+  expect(first.output).toContain('Room "budget" (LINK 2): Keeping "note".')
+  expect(second.output).toContain(`Room "agenda" (${links}:2): Keeping "note".`)
+  expect(second.output.match(/^(?!Room "(agenda|budget)").+/gm)).toEqual(['Stopped. Everything is saved.'])
+  expect(second.output.match(/is starting|view link/g)).toEqual(['is starting', 'is starting'])
+  for (const secret of [...agenda.secrets, ...budget.secrets])
+    expect(first.output + second.output).not.toContain(secret)
+})
+
+it('stops serving a note whose link is dropped, and serves it again when the link returns', {
+  tags: ['full'],
+}, async () => {
+  const { port } = await relayOn()
+  const [kept, dropped] = [newNote('kept', port), newNote('dropped', port)]
+  const first = startCommand([dropped.editLink, kept.editLink], 'dropped')
+  await Promise.all([saveOnPeer(kept, 'Kept'), saveOnPeer(dropped, 'Dropped')])
+  await first.stop('SIGKILL')
+
+  const reader = await dropped.view()
+  await eventually(() => reader.room.discovery).toBe('online')
+  const second = startCommand(kept.editLink, 'dropped')
+  await expectServed(kept, 'Kept')
+  expect(await second.stop('SIGTERM')).toBe(0)
+  expect(reader.text.toString()).toBe('')
+  expect(second.output).not.toContain('"dropped"')
+
+  startCommand([kept.editLink, dropped.editLink], 'dropped')
+  await eventually(() => reader.text.toString()).toBe('Dropped')
+})
+
+it('serves 20 notes through a relay with the default limits', { tags: ['full'] }, async () => {
+  const { port } = await relayOn()
+  const notes = Array.from({ length: 20 }, (_, index) => newNote(`room-${index}`, port))
+  const peer = startCommand(
+    notes.map(({ editLink }) => editLink),
+    'twenty',
+  )
+  for (const [index, note] of notes.entries()) await saveOnPeer(note, `Note ${index}`)
+  for (const [index, note] of notes.entries()) await expectServed(note, `Note ${index}`)
+  expect(await peer.stop('SIGTERM')).toBe(0)
+  expect(peer.output).not.toMatch(/Cannot|Warning|exception/)
+})
+
+it('says that a view link is not enough to serve a note', async () => {
+  const peer = startCommand(newNote('agenda', (await relayOn()).port).viewLink, 'view')
+  await peer.waitFor(/Connected to the relay/)
+  expect(peer.output).toContain('\nThis is a view link. The note cannot be served without its edit link.\n')
+})
+
+it('gives its password only to those of several links that ask for one', async () => {
+  const { relays } = await relayOn()
+  const linkTo = (fields: string) => `http://127.0.0.1/#site=&relay=${relays[0]}&${fields}`
+  const link = ['room=open', 'room=asks&protected=1', 'room=has&password=own'].map(linkTo)
+  const peer = await startPeer({ link, password: 'given', dataDirectory: files.path('passwords') })
+  onTestFinished(() => peer.stop())
+  expect(peer.rooms.map(({ room }) => room.address!.password)).toEqual([undefined, 'given', 'own'])
+})
 
 it('loses nothing that it confirmed when it is killed, and is still admitted while the owner is away', {
   tags: ['full'],
