@@ -42,6 +42,7 @@ const input = {
   index: 'index.html',
   ...Object.fromEntries(demos.map(name => [name, `demo/${name}.html`])),
   ...Object.fromEntries(examples.map(name => [name, `demo/examples/${name}/index.html`])),
+  'notes-example-redirect': 'demo/examples/notes/index.html',
   ...publicModules,
 }
 const entryFileNames = ({ name }: { readonly name: string }) =>

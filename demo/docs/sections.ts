@@ -30,7 +30,7 @@ export const docsSections: readonly DocsSection[] = [
   },
   {
     title: 'Example source',
-    slugs: ['example-rooms', 'example-cursors', 'example-seats', 'example-notes', 'example-shared'],
+    slugs: ['example-rooms', 'example-cursors', 'example-seats', 'example-shared'],
   },
   {
     title: 'Embedding and teaching',

@@ -10,7 +10,10 @@ import { renderRedirect } from '../shared/site-page.ts'
 import { generatePages, once, repositoryRoot } from './generated-pages.ts'
 
 /** The page that replaces each removed one, by slug. */
-const movedPages = new Map([['swarm-wallet', 'swarm-proof-of-work']])
+const movedPages = new Map([
+  ['example-notes', 'always-on-peer'],
+  ['swarm-wallet', 'swarm-proof-of-work'],
+])
 
 /** Returns each page's Markdown by its slug. */
 export function readDocs(): ReadonlyMap<string, string> {

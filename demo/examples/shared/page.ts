@@ -20,7 +20,7 @@ export function showError(error: unknown): void {
 }
 
 /** Call this once the page's link is complete. */
-export function showToolbar(room: Room, { asksForName = true } = {}): void {
+export function showToolbar(room: Room): void {
   const name = element('input', { value: room.name, maxLength: 20, size: 10, autocomplete: 'off' })
   name.oninput = () => rename(room, name.value)
   const count = element('span', { className: 'quiet', role: 'status' })
@@ -37,7 +37,7 @@ export function showToolbar(room: Room, { asksForName = true } = {}): void {
     .replaceChildren(
       element('a', { className: 'button primary', href: location.href, target: '_blank' }, text.openTab),
       element('button', { onclick: () => invite(room) }, text.invite),
-      element('label', { hidden: !asksForName }, text.yourName, name),
+      element('label', {}, text.yourName, name),
       count,
     )
 }

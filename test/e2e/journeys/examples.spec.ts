@@ -4,7 +4,6 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
-import { PeerProcess } from '../../support/peer-process.ts'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
 import { serveSite } from '../elements/site-server.ts'
 import { test } from './visitor.ts'
@@ -159,31 +158,21 @@ test('seats: bookings that lose to a longer history can be downloaded and discar
   await expect(notice).toBeHidden()
 })
 
-test('notes: the command on the page keeps the text after the browser has closed', async ({ newDevice }, testInfo) => {
-  test.slow()
-  const ann = await openExample(await newDevice(), 'Shared notes')
-  const notesOn = (page: Page) => page.getByRole('textbox', { name: 'Notes' })
-  await notesOn(ann).fill('Milk 😀')
-  await expect(ann.getByText('Saved in this browser.')).toBeVisible()
-  await ann.reload()
-  await expect(notesOn(ann)).toHaveValue('Milk 😀')
-  await expect(ann.locator('#always-on')).toContainText('Not connected')
-  expect(await findAccessibilityViolations(ann)).toEqual([])
-
-  const [, link] = /^npx tabswarm peer '(.+)' --data \S+$/.exec(await ann.locator('code').innerText())!
-  const peer = new PeerProcess([link!, '--data', testInfo.outputPath('peer')])
+test('a link to the former notes example keeps its room and its site', async ({ newTab }) => {
+  const site = await serveSite()
   try {
-    await peer.waitFor(/Keeping "notes"/)
-    await notesOn(ann).fill('Milk 😁 and eggs')
-    await expect(ann.locator('#always-on')).toContainText('Saved on the always-on peer')
-    const invitation = await invitationOn(ann)
-    await ann.context().close()
-
-    const bob = await newDevice()
-    await bob.goto(invitation)
-    await expect(notesOn(bob)).toHaveValue('Milk 😁 and eggs')
-    await expectAccessibleOnPhone(bob)
+    const page = await newTab()
+    // The Documents page redirects again, so a stub lets the test see the address that it receives.
+    await page.route(/\/documents\.html/, route => route.fulfill({ contentType: 'text/html', body: '' }))
+    const folder = `${site.origin}demo/examples/notes/`
+    for (const [rest, added] of [
+      ['?lang=es#room=abc&meet=anywhere', `&site=${encodeURIComponent(folder)}`],
+      ['#room=abc&site=school&relay=%2Frelay', ''],
+    ]) {
+      await page.goto(`${folder}index.html${rest}`, { waitUntil: 'commit' })
+      await expect(page).toHaveURL(`${site.origin}demo/documents.html${rest}${added}`)
+    }
   } finally {
-    await peer.stop('SIGKILL')
+    await site.close()
   }
 })
