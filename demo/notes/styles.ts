@@ -50,6 +50,7 @@ export const notesStyles = css`
   #actions button { display: block; inline-size: 100%; border: 0; font-size: var(--text); font-weight: 400; text-align: start; }
 
   dialog { inline-size: min(36rem, 100vw - 1rem); max-inline-size: none; margin-block-start: min(12vh, 6rem); max-block-size: 86dvh; padding: clamp(var(--space-3), 4vw, var(--space-4)); border: 1px solid var(--line); border-radius: var(--radius-surface); background: var(--ground); color: inherit; }
+  dialog label:not(.check) { display: grid; gap: var(--space-1); }
   dialog[open], dialog form { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
   dialog::backdrop, nav::backdrop { background: rgb(0 0 0 / 0.5); }
   dialog header { display: flex; justify-content: space-between; align-items: start; gap: var(--space-3); }
@@ -75,6 +76,11 @@ export const notesStyles = css`
   }
   @media screen and (width < 52rem) {
     nav:popover-open { display: flex; inline-size: min(20rem, 85vw); }
+  }
+  @media screen and (width < 40rem) {
+    .title { flex: 1 1 0; }
+    .title:has(input) .drawer span { display: none; }
+    [slot='actions'] > button { padding-inline: var(--space-2); }
   }
   @media (pointer: coarse) {
     button.link, summary, input:not([type='checkbox']) { min-block-size: 44px; }

@@ -52,7 +52,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     owner: textAttribute,
     permit: { attribute: false },
     readonly: { type: Boolean, reflect: true },
-    storageKey: { ...textAttribute, attribute: 'storage-key' },
+    storageKey: { converter: textAttribute.converter, attribute: 'storage-key' },
     expectContent: { type: Boolean, attribute: 'expect-content' },
     loading: textAttribute,
     isInviting: { state: true },
@@ -240,7 +240,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
           : isSearching
             ? [t('Looking for this document…'), '']
             : [t('No one who has this document is online'), t('It is stored on its editors’ devices. It will open here as soon as an editor or an always-on peer is online.')]
-    return html`<div class="content awaited" role="status"><h3>${title}</h3><p class="quiet">${advice}</p></div>`
+    return html`<div class="content awaited" role="status"><h2>${title}</h2><p class="quiet">${advice}</p></div>`
   }
 
   #undoTools(): readonly Tool[] {

@@ -23,6 +23,7 @@ export const documentStyles = css`
   .content { display: flex; flex: 1 1 auto; flex-direction: column; min-block-size: 0; }
   .waiting { padding: var(--space-5) var(--space-4); }
   .awaited { justify-content: center; align-items: center; gap: var(--space-2); padding: var(--space-6) var(--space-4); text-align: center; }
+  .awaited h2 { font-size: var(--large); }
   .awaited p { max-inline-size: 28rem; }
   .error { margin: var(--space-3); border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
   .bar {
@@ -138,13 +139,20 @@ export const documentStyles = css`
   .version del { background: var(--bad-ground); text-decoration-color: var(--vermillion); }
   .key { padding: var(--space-2) var(--space-3); font-size: var(--small); }
   @container (max-width: 40rem) {
-    .bar { position: relative; padding-block: var(--space-1); }
-    .badge { order: 1; flex-basis: 100%; }
+    .bar { position: relative; row-gap: 0; padding-block: var(--space-1) 0; }
+    /* The status and the avatars get a line of their own. */
+    .bar::after { content: ''; flex-basis: 100%; }
+    .badge, .company { order: 1; }
+    .badge { flex-basis: 8rem; }
+    .bar > button, .bar slot > button { padding-inline: var(--space-2); }
+    .toolbar { padding-inline-end: var(--space-4); mask: linear-gradient(to left, transparent, #000 var(--space-4)); }
     .who { position: absolute; inline-size: 1px; block-size: 1px; clip-path: inset(50%); }
     .company { position: static; }
   }
   @media (pointer: coarse) {
     .tool, .person { min-block-size: 44px; }
     .tool { min-inline-size: 44px; }
+    /* A touch keyboard has no shortcut for it. */
+    .tool[data-tool='undo'] { order: -1; margin: 0 !important; }
   }
 `

@@ -25,7 +25,6 @@ export interface ShownVersion {
 export const historyStyles = css`
   .history { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); padding: var(--space-2) var(--space-3); border-block-start: 1px solid var(--line); background: var(--raised); }
   .history .row { align-items: center; }
-  .history h3 { font-size: var(--text); }
   .history :is(select, input) { flex: 1 1 12rem; min-inline-size: 0; inline-size: 0; }
   .history .row > :is(button, select, input), .restored { font-size: var(--small); }
   .history .error { margin: 0; }
@@ -45,9 +44,12 @@ export const historyStyles = css`
   .restored { display: flex; align-items: center; gap: var(--space-2); padding: var(--space-2) var(--space-3); border-block-start: 1px solid var(--line); background: var(--good-ground); }
   .restored p { flex: 1; }
   @container (max-width: 34rem) {
-    .history h3 { order: -2; flex: 1 0 60%; }
+    .history strong { order: -2; flex: 1 0 calc(100% - 6rem); }
     .history .close { order: -1; }
-    .history select { flex-basis: 55%; }
+    .history select { flex-basis: calc(100% - 7rem); }
+    .history .row > button { padding-inline: var(--space-2); }
+    .history .row { gap: var(--space-1); }
+    .timeline { display: none; }
   }
 `
 
@@ -122,7 +124,7 @@ export class VersionHistoryPanel implements ReactiveController {
     const closeOnEscape = (event: KeyboardEvent) => event.key === 'Escape' && this.#dismiss()
     return html`<section class="history" part="history" aria-labelledby="history-title" @keydown=${closeOnEscape}>
       <div class="row">
-        <h3 id="history-title">${t('History on this device')}</h3>
+        <strong id="history-title">${t('History on this device')}</strong>
         ${this.#isNaming ? nothing : this.#renderSelection(authorsOf, isReadOnly, t)}
         <button type="button" class="close" @click=${() => this.#dismiss()}>${t('Close')}</button>
       </div>

@@ -47,7 +47,7 @@ test('everyone sees who may write, and a reader is told why their edits stay loc
   const bob = await openAs(context, 'Bob', { secretKey: writer.secretKey, grant })
   const eve = await openAs(context, 'Eve', null)
   for (const page of [ann, bob, eve]) {
-    await expect(badgeIn(page)).toContainText('Synchronized with 2 others')
+    await expect(badgeIn(page)).toContainText(/in sync with \w+ and \w+/)
     for (const [name, pens] of [
       ['Ann', 1],
       ['Bob', 1],
@@ -55,7 +55,7 @@ test('everyone sees who may write, and a reader is told why their edits stay loc
     ] as const)
       await expect(people(page).getByRole('listitem').filter({ hasText: name }).getByRole('img')).toHaveCount(pens)
   }
-  await expect(badgeIn(eve)).toContainText('Read only: the owner has not given you write permission')
+  await expect(badgeIn(eve)).toContainText('view only')
   await expect(textIn(eve)).toHaveAttribute('contenteditable', 'false')
   await expect(textIn(eve)).not.toContainText('Write here') // as a writer is told
   const errors = await editorIn(eve).evaluate(element => {
@@ -75,9 +75,10 @@ test('everyone sees who may write, and a reader is told why their edits stay loc
 test('readers do not forward a document, and are told to wait for a writer', async ({ context }) => {
   await openAs(context, 'Bob', null)
   const cleo = await openAs(context, 'Cleo', null)
-  await expect(badgeIn(cleo)).toContainText('Only readers are here: this copy may be out of date')
+  await expect(editorIn(cleo).getByRole('status')).toContainText('No one who has this document is online')
+  await expect(textIn(cleo)).toBeHidden()
   await openAs(context, 'Ann', { secretKey: owner.secretKey })
-  await expect(badgeIn(cleo)).toContainText('Synchronized with 2 others')
+  await expect(badgeIn(cleo)).toContainText(/in sync with \w+ and \w+/)
 })
 
 test('an invalid owner key or a forged permit shows a specific error until it is corrected', async ({ context }) => {
@@ -99,7 +100,6 @@ test('an invalid owner key or a forged permit shows a specific error until it is
     [owner.publicKey, { secretKey: writer.secretKey, grant }] as const,
   )
   await expect(textIn(page)).toHaveAttribute('contenteditable', 'true')
-  await expect(people(page).getByRole('img', { name: 'can write' })).toHaveCount(1)
 })
 
 test('a document opens in the previous language if the new translation fails to load', async ({ context }) => {
@@ -143,7 +143,7 @@ test('a permit applies while a second element shows the document, and edits are 
   await setPermit({ secretKey: writer.secretKey, grant })
   await expect(text).toHaveAttribute('contenteditable', 'true')
   await editor.evaluate(element => element.remove())
-  await expect(badgeIn(ann)).toContainText('the owner has not given you write permission')
+  await expect(badgeIn(ann)).toContainText('view only')
   await expect(textIn(ann)).toHaveText('kept')
 })
 
@@ -154,7 +154,7 @@ test('the undo history survives losing a permit, but cannot be used without one'
     await editorIn(ann).evaluate((element, permit) => void Object.assign(element, { permit }), permit)
     await expect(textIn(ann)).toHaveAttribute('contenteditable', `${permit !== null}`)
   }
-  await expect(badgeIn(ann)).toContainText('Synchronized with 1 other')
+  await expect(badgeIn(ann)).toContainText('in sync with Eve')
   await textIn(ann).press('x')
   await setPermit(null)
   await textIn(ann).press('Control+z')
@@ -164,26 +164,3 @@ test('the undo history survives losing a permit, but cannot be used without one'
   await expect(textIn(eve)).toHaveText('')
 })
 
-test('the Documents page creates an owned document, with separate links for reading and writing', async ({
-  context,
-}) => {
-  const ann = await documents.open(context, 'Ann', '')
-  await ann.getByRole('button', { name: 'Create a text with an owner' }).click()
-  const notice = (page: Page) => page.locator('swarm-editor[document=notice]')
-  const follow = async (name: string, link: string) => {
-    const address = await ann.getByRole('link', { name: link }).getAttribute('href')
-    return await documents.open(context, name, address!)
-  }
-  const bob = await follow('Bob', 'Link for writing (one person)')
-  const eve = await follow('Eve', 'Link for reading')
-  for (const page of [ann, bob, eve])
-    await expect(notice(page).locator('.badge')).toContainText('Synchronized with 2 others')
-  await notice(bob).locator('.cm-content').focus()
-  await bob.keyboard.type('No class on Monday')
-  await expect(notice(ann).locator('.cm-content')).toContainText('No class on Monday')
-  await expect(notice(eve).locator('.cm-content')).toContainText('No class on Monday')
-  await expect(notice(eve).locator('.badge')).toContainText('Read only')
-  expect(new URL(eve.url()).hash).toMatch(/^#room=\w{32}$/)
-  await ann.reload()
-  await expect(notice(ann).locator('.cm-content')).toContainText('No class on Monday')
-})

@@ -3,7 +3,6 @@
 
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
 import { startRelay } from '../../../src/server/server.ts'
-import { spanish } from '../../support/translators.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 import { DocumentsPageFixture, documentOf, scrollToBoard, test } from './documents-page-fixture.ts'
 
@@ -42,7 +41,7 @@ const lettersOf = (text: string) => [...text.replace(/\s/g, '')].sort().join('')
 test("three tabs typing at once converge, and show each other's named cursors", async ({ context }) => {
   const [ann, bob, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Bob'), await openAs(context, 'Eve')]
   const three = [ann, bob, eve]
-  for (const page of three) await expect(editorIn(page).locator('.badge')).toContainText('Synchronized with 2 others')
+  for (const page of three) await expect(editorIn(page).locator('.badge')).toContainText(/in sync with \w+ and \w+/)
   const words = ['lettuce\n', 'paragraph\n', 'quicksand\n']
   await Promise.all(three.map((page, index) => type(page, words[index]!)))
   for (const page of three)
@@ -74,7 +73,7 @@ test('undo reverts only local edits, from the keyboard or the toolbar', async ({
 
 test('text survives a reload without a room', async ({ context }) => {
   const page = await openAs(context, 'Ann', '')
-  await expect(editorIn(page).locator('.badge')).toContainText('Only in this browser')
+  await expect(editorIn(page).locator('.badge')).toContainText('only in this browser')
   await type(page, 'kept')
   await expect(editorIn(page).locator('.badge')).toHaveAttribute('data-storage', 'saved')
   await page.reload()
@@ -97,18 +96,18 @@ test("a user's name applies to every document on the page, and reaches other pee
 test('the badge shows and announces the alone, offline and synchronized states', async ({ context }) => {
   const ann = await openAs(context, 'Ann')
   const badge = editorIn(ann).locator('.badge')
-  await expect(badge).toContainText('No one else is here')
+  await expect(badge).toContainText('no one else is online')
   await context.setOffline(true)
-  await expect(badge).toContainText('Offline: changes will be sent later')
+  await expect(badge).toContainText('offline, so changes will sync later')
   await type(ann, 'meanwhile')
   await context.setOffline(false)
-  await expect(badge).toContainText('No one else is here')
+  await expect(badge).toContainText('no one else is online')
   const bob = await openAs(context, 'Bob')
-  await expect(badge).toContainText('Synchronized with 1 other')
+  await expect(badge).toContainText('in sync with Bob')
   await expect.poll(() => written(bob)).toBe('meanwhile')
-  await expect(badge.locator('[aria-live]')).toHaveText('Synchronized with 1 other')
+  await expect(badge.locator('[aria-live]')).toHaveText('in sync with Bob')
   await bob.close()
-  await expect(badge).toContainText('No one else is here')
+  await expect(badge).toContainText('no one else is online')
 })
 
 test('syncs offline edits through a relay', async ({ browser, pages }) => {
@@ -282,61 +281,28 @@ test('an invalid attribute is named in an error and reported to the page', async
   await expect(textIn(page)).toBeVisible()
 })
 
-test('a version can be saved, compared with the current text, and restored as a new edit', async ({ context }) => {
+test('a version can be named, shows its changes, and is restored as a new edit', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
+  const versions = ann.getByRole('combobox', { name: 'Version' })
   await type(ann, 'first\nsecond')
-  await tool(ann, 'Versions').click()
-  await ann.getByLabel('Version name').fill('<b>draft</b>')
-  await tool(ann, 'Save this version').click()
-  await expect(editorIn(ann).locator('.unseen[aria-live]')).toHaveText('Version “<b>draft</b>” saved.')
+  await tool(ann, 'History').click()
+  await tool(ann, 'Name this version').click()
+  await ann.keyboard.type('<b>draft</b>\n')
+  await expect(versions).toBeFocused()
+  await ann.keyboard.press('Escape')
   await expect.poll(() => written(bob)).toBe('first\nsecond')
   await textIn(bob).focus()
   await bob.keyboard.press('Control+a')
   await bob.keyboard.type('third')
   await expect.poll(() => written(ann)).toBe('third')
-  await editorIn(ann).getByRole('slider', { name: 'Versions' }).press('ArrowLeft')
-  await expect(editorIn(ann).locator('.older ins')).toHaveText('first\nsecond')
-  await expect(editorIn(ann).locator('.older del')).toHaveText('third')
+  await tool(ann, 'History').click()
+  await expect(versions.locator('option')).toHaveText([/Edited by Bob$/, /★ <b>draft<\/b>$/])
+  await expect(editorIn(ann).locator('.changes del')).toHaveText(['first', 'second'])
+  await expect(editorIn(ann).locator('.changes ins')).toHaveText('third')
+  await versions.press('ArrowDown')
+  await expect(editorIn(ann).locator('.changes ins')).toHaveText(['first', 'second'])
   await tool(ann, 'Restore').click()
   await expect.poll(() => written(bob)).toBe('first\nsecond')
-})
-
-test('a version diff is recomputed when the version, text or language changes, but not on presence updates', async ({
-  context,
-}) => {
-  const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
-  const comparisons = await (await documentOf(ann)).evaluateHandle(async ({ doc, versions }) => {
-    for (const line of ['first', 'second']) {
-      doc.getText('text').insert(0, line)
-      await versions.save(line)
-      doc.getText('text').delete(0, line.length)
-    }
-    const comparisons = { count: 0 } // each reads the text of the version once
-    const read = versions.read.bind(versions)
-    versions.read = async id => {
-      const version = await read(id)
-      const content = version.getText('text').toString()
-      version.getText('text').toString = () => {
-        comparisons.count++
-        return content
-      }
-      return version
-    }
-    return comparisons
-  })
-  const older = editorIn(ann).locator('.older ins')
-  await tool(ann, 'Versions').click()
-  for (const line of ['second', 'first']) {
-    await editorIn(ann).getByRole('slider', { name: 'Versions' }).press('ArrowLeft')
-    await expect(older).toHaveText(line)
-  }
-  await editorIn(bob).evaluate(editor => editor.setAttribute('name', 'Robert'))
-  await expect(editorIn(ann).locator('.company')).toContainText('Robert')
-  expect(await comparisons.jsonValue()).toEqual({ count: 2 })
-  await type(bob, 'third')
-  await expect(editorIn(ann).locator('.older del')).toHaveText('third')
-  await editorIn(ann).evaluate(editor => editor.setAttribute('lang', 'es'))
-  await expect(older).toHaveAttribute('title', spanish('Deleted since this version'))
 })
 
 test('remote cursor labels do not leak into the text on a slow computer @full', async ({ context }) => {
@@ -384,11 +350,10 @@ test('an incrementally updated preview matches a fresh render', async ({ context
   await expect(preview).toContainText('end')
   await expect(preview.getByRole('link')).toHaveText('odd')
   const piecemeal = await preview.innerHTML()
-  await tool(page, 'Preview').click()
-  await expect(preview).toHaveCount(0)
-  await tool(page, 'Preview').click()
+  await expect(editorIn(page).locator('.badge')).toHaveAttribute('data-storage', 'saved')
+  await page.reload()
   await expect(preview).toContainText('end')
-  expect(piecemeal).toBe(await preview.innerHTML())
+  await expect.poll(() => preview.innerHTML()).toBe(piecemeal)
   await textIn(page).focus()
   await page.keyboard.press('Control+a')
   await page.keyboard.press('Delete')
@@ -405,12 +370,12 @@ test('two editors on a page share a document, and removing the last one leaves t
   await expect(texts).toHaveCount(2)
   await type(bob, 'for both')
   await expect(texts).toHaveText([/for both/, /for both/])
-  await expect(editorIn(bob).locator('.badge')).toContainText('Synchronized with 1 other')
+  await expect(editorIn(bob).locator('.badge')).toContainText('in sync with Ann')
   await ann.evaluate(() => document.querySelector('swarm-editor')!.remove())
   await type(bob, ', and for one')
   await expect(texts).toHaveText([/for both, and for one/])
   await ann.evaluate(() => document.querySelector('swarm-editor')!.remove())
-  await expect(editorIn(bob).locator('.badge')).toContainText('No one else is here')
+  await expect(editorIn(bob).locator('.badge')).toContainText('no one else is online')
 })
 
 test('invisible characters are shown as code points', async ({ context }) => {
@@ -435,6 +400,10 @@ test('the toolbar, indentation, leaving the editor and read-only mode work by ke
   await textIn(page).focus()
   await page.keyboard.press('Control+a')
   await page.keyboard.press('Escape')
+  for (const view of ['Read', 'Split', 'Write']) {
+    await page.keyboard.press('Shift+Tab')
+    await expect(tool(page, view)).toBeFocused()
+  }
   await page.keyboard.press('Shift+Tab')
   await expect(tool(page, 'Heading')).toBeFocused()
   await page.keyboard.press('ArrowRight')
@@ -442,7 +411,7 @@ test('the toolbar, indentation, leaving the editor and read-only mode work by ke
   await page.keyboard.press('Enter')
   await expect.poll(() => written(page)).toBe('**ab**')
   await page.evaluate(() => document.querySelector('swarm-editor')!.setAttribute('readonly', ''))
-  await expect(editorIn(page).locator('.badge')).toContainText('Read only')
+  await expect(editorIn(page).locator('.badge')).toContainText('view only')
   await textIn(page).focus()
   await page.keyboard.type('more')
   await page.keyboard.press('Control+b')
@@ -454,14 +423,13 @@ test('passes axe in both color schemes and in translation, with every panel open
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(bob, '# Title\n\n[a link](https://example.org) and `code`\n\n> quoted')
   await expect(editorIn(ann).locator('.peer-name')).toHaveCount(1)
-  await tool(ann, 'Versions').click()
-  await ann.getByLabel('Version name').fill('draft')
-  await tool(ann, 'Save this version').click()
-  await expect(editorIn(ann).getByRole('slider')).toBeVisible()
   await editorIn(ann).getByRole('button', { name: 'Ann (you)' }).click()
   await expect(ann.getByLabel('Your name')).toBeVisible()
   const undo = { en: 'Undo', es: 'Deshacer', pt: 'Desfazer' }
   await expectAccessible(ann, { inEachLanguage: language => expect(tool(ann, undo[language])).toBeVisible() })
+  await tool(bob, 'History').click()
+  await expect(editorIn(bob).locator('.changes ins').first()).toBeVisible()
+  await expectAccessible(bob)
 })
 
 test('an offscreen editor loads lazily, and one without a room never loads the network code', async ({

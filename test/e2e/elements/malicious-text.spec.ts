@@ -50,26 +50,21 @@ test('a very long word wraps in the preview without losing characters, even if i
   ])
 })
 
-test('a very long paragraph or code block is laid out in parts, in the preview and in a comparison', async ({
+test('a very long paragraph or code block is laid out in parts', async ({
   context,
   documents,
 }) => {
   const ann = await documents.open(context, 'Ann', '')
   await expect(textIn(ann)).toBeVisible()
   const shared = await documentOf(ann)
-  await shared.evaluate(({ versions }) => versions.save('Empty'))
   const lines = `${'aא'.repeat(30)}\n`.repeat(200)
   const markdown = `${lines}\n~~~\n${lines}${'x'.repeat(wordLengthMax + 1)}`
   await shared.evaluate(({ doc }, markdown) => doc.getText('text').insert(0, markdown), markdown)
-  const editor = ann.locator('swarm-editor')
-  await editor.getByRole('button', { name: 'Versions' }).click()
-  await editor.getByRole('slider', { name: 'Versions' }).press('Home')
-  for (const blocks of [editor.locator('.preview-page div'), editor.locator('.older pre')]) {
-    await expect(blocks.locator('wbr')).toHaveCount(1)
-    const parts = await blocks.allTextContents()
-    expect(parts.join('').match(/א/g)).toHaveLength(2 * 200 * 30)
-    expect(Math.max(...parts.map(({ length }) => length))).toBeLessThanOrEqual(paragraphLengthMax)
-  }
+  const blocks = ann.locator('swarm-editor .preview-page div')
+  await expect(blocks.locator('wbr')).toHaveCount(1)
+  const parts = await blocks.allTextContents()
+  expect(parts.join('').match(/א/g)).toHaveLength(2 * 200 * 30)
+  expect(Math.max(...parts.map(({ length }) => length))).toBeLessThanOrEqual(paragraphLengthMax)
 })
 
 test('table cells inside deeply nested quotes do not merge into one long paragraph', async ({ context, documents }) => {

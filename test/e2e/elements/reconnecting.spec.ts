@@ -43,11 +43,11 @@ test('a room marks and announces a silent member', async ({ context, pages: { or
 test('an editor marks a silent collaborator, who gets the edits afterward @full', async ({ context, documents }) => {
   const ann = (await documents.open(context, 'Ann', '#room=stall')).locator('swarm-editor')
   const bob = (await documents.open(context, 'Bob', ann.page().url())).locator('swarm-editor')
-  const person = ann.locator('li.person')
+  const person = ann.getByRole('button', { name: 'Bob' })
   await expect(person).toBeVisible()
   await whileSilent(bob.page(), async () => {
     await expect(person).toContainText('Reconnecting')
-    await expect(ann.locator('[part=status]')).toContainText('Reconnecting')
+    await expect(ann.locator('[part=status]')).toContainText('reconnecting')
     await ann.locator('.cm-content').fill('meanwhile')
   })
   await expect(bob.locator('.cm-content')).toContainText('meanwhile')

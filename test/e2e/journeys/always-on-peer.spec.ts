@@ -1,40 +1,40 @@
-// The always-on peer, started with the command that the Documents page shows.
+// The always-on peer, started with the command that the Share dialog of Notes shows.
 
 // @module-tag ci
 
-import { expect, type Page } from '@playwright/test'
-import type {} from '../../../src/elements/documents/events.ts'
+import { expect } from '@playwright/test'
 import { PeerProcess } from '../../support/peer-process.ts'
+import { buttonOn, createNote, share, statusOn, textOn, type } from '../notes/notes-page.ts'
 import { test } from './visitor.ts'
 
-const editorOn = (page: Page) => page.locator('swarm-editor')
-const textOn = (page: Page) => editorOn(page).getByRole('textbox', { name: 'Text', exact: true })
-
-test('a document outlives the only browser that had it', async ({ newDevice }, testInfo) => {
+test('one peer keeps two notes after the only browser that had them has closed', async ({ newDevice }, testInfo) => {
   test.slow()
   const ann = await newDevice('Notes')
-  await ann.getByRole('textbox', { name: 'Room', exact: true }).fill(`always on ${testInfo.repeatEachIndex}`)
-  await ann.getByRole('button', { name: 'Open', exact: true }).click()
-  await expect(ann).toHaveURL(/room=always/)
-  await editorOn(ann).getByRole('button', { name: 'Invite', exact: true }).click()
-  const command = await ann.getByLabel('run this command').inputValue()
-  const [, link] = /^npx tabswarm peer '(.+)' --data \S+$/.exec(command)!
-  const peer = new PeerProcess([link!, '--data', testInfo.outputPath('peer')])
+  await createNote(ann, '# First')
+  const first = await share(ann, 'Ann')
+  await createNote(ann, '# Second')
+  const second = await share(ann)
+  await buttonOn(ann, 'Share').click()
+  await ann.getByText('Keep it available with an always-on peer').click()
+  const [, links] = /^npx tabswarm peer '(.+)' --data \S+$/.exec(await ann.getByLabel('Command').inputValue())!
+  await ann.keyboard.press('Escape')
+  const peer = new PeerProcess([...links!.split("' '"), '--data', testInfo.outputPath('peer')])
   try {
-    await peer.waitFor(/Keeping "notes"/)
-    await textOn(ann).press('ControlOrMeta+End')
-    await expect(editorOn(ann).locator('.badge')).toContainText('Saved on the always-on peer')
-    // The badge is drawn with a delay, so right after a key it can still show the previous confirmation. The event cannot.
-    await editorOn(ann).evaluate((editor: HTMLElement) =>
-      editor.addEventListener('swarm-document-status', ({ detail }) => (editor.dataset.alwaysOn = detail.alwaysOn)),
-    )
-    await textOn(ann).pressSequentially('Kept overnight')
-    await expect(editorOn(ann)).toHaveAttribute('data-always-on', 'saved')
+    for (const title of ['First', 'Second']) {
+      await ann.getByRole('link', { name: title }).click()
+      await expect(textOn(ann)).toContainText(title)
+      await type(ann, ' was kept')
+      await expect(statusOn(ann)).toContainText('Saving…') // Until then, it shows the previous confirmation.
+      await expect(statusOn(ann)).toHaveText(/Saved here\s+saved by an always-on peer/, { timeout: 60_000 })
+    }
     await ann.context().close()
 
     const bob = await newDevice()
-    await bob.goto(link!)
-    await expect(textOn(bob)).toContainText('Kept overnight')
+    await bob.goto(first.edit)
+    await expect(textOn(bob)).toHaveText('# First was kept')
+    await bob.goto(second.view)
+    await expect(bob.getByRole('heading', { name: 'Second was kept' })).toBeVisible()
+    await expect(statusOn(bob)).toContainText('in sync with an always-on peer')
   } finally {
     await peer.stop('SIGKILL')
   }

@@ -2,7 +2,6 @@
 
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
-import { scrollToBoard } from '../elements/documents-page-fixture.ts'
 import {
   askClass,
   joinByCode,
@@ -14,6 +13,7 @@ import {
   showLab,
   startClass,
 } from '../lesson/class-steps.ts'
+import { buttonOn, share, textOn } from '../notes/notes-page.ts'
 import { joinRoom } from './rooms-example.ts'
 import { test } from './visitor.ts'
 
@@ -59,8 +59,9 @@ test('hold a vote among four tabs @ci', async ({ newTab }) => {
 })
 
 test('write a document in two tabs and come back to it later', async ({ newTab }) => {
-  const textOn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
-  const [first, second] = [await newTab('Notes'), await newTab('Notes')]
+  const first = await newTab('Notes')
+  await expect(textOn(first)).toBeFocused()
+  const second = await newTab('Notes')
   await textOn(first).pressSequentially('Quorums')
   await expect(textOn(second)).toContainText('Quorums')
   await textOn(second).press('ControlOrMeta+End')
@@ -71,13 +72,11 @@ test('write a document in two tabs and come back to it later', async ({ newTab }
 })
 
 test('share a board between two devices @ci', async ({ newDevice }) => {
-  const [ann, bob] = [await newDevice('Notes'), await newDevice('Notes')]
-  for (const page of [ann, bob]) {
-    await page.getByRole('textbox', { name: 'Room', exact: true }).fill('project')
-    await page.getByRole('button', { name: 'Open', exact: true }).click()
-    await expect(page).toHaveURL(/room=project/)
-    await scrollToBoard(page)
-  }
+  const [ann, bob] = [await newDevice('Notes'), await newDevice()]
+  await buttonOn(ann, 'New board').click()
+  await ann.getByLabel('Title of the board').fill('Sprint')
+  await bob.goto((await share(ann, 'Ann')).edit)
+  await expect(bob.getByRole('link', { name: 'Sprint Board · Shared' })).toBeVisible()
   await ann.getByRole('button', { name: 'Add a card' }).first().press('Enter')
   await ann.getByLabel('Card text').fill('Implement Raft')
   await ann.keyboard.press('Enter')

@@ -126,7 +126,7 @@ test('a person has one name and one color on every page, and another tab has its
 
   const otherTab = await openWindow(page.context())
   await otherTab.goto(page.url())
-  await expect(ownEntryOn(otherTab)).toContainText(/\w+ \d\d \(you\)/)
+  await expect(ownEntryOn(otherTab)).toContainText('Ann (you)') // An author is the same person in every tab.
   await otherTab.getByRole('banner').getByRole('link', { name: 'Labs' }).click()
   await otherTab.locator('.card[data-lab="ping"]').getByRole('link').click()
   await runOn(otherTab, 'Browser tabs')
@@ -142,9 +142,8 @@ const linkOf: Record<string, (visit: Visit) => Promise<string>> = {
   },
   '<swarm-invite>': async visit => await inviteToSwarm(await visit()),
   '<swarm-editor>': async visit => {
-    const page = await visit('Notes')
-    await page.getByLabel('Room', { exact: true }).fill('links')
-    await page.getByRole('button', { name: 'Open', exact: true }).click()
+    const page = await visit()
+    await page.goto(`${page.url()}host/documents.html#room=links`)
     await page.locator('swarm-editor').getByRole('button', { name: 'Invite', exact: true }).click()
     return await page.getByLabel('Invitation link').inputValue()
   },

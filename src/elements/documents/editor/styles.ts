@@ -50,6 +50,7 @@ export const editorStyles = css`
     .views [data-view='split'][aria-pressed='false'] { display: none; }
   }
   @container (width >= 46rem) {
+    .work:not([data-view='split']) :is(.cm-editor .cm-scroller, .preview) { font-size: calc(1.125 * var(--text)); }
     .work[data-view='split'] { grid-template-columns: 1fr 1fr; }
     .work[data-view='split'] .preview { border-block-start: 0; border-inline-start: 1px solid var(--line); }
   }

@@ -38,6 +38,7 @@ export class AutomaticVersions {
   #deletion: { readonly before: NewVersion; length: number } | null = null
   /** By the transaction whose update comes next. */
   #deletedLength = 0
+  #isIgnoring = false
   #stopTimer: (() => void) | null = null
 
   constructor(updates: DocumentUpdates, save: (version: NewVersion) => void) {
@@ -57,15 +58,20 @@ export class AutomaticVersions {
     if (this.#editedMs === null) return this.#save(this.#loggedState('edit'))
     if (this.#unsavedSinceMs === null) return
     const kind = this.#hasLargeDeletion ? 'deletion' : 'edit'
-    this.markSaved()
+    this.#startOver()
     this.#save(this.#loggedState(kind))
   }
 
-  /** Starts over from the current state, which the caller saves. */
-  markSaved(): void {
-    this.#log = [encodeWholeDocument(this.#updates.doc)]
-    this.#unsavedSinceMs = null
-    this.#deletion = null
+  /** Runs an edit whose version the caller saves. */
+  ignore(edit: () => void): void {
+    this.#isIgnoring = true
+    try {
+      edit()
+    } finally {
+      this.#isIgnoring = false
+      this.#editedMs = Date.now()
+      this.#startOver()
+    }
   }
 
   close(): void {
@@ -79,6 +85,12 @@ export class AutomaticVersions {
     return (this.#deletion?.length ?? 0) >= largeDeletionLength
   }
 
+  #startOver(): void {
+    this.#log = [encodeWholeDocument(this.#updates.doc)]
+    this.#unsavedSinceMs = null
+    this.#deletion = null
+  }
+
   #load(update: Uint8Array): void {
     this.#log.push(update)
     this.#deletedLength = 0
@@ -88,6 +100,7 @@ export class AutomaticVersions {
     const isMerge = isDiff && this.#log.length > 0
     const deletedLength = isDiff ? 0 : this.#deletedLength
     this.#deletedLength = 0
+    if (this.#isIgnoring) return
     if (this.#editedMs === null) this.flush() // The previous visit may have ended before its last version was due.
     if (deletedLength > 0) this.#extendDeletion(deletedLength)
     else {

@@ -121,9 +121,12 @@ export class StoredVersionHistory implements VersionHistory {
     applyUpdate(base, later ?? replaced.encode(), 'later')
     applyUpdate(base, replaced.encode())
     undoManager.undo()
-    applyUpdate(doc, encodeStateAsUpdate(base, encodeStateVector(doc)), this) // Another tab's version can add edits too.
-    if (base.store.clients.has(base.clientID)) authors.credit(base.clientID)
-    this.#automatic?.markSaved()
+    const edit = () => {
+      applyUpdate(doc, encodeStateAsUpdate(base, encodeStateVector(doc)), this) // Another tab's version can add edits too.
+      if (base.store.clients.has(base.clientID)) authors.credit(base.clientID)
+    }
+    if (this.#automatic === null) edit()
+    else this.#automatic.ignore(edit)
     return await this.#add(this.#currentState('restore'))
   }
 

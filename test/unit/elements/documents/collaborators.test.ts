@@ -12,11 +12,17 @@ import {
   sanitizeDisplayName,
 } from '../../../../src/elements/documents/collaborators.ts'
 import { personColors } from '../../../../src/elements/shared/person-colors.ts'
+import type { DocumentAuthor } from '../../../../src/services/documents/public-types.ts'
 
-function present(states: Readonly<Record<number, object>>, mayWrite = (_client: number) => true): Collaborators {
+function present(
+  states: Readonly<Record<number, object>>,
+  mayWrite = (_client: number) => true,
+  list: readonly DocumentAuthor[] = [],
+): Collaborators {
   const awareness = new Awareness(new Doc())
   for (const [client, state] of Object.entries(states)) awareness.states.set(Number(client), state)
-  const people = new Collaborators({ awareness, isReachable: () => true, mayWrite }, () => {})
+  const authors = { list, of: () => null, identify() {} }
+  const people = new Collaborators({ awareness, authors, isReachable: () => true, mayWrite }, () => {})
   onTestFinished(() => awareness.destroy())
   return people
 }
@@ -40,6 +46,20 @@ test('a collaborator has the color that they published, unless it is taken or no
   })
   people.publishProfile({ name: 'Ann', color: 0 })
   expect(people.list.map(({ colorIndex }) => colorIndex)).toEqual([0, 5, 6, 3])
+})
+
+test('authors who prefer the same color get different ones, which their cursors have too', () => {
+  const authors = ['ann', 'bob'].map(id => ({ id, name: id, color: 3 }))
+  const people = present({ 1: { user: { id: 'bob' } } }, undefined, authors)
+  people.publishProfile({ id: 'cleo', name: 'Cleo', color: 3 })
+  expect([...people.authors.values()].map(({ colorIndex }) => colorIndex)).toEqual([3, 4])
+  expect(people.list.map(({ colorIndex }) => colorIndex)).toEqual([5, 4])
+})
+
+test('a person with several tabs is listed once, by a tab that shows the document', () => {
+  const people = present({ 1: { user: { id: 'bob' }, isAway: true }, 2: { user: { id: 'bob' } }, 3: { user: { id: 'ann' } } })
+  people.publishProfile({ id: 'ann', name: 'Ann', color: 0 })
+  expect(people.people.map(({ isSelf, clientId }) => (isSelf ? 'self' : clientId))).toEqual(['self', 2])
 })
 
 test.each([

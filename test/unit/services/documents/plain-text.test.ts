@@ -2,12 +2,11 @@
 
 import { EditorState } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
-import { applyUpdate, Doc, Map as SharedMap, XmlText } from 'yjs'
+import { applyUpdate, Doc, encodeStateAsUpdate, Map as SharedMap, XmlText } from 'yjs'
 import { BoardEdits } from '../../../../src/elements/documents/board/card-and-column-edits.ts'
 import { readBoard } from '../../../../src/elements/documents/board/document-reader.ts'
-import { diffLines, shownLengthMax, shownTextsOf } from '../../../../src/elements/documents/editor/line-diff.ts'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { deletePlainText, plainTextChangesOf, plainTextOf } from '../../../../src/services/documents/plain-text.ts'
+import { compareTexts, deletePlainText, plainTextChangesOf, plainTextOf } from '../../../../src/services/documents/plain-text.ts'
 import { bytesOf } from './raw-updates.ts'
 
 /** An update of client 7 with one item at the start of the text. */
@@ -84,11 +83,19 @@ it.each([
   expect(readBoard(doc).columns[0]!.cards[0]!.text).toBe(typed)
 })
 
-it('a version can still be viewed after a writer has added megabytes of text', () => {
-  const texts = shownTextsOf(diffLines('first\nprecious', `first\n${'a\n'.repeat(shownLengthMax)}last`))
-  expect(texts.slice(0, 2)).toEqual(['first', 'precious'])
-  expect(texts[2]).toMatch(/^a\n.*….*\nlast$/s)
-  expect(texts.join('').length).toBeLessThan(shownLengthMax)
+it('compares two versions by character, although garbage collection has removed the deleted text from the later one', () => {
+  const [earlier, later] = [new Doc(), new Doc()]
+  earlier.getText('text').insert(0, 'the old text')
+  applyUpdate(later, encodeStateAsUpdate(earlier))
+  later.getText('text').delete(4, 3)
+  later.getText('text').insert(4, 'newest')
+  later.getText('text').delete(7, 3) // Neither version has these.
+  expect(compareTexts(earlier, later)).toEqual([
+    { text: 'the ', change: null },
+    { text: 'old', change: { type: 'removed', client: earlier.clientID } },
+    { text: 'new', change: { type: 'added', client: later.clientID } },
+    { text: ' text', change: null },
+  ])
 })
 
 /** Returns what an editor shows that has been told all changes. */

@@ -1,9 +1,11 @@
-// Named versions of a document: saving, reading, and restoring them by a shared edit.
+// Versions of a document: saving, reading and thinning them, and restoring them by a shared edit.
 
 import { describe, expect, it } from 'vitest'
 import { Map as YMap } from 'yjs'
 import { openDocument } from '../../../../../src/services/documents/open-document.ts'
-import { versionNameLengthMax, versionsMax } from '../../../../../src/services/documents/storage/version-history.ts'
+import type { StoredVersion } from '../../../../../src/services/documents/storage/document-store.ts'
+import { versionNameLengthMax, versionsMax, versionsToDrop } from '../../../../../src/services/documents/storage/version-history.ts'
+import { StorageError } from '../../../../../src/storage/storage.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { beforeWrites, memoryDisk } from '../../../storage/test-storage.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
@@ -18,7 +20,7 @@ describe('a version', () => {
     const { id } = await document.versions.save('before lunch')
     document.doc.getText('text').insert(5, ' and second')
     const again = openUnshared(database)
-    expect(await again.versions.list()).toMatchObject([{ id, name: 'before lunch', kind: 'saved' }])
+    expect(await again.versions.list()).toMatchObject([{ id, name: 'before lunch', kind: 'edit' }])
     expect((await again.versions.read(id)).getText('text').toString()).toBe('first')
     await again.versions.remove(id)
     expect(await again.versions.list()).toEqual([])
@@ -32,15 +34,90 @@ describe('a version', () => {
     for (let count = 0; count < versionsMax; count++) await document.versions.save(`${count}`)
     await expect(document.versions.save('one more')).rejects.toThrow('versions: expected at most 100')
   })
-  it('that was saved automatically is removed when the limit is reached', async () => {
-    const document = openUnshared()
-    const { id } = await document.versions.save('first')
-    for (let count = 0; count < versionsMax + 5; count++) await document.versions.restore(id)
-    expect(await document.versions.list()).toHaveLength(versionsMax)
-    await document.versions.save('second')
-    const versions = await document.versions.list()
-    expect(versions).toHaveLength(versionsMax)
-    expect(versions.filter(({ kind }) => kind === 'saved').map(({ name }) => name)).toEqual(['first', 'second'])
+  it('is not saved twice for the same state, and can be named later', async () => {
+    const { doc, versions } = openUnshared()
+    doc.getText('text').insert(0, 'text')
+    const { id } = await versions.save()
+    expect(await versions.save()).toMatchObject({ id, name: '' })
+    await versions.rename(id, 'draft')
+    doc.getText('text').delete(0, 1)
+    await versions.save()
+    expect(await versions.list()).toMatchObject([{ id, name: 'draft' }, { name: '' }])
+  })
+  it('without a name is removed when the limit is reached', async () => {
+    const { doc, versions } = openUnshared()
+    doc.getText('text').insert(0, 'text')
+    const { id } = await versions.save('first')
+    for (let count = 0; count < versionsMax; count++) {
+      doc.getText('text').insert(0, 'more')
+      await versions.restore(id)
+    }
+    const names = (await versions.list()).map(({ name }) => name)
+    expect(names[0]).toBe('first')
+    expect(names.length).toBeLessThanOrEqual(1 + versionsMax)
+  })
+})
+
+describe('thinning', () => {
+  const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000]
+  const versionAt = (savedMs: number, fields: Partial<StoredVersion> = {}): StoredVersion => ({
+    id: savedMs,
+    name: '',
+    kind: 'edit',
+    savedMs,
+    digest: `${savedMs}`,
+    stateVector: new Uint8Array(),
+    ...fields,
+  })
+  const without = (dropped: readonly StoredVersion[], versions: readonly StoredVersion[]) =>
+    versions.filter(version => !dropped.includes(version))
+
+  it('keeps recent versions close together and old ones far apart', () => {
+    let kept: StoredVersion[] = []
+    const endMs = 3 * dayMs
+    for (let nowMs = 0; nowMs <= endMs; nowMs += minuteMs) {
+      kept.push(versionAt(nowMs))
+      kept = without(versionsToDrop(kept, nowMs), kept)
+    }
+    expect(kept.length).toBeLessThan(versionsMax)
+    expect([kept[0]!.savedMs, kept.at(-1)!.savedMs]).toEqual([0, endMs])
+    for (const [index, { savedMs }] of kept.slice(1).entries()) {
+      const earlierMs = kept[index]!.savedMs
+      expect(savedMs - earlierMs).toBeLessThanOrEqual(Math.max(minuteMs, (endMs - earlierMs) / 8))
+    }
+  })
+  it('spares a deletion and the version before it for a month, and a named version forever', () => {
+    const versions = [
+      versionAt(0),
+      versionAt(1000),
+      versionAt(2000),
+      versionAt(3000, { kind: 'deletion' }),
+      versionAt(4000, { name: 'kept' }),
+      versionAt(hourMs),
+    ]
+    const keptAt = (nowMs: number) => without(versionsToDrop(versions, nowMs), versions).map(({ savedMs }) => savedMs)
+    expect(keptAt(29 * dayMs)).toEqual([0, 2000, 3000, 4000, hourMs])
+    expect(keptAt(31 * dayMs)).toEqual([0, 4000, hourMs])
+  })
+  it('drops the second of two versions that two tabs saved of the same state', () => {
+    const versions = [versionAt(0), versionAt(1000, { digest: 'same' }), versionAt(1001, { digest: 'same' })]
+    expect(versionsToDrop(versions, 1001)).toEqual([versions[2]])
+  })
+})
+
+describe('reverting a version', () => {
+  it('undoes its insertions and deletions, and keeps later edits', async () => {
+    const { doc, versions } = openUnshared()
+    const text = doc.getText('text')
+    text.insert(0, 'one two three')
+    await versions.save()
+    text.delete(4, 4)
+    text.insert(0, 'oops ')
+    const { id } = await versions.save()
+    text.insert(text.length, ' four')
+    text.delete(5, 4)
+    await versions.revert(id)
+    expect(text.toString()).toBe('two three four')
   })
 })
 
@@ -66,17 +143,31 @@ describe('restoring a version', () => {
     expect(doc.getArray('list').toJSON()).toEqual(['a', 'b'])
     expect(doc.getText('later').toString()).toBe('')
   })
-  it('saves the replaced state, so that it can be restored', async () => {
-    const document = openUnshared()
-    document.doc.getText('text').insert(0, 'old')
-    const { id } = await document.versions.save('old')
-    document.doc.getText('text').insert(3, ' and new')
-    await document.versions.restore(id)
-    expect(document.doc.getText('text').toString()).toBe('old')
-    const replaced = (await document.versions.list()).find(({ kind }) => kind === 'replaced')!
-    expect(replaced.name).toBe('old')
-    await document.versions.restore(replaced.id)
-    expect(document.doc.getText('text').toString()).toBe('old and new')
+  it('can be undone without losing what was typed afterward', async () => {
+    const { doc, versions } = openUnshared()
+    const text = doc.getText('text')
+    text.insert(0, 'old')
+    const { id } = await versions.save('old')
+    text.insert(3, ' and new')
+    const restored = await versions.restore(id)
+    expect([text.toString(), restored.kind]).toEqual(['old', 'restore'])
+    text.insert(0, 'so ')
+    await versions.revert(restored.id)
+    expect(text.toString()).toBe('so old and new')
+  })
+  it('changes nothing if the replaced state cannot be saved', async () => {
+    let isFull = false
+    const { doc, versions } = openUnshared(
+      beforeWrites(memoryDisk(), async () => {
+        if (isFull) throw new StorageError('full', 'no space')
+      }),
+    )
+    doc.getText('text').insert(0, 'old')
+    const { id } = await versions.save()
+    doc.getText('text').insert(3, ' and new')
+    isFull = true
+    await expect(versions.restore(id)).rejects.toThrow('no space')
+    expect(doc.getText('text').toString()).toBe('old and new')
   })
   it('is an edit that peers receive, and preserves their concurrent edits', async () => {
     const rooms = new InMemoryRooms()
