@@ -2,7 +2,12 @@
 // quadratic time and CodeMirror can only pause between blocks, so a single paragraph could otherwise freeze every
 // peer's page.
 
-import { commonmarkLanguage, markdownKeymap, pasteURLAsLink } from '@codemirror/lang-markdown'
+import {
+  commonmarkLanguage,
+  deleteMarkupBackward,
+  insertNewlineContinueMarkupCommand,
+  pasteURLAsLink,
+} from '@codemirror/lang-markdown'
 import { Language, LanguageSupport } from '@codemirror/language'
 import { Prec } from '@codemirror/state'
 import { keymap } from '@codemirror/view'
@@ -23,7 +28,13 @@ export function markdownSupport(): LanguageSupport {
   const limitedParser = (parser as MarkdownParser).configure([Strikethrough, TaskList, Autolink, blockLimits])
   return new LanguageSupport(new Language(data, limitedParser, [], name), [
     pasteURLAsLink,
-    Prec.high(keymap.of(markdownKeymap)),
+    Prec.high(
+      keymap.of([
+        // By default, Enter on an empty second item would insert a blank line instead of ending the list.
+        { key: 'Enter', run: insertNewlineContinueMarkupCommand({ nonTightLists: false }) },
+        { key: 'Backspace', run: deleteMarkupBackward },
+      ]),
+    ),
   ])
 }
 
