@@ -93,6 +93,11 @@ export class NotesApp extends LitElement {
     // A frozen page misses the other tabs' messages.
     addEventListener('pageshow', ({ persisted }) => persisted && void library.refresh())
     addEventListener('beforeunload', event => this.#open.hasUnsavedEdits && event.preventDefault())
+    addEventListener('keydown', event => {
+      if (event.key !== 'p' || !(event.ctrlKey || event.metaKey) || event.altKey || event.defaultPrevented) return
+      event.preventDefault()
+      this.#print()
+    })
     setInterval(() => this.requestUpdate(), 60_000) // The list says how long ago each note was edited.
     this.isPersisted = (await navigator.storage?.persisted().catch(() => false)) ?? false
     await this.#attempt(() => library.purgeExpired())
@@ -238,10 +243,16 @@ export class NotesApp extends LitElement {
         </button>
         <div id="actions" popover>
           ${doc && item(t('Download Markdown'), () => downloadFile(`${fileNameOf(displayedTitle(note, t))}.md`, new Blob([markdownOf(note.kind, doc, t)], { type: 'text/markdown' })))}
-          ${doc && item(t('Print'), () => (note.kind === 'text' ? (this.#currentElement as SwarmEditor).print() : print()))}
+          ${doc && item(t('Print'), () => this.#print())}
           ${item(note.access === null ? t('Delete') : t('Delete from this device'), () => this.#delete(note))}
         </div>
       </div>`
+  }
+
+  /** The browser's own command would not wait for code and math to be rendered. */
+  #print(): void {
+    if (this.#current?.kind === 'text') void (this.#currentElement as SwarmEditor).print()
+    else print()
   }
 
   #firstViewOf({ access, title }: Note): SwarmEditor['view'] {

@@ -350,8 +350,7 @@ test('an incrementally updated preview matches a fresh render', async ({ context
   await expect(preview).toContainText('end')
   await expect(preview.getByRole('link')).toHaveText('odd')
   const piecemeal = await preview.innerHTML()
-  await expect(editorIn(page).locator('.badge')).toHaveAttribute('data-storage', 'saved')
-  await page.reload()
+  await editorIn(page).evaluate(editor => editor.replaceWith(editor.cloneNode()))
   await expect(preview).toContainText('end')
   await expect.poll(() => preview.innerHTML()).toBe(piecemeal)
   await textIn(page).focus()
@@ -447,12 +446,10 @@ test('an offscreen editor loads lazily, and one without a room never loads the n
   await editorIn(page).scrollIntoViewIfNeeded()
   await expect(textIn(page)).toBeVisible()
   expect(loaded('codemirror-editor')).toBe(true)
-  await expect.poll(() => loaded('markdown-renderer')).toBe(true) // the last that comes; later it would count for the next page
+  await expect.poll(() => loaded('markdown-preview')).toBe(true) // the last that comes; later it would count for the next page
   expect(loaded('join-room')).toBe(false)
   asked.length = 0
   await page.goto(`${pages.origin}demo/examples/rooms/index.html`)
   await expect(page.getByRole('button', { name: 'Join' })).toBeVisible()
-  expect(
-    asked.filter(path => /^(swarm-editor|swarm-board|codemirror-editor|yjs|markdown-renderer)/.test(path)),
-  ).toEqual([])
+  expect(asked.filter(path => /^(swarm-editor|swarm-board|codemirror-editor|yjs|markdown-)/.test(path))).toEqual([])
 })

@@ -10,6 +10,7 @@ import { compareTexts, plainTextOf, yjsTextName } from '../../../services/docume
 import type { SharedDocument } from '../../../services/documents/public-types.ts'
 import type { Collaborators } from '../collaborators.ts'
 import { type AuthorLookOf, authorColors } from './author-colors.ts'
+import { markdownCheckboxes } from './markdown-checkboxes.ts'
 import { type MarkdownFormat, toggleMarkdownFormat } from './markdown-formatting-commands.ts'
 import { markdownHighlighting } from './markdown-highlighting.ts'
 import { markdownSupport } from './markdown-support.ts'
@@ -23,6 +24,8 @@ interface CodeMirrorEditorOptions {
   readonly isReadOnly: boolean
   /** Whether Tab indents instead of moving the focus. If so, the element with the ID `keys` must say how to leave. */
   readonly doesTabIndent: boolean
+  /** Whether tasks are shown with a checkbox instead of their marker. */
+  readonly hasCheckboxes?: boolean
   /** Called when the text or the undo stack changes. */
   readonly changed: () => void
   /** Colors the text by author, unless it returns null. Call `redraw` when its answers change. */
@@ -38,7 +41,16 @@ export class CodeMirrorEditor {
   readonly #doesTabIndent: boolean
   #t: Translator
 
-  constructor({ handle, root, t, isReadOnly, doesTabIndent, changed, authorLooks }: CodeMirrorEditorOptions) {
+  constructor({
+    handle,
+    root,
+    t,
+    isReadOnly,
+    doesTabIndent,
+    hasCheckboxes,
+    changed,
+    authorLooks,
+  }: CodeMirrorEditorOptions) {
     const { document, collaborators } = handle
     this.text = document.doc.getText(yjsTextName)
     this.undoManager = new UndoManager(this.text)
@@ -60,6 +72,7 @@ export class CodeMirrorEditor {
           ]),
           markdownSupport(),
           markdownHighlighting,
+          hasCheckboxes ? markdownCheckboxes : [],
           yjsBinding(this.text, this.undoManager),
           remoteCursors({
             text: this.text,
@@ -76,6 +89,10 @@ export class CodeMirrorEditor {
     this.text.observe(changed)
     for (const event of ['stack-item-added', 'stack-item-popped', 'stack-cleared'] as const)
       this.undoManager.on(event, changed)
+  }
+
+  get view(): EditorView {
+    return this.#view
   }
 
   get element(): HTMLElement {

@@ -17,6 +17,8 @@ export const codeMirrorStyles = css`
   .md-code { font-family: var(--mono); font-size: 0.92em; }
   .md-quote, .md-mark { color: var(--quiet); font-weight: 400; }
   .md-link { color: var(--accent); }
+  .md-task { padding: 0.25em 0.5em 0.25em 0.25em; margin-inline-start: -0.25em; cursor: pointer; }
+  .md-task input[type='checkbox'] { inline-size: 1em; block-size: 1em; min-block-size: 0; margin: 0; vertical-align: -0.125em; accent-color: var(--accent); cursor: inherit; }
   .code-point { border: 1px solid var(--field); border-radius: var(--radius-cell); padding-inline: var(--space-1); font: 0.75em var(--mono); }
   .peer-selection { background: color-mix(in srgb, var(--hue) 24%, transparent); }
   .peer-caret {

@@ -1,6 +1,7 @@
 // Parses Markdown into top-level blocks for the preview, with limits that keep hostile input from freezing the page.
 
 import MarkdownIt, { type Env, type Token } from 'markdown-it'
+import { paragraphLengthMax } from './split-long-text.ts'
 
 /**
  * Tables pad their short rows, so 100 kB could expand to four million cells. Other text has fewer tokens than
@@ -20,6 +21,8 @@ const searchedLinesMax = 200_000
 /** Renders to exactly one element. */
 interface MarkdownBlock {
   readonly source: string
+  /** The first line, counted from 0. */
+  readonly line: number
   readonly tokens: readonly Token[]
 }
 
@@ -32,23 +35,34 @@ export interface MarkdownBlocks {
 
 type ParserEnv = Env & { searchedLineCount: number }
 
-const parser = new MarkdownIt({ html: false, linkify: false, typographer: false })
-const isValidLink = parser.validateLink.bind(parser)
-parser.validateLink = address => address.length <= addressLengthMax && isValidLink(address)
-parser.block.ruler.before(
-  'table',
-  'skip_rest',
-  (state, _startLine, endLine, isSearching) => {
-    const env = state.env as ParserEnv
-    if (isSearching) return ++env.searchedLineCount > searchedLinesMax
-    const isFull = exceedsLimits(state.tokens, env)
-    if (isFull) state.line = endLine
-    return isFull
-  },
-  { alt: ['blockquote'] },
-)
+export type MarkdownParser = InstanceType<typeof MarkdownIt>
 
-export function parseMarkdownBlocks(source: string): MarkdownBlocks {
+export function createMarkdownParser(): MarkdownParser {
+  const parser = new MarkdownIt({ html: false, linkify: false, typographer: false })
+  const isValidLink = parser.validateLink.bind(parser)
+  parser.validateLink = address => address.length <= addressLengthMax && isValidLink(address)
+  parser.block.ruler.before(
+    'table',
+    'skip_rest',
+    (state, _startLine, endLine, isSearching) => {
+      const env = state.env as ParserEnv
+      if (isSearching) return ++env.searchedLineCount > searchedLinesMax
+      const isFull = exceedsLimits(state.tokens, env)
+      if (isFull) state.line = endLine
+      return isFull
+    },
+    { alt: ['blockquote'] },
+  )
+  parser.core.ruler.before('inline', 'skip_long_text', ({ tokens }) => {
+    for (const token of tokens)
+      if (token.type === 'inline' && token.content.length > paragraphLengthMax) token.type = 'plain_text'
+  })
+  return parser
+}
+
+const basicParser = createMarkdownParser()
+
+export function parseMarkdownBlocks(source: string, parser = basicParser): MarkdownBlocks {
   const env: ParserEnv = { searchedLineCount: 0 }
   const tokens = parser.parse(source, env)
   const lines = source.split(/\r\n?|\n/) // as the parser counts them
@@ -59,7 +73,7 @@ export function parseMarkdownBlocks(source: string): MarkdownBlocks {
     if (imageCount > imagesMax) break
     if (level > 0 || nesting === 1) continue // inside a block, or its start
     const [from, to] = tokens[first]!.map!
-    blocks.push({ source: lines.slice(from, to).join('\n'), tokens: tokens.slice(first, index + 1) })
+    blocks.push({ source: lines.slice(from, to).join('\n'), line: from, tokens: tokens.slice(first, index + 1) })
     first = index + 1
   }
   const isTruncated = imageCount > imagesMax || exceedsLimits(tokens, env)

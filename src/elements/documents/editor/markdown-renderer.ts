@@ -2,11 +2,9 @@
 // markup.
 
 import type { Token } from 'markdown-it'
-import { parseMarkdownBlocks } from './markdown-blocks.ts'
-import { paragraphLengthMax, splitLongParagraph, splitLongWords } from './split-long-text.ts'
+import { type MarkdownParser, parseMarkdownBlocks } from './markdown-blocks.ts'
+import { splitLongParagraph, splitLongWords } from './split-long-text.ts'
 
-/** Rendering this much ordinary text takes 50 ms; the rest is omitted. */
-export const previewLengthMax = 100_000
 /** Limits the URL shown for an image without alt text, which a reference can repeat thousands of times. */
 const shownAddressLengthMax = 100
 /**
@@ -19,17 +17,36 @@ const elementDepthMax = 100
 const allowedTags = new Set('p ul ol li blockquote pre code em strong s hr br table thead tbody tr th td'.split(' '))
 const headingTags: Readonly<Record<string, string>> = { h1: 'h2', h2: 'h3', h3: 'h4', h4: 'h5', h5: 'h6', h6: 'h6' }
 
-/** The rendered state: source of each block, and the link references that all blocks can use. */
+/** Adds syntax to the basic Markdown. */
+export interface MarkdownDialect {
+  readonly parser: MarkdownParser
+  /** Returns null to leave the token to the basic renderer. */
+  createLeaf(token: Token): HTMLElement | null
+  decorate(element: HTMLElement, token: Token, blockLine: number): void
+}
+
+/** The rendered state: source and first line of each block, and the link references that all blocks can use. */
 export interface RenderedMarkdown {
   readonly blocks: readonly string[]
+  readonly lines: readonly number[]
   readonly references: string
   readonly isTruncated: boolean
 }
 
 /** Renders only changed blocks, between the common start and end of the old and the new list. */
-export function renderMarkdown(page: Element, source: string, before: RenderedMarkdown | null): RenderedMarkdown {
-  const { blocks, references, isTruncated } = parseMarkdownBlocks(source)
-  const drawn = { blocks: blocks.map(block => block.source), references, isTruncated }
+export function renderMarkdown(
+  page: Element,
+  source: string,
+  before: RenderedMarkdown | null,
+  dialect?: MarkdownDialect,
+): RenderedMarkdown {
+  const { blocks, references, isTruncated } = parseMarkdownBlocks(source, dialect?.parser)
+  const drawn = {
+    blocks: blocks.map(block => block.source),
+    lines: blocks.map(block => block.line),
+    references,
+    isTruncated,
+  }
   const known = before?.references === drawn.references ? before.blocks : []
   if (known.length === 0) page.replaceChildren()
   const isSame = (at: number, knownAt: number) => drawn.blocks[at] === known[knownAt]
@@ -40,16 +57,13 @@ export function renderMarkdown(page: Element, source: string, before: RenderedMa
   while (end < shorter - start && isSame(blocks.length - 1 - end, known.length - 1 - end)) end++
   for (let gone = start; gone < known.length - end; gone++) page.children[start]!.remove()
   const fresh = document.createDocumentFragment()
-  appendTokens(
-    fresh,
-    blocks.slice(start, blocks.length - end).flatMap(({ tokens }) => tokens),
-  )
+  for (const { tokens, line } of blocks.slice(start, blocks.length - end)) appendTokens(fresh, tokens, line, dialect)
   breakLongWords(fresh)
   page.insertBefore(fresh, page.children[start] ?? null)
   return drawn
 }
 
-function breakLongWords(root: Node): void {
+export function breakLongWords(root: Node): void {
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
   const nodes: Text[] = []
   while (walker.nextNode()) nodes.push(walker.currentNode as Text)
@@ -58,14 +72,26 @@ function breakLongWords(root: Node): void {
       nodes[index]!.replaceWith(first!, ...rest.flatMap(part => [document.createElement('wbr'), part]))
 }
 
-function appendTokens(parent: ParentNode & Node, tokens: readonly Token[]): void {
-  const open: (ParentNode & Node)[] = [parent]
+function appendTokens(
+  parent: ParentNode,
+  tokens: readonly Token[],
+  blockLine: number,
+  dialect?: MarkdownDialect,
+): void {
+  const open = [parent]
   for (const token of tokens) {
     const container = open.at(-1)!
     if (token.nesting === -1) open.pop()
-    else if (token.nesting === 0) appendLeafToken(container, token)
-    else if (!token.block && open.length > elementDepthMax) open.push(container)
-    else open.push(container.appendChild(createElementFor(token)))
+    else if (token.type === 'inline') appendTokens(container, token.children ?? [], blockLine, dialect)
+    else if (token.type === 'plain_text') appendPlainText(container, token.content)
+    else if (token.nesting === 1 && !token.block && open.length > elementDepthMax) open.push(container)
+    else {
+      const node = token.nesting === 1 ? createElementFor(token) : (dialect?.createLeaf(token) ?? createLeaf(token))
+      container.append(node)
+      if (typeof node === 'string') continue
+      dialect?.decorate(node, token, blockLine)
+      if (token.nesting === 1) open.push(node)
+    }
   }
 }
 
@@ -81,23 +107,18 @@ function createElementFor(token: Token): HTMLElement {
   return element
 }
 
-function appendLeafToken(container: ParentNode & Node, { type, tag, content, children, attrs }: Token): void {
-  if (type === 'inline' && content.length > paragraphLengthMax) appendPlainText(container, content)
-  else if (type === 'inline') appendTokens(container, children ?? [])
-  else if (type === 'text') container.appendChild(document.createTextNode(content))
-  else if (type === 'softbreak') container.appendChild(document.createTextNode('\n'))
-  else if (type === 'hardbreak' || type === 'hr') container.appendChild(document.createElement(tag))
-  else if (type === 'code_inline') container.appendChild(document.createElement('code')).textContent = content
-  else if (type === 'fence' || type === 'code_block')
-    appendPlainText(
-      container.appendChild(document.createElement('pre')).appendChild(document.createElement('code')),
-      content,
-    )
-  else if (type === 'image') container.appendChild(createImageLink(content, attrs))
-  else container.appendChild(document.createTextNode(content))
+function createLeaf({ type, tag, content, attrs }: Token): HTMLElement | string {
+  if (type === 'softbreak') return '\n'
+  if (type === 'hardbreak' || type === 'hr') return document.createElement(tag)
+  if (type === 'code_inline') return Object.assign(document.createElement('code'), { textContent: content })
+  if (type === 'image') return createImageLink(content, attrs)
+  if (type !== 'fence' && type !== 'code_block') return content
+  const pre = document.createElement('pre')
+  appendPlainText(pre.appendChild(document.createElement('code')), content)
+  return pre
 }
 
-function appendPlainText(container: Node, text: string): void {
+export function appendPlainText(container: Node, text: string): void {
   for (const part of splitLongParagraph(text)) container.appendChild(document.createElement('div')).textContent = part
 }
 

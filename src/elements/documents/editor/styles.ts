@@ -2,9 +2,11 @@
 
 import { css } from 'lit'
 import { codeMirrorStyles } from './codemirror-styles.ts'
+import { previewStyles } from './preview-styles.ts'
 
 export const editorStyles = css`
   ${codeMirrorStyles}
+  ${previewStyles}
   .work { display: grid; flex: 1 1 auto; grid-auto-rows: minmax(0, 1fr); block-size: var(--swarm-editor-height, 22rem); min-block-size: 0; }
   .work > * { min-inline-size: 0; min-block-size: 0; }
   .work[data-view='write'] .preview, .work[data-view='read'] .text { display: none; }
@@ -12,7 +14,7 @@ export const editorStyles = css`
   .work .cm-editor .cm-content, .preview { padding-inline: max(0px, (100% - 46rem) / 2); }
   .work[data-view='split'] .preview { padding-inline: 0; border-block-start: 1px solid var(--line); }
   .work .cm-editor.cm-focused { outline: 0; }
-  .preview { overflow: auto; overflow-wrap: anywhere; outline-offset: -3px; }
+  .preview { overflow: auto; outline-offset: -3px; }
   .preview > * { padding: var(--space-4) var(--space-3) var(--space-3); }
   .written, .author { border-radius: var(--radius-cell); background: color-mix(in oklab, var(--hue) 16%, transparent); }
   .author { padding-inline: var(--space-1); }
@@ -24,24 +26,6 @@ export const editorStyles = css`
   .below input { accent-color: var(--accent); }
   .keys { margin-inline-start: auto; padding-block: var(--space-1); }
   .work:not(:focus-within) + .below .keys { visibility: hidden; }
-  .preview-page > * { content-visibility: auto; contain-intrinsic-block-size: auto 1.6rem; }
-  .preview-page > *, .preview-page blockquote > * { margin-block: 0; }
-  .preview-page > * + *, .preview-page blockquote > * + * { margin-block-start: var(--space-3); }
-  .preview-page :is(h2, h3, h4, h5, h6) { line-height: 1.25; }
-  .preview-page .h1 { font-size: var(--title); letter-spacing: -0.02em; }
-  .preview-page .h2 { font-size: var(--large); }
-  .preview-page .h3 { font-size: var(--text); }
-  .preview-page :is(.h4, .h5, .h6) { font-size: var(--text); }
-  .preview-page ul { padding-inline-start: var(--space-4); list-style: disc; }
-  .preview-page ol { padding-inline-start: var(--space-4); list-style: decimal; }
-  .preview-page a { color: var(--accent); }
-  .preview-page .diagram::before { content: '▧ '; }
-  .preview-page blockquote { margin-inline: 0; padding-inline-start: var(--space-3); border-inline-start: 3px solid var(--line); color: var(--quiet); }
-  .preview-page code { font: 0.92em var(--mono); }
-  .preview-page pre { overflow: auto; padding: var(--space-3); border-radius: var(--radius-cell); background: var(--raised); line-height: 1.45; }
-  .preview-page table { border-collapse: collapse; }
-  .preview-page :is(th, td) { padding: var(--space-1) var(--space-2); border: 1px solid var(--line); text-align: start; }
-  .preview-page hr { border: 0; border-block-start: 1px solid var(--line); }
   @media (pointer: coarse) {
     .keys { display: none; }
     .views button, .below label { min-block-size: 44px; }

@@ -28,6 +28,7 @@ const formatLabels = {
   emphasis: msg('Italic'),
   heading: msg('Heading'),
   list: msg('List'),
+  task: msg('Task'),
   quote: msg('Quote'),
 }
 
@@ -82,6 +83,12 @@ export class SwarmEditor extends DocumentElement {
     return this.#editor?.undoManager ?? null
   }
 
+  /** Opens the browser's print dialog, once the text's code and math have been rendered. */
+  async print(): Promise<void> {
+    await this.#previewController.prepareForPrint()
+    window.print()
+  }
+
   override async loadModules(): Promise<void> {
     await codeMirrorEditor.load()
   }
@@ -94,6 +101,7 @@ export class SwarmEditor extends DocumentElement {
       t: this.language.t,
       isReadOnly: this.isReadOnly,
       doesTabIndent: true,
+      hasCheckboxes: true,
       changed: () => this.requestUpdate(),
       authorLooks: () => (this.#legend.length > 0 ? authorLooksIn(handle) : null),
     })
@@ -118,7 +126,7 @@ export class SwarmEditor extends DocumentElement {
   protected override updated(changed: PropertyValues): void {
     super.updated(changed)
     this.#editor?.configure(this.language.t, this.isReadOnly)
-    if (this.view !== 'write' && this.#editor !== null) this.#previewController.update(this.#editor.content)
+    if (this.#editor !== null) this.#previewController.update(this.#editor.view)
     this.#updateChanges()
   }
 
@@ -137,6 +145,7 @@ export class SwarmEditor extends DocumentElement {
       tool('strong', '', 'B'),
       tool('emphasis', icons.emphasis),
       tool('list', icons.list),
+      tool('task', icons.task),
       tool('quote', icons.quote),
       tool('code', icons.code),
       tool('link', icons.link),
@@ -223,6 +232,7 @@ const icons = {
   heading: 'M6 5v14M18 5v14M6 12h12',
   emphasis: 'M10 5h8M6 19h8M14 5l-4 14',
   list: 'M9 6h11M9 12h11M9 18h11M4.5 6h.01M4.5 12h.01M4.5 18h.01',
+  task: 'M5 5h14v14H5zM8.5 12l2.5 2.5 4.5-5',
   quote: 'M5 5v14M10 8h9M10 12h9M10 16h6',
   code: 'M8 7l-5 5 5 5M16 7l5 5-5 5',
   link: 'M10 14a4 4 0 0 0 6 .5l3-3a4 4 0 0 0-6-6l-1 1M14 10a4 4 0 0 0-6-.5l-3 3a4 4 0 0 0 6 6l1-1',

@@ -1,0 +1,215 @@
+// Measures the Notes page with authors and history on: how fast a long paper opens, what a keystroke in it costs, and whether 30
+// simultaneous writers converge. Name parts to run only those: `npm run bench -- notes writers`.
+
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import { type Browser, expect, type Page } from '@playwright/test'
+import { WebSocket } from 'ws'
+import { parseNoteLink, permitOf } from '../../demo/notes/access.ts'
+import { backUp } from '../../demo/notes/files.ts'
+import { NoteLibrary, storageKeyOf } from '../../demo/notes/library.ts'
+import { SeededRandom } from '../../src/engine/core/seeded-random.ts'
+import { english } from '../../src/locales/translator.ts'
+import { startRelay } from '../../src/server/server.ts'
+import { openDocument } from '../../src/services/documents/open-document.ts'
+import { joinRoom } from '../../src/services/join-room.ts'
+import { memoryStorage } from '../../src/storage/memory.ts'
+import { launchOnLoopback } from '../e2e/lesson/class-network.ts'
+import { loopbackPermissions } from '../e2e/network/test-page-server.ts'
+import { buttonOn, createNote, share, statusOn, textOn } from '../e2e/notes/notes-page.ts'
+import { atMost } from './at-most.ts'
+import { applyPatch, editingTrace } from './document-wire-overhead.ts'
+import { median } from './processor-time.ts'
+import { progress } from './progress.ts'
+
+const rounds = 7
+const keyCount = 200
+const frameMs = 1000 / 60
+const writerCount = 30
+const keysPerWriter = 60
+/** A fast typist. */
+const keyIntervalMs = 200
+
+const parts: Readonly<Record<string, (page: Page) => Promise<boolean[]>>> = { paper: measurePaper, writers: measureWriters }
+
+export async function notesBench(names: readonly string[]): Promise<boolean> {
+  const unknown = names.find(name => !Object.hasOwn(parts, name))
+  if (unknown !== undefined) throw new Error(`notes: expected ${Object.keys(parts).join(', ')}, got '${unknown}'`)
+  const pagesFolder = mkdtempSync(join(tmpdir(), 'tabswarm-notes-'))
+  progress('building the site')
+  execFileSync('npx', ['vite', 'build', '--outDir', pagesFolder, '--logLevel', 'error'], { stdio: 'inherit' })
+  const relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder })
+  const browser = await launchOnLoopback()
+  try {
+    const results: boolean[] = []
+    for (const name of names.length > 0 ? names : Object.keys(parts)) {
+      const page = await openNotes(browser, relay.port)
+      results.push(...(await parts[name]!(page)))
+      await page.close()
+    }
+    return results.every(Boolean)
+  } finally {
+    await browser.close()
+    await relay.stop()
+    rmSync(pagesFolder, { recursive: true })
+  }
+}
+
+declare global {
+  interface Window {
+    /** When the latest note was painted, and when the latest click happened. */
+    notesBench: { paintedMs: number | null; clickedMs: number; text(): string }
+  }
+}
+
+async function openNotes(browser: Browser, port: number): Promise<Page> {
+  const page = await browser.newPage({ permissions: [...loopbackPermissions] })
+  await page.addInitScript(`
+    window.notesBench = { paintedMs: null, clickedMs: 0 }
+    addEventListener('click', ({ timeStamp }) => Object.assign(notesBench, { paintedMs: null, clickedMs: timeStamp }), true)
+    addEventListener('swarm-document-opened', ({ detail }) => {
+      notesBench.text = () => detail.document.doc.getText('text').toString()
+      requestAnimationFrame(() => setTimeout(() => (notesBench.paintedMs = performance.now())))
+    })`)
+  await page.goto(`http://127.0.0.1:${port}/demo/notes.html`)
+  return page
+}
+
+/** The paper as three authors would have written it, with a version every 5,000 edits. */
+async function backupOfPaper(): Promise<Buffer | null> {
+  const patches = editingTrace()
+  if (patches === null) return null
+  const library = new NoteLibrary({ ...memoryStorage(), isPersistent: true })
+  const { id } = await library.create('text')
+  for (let start = 0, visit = 0; start < patches.length; start += 5000, visit++) {
+    const document = openDocument(null, id, { storage: library.storage, storageKey: storageKeyOf(id) })
+    await document.loaded
+    document.authors.identify({ id: `${visit % 3}`, name: `Author ${visit % 3}`, color: visit % 3 })
+    const { doc } = document
+    doc.transact(() => {
+      for (const patch of patches.slice(start, start + 5000)) applyPatch(doc.getText('text'), patch)
+    })
+    await document.versions.save(`Visit ${visit}`)
+    await document.close()
+  }
+  const job = { library, openDocOf: () => undefined, signal: new AbortController().signal, onProgress() {} }
+  return Buffer.from(await (await backUp(job, english)).file.arrayBuffer())
+}
+
+async function measurePaper(page: Page): Promise<boolean[]> {
+  progress('replaying the trace')
+  const buffer = await backupOfPaper()
+  if (buffer === null) {
+    console.log('the recorded trace of a paper being written is absent: ../shared/ground-truth/editing-traces')
+    return [false]
+  }
+  await createNote(page, '# Other')
+  await page.locator('[type=file]').setInputFiles({ name: 'paper.zip', mimeType: 'application/zip', buffer })
+  await expect(textOn(page).locator('.written').first()).toBeVisible({ timeout: 60_000 })
+  const paperLink = page.locator(`a[href="${new URL(page.url()).hash}"]`)
+  const msUntilPainted = async (isFromClick: boolean) => {
+    await page.waitForFunction(() => window.notesBench.paintedMs !== null, null, { polling: 200 })
+    const { paintedMs, clickedMs } = await page.evaluate(() => ({ ...window.notesBench, text: null }))
+    await delay(1000)
+    return paintedMs! - (isFromClick ? clickedMs : 0)
+  }
+  const repeat = async (measure: () => Promise<number>) => {
+    const times: number[] = []
+    for (let round = 0; round < rounds; round++) times.push(await measure())
+    return median(times)
+  }
+  const reload = () => page.reload({ waitUntil: 'commit' }).then(() => msUntilPainted(false))
+
+  progress('opening the paper')
+  const fromListMs = await repeat(async () => {
+    await page.getByRole('link', { name: 'Other' }).click()
+    await msUntilPainted(true)
+    await paperLink.click()
+    return await msUntilPainted(true)
+  })
+  const results = [
+    atMost('the paper opens from the list', fromListMs, 500, 'ms'),
+    atMost('the page loads with the paper', await repeat(reload), 500, 'ms'),
+  ]
+  await share(page, 'Author')
+  results.push(atMost('the page loads with the paper, once it is shared', await repeat(reload), 500, 'ms'))
+
+  for (const view of ['Write', 'Split']) {
+    progress(`typing in the ${view} view`)
+    await buttonOn(page, view).click()
+    await textOn(page).press('ControlOrMeta+End') // Finding the authors of the last lines takes the longest.
+    await delay(5000) // CodeMirror parses the Markdown in the background.
+    const times = (await keystrokeTimes(page)).sort((one, other) => one - other)
+    results.push(
+      atMost(`a keystroke in the ${view} view, median`, median(times), frameMs, 'ms'),
+      atMost(`a keystroke in the ${view} view, 95th percentile`, times[Math.floor(0.95 * times.length)]!, frameMs, 'ms'),
+    )
+  }
+  return results
+}
+
+/** All of the main thread's work from one key to the next, which includes painting and saving. */
+async function keystrokeTimes(page: Page): Promise<number[]> {
+  const devtools = await page.context().newCDPSession(page)
+  await devtools.send('Performance.enable')
+  const busyMs = async () =>
+    1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value
+  const times: number[] = []
+  for (let key = 0; key < keyCount; key++) {
+    const startMs = await busyMs()
+    await page.keyboard.type('lorem ipsum '[key % 12]!)
+    await delay(100)
+    times.push((await busyMs()) - startMs)
+  }
+  await devtools.detach()
+  return times
+}
+
+/** One writer is the page. The others are full peers in this process, which reach the page and each other through the relay. */
+async function measureWriters(page: Page): Promise<boolean[]> {
+  await createNote(page, '# Minutes\n')
+  const { edit: link } = await share(page, 'Ann')
+  const { access } = parseNoteLink(link)!
+  const joinStartMs = performance.now()
+  const writers = []
+  for (let index = 1; index < writerCount; index++) {
+    progress(`writer ${index + 1} of ${writerCount} joins`)
+    const room = await joinRoom({ link, storage: 'memory', openWebSocket: url => new WebSocket(url) })
+    const document = openDocument(room, access.document, { owner: access.owner, permit: permitOf(access)!, history: true })
+    const author = { id: `${index}`, name: `Writer ${index}`, color: index % 8 }
+    document.authors.identify(author)
+    document.awareness.setLocalStateField('user', author)
+    writers.push({ room, document, text: document.doc.getText('text') })
+  }
+  try {
+    await expect(statusOn(page)).toContainText(`in sync with ${writerCount - 1} others`, { timeout: 180_000 })
+    for (const { text } of writers) await expect.poll(() => text.length, { timeout: 60_000 }).toBeGreaterThan(0)
+    console.log(`${writerCount} writers joined in ${((performance.now() - joinStartMs) / 1000).toFixed(0)} s`)
+
+    progress('everyone types')
+    const random = new SeededRandom(30)
+    const expectedLength = writers[0]!.text.length + writerCount * keysPerWriter
+    await textOn(page).press('ControlOrMeta+End')
+    const typeInto = async ({ text }: (typeof writers)[number]) => {
+      for (let key = 0; key < keysPerWriter; key++) {
+        await delay(random.between(keyIntervalMs / 2, 1.5 * keyIntervalMs))
+        text.insert(random.between(0, text.length), random.pick(['a', 'b', ' ', '\n']))
+      }
+    }
+    const typingStartMs = performance.now()
+    await Promise.all([page.keyboard.type('x'.repeat(keysPerWriter), { delay: keyIntervalMs }), ...writers.map(typeInto)])
+    const lastKeyMs = performance.now()
+    console.log(`${writerCount * keysPerWriter} keys were typed in ${((lastKeyMs - typingStartMs) / 1000).toFixed(0)} s`)
+    const hasConverged = async () => {
+      const shown = await page.evaluate(() => window.notesBench.text())
+      return shown.length === expectedLength && writers.every(({ text }) => `${text}` === shown)
+    }
+    await expect.poll(hasConverged, { timeout: 60_000, intervals: [20] }).toBe(true)
+    return [atMost(`${writerCount} writers converge after the last key`, performance.now() - lastKeyMs, 2000, 'ms')]
+  } finally {
+    await Promise.all(writers.map(({ room }) => room.leave()))
+  }
+}
