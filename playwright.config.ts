@@ -43,6 +43,8 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     actionTimeout: 90_000,
     launchOptions: shell === null ? loopbackLaunch : { ...loopbackLaunch, executablePath: shell },
+    // Routes do not see the requests that a service worker answers. The specs in e2e/offline allow it.
+    serviceWorkers: 'block',
     permissions: [...loopbackPermissions],
   },
 })

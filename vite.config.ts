@@ -7,6 +7,7 @@ import { chunksPlugin } from './demo/tooling/chunks-plugin.ts'
 import { coursePlugin } from './demo/tooling/course-pages.ts'
 import { docs } from './demo/tooling/docs-pages.ts'
 import { embeddingPlugin } from './demo/tooling/embedding-plugin.ts'
+import { offlinePlugin } from './demo/tooling/offline-plugin.ts'
 import { searchPlugin } from './demo/tooling/search-plugin.ts'
 import { siteChromePlugins } from './demo/tooling/site-chrome-plugin.ts'
 import { devServerPlugin } from './src/tooling/dev-server-plugin.ts'
@@ -82,6 +83,7 @@ export default defineConfig({
     chunksPlugin(),
     embeddingPlugin(),
     compileHintsPlugin(/\/(src\/(network|services)|node_modules\/(@?libp2p|yjs))\//, { except: 'core' }),
+    offlinePlugin(),
   ],
   optimizeDeps: {
     // Vite reloads every open page when it discovers a dependency late, so list what it cannot reach from an HTML file.

@@ -80,7 +80,16 @@ export function renderSiteHeader(chrome: SiteChrome): string {
 }
 
 export const renderSiteFooter = (chrome: SiteChrome): string =>
-  `<footer class="site-footer">${footerLinks.map(name => renderLink(name, chrome)).join('\n      ')}</footer>`
+  `<footer class="site-footer">${footerLinks.map(name => renderLink(name, chrome)).join('\n      ')}</footer>
+    ${renderUpdateNotice(chrome)}`
+
+/** Hidden until demo/offline/page.ts finds a new release. A live region must exist before its content appears. */
+const renderUpdateNotice = ({ t = english }: SiteChrome): string =>
+  `<div class="update-notice" aria-live="polite"><div hidden>
+      <span data-translate>${escapeHtml(t('A new version of Tabswarm is available.'))}</span>
+      <button type="button" class="button primary reload" data-translate>${escapeHtml(t('Reload'))}</button>
+      <button type="button" class="button later" data-translate>${escapeHtml(t('Not now'))}</button>
+    </div></div>`
 
 function renderLink(name: Destination, chrome: SiteChrome, isCurrent = false): string {
   const { title, path } = destinations[name]

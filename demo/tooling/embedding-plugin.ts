@@ -17,13 +17,19 @@ const publicScripts = ['elements.js', 'tabswarm.js', 'yjs.js']
 type Graph = Pick<Rolldown.PluginContext, 'getModuleInfo' | 'getModuleIds'>
 
 /** The part that a lab's or a catalog's module belongs to. These load by name, so an element needs only a few of them. */
-function partOf(id: string): string | undefined {
+export function partOf(id: string): string | undefined {
   const lab = /src\/protocols\/([\w-]+)\/lab\.ts$|virtual:lab-\w+\/([\w-]+)-(?:sources|code)$/.exec(id)
   return lab ? `labs/${lab[1] ?? lab[2]}` : /src\/locales\/(.+)\.po$/.exec(id)?.[1]
 }
 
-/** The modules that each part can load, directly or not. */
-function modulesByPart(graph: Graph): ReadonlyMap<string, ReadonlySet<string>> {
+interface LoadGraph {
+  /** Each element's module, by tag name. */
+  readonly elements: ReadonlyMap<string, string>
+  /** What a module imports or loads on demand, including other elements but no lab or catalog. */
+  next(id: string): readonly string[]
+}
+
+export function loadGraphOf(graph: Graph, isLeftOut: (id: string) => boolean): LoadGraph {
   const loaders = readFileSync(elementLoaders, 'utf8').matchAll(/'(swarm-[\w-]+)': \(\) =>\s*import\('(.+?)'\)/g)
   const elements = new Map([...loaders].map(([, tag, path]) => [tag!, posix.join(elementLoaders, '..', path!)]))
   const known = new Map<string, readonly string[]>()
@@ -33,12 +39,16 @@ function modulesByPart(graph: Graph): ReadonlyMap<string, ReadonlySet<string>> {
     const tags =
       id.includes('/src/elements/') && !id.includes('/embed/') ? code?.matchAll(/["'](swarm-[\w-]+)["']/g) : []
     const loaded = [...(tags ?? [])].flatMap(([, tag]) => elements.get(tag!) ?? [])
-    // A single file has no Embed dialog.
-    const lazy = [...dynamicallyImportedIds, ...loaded].filter(one => !partOf(one) && !one.includes('/elements/embed/'))
+    const lazy = [...dynamicallyImportedIds, ...loaded].filter(one => !partOf(one) && !isLeftOut(one))
     return [...importedIds, ...lazy]
   }
-  const next = (id: string) => known.get(id) ?? known.set(id, dependenciesOf(id)).get(id)!
+  return { elements, next: id => known.get(id) ?? known.set(id, dependenciesOf(id)).get(id)! }
+}
 
+/** The modules that each part can load, directly or not. */
+function modulesByPart(graph: Graph): ReadonlyMap<string, ReadonlySet<string>> {
+  // A single file has no Embed dialog.
+  const { elements, next } = loadGraphOf(graph, id => id.includes('/elements/embed/'))
   const starts = new Map([...elements].map(([tag, id]) => [tag, [id]]))
   starts.set('page', [`${root}/${framePage}`])
   starts.set('library', [
@@ -53,12 +63,16 @@ function modulesByPart(graph: Graph): ReadonlyMap<string, ReadonlySet<string>> {
   return new Map([...starts].map(([part, ids]) => [part, reachableFrom(ids, next)]))
 }
 
-function manifestOf(parts: ReadonlyMap<string, ReadonlySet<string>>, bundle: Rolldown.OutputBundle): EmbeddingManifest {
+export function chunksByModule(bundle: Rolldown.OutputBundle): ReadonlyMap<string, readonly string[]> {
   const chunksOf = new Map<string, string[]>()
   for (const chunk of Object.values(bundle).filter(file => file.type === 'chunk'))
     for (const id of [...chunk.moduleIds, chunk.facadeModuleId ?? ''])
       chunksOf.set(id, [...(chunksOf.get(id) ?? []), chunk.fileName])
+  return chunksOf
+}
 
+function manifestOf(parts: ReadonlyMap<string, ReadonlySet<string>>, bundle: Rolldown.OutputBundle): EmbeddingManifest {
+  const chunksOf = chunksByModule(bundle)
   const files = new Map<string, number>()
   const indexOf = (file: string) => files.get(file) ?? files.set(file, files.size).get(file)!
   const indexesOf = (chunks: readonly string[]) =>

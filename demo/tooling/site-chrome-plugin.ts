@@ -14,8 +14,13 @@ const read = (path: string) => readFileSync(join(repositoryRoot, path), 'utf8')
 const themeScript = read('demo/shared/theme.js')
 const themeScriptPath = `assets/theme-${createHash('sha256').update(themeScript).digest('hex').slice(0, 8)}.js`
 
+/** The same pages load both, so the build puts them in one file. */
+const sharedScripts = ['search/search-button.ts', 'offline/page.ts']
+  .map(path => `<script type="module" src="/demo/${path}"></script>`)
+  .join('')
+
 const headerPlaceholder = '<header class="site"></header>'
-const hasHeader = (html: string) => html.includes('<header class="site">')
+export const hasHeader = (html: string) => html.includes('<header class="site">')
 
 /** `path` is a page's path in the site, with a leading slash. */
 const rootOf = (path: string) => '../'.repeat(path.split('/').length - 2) || './'
@@ -30,7 +35,7 @@ const headerAndFooterPlugin: Plugin = {
     order: 'pre',
     handler(html, { path }) {
       if (!hasHeader(html)) return html
-      const page = html.replace('</head>', '<script type="module" src="/demo/search/search-button.ts"></script></head>')
+      const page = html.replace('</head>', `${sharedScripts}</head>`)
       if (!page.includes(headerPlaceholder)) return page
       const chrome: SiteChrome = {
         root: rootOf(path),

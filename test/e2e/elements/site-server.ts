@@ -17,9 +17,9 @@ export interface ServedSite {
  * in a frame without an origin, have a policy of their own.
  */
 const strictContentSecurityPolicy = (scriptSources: string) =>
-  `default-src 'none'; script-src ${scriptSources}; style-src 'self'; font-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; frame-src 'self'; base-uri 'none'`
+  `default-src 'none'; script-src ${scriptSources}; style-src 'self'; font-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; frame-src 'self'; manifest-src 'self'; base-uri 'none'`
 
-export async function serveSite(folder = builtSiteFolder(), scriptSources = "'self'"): Promise<ServedSite> {
+export async function serveSite(folder = builtSiteFolder(), scriptSources = "'self'", port = 0): Promise<ServedSite> {
   const serveFile = sirv(folder)
   const server = createServer((request, response) => {
     request.url = request.url!.replace('/any/path', '')
@@ -27,7 +27,7 @@ export async function serveSite(folder = builtSiteFolder(), scriptSources = "'se
       response.setHeader('content-security-policy', strictContentSecurityPolicy(scriptSources))
     serveFile(request, response)
   })
-  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+  await new Promise<void>(resolve => server.listen(port, '127.0.0.1', resolve))
   return {
     folder,
     origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}/any/path/`,
