@@ -41,10 +41,19 @@ export const hasRelay = (): boolean => relaysOfPage().length > 0
 export function newAccess(): NoteAccess {
   const { secretKey: secret, publicKey: owner } = newDocumentKeys()
   const publicServers = hasRelay() ? 'unused' : 'allowed'
-  return { room: randomId(), password: randomId() + randomId(), document: documentName, owner, secret, grant: '', publicServers }
+  return {
+    room: randomId(),
+    password: randomId() + randomId(),
+    document: documentName,
+    owner,
+    secret,
+    grant: '',
+    publicServers,
+  }
 }
 
-export const canEdit = (access: NoteAccess | null): boolean => access === null || access.owner === '' || access.secret !== ''
+export const canEdit = (access: NoteAccess | null): boolean =>
+  access === null || access.owner === '' || access.secret !== ''
 
 export const permitOf = ({ secret, grant }: NoteAccess): WritePermit | null =>
   secret === '' ? null : { secretKey: secret, ...(grant !== '' && { grant }) }
@@ -78,7 +87,9 @@ export function linkTo(kind: NoteKind, access: NoteAccess, right: 'edit' | 'view
 }
 
 /** Null if the URL names no room. Throws `RoomLinkError` if it is damaged. */
-export function parseNoteLink(link: string): { readonly kind: NoteKind; readonly access: NoteAccess; readonly site: string } | null {
+export function parseNoteLink(
+  link: string,
+): { readonly kind: NoteKind; readonly access: NoteAccess; readonly site: string } | null {
   const address = parseRoomLink(link)
   if (address === null) return null
   const fields = linkFields(link)

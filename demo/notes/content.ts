@@ -18,7 +18,11 @@ export function titleOf(kind: NoteKind, doc: Doc): string {
   if (typeof title !== 'string') return ''
   // Taking code points also drops a surrogate that has lost its other half, which could not be saved.
   const characters = [...title.slice(0, 2 * titleLengthMax).replace(controlCharacters, '')]
-  return characters.filter(one => !/\p{Surrogate}/u.test(one)).slice(0, titleLengthMax).join('').trim()
+  return characters
+    .filter(one => !/\p{Surrogate}/u.test(one))
+    .slice(0, titleLengthMax)
+    .join('')
+    .trim()
 }
 
 /** The first heading outside of code, or else the first line. */
@@ -45,13 +49,19 @@ export const withoutMarkup = (line: string): string =>
 export function markdownOf(kind: NoteKind, doc: Doc, t: Translator): string {
   if (kind === 'text') return plainTextOf(doc.getText(yjsTextName))
   const columns = readBoard(doc).columns.map(column =>
-    [`## ${columnTitleOf(column, t)}\n`, ...column.cards.map(({ text }) => `- ${text.replaceAll('\n', '\n  ')}`), ''].join('\n'),
+    [
+      `## ${columnTitleOf(column, t)}\n`,
+      ...column.cards.map(({ text }) => `- ${text.replaceAll('\n', '\n  ')}`),
+      '',
+    ].join('\n'),
   )
   return [`# ${displayedTitle({ kind, title: titleOf(kind, doc) }, t)}\n`, ...columns].join('\n')
 }
 
-export const displayedTitle = ({ kind, title }: { readonly kind: NoteKind; readonly title: string }, t: Translator): string =>
-  title || (kind === 'board' ? t('Untitled board') : t('Untitled note'))
+export const displayedTitle = (
+  { kind, title }: { readonly kind: NoteKind; readonly title: string },
+  t: Translator,
+): string => title || (kind === 'board' ? t('Untitled board') : t('Untitled note'))
 
 /** Without the characters that some file system forbids. */
 export const fileNameOf = (title: string): string => title.replace(/[\\/:*?"<>|]/g, '-').replace(/^\.+/, '') || 'note'

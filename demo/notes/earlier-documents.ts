@@ -32,7 +32,15 @@ export async function copyEarlierDocuments(library: NoteLibrary): Promise<void> 
     const hasVersions = (await store.listVersions()).length > 0
     if (!isDamaged && !hasVersions && (isEmpty || !isWritten)) continue
     const editedMs = store.loadedEditMs ?? Date.now()
-    const note = { id, kind, access: null, deletedMs: null, title: titleOf(kind, doc), editedMs, openedMs: editedMs } as const
+    const note = {
+      id,
+      kind,
+      access: null,
+      deletedMs: null,
+      title: titleOf(kind, doc),
+      editedMs,
+      openedMs: editedMs,
+    } as const
     await library.add(note, () => copyTables(library, table, id))
   }
   await storage.write(notesTable, [{ key: doneKey, value: new Uint8Array() }]).catch(() => {}) // If this fails, the next visit finds nothing new.

@@ -33,7 +33,9 @@ const backedUpNote = record({
   access: nullable(noteAccess),
   editedMs: uint,
   update,
-  versions: list(record({ name: textOf(2 ** 16), kind: enumOf('edit', 'merge', 'deletion', 'restore'), savedMs: uint, update })),
+  versions: list(
+    record({ name: textOf(2 ** 16), kind: enumOf('edit', 'merge', 'deletion', 'restore'), savedMs: uint, update }),
+  ),
 })
 type BackedUpNote = Infer<typeof backedUpNote>
 
@@ -59,7 +61,10 @@ export interface Job {
 }
 
 /** `damaged` has the notes that could be read only in part. */
-export async function backUp(job: Job, t: Translator): Promise<{ readonly file: Blob; readonly count: number; readonly damaged: readonly Note[] }> {
+export async function backUp(
+  job: Job,
+  t: Translator,
+): Promise<{ readonly file: Blob; readonly count: number; readonly damaged: readonly Note[] }> {
   const { library, openDocOf } = job
   const notes = library.notes.filter(({ deletedMs }) => deletedMs === null)
   const parts: BlobPart[] = []
@@ -86,7 +91,15 @@ export async function backUp(job: Job, t: Translator): Promise<{ readonly file: 
       const update = await store.loadVersion(id)
       if (update !== undefined) versions.push({ name, kind, savedMs, update }) // Another tab may just have thinned it out.
     }
-    const bytes = backupFormat.encode({ noteCount: notes.length, id, kind, access, editedMs, update: encodeWholeDocument(doc), versions })
+    const bytes = backupFormat.encode({
+      noteCount: notes.length,
+      id,
+      kind,
+      access,
+      editedMs,
+      update: encodeWholeDocument(doc),
+      versions,
+    })
     addFile(folder + id, concatBytes(sha256(bytes), bytes)) // fflate does not verify the checksums of a ZIP file.
     const name = unusedName(fileNameOf(displayedTitle(note, t)), names)
     addFile(`${name}.md`, new TextEncoder().encode(markdownOf(kind, doc, t)))
@@ -111,7 +124,15 @@ export async function importFile(file: File, job: Job): Promise<Imported> {
   const doc = new Doc()
   doc.getText(yjsTextName).insert(0, decodeText(await file.arrayBuffer()).replace(/\r\n?/g, '\n'))
   const nowMs = Date.now()
-  const note = { id: randomId(), kind: 'text', access: null, deletedMs: null, title: titleOf('text', doc), editedMs: nowMs, openedMs: nowMs } as const
+  const note = {
+    id: randomId(),
+    kind: 'text',
+    access: null,
+    deletedMs: null,
+    title: titleOf('text', doc),
+    editedMs: nowMs,
+    openedMs: nowMs,
+  } as const
   await job.library.add(note, store => store.append(encodeStateAsUpdate(doc)))
   return { added: [note.id], presentCount: 0, copyCount: 0 }
 }
@@ -128,11 +149,14 @@ function decodeText(bytes: ArrayBuffer): string {
 
 function parseBackup(bytes: Uint8Array): BackedUpNote[] {
   try {
-    const notes = Object.values(unzipSync(bytes, { filter: ({ name }) => name.startsWith(folder) && name !== folder })).map(entry => {
+    const notes = Object.values(
+      unzipSync(bytes, { filter: ({ name }) => name.startsWith(folder) && name !== folder }),
+    ).map(entry => {
       const body = entry.subarray(hashBytes)
       if (compareBytes(sha256(body), entry.subarray(0, hashBytes)) !== 0) throw new Error('wrong checksum')
       const note = backupFormat.decode(body)
-      if (!/^[0-9a-f]{16}$/.test(note.id) || (note.access !== null && !isValidAccess(note.access))) throw new Error('invalid note')
+      if (!/^[0-9a-f]{16}$/.test(note.id) || (note.access !== null && !isValidAccess(note.access)))
+        throw new Error('invalid note')
       docOf(note)
       for (const version of note.versions) validateUpdate(version.update)
       return note
@@ -157,7 +181,9 @@ async function restore(notes: readonly BackedUpNote[], job: Job): Promise<Import
     const digest = digestOf(doc)
     // Restoring the same backup again finds the copy that it made the first time.
     const copyId = sha256Hex(utf8Encode(`${backedUp.id} ${digest}`)).slice(0, 16)
-    const existing = library.notes.filter(({ id, access }) => id === backedUp.id || id === copyId || isSameNote(access, backedUp.access))
+    const existing = library.notes.filter(
+      ({ id, access }) => id === backedUp.id || id === copyId || isSameNote(access, backedUp.access),
+    )
     if ((await Promise.all(existing.map(note => hasState(note, digest)))).includes(true)) {
       imported.presentCount++
       continue
@@ -165,10 +191,14 @@ async function restore(notes: readonly BackedUpNote[], job: Job): Promise<Import
     const isCopy = existing.some(({ deletedMs }) => deletedMs === null)
     const id = [backedUp.id, copyId, randomId()].find(one => !library.isTaken(one))!
     const access = isCopy ? null : backedUp.access && withoutConsent(backedUp.access)
-    await library.add({ id, kind, access, deletedMs: null, title: titleOf(kind, doc), editedMs, openedMs: editedMs }, async store => {
-      await store.append(backedUp.update)
-      for (const { update, ...fields } of versions) await store.addVersion({ ...fields, ...summaryOf(update) }, update)
-    })
+    await library.add(
+      { id, kind, access, deletedMs: null, title: titleOf(kind, doc), editedMs, openedMs: editedMs },
+      async store => {
+        await store.append(backedUp.update)
+        for (const { update, ...fields } of versions)
+          await store.addVersion({ ...fields, ...summaryOf(update) }, update)
+      },
+    )
     imported.added.push(id)
     if (isCopy) imported.copyCount++
   }

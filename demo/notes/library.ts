@@ -126,7 +126,8 @@ export class NoteLibrary {
     const known = this.notes.find(note => isSameNote(note.access, access))
     if (known === undefined) return await this.create(kind, access)
     const { secret, grant } = access
-    if (canEdit(access) && !canEdit(known.access)) await this.change(known.id, { access: { ...known.access!, secret, grant } })
+    if (canEdit(access) && !canEdit(known.access))
+      await this.change(known.id, { access: { ...known.access!, secret, grant } })
     if (known.deletedMs !== null) await this.change(known.id, { deletedMs: null })
     return this.get(known.id)!
   }
@@ -160,14 +161,18 @@ export class NoteLibrary {
   purge(id: string): Promise<void> {
     return this.#inTurn(async () => {
       await this.storeOf(id).clear()
-      await this.storage.write(notesTable, [{ delete: onlyKey(`settings ${id}`) }, { delete: onlyKey(`summary ${id}`) }])
+      await this.storage.write(notesTable, [
+        { delete: onlyKey(`settings ${id}`) },
+        { delete: onlyKey(`summary ${id}`) },
+      ])
       this.#otherTabs?.postMessage(null)
       this.#notes.delete(id)
     })
   }
 
   async purgeExpired(): Promise<void> {
-    for (const { id, deletedMs } of this.notes) if (deletedMs !== null && deletedMs < Date.now() - trashMs) await this.purge(id)
+    for (const { id, deletedMs } of this.notes)
+      if (deletedMs !== null && deletedMs < Date.now() - trashMs) await this.purge(id)
   }
 
   storeOf(id: string): DocumentStore {

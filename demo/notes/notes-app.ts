@@ -12,12 +12,14 @@ import { baseStyles } from '../../src/elements/shared/base-styles.ts'
 import { downloadFile } from '../../src/elements/shared/download-file.ts'
 import { LocalizeController } from '../../src/elements/shared/localize-controller.ts'
 import { bool, enumOf, record } from '../../src/engine/core/schema.ts'
+import { msg } from '../../src/engine/core/text.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { linkFields, RoomLinkError } from '../../src/network/room/link.ts'
 import { load, save } from '../../src/services/page/web-storage.ts'
 import { memoryStorage } from '../../src/storage/memory.ts'
 import { openStorage } from '../../src/storage/open-storage.ts'
 import { StorageError } from '../../src/storage/storage.ts'
+import { type OfflineStatus, watchOfflineStatus } from '../offline/offline-status.ts'
 import { replacePageUrl } from '../shared/page-url.ts'
 import { canEdit, type NoteAccess, type NoteKind, parseNoteLink, permitOf } from './access.ts'
 import { displayedTitle, fieldsOf, fileNameOf, markdownOf, titleLengthMax } from './content.ts'
@@ -35,6 +37,13 @@ const preferences = record({ view: enumOf('write', 'split', 'read'), authors: bo
 
 const tags = { text: literal`swarm-editor`, board: literal`swarm-board` }
 
+const offlineMessages = {
+  preparing: msg('Preparing for offline use…'),
+  ready: msg('Available offline.'),
+  unavailable: msg('This page uses plain HTTP, so it cannot reopen offline.'),
+  failed: msg('This page could not be saved for offline use.'),
+}
+
 /** Shown above the note until it is closed or replaced. */
 interface Notice {
   readonly text: string
@@ -44,12 +53,18 @@ interface Notice {
 
 export class NotesApp extends LitElement {
   static override readonly styles = [baseStyles, notesStyles]
-  static override readonly properties = { query: { state: true }, notice: { state: true }, isPersisted: { state: true } }
+  static override readonly properties = {
+    query: { state: true },
+    notice: { state: true },
+    isPersisted: { state: true },
+    offline: { state: true },
+  }
 
   declare private query: string
   declare private notice: Notice | null
   /** Whether the browser has promised not to evict this site's data. */
   declare private isPersisted: boolean
+  declare private offline: OfflineStatus
   readonly #language = new LocalizeController(this, 'site')
   readonly #shareDialog = new ShareDialog(this)
   #library!: NoteLibrary
@@ -68,6 +83,7 @@ export class NotesApp extends LitElement {
     this.query = ''
     this.notice = null
     this.isPersisted = false
+    watchOfflineStatus(status => (this.offline = status))
   }
 
   protected override async firstUpdated(): Promise<void> {
@@ -79,7 +95,12 @@ export class NotesApp extends LitElement {
     await library.refresh()
     await this.#attempt(() => copyEarlierDocuments(library))
     if (library.loadError !== null)
-      this.notice = { text: this.#t('Some notes could not be read, and were left untouched. {reason}', { reason: library.loadError.message }), isError: true }
+      this.notice = {
+        text: this.#t('Some notes could not be read, and were left untouched. {reason}', {
+          reason: library.loadError.message,
+        }),
+        isError: true,
+      }
     await this.#followUrl()
     this.#isStarted = true
     this.requestUpdate()
@@ -171,9 +192,15 @@ export class NotesApp extends LitElement {
       <div class="list" @click=${({ target }: Event) => (target as Element).closest('a[aria-current]') && this.#show(this.#current!)}>
         ${renderNoteList(matches, this.#open.currentId, t)}
         <p class="quiet" role="status">${!isComplete ? t('Searching…') : matches.length === 0 ? t('No notes match.') : nothing}</p>
-        ${renderTrash(this.#library.notes.filter(({ deletedMs }) => deletedMs !== null), trashActions, t)}
+        ${renderTrash(
+          this.#library.notes.filter(({ deletedMs }) => deletedMs !== null),
+          trashActions,
+          t,
+        )}
       </div>
       <footer>
+        <p class="quiet">${t(offlineMessages[this.offline.state])}
+          ${this.offline.install && html`<button type="button" class="link" @click=${this.offline.install}>${t('Install')}</button>`}</p>
         <p class="quiet">${this.isPersisted ? t('Notes are stored in this browser.') : t('Notes are stored in this browser, which may clear them. Keep a backup.')}</p>
         <p>
           <button type="button" class="link" @click=${() => this.renderRoot.querySelector<HTMLElement>('[type=file]')!.click()}>${t('Import or restore')}</button> ·
@@ -187,7 +214,10 @@ export class NotesApp extends LitElement {
   #renderNotice(t: Translator): TemplateResult {
     const { notice } = this
     const current = this.#current
-    const allow = () => this.#attempt(() => this.#library.change(current!.id, { access: { ...current!.access!, publicServers: 'allowed' } }))
+    const allow = () =>
+      this.#attempt(() =>
+        this.#library.change(current!.id, { access: { ...current!.access!, publicServers: 'allowed' } }),
+      )
     return html`<div class="notice ${notice?.isError ? 'bad' : ''}" ?hidden=${notice === null}>
         <p role=${notice?.isError ? 'alert' : 'status'}>${notice?.text}</p>
         ${notice?.action && html`<button type="button" class="action" @click=${notice.action.run}>${notice.action.label}</button>`}
@@ -230,7 +260,9 @@ export class NotesApp extends LitElement {
           <span>${t('Notes')}</span>
         </button>
         ${
-          note.kind === 'board' && doc !== undefined && (note.access === null || doc.store.clients.size > 0 || note.access.owner === '')
+          note.kind === 'board' &&
+          doc !== undefined &&
+          (note.access === null || doc.store.clients.size > 0 || note.access.owner === '')
             ? html`<input aria-label=${t('Title of the board')} placeholder=${t('Untitled board')} maxlength=${titleLengthMax} ?readonly=${!canEdit(note.access)}
               .value=${live(typeof boardTitle === 'string' ? boardTitle : '')} @input=${({ target }: Event) => fieldsOf(doc).set('title', (target as HTMLInputElement).value)} />`
             : nothing
@@ -282,7 +314,12 @@ export class NotesApp extends LitElement {
     const note = linked ?? this.#notes.find(one => one.id === id)
     if (note !== undefined) return this.#show(note)
     if (id !== null && !library.isTaken(id))
-      this.notice = { text: this.#t('That note is not on this device. To open someone else’s note, ask them for a link from its Share dialog.'), isError: true }
+      this.notice = {
+        text: this.#t(
+          'That note is not on this device. To open someone else’s note, ask them for a link from its Share dialog.',
+        ),
+        isError: true,
+      }
     await this.#showLatest()
   }
 
@@ -309,7 +346,8 @@ export class NotesApp extends LitElement {
 
   async #create(kind: NoteKind): Promise<void> {
     const current = this.#current
-    const isBlank = current?.kind === kind && current.access === null && this.#open.docOf(current.id)?.store.clients.size === 0
+    const isBlank =
+      current?.kind === kind && current.access === null && this.#open.docOf(current.id)?.store.clients.size === 0
     this.query = ''
     this.#navigate((isBlank ? current : await this.#library.create(kind)).id)
   }
@@ -320,7 +358,10 @@ export class NotesApp extends LitElement {
       await this.#library.change(note.id, { deletedMs: Date.now() })
       const title = displayedTitle(note, t)
       this.notice = {
-        text: note.access === null ? t('“{title}” was deleted.', { title }) : t('“{title}” was deleted from this device. Others keep their copies.', { title }),
+        text:
+          note.access === null
+            ? t('“{title}” was deleted.', { title })
+            : t('“{title}” was deleted from this device. Others keep their copies.', { title }),
         action: { label: t('Undo'), run: () => void this.#undelete(note) },
       }
     })
@@ -351,9 +392,18 @@ export class NotesApp extends LitElement {
       const { file, count, damaged } = await backUp(job, t)
       downloadFile(`notes-${new Date().toLocaleDateString('sv')}.zip`, file) // Swedish dates are ISO dates in local time.
       const sentences = [
-        t('{count, plural, one {Backed up # note.} other {Backed up # notes.}} The file also contains history and links, so keep it private.', { count }),
+        t(
+          '{count, plural, one {Backed up # note.} other {Backed up # notes.}} The file also contains history and links, so keep it private.',
+          { count },
+        ),
         ...damaged.map(note => t('Part of “{title}” is damaged and was left out.', { title: displayedTitle(note, t) })),
-        ...(this.#library.loadError === null ? [] : [t('Some notes could not be read, and were left untouched. {reason}', { reason: this.#library.loadError.message })]),
+        ...(this.#library.loadError === null
+          ? []
+          : [
+              t('Some notes could not be read, and were left untouched. {reason}', {
+                reason: this.#library.loadError.message,
+              }),
+            ]),
       ]
       return { text: sentences.join(' '), isError: sentences.length > 1 }
     })
@@ -383,8 +433,15 @@ export class NotesApp extends LitElement {
       const sentences = [
         ...problems,
         t('{count, plural, =0 {No notes were added.} one {Added # note.} other {Added # notes.}}', { count }),
-        presentCount > 0 && t('{count, plural, one {# note was already here.} other {# notes were already here.}}', { count: presentCount }),
-        copyCount > 0 && t('{count, plural, one {# note differs from the one here, so it was added as a private copy.} other {# notes differ from the ones here, so they were added as private copies.}}', { count: copyCount }),
+        presentCount > 0 &&
+          t('{count, plural, one {# note was already here.} other {# notes were already here.}}', {
+            count: presentCount,
+          }),
+        copyCount > 0 &&
+          t(
+            '{count, plural, one {# note differs from the one here, so it was added as a private copy.} other {# notes differ from the ones here, so they were added as private copies.}}',
+            { count: copyCount },
+          ),
       ]
       return { text: sentences.filter(Boolean).join(' '), isError: problems.length > 0 }
     })
@@ -400,8 +457,11 @@ export class NotesApp extends LitElement {
       library: this.#library,
       openDocOf: id => this.#open.docOf(id),
       signal: canceled.signal,
-      onProgress: (done, total) => (this.notice = { text: t('Working on note {number} of {total}…', { number: done + 1, total }), action }),
-    }).catch(error => (canceled.signal.aborted ? { text: t('Canceled.') } : { text: errorText(error, t), isError: true }))
+      onProgress: (done, total) =>
+        (this.notice = { text: t('Working on note {number} of {total}…', { number: done + 1, total }), action }),
+    }).catch(error =>
+      canceled.signal.aborted ? { text: t('Canceled.') } : { text: errorText(error, t), isError: true },
+    )
   }
 
   /** Firefox asks the user, so this waits until there is something to keep. */
@@ -422,7 +482,8 @@ export class NotesApp extends LitElement {
 }
 
 function errorText(error: unknown, t: Translator): string {
-  if (error instanceof RoomLinkError) return t('This link is incomplete or damaged. Ask for it again, and copy all of it.')
+  if (error instanceof RoomLinkError)
+    return t('This link is incomplete or damaged. Ask for it again, and copy all of it.')
   if (error instanceof StorageError && error.reason === 'full')
     return t('There is no storage space left. Your notes are unchanged. Free some space and try again.')
   const { name, message, reason } = error as ImportError

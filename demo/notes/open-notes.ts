@@ -6,8 +6,9 @@ import { titleOf } from './content.ts'
 import type { Note, NoteLibrary } from './library.ts'
 
 /** Each has a room of its own, with connections to its peers. */
-export const backgroundNotesMax = 3
-const summaryDelayMs = 300
+const backgroundNotesMax = 3
+/** The list is updated in a pause of the typing, or at least this often. */
+const summaryDelay = { pauseMs: 300, maxMs: 5000 }
 
 export class OpenNotes {
   /** The note that the user sees. */
@@ -39,7 +40,10 @@ export class OpenNotes {
   get wantedIds(): ReadonlySet<string> {
     const notes = this.#library.notes.filter(({ deletedMs }) => deletedMs === null)
     const recent = notes
-      .filter(({ id, access }) => this.#hasOpened && id !== this.currentId && access !== null && access.publicServers !== 'ask')
+      .filter(
+        ({ id, access }) =>
+          this.#hasOpened && id !== this.currentId && access !== null && access.publicServers !== 'ask',
+      )
       .sort((one, other) => other.openedMs - one.openedMs)
       .slice(0, backgroundNotesMax)
     const needed = notes.filter(({ id }) => id === this.currentId || this.#isOnlyInMemory(id))
@@ -52,6 +56,7 @@ export class OpenNotes {
     if (this.#unsaved.has(id)) document.import(this.#unsaved.get(id)!)
     this.#unsaved.delete(id)
     let timer: ReturnType<typeof setTimeout> | undefined
+    let dueMs = 0
     const summarize = () => {
       timer = undefined
       const editedMs = Date.now()
@@ -60,7 +65,10 @@ export class OpenNotes {
       this.#onEdit()
     }
     const afterTransaction = ({ changed }: Transaction) => {
-      if (changed.size > 0) timer ??= setTimeout(summarize, summaryDelayMs)
+      if (changed.size === 0) return
+      if (timer === undefined) dueMs = performance.now() + summaryDelay.maxMs
+      clearTimeout(timer)
+      timer = setTimeout(summarize, Math.min(summaryDelay.pauseMs, dueMs - performance.now()))
     }
     doc.on('afterTransaction', afterTransaction)
     const stop = () => {

@@ -8,7 +8,11 @@ import { type Note, type NoteLibrary, readSaved } from './library.ts'
 const contextLength = 20
 
 /** Ignores case and accents. */
-const fold = (text: string): string => text.normalize('NFD').replace(/\p{Mark}/gu, '').toLowerCase()
+const fold = (text: string): string =>
+  text
+    .normalize('NFD')
+    .replace(/\p{Mark}/gu, '')
+    .toLowerCase()
 
 export class NoteSearch {
   readonly #library: NoteLibrary
@@ -24,7 +28,8 @@ export class NoteSearch {
   /** Finds the notes that contain every word, each with a matching line. While `isComplete` is false, more may follow. */
   find(query: string, notes: readonly Note[], t: Translator) {
     const words = fold(query).split(/\s+/).filter(Boolean)
-    const unread = words.length === 0 ? undefined : notes.find(({ id, editedMs }) => this.#texts.get(id)?.editedMs !== editedMs)
+    const unread =
+      words.length === 0 ? undefined : notes.find(({ id, editedMs }) => this.#texts.get(id)?.editedMs !== editedMs)
     if (unread !== undefined && !this.#isReading) void this.#read(unread, t)
     const matches = notes.flatMap(note => {
       const { text = '', folded = '' } = this.#texts.get(note.id) ?? {}

@@ -22,7 +22,9 @@ export interface ShareOptions {
 }
 
 export const publicServersText = (t: Translator): string =>
-  t('This site has no relay, so devices find each other through public Nostr relays and STUN servers. Those are run by third parties, who see your IP address but not your notes.')
+  t(
+    'This site has no relay, so devices find each other through public Nostr relays and STUN servers. Those are run by third parties, who see your IP address but not your notes.',
+  )
 
 export class ShareDialog {
   readonly #host: LitElement
@@ -58,8 +60,8 @@ export class ShareDialog {
     const { note, t } = options
     if (!this.#isOpen) return nothing
     return html`<dialog aria-labelledby="share-title" @close=${() => this.#update(() => (this.#isOpen = false))}>
-      <header><h2 id="share-title">${t('Share “{title}”', { title: displayedTitle(note, t) })}</h2>
-        <button type="button" @click=${() => this.close()}>${t('Close')}</button></header>
+      <div class="heading"><h2 id="share-title">${t('Share “{title}”', { title: displayedTitle(note, t) })}</h2>
+        <button type="button" @click=${() => this.close()}>${t('Close')}</button></div>
       <p class=${this.#result?.isError ? 'error' : 'good'} role="status">${this.#result?.text ?? nothing}</p>
       ${note.access === null ? this.#renderPrivate(options) : this.#renderShared(options, note.access)}
     </dialog>`
@@ -88,7 +90,10 @@ export class ShareDialog {
 
   #renderShared(options: ShareOptions, access: NoteAccess): TemplateResult {
     const { note, t } = options
-    const rights = [...(canEdit(access) ? (['edit'] as const) : []), ...(access.owner === '' ? [] : (['view'] as const))]
+    const rights = [
+      ...(canEdit(access) ? (['edit'] as const) : []),
+      ...(access.owner === '' ? [] : (['view'] as const)),
+    ]
     const right = rights.includes(this.#right) ? this.#right : rights[0]!
     const link = linkTo(note.kind, access, right)
     const rightButton = (one: typeof right) =>
@@ -138,7 +143,13 @@ export class ShareDialog {
   #renderRevoking(options: ShareOptions): TemplateResult {
     const { t } = options
     const replace = () =>
-      this.#setAccess(options, newAccess(), t('The old links no longer reach your copy. Send a new one to everyone who should keep access, including any always-on peer.'))
+      this.#setAccess(
+        options,
+        newAccess(),
+        t(
+          'The old links no longer reach your copy. Send a new one to everyone who should keep access, including any always-on peer.',
+        ),
+      )
     return html`<details>
       <summary>${t('Revoke access')}</summary>
       <p>${t('Your copy and its history stay here, and stop syncing with the current links. People who have those links keep what they have already received.')}</p>

@@ -53,7 +53,7 @@ export const notesStyles = css`
   dialog label:not(.check) { display: grid; gap: var(--space-1); }
   dialog[open], dialog form { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
   dialog::backdrop, nav::backdrop { background: rgb(0 0 0 / 0.5); }
-  dialog header { display: flex; justify-content: space-between; align-items: start; gap: var(--space-3); }
+  dialog .heading { align-items: start; }
   dialog h2 { font-size: var(--large); overflow-wrap: anywhere; }
   dialog button { flex: none; justify-self: start; }
   dialog .row { flex-wrap: wrap; }

@@ -25,11 +25,14 @@ interface Trace {
 type Patch = readonly [at: number, deleted: number, inserted: string]
 
 /** Null where the trace is absent. */
+export const editingTrace = (): Patch[] | null => (existsSync(path) ? patches() : null)
+
+/** Null where the trace is absent. */
 export function editingTraceUpdate(): Uint8Array | null {
   if (!existsSync(path)) return null
   const doc = new Doc()
   const text = doc.getText('text')
-  for (const patch of patches()) edit(text, patch)
+  for (const patch of patches()) applyPatch(text, patch)
   return encodeStateAsUpdate(doc)
 }
 
@@ -56,11 +59,11 @@ export async function wireOverheadRatio(): Promise<number> {
   })
   for (let begun = 0; begun + step <= all.length; begun += step) {
     document.doc.transact(() => {
-      for (const patch of all.slice(begun, begun + step - 1)) edit(text, patch)
+      for (const patch of all.slice(begun, begun + step - 1)) applyPatch(text, patch)
     })
     await pause(4 * batchIntervalMs)
     const before = { ...bytes }
-    edit(text, all[begun + step - 1]!)
+    applyPatch(text, all[begun + step - 1]!)
     while (bytes.wire === before.wire) await pause(1)
     measured.wire += bytes.wire - before.wire
     measured.updates += bytes.updates - before.updates
@@ -84,7 +87,7 @@ function patches(): Patch[] {
   return trace.txns.flatMap(({ patches }) => patches)
 }
 
-function edit(text: Text, [at, deleted, inserted]: Patch): void {
+export function applyPatch(text: Text, [at, deleted, inserted]: Patch): void {
   if (deleted > 0) text.delete(at, deleted)
   if (inserted !== '') text.insert(at, inserted)
 }

@@ -33,7 +33,10 @@ const keysPerWriter = 60
 /** A fast typist. */
 const keyIntervalMs = 200
 
-const parts: Readonly<Record<string, (page: Page) => Promise<boolean[]>>> = { paper: measurePaper, writers: measureWriters }
+const parts: Readonly<Record<string, (page: Page) => Promise<boolean[]>>> = {
+  paper: measurePaper,
+  writers: measureWriters,
+}
 
 export async function notesBench(names: readonly string[]): Promise<boolean> {
   const unknown = names.find(name => !Object.hasOwn(parts, name))
@@ -131,11 +134,11 @@ async function measurePaper(page: Page): Promise<boolean[]> {
     return await msUntilPainted(true)
   })
   const results = [
-    atMost('the paper opens from the list', fromListMs, 500, 'ms'),
-    atMost('the page loads with the paper', await repeat(reload), 500, 'ms'),
+    atMost('the paper opens from the list, in ms', fromListMs, 500),
+    atMost('the page loads with the paper, in ms', await repeat(reload), 500),
   ]
   await share(page, 'Author')
-  results.push(atMost('the page loads with the paper, once it is shared', await repeat(reload), 500, 'ms'))
+  results.push(atMost('the page loads with the paper, once it is shared, in ms', await repeat(reload), 500))
 
   for (const view of ['Write', 'Split']) {
     progress(`typing in the ${view} view`)
@@ -144,8 +147,12 @@ async function measurePaper(page: Page): Promise<boolean[]> {
     await delay(5000) // CodeMirror parses the Markdown in the background.
     const times = (await keystrokeTimes(page)).sort((one, other) => one - other)
     results.push(
-      atMost(`a keystroke in the ${view} view, median`, median(times), frameMs, 'ms'),
-      atMost(`a keystroke in the ${view} view, 95th percentile`, times[Math.floor(0.95 * times.length)]!, frameMs, 'ms'),
+      atMost(`a keystroke in the ${view} view, median, in ms`, median(times), frameMs),
+      atMost(
+        `a keystroke in the ${view} view, 95th percentile, in ms`,
+        times[Math.floor(0.95 * times.length)]!,
+        frameMs,
+      ),
     )
   }
   return results
@@ -178,7 +185,11 @@ async function measureWriters(page: Page): Promise<boolean[]> {
   for (let index = 1; index < writerCount; index++) {
     progress(`writer ${index + 1} of ${writerCount} joins`)
     const room = await joinRoom({ link, storage: 'memory', openWebSocket: url => new WebSocket(url) })
-    const document = openDocument(room, access.document, { owner: access.owner, permit: permitOf(access)!, history: true })
+    const document = openDocument(room, access.document, {
+      owner: access.owner,
+      permit: permitOf(access)!,
+      history: true,
+    })
     const author = { id: `${index}`, name: `Writer ${index}`, color: index % 8 }
     document.authors.identify(author)
     document.awareness.setLocalStateField('user', author)
@@ -200,15 +211,20 @@ async function measureWriters(page: Page): Promise<boolean[]> {
       }
     }
     const typingStartMs = performance.now()
-    await Promise.all([page.keyboard.type('x'.repeat(keysPerWriter), { delay: keyIntervalMs }), ...writers.map(typeInto)])
+    await Promise.all([
+      page.keyboard.type('x'.repeat(keysPerWriter), { delay: keyIntervalMs }),
+      ...writers.map(typeInto),
+    ])
     const lastKeyMs = performance.now()
-    console.log(`${writerCount * keysPerWriter} keys were typed in ${((lastKeyMs - typingStartMs) / 1000).toFixed(0)} s`)
+    console.log(
+      `${writerCount * keysPerWriter} keys were typed in ${((lastKeyMs - typingStartMs) / 1000).toFixed(0)} s`,
+    )
     const hasConverged = async () => {
       const shown = await page.evaluate(() => window.notesBench.text())
       return shown.length === expectedLength && writers.every(({ text }) => `${text}` === shown)
     }
     await expect.poll(hasConverged, { timeout: 60_000, intervals: [20] }).toBe(true)
-    return [atMost(`${writerCount} writers converge after the last key`, performance.now() - lastKeyMs, 2000, 'ms')]
+    return [atMost(`${writerCount} writers converge after the last key, in ms`, performance.now() - lastKeyMs, 2000)]
   } finally {
     await Promise.all(writers.map(({ room }) => room.leave()))
   }

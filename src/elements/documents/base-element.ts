@@ -234,12 +234,23 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     const { status, reach, isSearching } = this.connection
     const [title, advice] =
       status.sync === 'syncing'
-        ? [t('Downloading…'), status.progress === null ? '' : t('{percent} %', { percent: Math.floor(100 * status.progress) })]
+        ? [
+            t('Downloading…'),
+            status.progress === null ? '' : t('{percent} %', { percent: Math.floor(100 * status.progress) }),
+          ]
         : reach === 'offline'
-          ? [t('You are offline'), t('This document is not on this device yet. It will open here once you are connected.')]
+          ? [
+              t('You are offline'),
+              t('This document is not on this device yet. It will open here once you are connected.'),
+            ]
           : isSearching
             ? [t('Looking for this document…'), '']
-            : [t('No one who has this document is online'), t('It is stored on its editors’ devices. It will open here as soon as an editor or an always-on peer is online.')]
+            : [
+                t('No one who has this document is online'),
+                t(
+                  'It is stored on its editors’ devices. It will open here as soon as an editor or an always-on peer is online.',
+                ),
+              ]
     return html`<div class="content awaited" role="status"><h2>${title}</h2><p class="quiet">${advice}</p></div>`
   }
 
@@ -271,7 +282,9 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     await this.updateComplete
     const name = displayNameOf(collaborator, t('Guest'))
     const isFound = !collaborator.isAway && this.reveal(collaborator)
-    this.connection.announce(isFound ? t('Showing {name}’s cursor.', { name }) : t('{name} has no cursor here right now.', { name }))
+    this.connection.announce(
+      isFound ? t('Showing {name}’s cursor.', { name }) : t('{name} has no cursor here right now.', { name }),
+    )
   }
 
   async #toggleNameForm(): Promise<void> {

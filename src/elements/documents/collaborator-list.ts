@@ -35,7 +35,11 @@ export function renderCollaboratorList({
       if (collaborator.isSelf)
         return html`<li><button type="button" class="person" aria-expanded=${`${isNameFormOpen}`} title=${t('Change your name')}
           @click=${toggleNameForm}>${renderAvatar(collaborator)}<span class="who">${name} (${t('you')})</span>${sign}</button></li>`
-      const absence = !collaborator.isReachable ? t('Reconnecting') : collaborator.isAway ? t('Syncing in the background') : ''
+      const absence = !collaborator.isReachable
+        ? t('Reconnecting')
+        : collaborator.isAway
+          ? t('Syncing in the background')
+          : ''
       const title = absence === '' ? t('Go to {name}’s cursor', { name }) : `${name} · ${absence}`
       return html`<li><button type="button" class="person ${absence === '' ? '' : 'absent'}" title=${title}
         @click=${() => reveal(collaborator)}>${renderAvatar(collaborator)}<span class="unseen">${name} ${absence}</span>${sign}</button></li>`

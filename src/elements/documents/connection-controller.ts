@@ -335,7 +335,9 @@ const byClientId = ({ people }: Collaborators): ReadonlyMap<number, Collaborator
 const storageErrorMessages = {
   missing: msg('This browser cannot store data for this page. Save a copy before you close the tab.'),
   blocked: msg('Another tab prevents this document from being saved. Saving will be tried again.'),
-  full: msg('There is no storage space left. New changes exist only in this tab, so keep it open until you have freed some.'),
+  full: msg(
+    'There is no storage space left. New changes exist only in this tab, so keep it open until you have freed some.',
+  ),
   damaged: msg('Some of the stored data is damaged and could not be read. The rest was loaded.'),
   newer: msg('A newer version of this page saved this document. Reload the page to open it.'),
   failed: msg('Saving failed and will be tried again.'),

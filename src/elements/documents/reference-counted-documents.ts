@@ -99,7 +99,10 @@ function applyPermits({ opened, holders }: OpenDocumentEntry): void {
   opened.document.setPermit([...holders].find(holder => holder.permit !== null)?.permit ?? null)
 }
 
-function open(room: Room, { room: roomName, document: name, owner, permit, storageKey }: DocumentAddress): OpenedDocument {
+function open(
+  room: Room,
+  { room: roomName, document: name, owner, permit, storageKey }: DocumentAddress,
+): OpenedDocument {
   const document = openDocument(room, name, {
     storage: 'browser',
     storageKey,

@@ -60,7 +60,7 @@ export function renderSyncStatusBadge(options: SyncStatusBadgeOptions): Template
 }
 
 export const listNames = (names: readonly string[], t: Translator): string =>
-  new Intl.ListFormat(t.language).format(names)
+  names.length < 2 ? names.join('') : new Intl.ListFormat(t.language).format(names)
 
 function sharingOf({ status, reach, others }: SyncStatusBadgeOptions): keyof typeof sharingMessages {
   const { sync, canWrite, writerCount, alwaysOn } = status

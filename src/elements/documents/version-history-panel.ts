@@ -84,7 +84,10 @@ export class VersionHistoryPanel implements ReactiveController {
   async open(handle: DocumentHandle): Promise<void> {
     this.close()
     const { document } = handle
-    this.#open = { handle, stopListening: document.on('versions-change', () => void this.#attempt(() => this.#refresh())) }
+    this.#open = {
+      handle,
+      stopListening: document.on('versions-change', () => void this.#attempt(() => this.#refresh())),
+    }
     // The earlier versions matter all the more if there is no space for another one.
     this.#host.requestUpdate()
     await this.#attempt(async () => document.doc.store.clients.size > 0 && (await document.versions.save()))
@@ -109,7 +112,8 @@ export class VersionHistoryPanel implements ReactiveController {
     const { renderRoot } = this.#host
     if (this.#nextFocus !== null) renderRoot.querySelector<HTMLElement>(this.#nextFocus)?.focus()
     this.#nextFocus = null
-    const moment = this.#scrolledId === this.#selectedId ? null : renderRoot.querySelector<HTMLElement>('.moment.selected')
+    const moment =
+      this.#scrolledId === this.#selectedId ? null : renderRoot.querySelector<HTMLElement>('.moment.selected')
     if (moment === null) return
     this.#scrolledId = this.#selectedId
     moment.parentElement!.scrollLeft = moment.offsetLeft - moment.parentElement!.clientWidth / 2
@@ -230,7 +234,9 @@ export class VersionHistoryPanel implements ReactiveController {
     const error = this.#error
     if (error === null) return nothing
     const isFull = error instanceof StorageError && error.reason === 'full'
-    const text = isFull ? t('There is no storage space left for another version. Free some space and try again.') : (error as Error).message
+    const text = isFull
+      ? t('There is no storage space left for another version. Free some space and try again.')
+      : (error as Error).message
     return html`<p class="error" role="alert">${text}</p>`
   }
 
@@ -261,7 +267,10 @@ export class VersionHistoryPanel implements ReactiveController {
     this.#isNaming = false
     this.#host.requestUpdate()
     const before = this.#list[this.#list.indexOf(version) - 1]
-    const [doc, previous = null] = await Promise.all([this.#versions.read(version.id), before && this.#versions.read(before.id)])
+    const [doc, previous = null] = await Promise.all([
+      this.#versions.read(version.id),
+      before && this.#versions.read(before.id),
+    ])
     if (this.#selectedId === version.id) this.shown = { version, doc, previous }
   }
 
@@ -303,6 +312,7 @@ function describe({ name, kind }: DocumentVersion, authors: readonly Author[], t
     authors.map(author => author.name),
     t,
   )
-  if (kind === 'merge') return names === '' ? t('Offline edits were merged') : t('Edits by {names} were merged', { names })
+  if (kind === 'merge')
+    return names === '' ? t('Offline edits were merged') : t('Edits by {names} were merged', { names })
   return names === '' ? t('Edited') : t('Edited by {names}', { names })
 }

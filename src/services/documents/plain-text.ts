@@ -72,10 +72,15 @@ export function compareTexts(earlier: Doc, later: Doc): ComparedText[] {
   const parts: { insert: unknown; attributes?: { ychange?: ComparedText['change'] } }[] = both
     .getText(yjsTextName)
     .toDelta(after, before, (type, { client }: ID) => ({ type, client }))
-  return parts.map(({ insert, attributes }) => ({
-    text: typeof insert === 'string' ? insert : objectCharacter,
-    change: attributes?.ychange ?? null,
-  }))
+  const compared: ComparedText[] = []
+  for (const { insert, attributes } of parts) {
+    const [change, last] = [attributes?.ychange ?? null, compared.at(-1)]
+    const isContinued =
+      last !== undefined && last.change?.type === change?.type && last.change?.client === change?.client
+    const text = typeof insert === 'string' ? insert : objectCharacter
+    compared.push({ text: isContinued ? compared.pop()!.text + text : text, change })
+  }
+  return compared
 }
 
 /** `Text.delete` would skip the values of an array, and `Array.delete` would count formats as characters. */

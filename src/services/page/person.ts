@@ -23,7 +23,12 @@ const idKey = 'tabswarm person id'
 const generated = record({ name: textOf(64), number: uint })
 
 const events = new EventEmitter<{ change: undefined }>()
-const unsaved: { person?: Infer<typeof generated>; id?: string; name?: string | undefined; tabName?: string | undefined } = {}
+const unsaved: {
+  person?: Infer<typeof generated>
+  id?: string
+  name?: string | undefined
+  tabName?: string | undefined
+} = {}
 let clientAlias: string | null = null
 
 const personName = (): string => unsaved.name ?? loadText('localStorage', chosenNameKey)

@@ -163,4 +163,3 @@ test('the undo history survives losing a permit, but cannot be used without one'
   await textIn(ann).press('Control+z')
   await expect(textIn(eve)).toHaveText('')
 })
-

@@ -446,7 +446,9 @@ test('an offscreen editor loads lazily, and one without a room never loads the n
   await editorIn(page).scrollIntoViewIfNeeded()
   await expect(textIn(page)).toBeVisible()
   expect(loaded('codemirror-editor')).toBe(true)
-  await expect.poll(() => loaded('markdown-preview')).toBe(true) // the last that comes; later it would count for the next page
+  // The preview's code comes last, and must not count for the next page.
+  await type(page, '# Title')
+  await expect(editorIn(page).locator('.preview-page h2')).toBeAttached()
   expect(loaded('join-room')).toBe(false)
   asked.length = 0
   await page.goto(`${pages.origin}demo/examples/rooms/index.html`)

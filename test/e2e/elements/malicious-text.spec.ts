@@ -50,10 +50,7 @@ test('a very long word wraps in the preview without losing characters, even if i
   ])
 })
 
-test('a very long paragraph or code block is laid out in parts', async ({
-  context,
-  documents,
-}) => {
+test('a very long paragraph or code block is laid out in parts', async ({ context, documents }) => {
   const ann = await documents.open(context, 'Ann', '')
   await expect(textIn(ann)).toBeVisible()
   const shared = await documentOf(ann)

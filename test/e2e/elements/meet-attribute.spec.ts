@@ -142,6 +142,7 @@ test('each element explains a failed join in its current language, and logs the 
       '<swarm-board room="cs101" document="plan" meet="anywhere"></swarm-board>',
     ),
   )
+  await page.locator('swarm-board').scrollIntoViewIfNeeded()
   await expect(
     shown(page, 'check your connection and reload the page. If it keeps failing, try another browser.'),
   ).toHaveCount(1)

@@ -19,7 +19,7 @@ async function serveWithRelay(wireVersion: number): Promise<string> {
 
 test('an editor asks for a reload when its relay is newer', async ({ page }) => {
   await page.goto(`${await serveWithRelay(wireVersion + 1)}host/documents.html#room=cs101`)
-  await expect(page.getByRole('alert').filter({ hasText: 'Reload this page to update.' })).toBeVisible()
+  await expect(page.locator('swarm-editor').getByRole('alert')).toContainText('Reload this page to update.')
 })
 
 test('a room says that its relay is older', async ({ context }) => {

@@ -56,14 +56,18 @@ test('a note downloads as Markdown, and a backup restores all notes on another d
 
   await createNote(other, '# Mine')
   await importFile(other, { name: backup.name, buffer: backup.buffer.subarray(0, -50) })
-  await expect(other.getByRole('alert')).toContainText('This file is damaged, or is not a backup of Notes. No notes were added.')
+  await expect(other.getByRole('alert')).toContainText(
+    'This file is damaged, or is not a backup of Notes. No notes were added.',
+  )
   await importFile(other, backup)
   await expect(titlesOn(other)).toHaveText(['Mine', 'Reading', 'Plan'])
   await other.getByRole('link', { name: 'Plan' }).click()
   await expect(textOn(other)).toContainText('Été')
 })
 
-test('on a full disk, edits survive switching notes, can be downloaded, and are saved once there is space', async ({ newTab }) => {
+test('on a full disk, edits survive switching notes, can be downloaded, and are saved once there is space', async ({
+  newTab,
+}) => {
   const page = await newTab()
   const devtools = await page.context().newCDPSession(page)
   const { origin } = new URL(page.url())
@@ -93,7 +97,10 @@ test('on a full disk, edits survive switching notes, can be downloaded, and are 
   await expect(textOn(page)).toContainText(large.slice(-36))
 })
 
-test('documents of the former page become private notes, and its links still lead to their room', async ({ newDevice, homeUrl }) => {
+test('documents of the former page become private notes, and its links still lead to their room', async ({
+  newDevice,
+  homeUrl,
+}) => {
   const [ann, bob] = [await newDevice(), await newDevice()]
   // An embedded editor saves its document just as that page did.
   await ann.goto(`${homeUrl}host/documents.html#room=team`)

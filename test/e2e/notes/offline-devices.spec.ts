@@ -24,15 +24,23 @@ async function restartBrowser(name: string): Promise<Page> {
 
 test('three devices edit offline, restart their browsers and merge', async () => {
   test.setTimeout(240_000)
-  const options = { host: '127.0.0.1', pagesFolder: builtSiteFolder(), identityFile: test.info().outputPath('relay.key') }
+  const options = {
+    host: '127.0.0.1',
+    pagesFolder: builtSiteFolder(),
+    identityFile: test.info().outputPath('relay.key'),
+  }
   relay = await startRelay({ ...options, port: 0 })
   const url = `http://127.0.0.1:${relay.port}/demo/notes.html`
   const ann = await restartBrowser('Ann')
   await ann.goto(url)
   await createNote(ann, '# Minutes\n')
   const { edit } = await share(ann, 'Ann')
-  const others = [await joinAs(await restartBrowser('Bob'), 'Bob', edit), await joinAs(await restartBrowser('Cleo'), 'Cleo', edit)]
-  for (const page of [ann, ...others]) await expect(page.getByText('Available offline')).toBeVisible({ timeout: 60_000 })
+  const others = [
+    await joinAs(await restartBrowser('Bob'), 'Bob', edit),
+    await joinAs(await restartBrowser('Cleo'), 'Cleo', edit),
+  ]
+  for (const page of [ann, ...others])
+    await expect(page.getByText('Available offline')).toBeVisible({ timeout: 60_000 })
   await relay.stop()
 
   const pages: Page[] = []

@@ -16,7 +16,10 @@ const exposeDocument = (page: Page) =>
     ),
   )
 
-test('a link says that nobody is online, and a view link then shows the note without letting it be changed', async ({ newDevice, homeUrl }) => {
+test('a link says that nobody is online, and a view link then shows the note without letting it be changed', async ({
+  newDevice,
+  homeUrl,
+}) => {
   const [ann, eve] = [await newDevice('Notes'), await newDevice()]
   await createNote(ann, '# Diary')
   await createNote(ann, '# Minutes')
@@ -39,7 +42,9 @@ test('a link says that nobody is online, and a view link then shows the note wit
   await expect(titlesOn(eve)).toHaveCount(1)
 })
 
-test('after a note continues under new links, the old ones get no edits and the history remains', async ({ newDevice }) => {
+test('after a note continues under new links, the old ones get no edits and the history remains', async ({
+  newDevice,
+}) => {
   const ann = await newDevice('Notes')
   await createNote(ann, '# Plan')
   const old = await share(ann, 'Ann')

@@ -60,7 +60,7 @@ describe('element pages', () => {
   })
 
   test('list the properties, events, slots and parts from the manifest, including inherited ones', () => {
-    for (const name of ['preview', 'permit', 'swarm-document-opened', 'footer'])
+    for (const name of ['view', 'permit', 'swarm-document-opened', 'footer'])
       expect(pageOf('swarm-editor')).toContain(`<td><code>${name}</code></td>`)
     expect(pageOf('swarm-editor')).toMatch(/::part\(name\).*<code>toolbar<\/code>/)
   })

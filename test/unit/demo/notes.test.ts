@@ -33,7 +33,8 @@ async function write(library: NoteLibrary, text: string, access: NoteAccess | nu
   return id
 }
 
-const textOf = async (library: NoteLibrary, id: string) => `${(await readSaved(library.storeOf(id))).doc.getText('text')}`
+const textOf = async (library: NoteLibrary, id: string) =>
+  `${(await readSaved(library.storeOf(id))).doc.getText('text')}`
 
 async function reloaded({ storage }: NoteLibrary): Promise<NoteLibrary> {
   const library = new NoteLibrary(storage)
@@ -151,7 +152,9 @@ describe('the library', () => {
 
 test('earlier documents and boards become private notes once, with their versions, and stay independent', async () => {
   const library = new NoteLibrary(memoryDisk())
-  const [text, board, empty] = ['notes', 'plan', 'empty'].map(name => openDocument(null, name, { storage: library.storage }))
+  const [text, board, empty] = ['notes', 'plan', 'empty'].map(name =>
+    openDocument(null, name, { storage: library.storage }),
+  )
   text!.doc.getText('text').insert(0, '# Essay')
   await text!.versions.save('draft')
   new BoardEdits(board!.doc).addCard('Card', { column: 'todo', index: 0 })
@@ -193,7 +196,8 @@ describe('files', () => {
     signal,
     onProgress() {},
   })
-  const bytesOfBackup = async (library: NoteLibrary) => new Uint8Array(await (await backUp(jobIn(library), english)).file.arrayBuffer())
+  const bytesOfBackup = async (library: NoteLibrary) =>
+    new Uint8Array(await (await backUp(jobIn(library), english)).file.arrayBuffer())
   const importInto = (library: NoteLibrary, bytes: Uint8Array | string, name = 'notes.zip') =>
     importFile(new File([bytes as BlobPart], name), jobIn(library))
 
@@ -214,7 +218,10 @@ describe('files', () => {
     expect(await other.storeOf(first).listVersions()).toMatchObject([{ name: 'agreed' }])
     const readable = Object.entries(unzipSync(backup)).filter(([name]) => name.endsWith('.md'))
     expect(readable.map(([name]) => name.toLowerCase())).toEqual(['plan- a-b.md', 'plan- a-b (2).md'])
-    expect(readable.map(([, bytes]) => new TextDecoder().decode(bytes)).sort()).toEqual(['# Plan: A/B\n\nñ', '# plan: a/b'])
+    expect(readable.map(([, bytes]) => new TextDecoder().decode(bytes)).sort()).toEqual([
+      '# Plan: A/B\n\nñ',
+      '# plan: a/b',
+    ])
   })
 
   test('restoring never changes or shares a note that is here, and adds a differing one only once', async () => {
@@ -223,7 +230,10 @@ describe('files', () => {
     await edit(library, first, ({ doc }) => doc.getText('text').insert(0, 'secret '))
     const { added, ...counts } = await importInto(library, backup)
     expect(counts).toEqual({ presentCount: 1, copyCount: 1 })
-    expect([await textOf(library, first), await textOf(library, added[0]!)]).toEqual(['secret # Plan: A/B\n\nñ', '# Plan: A/B\n\nñ'])
+    expect([await textOf(library, first), await textOf(library, added[0]!)]).toEqual([
+      'secret # Plan: A/B\n\nñ',
+      '# Plan: A/B\n\nñ',
+    ])
     expect(library.notes.map(({ access }) => access)).toEqual([null, null, null])
     expect(await importInto(library, backup)).toEqual({ added: [], presentCount: 2, copyCount: 0 })
   })
@@ -240,7 +250,13 @@ describe('files', () => {
     const { [`tabswarm/${second}`]: entry, ...rest } = unzipSync(backup)
     const flipped = entry!.map((byte, index) => (index === entry!.length - 8 ? byte ^ 1 : byte))
     const other = new NoteLibrary(memoryDisk())
-    for (const corrupt of [backup.slice(0, -100), zipSync(rest), zipSync({ ...rest, [`tabswarm/${second}`]: flipped }), zipSync({}), 'text'])
+    for (const corrupt of [
+      backup.slice(0, -100),
+      zipSync(rest),
+      zipSync({ ...rest, [`tabswarm/${second}`]: flipped }),
+      zipSync({}),
+      'text',
+    ])
       await expect(importInto(other, corrupt)).rejects.toMatchObject({ reason: 'damaged' })
     expect(await dumpOf(other)).toEqual([])
   })
@@ -269,7 +285,9 @@ describe('files', () => {
     const { added } = await importInto(library, '\ufeff# Title\r\ntext', 'a.md')
     expect([library.notes[0]!.title, await textOf(library, added[0]!)]).toEqual(['Title', '# Title\ntext'])
     await expect(importInto(library, Uint8Array.of(0xff, 0xd8), 'a.md')).rejects.toMatchObject({ reason: 'notText' })
-    await expect(importInto(library, 'a'.repeat(markdownBytesMax + 1), 'a.md')).rejects.toMatchObject({ reason: 'tooLarge' })
+    await expect(importInto(library, 'a'.repeat(markdownBytesMax + 1), 'a.md')).rejects.toMatchObject({
+      reason: 'tooLarge',
+    })
     await importInto(library, 'a'.repeat(markdownBytesMax), 'a.md')
     expect(library.notes).toHaveLength(2)
   })

@@ -112,7 +112,9 @@ export class SwarmBoard extends DocumentElement {
   protected override reveal(collaborator: Collaborator): boolean {
     const card = this.#columns.flatMap(({ cards }) => cards).find(({ id }) => hasFocusOnCard(collaborator, id))
     if (card !== undefined)
-      this.renderRoot.querySelector(`[data-card=${CSS.escape(card.id)}]`)?.scrollIntoView({ block: 'center', inline: 'center' })
+      this.renderRoot
+        .querySelector(`[data-card=${CSS.escape(card.id)}]`)
+        ?.scrollIntoView({ block: 'center', inline: 'center' })
     return card !== undefined
   }
 
@@ -146,8 +148,10 @@ export class SwarmBoard extends DocumentElement {
     const { t } = this.language
     const { readBoard } = yjsBundle.value!
     const [after, before] = [readBoard(doc).columns, previous === null ? [] : readBoard(previous).columns]
-    const cardsIn = (columns: readonly Column[], column: Column) => columns.find(({ id }) => id === column.id)?.cards ?? []
-    const isAmong = (cards: readonly Card[], card: Card) => cards.some(({ id, text }) => id === card.id && text === card.text)
+    const cardsIn = (columns: readonly Column[], column: Column) =>
+      columns.find(({ id }) => id === column.id)?.cards ?? []
+    const isAmong = (cards: readonly Card[], card: Card) =>
+      cards.some(({ id, text }) => id === card.id && text === card.text)
     const renderCard = (text: unknown) => html`<li class="card"><p class="words">${text}</p></li>`
     const renderColumn = (column: Column) => {
       const [now, earlier] = [cardsIn(after, column), cardsIn(before, column)]

@@ -24,8 +24,8 @@ interface CodeMirrorEditorOptions {
   readonly isReadOnly: boolean
   /** Whether Tab indents instead of moving the focus. If so, the element with the ID `keys` must say how to leave. */
   readonly doesTabIndent: boolean
-  /** Whether tasks are shown with a checkbox instead of their marker. */
-  readonly hasCheckboxes?: boolean
+  /** Shows tasks with a checkbox instead of their marker, and turns on the browser's spelling aids. */
+  readonly isNote?: boolean
   /** Called when the text or the undo stack changes. */
   readonly changed: () => void
   /** Colors the text by author, unless it returns null. Call `redraw` when its answers change. */
@@ -41,16 +41,7 @@ export class CodeMirrorEditor {
   readonly #doesTabIndent: boolean
   #t: Translator
 
-  constructor({
-    handle,
-    root,
-    t,
-    isReadOnly,
-    doesTabIndent,
-    hasCheckboxes,
-    changed,
-    authorLooks,
-  }: CodeMirrorEditorOptions) {
+  constructor({ handle, root, t, isReadOnly, doesTabIndent, isNote, changed, authorLooks }: CodeMirrorEditorOptions) {
     const { document, collaborators } = handle
     this.text = document.doc.getText(yjsTextName)
     this.undoManager = new UndoManager(this.text)
@@ -72,7 +63,7 @@ export class CodeMirrorEditor {
           ]),
           markdownSupport(),
           markdownHighlighting,
-          hasCheckboxes ? markdownCheckboxes : [],
+          isNote ? [markdownCheckboxes, spellingAids] : [],
           yjsBinding(this.text, this.undoManager),
           remoteCursors({
             text: this.text,
@@ -155,7 +146,10 @@ export function showChanges(
     if (change === null || text === '') return []
     const look = change.type === 'added' ? lookOf(change.client) : undefined
     const author = look && { class: look.hue, attributes: { title: look.name } }
-    return Decoration.mark({ tagName: change.type === 'added' ? 'ins' : 'del', ...author }).range(end - text.length, end)
+    return Decoration.mark({ tagName: change.type === 'added' ? 'ins' : 'del', ...author }).range(
+      end - text.length,
+      end,
+    )
   })
   const view = new EditorView({
     parent,
@@ -166,11 +160,21 @@ export function showChanges(
       plainText,
       EditorView.decorations.of(Decoration.set(marks)),
       EditorView.editable.of(false),
-      EditorView.contentAttributes.of({ 'aria-label': t('Changes in this version'), 'aria-readonly': 'true', tabindex: '0' }),
+      EditorView.contentAttributes.of({
+        'aria-label': t('Changes in this version'),
+        'aria-readonly': 'true',
+        tabindex: '0',
+      }),
     ],
   })
   return { hasChanges: marks.length > 0, close: () => view.destroy() }
 }
+
+const spellingAids = EditorView.contentAttributes.of({
+  spellcheck: 'true',
+  autocorrect: 'on',
+  autocapitalize: 'sentences',
+})
 
 const plainText: Extension = [
   EditorState.lineSeparator.of('\n'), // yjs counts one character per line break

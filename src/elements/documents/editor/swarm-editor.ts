@@ -101,7 +101,7 @@ export class SwarmEditor extends DocumentElement {
       t: this.language.t,
       isReadOnly: this.isReadOnly,
       doesTabIndent: true,
-      hasCheckboxes: true,
+      isNote: true,
       changed: () => this.requestUpdate(),
       authorLooks: () => (this.#legend.length > 0 ? authorLooksIn(handle) : null),
     })
@@ -117,7 +117,8 @@ export class SwarmEditor extends DocumentElement {
   protected override willUpdate(): void {
     super.willUpdate()
     const { handle } = this.connection
-    const legend = this.authors && handle !== null && hasSeveralPeople(handle) ? [...handle.collaborators.authors.values()] : []
+    const legend =
+      this.authors && handle !== null && hasSeveralPeople(handle) ? [...handle.collaborators.authors.values()] : []
     if (JSON.stringify(legend) === JSON.stringify(this.#legend)) return
     this.#legend = legend
     this.#editor?.redraw()

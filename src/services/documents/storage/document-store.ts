@@ -4,7 +4,14 @@
 import { bytesOf, enumOf, type Infer, record, textOf, uint } from '../../../engine/core/schema.ts'
 import { randomId, randomInteger } from '../../../network/identity/random-id.ts'
 import { SavedFormat } from '../../../storage/format.ts'
-import { allKeys, type KeyValueStorage, keysWithPrefix, numberKey, onlyKey, StorageError } from '../../../storage/storage.ts'
+import {
+  allKeys,
+  type KeyValueStorage,
+  keysWithPrefix,
+  numberKey,
+  onlyKey,
+  StorageError,
+} from '../../../storage/storage.ts'
 import { stateVectorBytesMax } from '../limits.ts'
 
 export const updateFormat = new SavedFormat('document update', 1, bytesOf(2 ** 31))

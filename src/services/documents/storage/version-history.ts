@@ -70,7 +70,10 @@ export class StoredVersionHistory implements VersionHistory {
   rename(id: number, name: string): Promise<void> {
     return this.#change(async (store, versions) => {
       const version = versions[indexOf(id, versions)]!
-      checkName(name, versions.filter(other => other !== version))
+      checkName(
+        name,
+        versions.filter(other => other !== version),
+      )
       await store.replaceVersion({ ...version, name })
     })
   }

@@ -57,7 +57,11 @@ test('authors who prefer the same color get different ones, which their cursors 
 })
 
 test('a person with several tabs is listed once, by a tab that shows the document', () => {
-  const people = present({ 1: { user: { id: 'bob' }, isAway: true }, 2: { user: { id: 'bob' } }, 3: { user: { id: 'ann' } } })
+  const people = present({
+    1: { user: { id: 'bob' }, isAway: true },
+    2: { user: { id: 'bob' } },
+    3: { user: { id: 'ann' } },
+  })
   people.publishProfile({ id: 'ann', name: 'Ann', color: 0 })
   expect(people.people.map(({ isSelf, clientId }) => (isSelf ? 'self' : clientId))).toEqual(['self', 2])
 })

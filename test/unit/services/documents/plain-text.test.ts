@@ -6,7 +6,12 @@ import { applyUpdate, Doc, encodeStateAsUpdate, Map as SharedMap, XmlText } from
 import { BoardEdits } from '../../../../src/elements/documents/board/card-and-column-edits.ts'
 import { readBoard } from '../../../../src/elements/documents/board/document-reader.ts'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { compareTexts, deletePlainText, plainTextChangesOf, plainTextOf } from '../../../../src/services/documents/plain-text.ts'
+import {
+  compareTexts,
+  deletePlainText,
+  plainTextChangesOf,
+  plainTextOf,
+} from '../../../../src/services/documents/plain-text.ts'
 import { bytesOf } from './raw-updates.ts'
 
 /** An update of client 7 with one item at the start of the text. */

@@ -21,7 +21,8 @@ async function open(storage = memoryDisk()) {
 
 /** The kind and the text of each version. */
 async function historyOf({ versions }: SharedDocument): Promise<string[]> {
-  const describe = async ({ id, kind }: { id: number; kind: string }) => `${kind}: ${(await versions.read(id)).getText('text')}`
+  const describe = async ({ id, kind }: { id: number; kind: string }) =>
+    `${kind}: ${(await versions.read(id)).getText('text')}`
   return await Promise.all((await versions.list()).map(describe))
 }
 

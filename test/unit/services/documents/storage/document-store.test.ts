@@ -47,7 +47,9 @@ it('stores versions separately, oldest first', async () => {
   const disk = memoryDisk()
   const [store, versions] = [notesIn(disk), [] as { id: number }[]]
   for (const [savedMs, update] of updates.entries())
-    versions.push(await store.addVersion({ name: `v${savedMs}`, kind: 'edit', savedMs, digest: '', stateVector: update }, update))
+    versions.push(
+      await store.addVersion({ name: `v${savedMs}`, kind: 'edit', savedMs, digest: '', stateVector: update }, update),
+    )
   await store.removeVersions([versions[0]!.id])
   const again = notesIn(disk)
   expect(await again.listVersions()).toEqual(versions.slice(1))

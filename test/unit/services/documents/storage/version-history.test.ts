@@ -4,7 +4,11 @@ import { describe, expect, it } from 'vitest'
 import { Map as YMap } from 'yjs'
 import { openDocument } from '../../../../../src/services/documents/open-document.ts'
 import type { StoredVersion } from '../../../../../src/services/documents/storage/document-store.ts'
-import { versionNameLengthMax, versionsMax, versionsToDrop } from '../../../../../src/services/documents/storage/version-history.ts'
+import {
+  versionNameLengthMax,
+  versionsMax,
+  versionsToDrop,
+} from '../../../../../src/services/documents/storage/version-history.ts'
 import { StorageError } from '../../../../../src/storage/storage.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { beforeWrites, memoryDisk } from '../../../storage/test-storage.ts'
