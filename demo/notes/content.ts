@@ -10,7 +10,7 @@ import type { NoteKind } from './access.ts'
 
 export const titleLengthMax = 100
 
-/** Holds a board's title, which has no heading to come from. */
+/** Holds a board's `title`, which has no heading to come from, and under `left ROOM` the name of someone who stopped using that room. */
 export const fieldsOf = (doc: Doc) => doc.getMap('note')
 
 export function titleOf(kind: NoteKind, doc: Doc): string {

@@ -10,6 +10,7 @@ import type { Translator } from '../../src/locales/translator.ts'
 import { randomId } from '../../src/network/identity/random-id.ts'
 import { documentBytesMax } from '../../src/services/documents/limits.ts'
 import { yjsTextName } from '../../src/services/documents/plain-text.ts'
+import type { StoredVersion } from '../../src/services/documents/storage/document-store.ts'
 import { summaryOf } from '../../src/services/documents/storage/version-history.ts'
 import { encodeWholeDocument } from '../../src/services/documents/sync/document-encoding.ts'
 import { importUpdate } from '../../src/services/documents/sync/import-update.ts'
@@ -121,20 +122,21 @@ export async function importFile(file: File, job: Job): Promise<Imported> {
   const isBackup = /\.zip$/i.test(file.name) || (await file.slice(0, 4).text()) === 'PK\x03\x04'
   if (isBackup) return await restore(parseBackup(new Uint8Array(await file.arrayBuffer())), job)
   if (file.size > markdownBytesMax) throw new ImportError('tooLarge')
+  const markdown = decodeText(await file.arrayBuffer()).replace(/\r\n?/g, '\n')
+  return { added: [await addMarkdown(job.library, markdown)], presentCount: 0, copyCount: 0 }
+}
+
+/** Adds a private note, and resolves to its ID. */
+export async function addMarkdown(library: NoteLibrary, markdown: string): Promise<string> {
   const doc = new Doc()
-  doc.getText(yjsTextName).insert(0, decodeText(await file.arrayBuffer()).replace(/\r\n?/g, '\n'))
-  const nowMs = Date.now()
-  const note = {
-    id: randomId(),
-    kind: 'text',
-    access: null,
-    deletedMs: null,
-    title: titleOf('text', doc),
-    editedMs: nowMs,
-    openedMs: nowMs,
-  } as const
-  await job.library.add(note, store => store.append(encodeStateAsUpdate(doc)))
-  return { added: [note.id], presentCount: 0, copyCount: 0 }
+  doc.getText(yjsTextName).insert(0, markdown)
+  const [id, nowMs] = [randomId(), Date.now()]
+  const title = titleOf('text', doc)
+  await library.add(
+    { id, kind: 'text', access: null, deletedMs: null, title, editedMs: nowMs, openedMs: nowMs },
+    store => store.append(encodeStateAsUpdate(doc)),
+  )
+  return id
 }
 
 function decodeText(bytes: ArrayBuffer): string {
@@ -195,8 +197,9 @@ async function restore(notes: readonly BackedUpNote[], job: Job): Promise<Import
       { id, kind, access, deletedMs: null, title: titleOf(kind, doc), editedMs, openedMs: editedMs },
       async store => {
         await store.append(backedUp.update)
+        let previous: StoredVersion | undefined
         for (const { update, ...fields } of versions)
-          await store.addVersion({ ...fields, ...summaryOf(update) }, update)
+          previous = await store.addVersion({ ...fields, ...summaryOf(update, previous) }, update)
       },
     )
     imported.added.push(id)

@@ -5,7 +5,7 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { Translator } from '../../src/locales/translator.ts'
 import { canEdit } from './access.ts'
 import { displayedTitle } from './content.ts'
-import type { Note } from './library.ts'
+import { isUnsent, type Note } from './library.ts'
 
 const dayMs = 24 * 3_600_000
 
@@ -46,8 +46,10 @@ export function renderTrash(
   </details>`
 }
 
-function describe({ kind, access }: Note, t: Translator): string {
-  const sharing = access === null ? t('Private') : canEdit(access) ? t('Shared') : t('View only')
+function describe(note: Note, t: Translator): string {
+  const { kind, access } = note
+  const sharing =
+    access === null ? t('Private') : isUnsent(note) ? t('Not sent yet') : canEdit(access) ? t('Shared') : t('View only')
   return kind === 'board' ? `${t('Board')} · ${sharing}` : sharing
 }
 

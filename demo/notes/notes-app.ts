@@ -5,9 +5,11 @@ import { html, LitElement, nothing, type TemplateResult } from 'lit'
 import { guard } from 'lit/directives/guard.js'
 import { live } from 'lit/directives/live.js'
 import { literal, html as staticHtml } from 'lit/static-html.js'
+import { displayNameLengthMax, sanitizeDisplayName } from '../../src/elements/documents/collaborators.ts'
 import type { SwarmEditor } from '../../src/elements/documents/editor/swarm-editor.ts'
 import type { DocumentEventMap } from '../../src/elements/documents/events.ts'
 import { loadElement } from '../../src/elements/element-loaders.ts'
+import { animalsIn } from '../../src/elements/shared/animal-names.ts'
 import { baseStyles } from '../../src/elements/shared/base-styles.ts'
 import { downloadFile } from '../../src/elements/shared/download-file.ts'
 import { LocalizeController } from '../../src/elements/shared/localize-controller.ts'
@@ -15,7 +17,8 @@ import { bool, enumOf, record } from '../../src/engine/core/schema.ts'
 import { msg } from '../../src/engine/core/text.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { linkFields, RoomLinkError } from '../../src/network/room/link.ts'
-import { load, save } from '../../src/services/page/web-storage.ts'
+import { authorIn, chosenName, onProfileChange, rename } from '../../src/services/page/person.ts'
+import { load, loadText, save, saveText } from '../../src/services/page/web-storage.ts'
 import { memoryStorage } from '../../src/storage/memory.ts'
 import { openStorage } from '../../src/storage/open-storage.ts'
 import { StorageError } from '../../src/storage/storage.ts'
@@ -33,6 +36,7 @@ import { publicServersText, ShareDialog } from './share-dialog.ts'
 import { notesStyles } from './styles.ts'
 
 const preferencesKey = 'tabswarm notes view'
+const namePromptKey = 'tabswarm notes name prompt'
 const preferences = record({ view: enumOf('write', 'split', 'read'), authors: bool })
 
 const tags = { text: literal`swarm-editor`, board: literal`swarm-board` }
@@ -71,9 +75,12 @@ export class NotesApp extends LitElement {
   #open!: OpenNotes
   #search!: NoteSearch
   #isStarted = false
+  #statusTimer: ReturnType<typeof setTimeout> | undefined
   #hasAskedToPersist = false
   /** Every note that has had an element. Each keeps its place, because moving an element would close its document. */
   readonly #mountedIds = new Set<string>()
+  /** The prompts that the user has closed, for browsers that block storage. */
+  readonly #dismissed = new Set<string>()
   #preferences = load('localStorage', preferencesKey, preferences) ?? { view: 'write', authors: true }
   /** The note that gets the focus as soon as it is open. */
   #idToFocus: string | null = null
@@ -110,7 +117,10 @@ export class NotesApp extends LitElement {
       if (this.#open.currentId !== null && this.#current === undefined) void this.#showLatest()
       this.requestUpdate()
     })
-    addEventListener('hashchange', () => void this.#followUrl())
+    addEventListener('hashchange', () => {
+      if (this.notice?.isError) this.notice = null
+      void this.#followUrl()
+    })
     // A frozen page misses the other tabs' messages.
     addEventListener('pageshow', ({ persisted }) => persisted && void library.refresh())
     addEventListener('beforeunload', event => this.#open.hasUnsavedEdits && event.preventDefault())
@@ -119,6 +129,13 @@ export class NotesApp extends LitElement {
       event.preventDefault()
       this.#print()
     })
+    addEventListener('site-search', event => {
+      event.preventDefault()
+      const sidebar = this.renderRoot.querySelector<HTMLElement>('#sidebar')!
+      if (sidebar.clientWidth === 0) sidebar.showPopover()
+      sidebar.querySelector('input')!.select()
+    })
+    onProfileChange(() => this.requestUpdate())
     setInterval(() => this.requestUpdate(), 60_000) // The list says how long ago each note was edited.
     this.isPersisted = (await navigator.storage?.persisted().catch(() => false)) ?? false
     await this.#attempt(() => library.purgeExpired())
@@ -172,9 +189,7 @@ export class NotesApp extends LitElement {
     const { matches, isComplete } = this.#search.find(this.query, this.#notes, t)
     const trashActions = {
       restore: (note: Note) => this.#undelete(note),
-      purge: (note: Note) =>
-        confirm(t('Delete “{title}” and its history permanently?', { title: displayedTitle(note, t) })) &&
-        this.#attempt(() => this.#library.purge(note.id)),
+      purge: (note: Note) => this.#purge(note),
     }
     const openFirstMatch = (event: SubmitEvent) => {
       event.preventDefault()
@@ -213,22 +228,50 @@ export class NotesApp extends LitElement {
 
   #renderNotice(t: Translator): TemplateResult {
     const { notice } = this
-    const current = this.#current
-    const allow = () =>
-      this.#attempt(() =>
-        this.#library.change(current!.id, { access: { ...current!.access!, publicServers: 'allowed' } }),
-      )
     return html`<div class="notice ${notice?.isError ? 'bad' : ''}" ?hidden=${notice === null}>
         <p role=${notice?.isError ? 'alert' : 'status'}>${notice?.text}</p>
         ${notice?.action && html`<button type="button" class="action" @click=${notice.action.run}>${notice.action.label}</button>`}
         <button type="button" @click=${() => (this.notice = null)}>${t('Close')}</button>
       </div>
-      ${
-        current?.access?.publicServers === 'ask'
-          ? html`<div class="notice"><p>${publicServersText(t)}</p>
-            <button type="button" class="primary" @click=${allow}>${t('Use public servers')}</button></div>`
-          : nothing
-      }`
+      ${this.#current && this.#renderSharingPrompt(this.#current, t)}`
+  }
+
+  /** The most urgent thing that a shared note needs from the user, if any. */
+  #renderSharingPrompt({ id, access }: Note, t: Translator): TemplateResult | typeof nothing {
+    if (access === null) return nothing
+    if (access.publicServers === 'ask') {
+      const allow = () =>
+        this.#attempt(() => this.#library.change(id, { access: { ...access, publicServers: 'allowed' } }))
+      return html`<div class="notice"><p>${publicServersText(t)}</p>
+        <button type="button" class="primary" @click=${allow}>${t('Use public servers')}</button></div>`
+    }
+    const doc = this.#open.docOf(id)
+    if (!doc?.store.clients.size) return nothing
+    const closeButton = (key: string, value: string) => {
+      const close = () => {
+        this.#dismissed.add(key + value)
+        saveText('localStorage', key, value)
+        this.requestUpdate()
+      }
+      return html`<button type="button" @click=${close}>${t('Close')}</button>`
+    }
+    const isDismissed = (key: string, value: string) =>
+      this.#dismissed.has(key + value) || loadText('localStorage', key) === value
+    const leaver = fieldsOf(doc).get(`left ${access.room}`)
+    if (typeof leaver === 'string' && !isDismissed(`tabswarm notes left ${id}`, leaver))
+      return html`<div class="notice bad">
+        <p role="alert">${t('{name} has stopped using this link, and no longer gets your edits. If the note continues under a new link, ask for it.', { name: sanitizeDisplayName(leaver) })}</p>
+        ${closeButton(`tabswarm notes left ${id}`, leaver)}</div>`
+    if (chosenName() !== '' || !canEdit(access) || isDismissed(namePromptKey, 'closed')) return nothing
+    const submit = (event: SubmitEvent) => {
+      event.preventDefault()
+      rename({ tabIndex: 0 }, sanitizeDisplayName(`${new FormData(event.target as HTMLFormElement).get('name')}`))
+      this.#currentElement?.focus()
+    }
+    return html`<form class="notice" @submit=${submit}>
+      <p>${t('Others see you as {name}.', { name: authorIn(animalsIn(t)).name })}</p>
+      <input name="name" required aria-label=${t('Your name')} placeholder=${t('Your name')} maxlength=${displayNameLengthMax} autocomplete="nickname" />
+      <button class="primary">${t('Save')}</button>${closeButton(namePromptKey, 'closed')}</form>`
   }
 
   #renderNote(note: Note, t: Translator): TemplateResult {
@@ -244,7 +287,7 @@ export class NotesApp extends LitElement {
       room=${access?.room ?? ''} password=${access?.password ?? ''} owner=${access?.owner ?? ''} .permit=${guard([access], () => access && permitOf(access))}
       meet=${access?.publicServers === 'allowed' ? 'anywhere' : ''} ?expect-content=${Boolean(access?.owner)}
       view=${guard([canEdit(access)], () => this.#firstViewOf(note))} .authors=${this.#preferences.authors}
-      @swarm-document-opened=${onOpened} @swarm-document-closed=${() => this.#open.handleClosed(id)} @swarm-editor-view=${this.#savePreferences}>
+      @swarm-document-opened=${onOpened} @swarm-document-closed=${() => this.#open.handleClosed(id)} @swarm-document-status=${this.#handleStatus} @swarm-editor-view=${this.#savePreferences}>
       ${isCurrent ? this.#renderNoteControls(note, t) : nothing}
     </${tags[kind]}>`
   }
@@ -275,6 +318,7 @@ export class NotesApp extends LitElement {
         </button>
         <div id="actions" popover>
           ${doc && item(t('Download Markdown'), () => downloadFile(`${fileNameOf(displayedTitle(note, t))}.md`, new Blob([markdownOf(note.kind, doc, t)], { type: 'text/markdown' })))}
+          ${doc && note.kind === 'text' ? item(t('Make a private copy'), () => this.#duplicate(markdownOf('text', doc, t))) : nothing}
           ${doc && item(t('Print'), () => this.#print())}
           ${item(note.access === null ? t('Delete') : t('Delete from this device'), () => this.#delete(note))}
         </div>
@@ -291,6 +335,12 @@ export class NotesApp extends LitElement {
     const { view } = this.#preferences
     if (!canEdit(access)) return 'read'
     return view === 'read' && title === '' ? 'write' : view
+  }
+
+  /** The list says which notes have unsent edits. Every keystroke changes the status, so this waits for a pause. */
+  readonly #handleStatus = (): void => {
+    clearTimeout(this.#statusTimer)
+    this.#statusTimer = setTimeout(() => this.requestUpdate(), 500)
   }
 
   readonly #savePreferences = ({ target }: Event): void => {
@@ -352,19 +402,36 @@ export class NotesApp extends LitElement {
     this.#navigate((isBlank ? current : await this.#library.create(kind)).id)
   }
 
+  async #duplicate(markdown: string): Promise<void> {
+    await this.#attempt(async () => {
+      const { addMarkdown } = await import('./files.ts')
+      this.#navigate(await addMarkdown(this.#library, markdown))
+    })
+  }
+
   async #delete(note: Note): Promise<void> {
     const t = this.#t
-    await this.#attempt(async () => {
-      await this.#library.change(note.id, { deletedMs: Date.now() })
-      const title = displayedTitle(note, t)
-      this.notice = {
-        text:
-          note.access === null
-            ? t('“{title}” was deleted.', { title })
-            : t('“{title}” was deleted from this device. Others keep their copies.', { title }),
-        action: { label: t('Undo'), run: () => void this.#undelete(note) },
-      }
-    })
+    const title = displayedTitle(note, t)
+    const text =
+      note.access === null
+        ? t('“{title}” was deleted.', { title })
+        : t('“{title}” was deleted from this device. Others keep their copies.', { title })
+    this.notice = await this.#library.change(note.id, { deletedMs: Date.now() }).then(
+      () => ({ text, action: { label: t('Undo'), run: () => void this.#undelete(note) } }),
+      // Even marking a note as deleted needs space, and deleting one may be how the user frees some.
+      error => ({
+        text: errorText(error, t),
+        isError: true,
+        action: { label: t('Delete permanently'), run: () => void this.#purge(note) },
+      }),
+    )
+  }
+
+  async #purge(note: Note): Promise<void> {
+    const t = this.#t
+    if (!confirm(t('Delete “{title}” and its history permanently?', { title: displayedTitle(note, t) }))) return
+    this.notice = null
+    await this.#attempt(() => this.#library.purge(note.id))
   }
 
   async #undelete({ id }: Note): Promise<void> {
@@ -377,12 +444,19 @@ export class NotesApp extends LitElement {
 
   async #setAccess({ id, kind }: Note, access: NoteAccess | null): Promise<string | null> {
     const doc = this.#open.docOf(id)
+    const before = this.#library.get(id)!.access
+    const leftKey = `left ${before?.room}`
+    // Closing the old room delivers this last edit to whoever is in it.
+    if (before !== null && doc !== undefined) fieldsOf(doc).set(leftKey, authorIn(animalsIn(this.#t)).name)
     // Other devices take a document without any edit for one that has not arrived yet.
-    if (this.#library.get(id)?.access === null && doc?.store.clients.size === 0) fieldsOf(doc).set('kind', kind)
-    return await this.#library.change(id, { access }).then(
-      () => null,
-      error => errorText(error, this.#t),
-    )
+    else if (doc?.store.clients.size === 0) fieldsOf(doc).set('kind', kind)
+    try {
+      await this.#library.change(id, { access })
+      return null
+    } catch (error) {
+      if (doc !== undefined) fieldsOf(doc).delete(leftKey)
+      return errorText(error, this.#t)
+    }
   }
 
   async #backUp(): Promise<void> {

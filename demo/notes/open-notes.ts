@@ -1,9 +1,10 @@
 // Follows the documents that the page's elements have open: keeps their titles and times in the list, and decides which stay open.
 
 import type { Doc, Transaction } from 'yjs'
+import { authorsMapName } from '../../src/services/documents/authors.ts'
 import type { SharedDocument } from '../../src/services/documents/public-types.ts'
 import { titleOf } from './content.ts'
-import type { Note, NoteLibrary } from './library.ts'
+import { isUnsent, type Note, type NoteLibrary } from './library.ts'
 
 /** Each has a room of its own, with connections to its peers. */
 const backgroundNotesMax = 3
@@ -36,7 +37,7 @@ export class OpenNotes {
     return [...this.#documents.keys()].some(id => this.#isOnlyInMemory(id))
   }
 
-  /** The current note, the shared notes that were opened last, and any note whose only copy is in memory. */
+  /** The current note, the shared notes with unsent edits or else those opened last, and any note whose only copy is in memory. */
   get wantedIds(): ReadonlySet<string> {
     const notes = this.#library.notes.filter(({ deletedMs }) => deletedMs === null)
     const recent = notes
@@ -44,7 +45,7 @@ export class OpenNotes {
         ({ id, access }) =>
           this.#hasOpened && id !== this.currentId && access !== null && access.publicServers !== 'ask',
       )
-      .sort((one, other) => other.openedMs - one.openedMs)
+      .sort((one, other) => Number(isUnsent(other)) - Number(isUnsent(one)) || other.openedMs - one.openedMs)
       .slice(0, backgroundNotesMax)
     const needed = notes.filter(({ id }) => id === this.currentId || this.#isOnlyInMemory(id))
     return new Set([...needed, ...recent].map(({ id }) => id))
@@ -65,7 +66,8 @@ export class OpenNotes {
       this.#onEdit()
     }
     const afterTransaction = ({ changed }: Transaction) => {
-      if (changed.size === 0) return
+      // Someone's new name is not a change to the note.
+      if ([...changed.keys()].every(type => type === doc.share.get(authorsMapName))) return
       if (timer === undefined) dueMs = performance.now() + summaryDelay.maxMs
       clearTimeout(timer)
       timer = setTimeout(summarize, Math.min(summaryDelay.pauseMs, dueMs - performance.now()))

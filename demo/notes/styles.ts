@@ -45,6 +45,7 @@ export const notesStyles = css`
   .title input { inline-size: 12rem; border-color: var(--line); font-weight: 700; }
   .notice { display: flex; flex-wrap: wrap; justify-content: end; align-items: center; gap: var(--space-2); padding: var(--space-2) var(--space-3); background: var(--info-ground); font-size: var(--small); }
   .notice p { flex: 1 1 12rem; overflow-wrap: anywhere; }
+  .notice input:not([type='checkbox']) { inline-size: 10rem; font-size: var(--text); }
   .notice.bad { background: var(--bad-ground); }
   #actions { inset: calc(var(--header-height) + 3rem) var(--space-2) auto auto; margin: 0; padding: var(--space-1); border: 1px solid var(--line); border-radius: var(--radius-surface); background: var(--ground); box-shadow: 0 8px 30px rgb(0 0 0 / 0.15); }
   #actions button { display: block; inline-size: 100%; border: 0; font-size: var(--text); font-weight: 400; text-align: start; }

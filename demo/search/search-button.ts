@@ -14,6 +14,8 @@ addEventListener('keydown', event => {
 
 /** Keeps what the user types while the dialog is loading. */
 async function openSearch(): Promise<void> {
+  // A page with a search of its own takes over.
+  if (!dispatchEvent(new Event('site-search', { cancelable: true }))) return
   let typed = ''
   const record = (event: KeyboardEvent) => {
     if ((event.key.length > 1 && event.key !== 'Backspace') || event.ctrlKey || event.metaKey) return

@@ -170,11 +170,11 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
 
   #renderStatusAndPeople(handle: DocumentHandle): TemplateResult {
     const { t } = this.language
-    const { status, reach } = this.connection
+    const { status, reach, hasUnsentEdits } = this.connection
     const { people } = handle.collaborators
     const isAwaited = this.#isAwaited(handle)
     const others = people.filter(one => !one.isSelf && one.isReachable).map(one => displayNameOf(one, t('Guest')))
-    return html`${isAwaited ? nothing : renderSyncStatusBadge({ status, reach, others, readOnlyReason: this.#readOnlyReason, t })}
+    return html`${isAwaited ? nothing : renderSyncStatusBadge({ status, reach, others, hasUnsentEdits, readOnlyReason: this.#readOnlyReason, t })}
       <div class="company">${renderCollaboratorList({
         collaborators: people,
         // There is no need to mark the writers unless there are readers.

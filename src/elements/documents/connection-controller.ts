@@ -9,6 +9,7 @@ import type { DocumentStatus, DocumentWarning } from '../../services/documents/p
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
 import { authorIn, onProfileChange } from '../../services/page/person.ts'
+import { hasUnsentEdits, trackUnsentEdits } from '../../services/page/unsent-edits.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
 import { takeInvitationFromLink } from '../room/invitation-controller.ts'
@@ -104,6 +105,16 @@ export class DocumentConnectionController implements ReactiveController {
   get status(): DocumentStatus {
     const { status } = this.handle!.document
     return status.storage === 'saved' && this.#savingTimer !== undefined ? { ...status, storage: 'saving' } : status
+  }
+
+  /** Whether this browser has edits that no other device is known to have. */
+  get hasUnsentEdits(): boolean {
+    return hasUnsentEdits(this.#unsentKey)
+  }
+
+  get #unsentKey(): string {
+    const { storageKey, document, owner } = this.#host
+    return storageKey || JSON.stringify([this.handle?.room?.id, document, owner])
   }
 
   get reach(): 'browser' | 'offline' | 'online' {
@@ -250,6 +261,11 @@ export class DocumentConnectionController implements ReactiveController {
     if (this.#isAway) collaborators.publishField('isAway', true)
     this.#collaboratorsById = byClientId(collaborators)
     this.#setState({ type: 'open', handle })
+    const otherClients = () => {
+      const [self, ...others] = collaborators.list
+      return others.filter(({ personId }) => personId !== self!.personId).map(({ clientId }) => clientId)
+    }
+    this.#unsubscribers.push(trackUnsentEdits(this.#unsentKey, document, otherClients))
     this.#host.bindDocument(handle)
     dispatchDocumentEvent(this.#host, 'swarm-document-opened', { document, room })
     this.#statusChanged(document.status)

@@ -45,6 +45,8 @@ export const documentStyles = css`
   .storage::before { content: ''; display: inline-block; inline-size: 0.65em; block-size: 0.65em; margin-inline-end: var(--space-2); border: 2px solid var(--green); border-radius: 50%; }
   :is([data-sharing='synced'], [data-sharing='alwaysOn']) .storage::before { background: var(--green); }
   :is([data-sharing='offline'], [data-sharing='reconnecting']) .storage::before { border-color: var(--field); }
+  [data-sharing^='unsent'] [aria-live] { color: var(--ink); }
+  [data-sharing^='unsent'] .storage::before { border-color: var(--vermillion); }
   [data-storage='memory'] .storage { color: var(--ink); font-weight: 700; }
   [data-storage='memory'] .storage::before { border-color: var(--vermillion); background: var(--vermillion); }
   .company { position: relative; min-inline-size: 0; }

@@ -11,6 +11,7 @@ interface SyncStatusBadgeOptions {
   readonly reach: 'browser' | 'offline' | 'online'
   /** The names of the other people who are connected. The user's own tabs and always-on peers are not among them. */
   readonly others: readonly string[]
+  readonly hasUnsentEdits: boolean
   /** Null if the user may write. */
   readonly readOnlyReason: string | null
   readonly t: Translator
@@ -21,7 +22,9 @@ const namesMax = 3
 
 const sharingMessages = {
   private: msg('only in this browser'),
-  offline: msg('offline, so changes will sync later'),
+  offline: msg('offline'),
+  unsentOffline: msg('your changes are not sent yet, because you are offline'),
+  unsent: msg('your changes are not sent yet, because no one else is online'),
   alone: msg('no one else is online'),
   onlyReaders: msg('no editor is online, so this copy may be out of date'),
   reconnecting: msg('reconnecting'),
@@ -62,11 +65,12 @@ export function renderSyncStatusBadge(options: SyncStatusBadgeOptions): Template
 export const listNames = (names: readonly string[], t: Translator): string =>
   names.length < 2 ? names.join('') : new Intl.ListFormat(t.language).format(names)
 
-function sharingOf({ status, reach, others }: SyncStatusBadgeOptions): keyof typeof sharingMessages {
+function sharingOf({ status, reach, others, hasUnsentEdits }: SyncStatusBadgeOptions): keyof typeof sharingMessages {
   const { sync, canWrite, writerCount, alwaysOn } = status
   if (reach === 'browser') return 'private'
-  if (others.length === 0 && alwaysOn === 'absent' && reach === 'offline') return 'offline'
+  if (others.length === 0 && alwaysOn === 'absent' && reach === 'offline')
+    return hasUnsentEdits ? 'unsentOffline' : 'offline'
   if (sync === 'reconnecting' || sync === 'syncing') return sync
   if (!canWrite && writerCount === 0) return 'onlyReaders'
-  return others.length > 0 ? 'synced' : alwaysOn === 'absent' ? 'alone' : 'alwaysOn'
+  return others.length > 0 ? 'synced' : alwaysOn !== 'absent' ? 'alwaysOn' : hasUnsentEdits ? 'unsent' : 'alone'
 }

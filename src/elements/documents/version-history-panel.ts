@@ -14,6 +14,8 @@ import { listNames } from './sync-status-badge.ts'
 const versionNameInputLengthMax = 80
 /** Further authors appear only in the list of versions. */
 const lanesMax = 5
+/** A shorter deletion is usually a corrected word. */
+const notableDeletionLength = 10
 
 export interface ShownVersion {
   readonly version: DocumentVersion
@@ -40,7 +42,7 @@ export const historyStyles = css`
   .moment .lane { background: linear-gradient(var(--line) 0 0) center / 100% 1px no-repeat; }
   .moment .marked::before { content: ''; inline-size: 0.7rem; block-size: 0.7rem; border-radius: 50%; background: var(--hue, var(--field)); forced-color-adjust: none; }
   .moment[data-kind='merge'] .marked::before { outline: 2px solid var(--hue, var(--field)); outline-offset: 2px; }
-  .moment[data-kind='deletion'] .marked::before { rotate: 45deg; border-radius: 0; background: var(--vermillion); }
+  .moment .lane.deletions.marked::before { rotate: 45deg; outline: 0; border-radius: 0; background: var(--vermillion); }
   .restored { display: flex; align-items: center; gap: var(--space-2); padding: var(--space-2) var(--space-3); border-block-start: 1px solid var(--line); background: var(--good-ground); }
   .restored p { flex: 1; }
   @container (max-width: 34rem) {
@@ -156,14 +158,24 @@ export class VersionHistoryPanel implements ReactiveController {
       </select>
       ${step(list[index + 1], t('Later version'), '›')}
       <button type="button" @click=${startNaming}>${t('Name this version')}</button>
-      ${
-        isReadOnly
-          ? nothing
-          : html`<button type="button" title=${t('Undo only the changes shown above, and keep later edits')} aria-disabled=${index === 0}
-              @click=${() => index > 0 && this.#undo('revert', t('The changes were undone.'))}>${t('Undo these changes')}</button>
-            <button type="button" class="primary" title=${t('Return the document to this version, for everyone')} aria-disabled=${version === list.at(-1)}
-              @click=${() => version !== list.at(-1) && this.#undo('restore', t('The version of {time} was restored.', { time: timeOf(version, t) }))}>${t('Restore')}</button>`
-      }`
+      ${isReadOnly ? nothing : this.#renderActions(version, index === 0, version === list.at(-1), t)}`
+  }
+
+  #renderActions(version: DocumentVersion, isFirst: boolean, isLatest: boolean, t: Translator): TemplateResult {
+    const { id, clients, deletedLength } = version
+    const bringBack = () =>
+      this.#undo(versions => versions.revert(id, { keepsInsertions: true }), t('The deleted text is back.'))
+    const revert = () => this.#undo(versions => versions.revert(id), t('The changes were undone.'))
+    const restore = () =>
+      this.#undo(
+        versions => versions.restore(id),
+        t('The version of {time} was restored.', { time: timeOf(version, t) }),
+      )
+    // Without insertions, the first two actions would be the same.
+    return html`${deletedLength > 0 ? html`<button type="button" title=${t('Keeps everything that was added')} @click=${bringBack}>${t('Bring back deleted text')}</button>` : nothing}
+      ${!isFirst && (clients.length > 0 || deletedLength === 0) ? html`<button type="button" title=${t('Undo only the changes shown above, and keep later edits')} @click=${revert}>${t('Undo these changes')}</button>` : nothing}
+      <button type="button" class="primary" title=${t('Return the document to this version, for everyone')} aria-disabled=${isLatest}
+        @click=${() => isLatest || restore()}>${t('Restore')}</button>`
   }
 
   #renderNameForm(t: Translator): TemplateResult {
@@ -192,10 +204,9 @@ export class VersionHistoryPanel implements ReactiveController {
       hue: `hue-${author.colorIndex}`,
       has: (version: DocumentVersion) => authorsOf(version).includes(author),
     }))
-    const isDeletion = ({ kind }: DocumentVersion) => kind === 'deletion'
-    const unplaced = list.filter(version => !isDeletion(version) && !lanes.some(({ has }) => has(version)))
+    const unplaced = list.filter(version => !hasDeletion(version) && !lanes.some(({ has }) => has(version)))
     if (unplaced.length > 0) lanes.push({ name: t('Other edits'), hue: '', has: version => unplaced.includes(version) })
-    if (list.some(isDeletion)) lanes.push({ name: t('Deletions'), hue: '', has: isDeletion })
+    if (list.some(hasDeletion)) lanes.push({ name: t('Deletions'), hue: 'deletions', has: hasDeletion })
     const dayOf = (version?: DocumentVersion) =>
       version && new Date(version.savedMs).toLocaleDateString(t.language, { month: 'short', day: 'numeric' })
     return html`<div class="timeline" aria-hidden="true">
@@ -274,12 +285,12 @@ export class VersionHistoryPanel implements ReactiveController {
     if (this.#selectedId === version.id) this.shown = { version, doc, previous }
   }
 
-  async #undo(method: 'restore' | 'revert', text: string): Promise<void> {
+  async #undo(run: (versions: VersionHistory) => Promise<DocumentVersion>, text: string): Promise<void> {
     if (this.#isBusy) return
     this.#isBusy = true
     await this.#attempt(async () => {
       const versions = this.#versions
-      const { id } = await versions[method](this.#selectedId!)
+      const { id } = await run(versions)
       this.close()
       this.#restored = { versions, id, text }
       this.#nextFocus = '.restored .undo'
@@ -304,7 +315,17 @@ function timeOf({ savedMs }: DocumentVersion, t: Translator): string {
   return date.toLocaleString(t.language, { timeStyle: 'short', ...(!isToday && { dateStyle: 'medium' }) })
 }
 
-function describe({ name, kind }: DocumentVersion, authors: readonly Author[], t: Translator): string {
+const hasDeletion = ({ kind, deletedLength }: DocumentVersion): boolean =>
+  kind === 'deletion' || deletedLength >= notableDeletionLength
+
+function describe(version: DocumentVersion, authors: readonly Author[], t: Translator): string {
+  const cause = causeOf(version, authors, t)
+  return hasDeletion(version) && ['edit', 'merge'].includes(version.kind)
+    ? `${cause} · ${t('Text was deleted')}`
+    : cause
+}
+
+function causeOf({ name, kind }: DocumentVersion, authors: readonly Author[], t: Translator): string {
   if (name !== '') return `★ ${name}`
   if (kind === 'deletion') return t('Text was deleted')
   if (kind === 'restore') return t('Restored from history')

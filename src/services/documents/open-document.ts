@@ -203,6 +203,11 @@ class OpenDocument implements SharedDocument {
     return peer === null || this.#synchronizer.peers.get(peer)?.isReachable !== false
   }
 
+  hasConfirmed(client: number): boolean {
+    const peer = this.#awarenessSync.peerOf(client)
+    return peer !== null && this.#synchronizer.peers.get(peer)?.hasOurEdits === true
+  }
+
   #mayPeerWrite(peer: PeerId): boolean {
     return this.#synchronizer.peers.get(peer)?.isWriter === true
   }
@@ -281,6 +286,7 @@ class OpenDocument implements SharedDocument {
       alwaysOn,
       peerCount: reachablePeers.length,
       writerCount,
+      confirmedCount: reachablePeers.filter(({ hasOurEdits }) => hasOurEdits).length,
       canWrite: this.#canWrite,
     }
   }

@@ -25,6 +25,8 @@ export interface SharedDocument {
   mayWrite(client: number): boolean
   /** False while the participant with this `awareness` client ID is reconnecting. */
   isReachable(client: number): boolean
+  /** Whether the writer with this `awareness` client ID is known to have all of this tab's edits. */
+  hasConfirmed(client: number): boolean
   /** Replaces this tab's permit. If the new one is invalid, throws `PermissionError` and keeps the old one. */
   setPermit(permit: WritePermit | null): void
   /** Listens for an event. Returns a function that removes the listener. */
@@ -62,6 +64,8 @@ export interface DocumentStatus {
   readonly peerCount: number
   /** The number of reachable peers that have the document open and may write. */
   readonly writerCount: number
+  /** The number of those writers that are known to have all of this tab's edits. They report that when editing pauses. */
+  readonly confirmedCount: number
   /** Whether this tab may edit the document. If it may not, its edits stay local. */
   readonly canWrite: boolean
 }
@@ -118,8 +122,11 @@ export interface VersionHistory {
    * versions. Resolves to the latter, which you can pass to `revert`.
    */
   restore(id: number): Promise<DocumentVersion>
-  /** Like `restore`, but undoes only the changes between this version and the one before it. Later edits stay. */
-  revert(id: number): Promise<DocumentVersion>
+  /**
+   * Like `restore`, but undoes only the changes between this version and the one before it. Later edits stay. With
+   * `keepsInsertions`, it only brings back what was deleted.
+   */
+  revert(id: number, options?: { readonly keepsInsertions?: boolean }): Promise<DocumentVersion>
   /** Deletes a version. */
   remove(id: number): Promise<void>
 }
@@ -138,6 +145,8 @@ export interface DocumentVersion {
   readonly savedMs: number
   /** The Yjs clients that have inserted something since the previous version. Pass them to `authors.of`. */
   readonly clients: readonly number[]
+  /** How many of the previous version's characters or values are gone. */
+  readonly deletedLength: number
 }
 
 /** Maps Yjs client IDs to people. The mapping is part of the document, so any writer can forge it. */

@@ -46,9 +46,9 @@ export async function share(page: Page, name?: string): Promise<{ readonly edit:
 export async function joinAs(page: Page, name: string, link: string): Promise<Page> {
   await page.goto(link)
   await expect(textOn(page)).toBeVisible()
-  await page.getByRole('button', { name: '(you)' }).click()
   await page.getByLabel('Your name', { exact: true }).fill(name)
   await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: `${name} (you)` })).toBeVisible()
   return page
 }
 

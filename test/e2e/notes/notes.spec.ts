@@ -33,7 +33,8 @@ test('private notes can be written at once, found and undeleted, and open no con
   await page.reload()
   await expect(textOn(page)).toHaveText('# Tuesday')
 
-  await page.getByRole('searchbox', { name: 'Search your notes' }).fill('QUORUM')
+  await page.getByRole('banner').getByRole('button', { name: 'Search' }).click()
+  await page.keyboard.type('QUORUM')
   await expect(titlesOn(page)).toHaveText(['Monday'])
   await page.keyboard.press('Enter')
   await expect(textOn(page)).toBeFocused()
@@ -43,6 +44,15 @@ test('private notes can be written at once, found and undeleted, and open no con
   await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
   await expect(textOn(page)).toContainText('quorum of three')
   await expect(page).toHaveTitle('Monday · Tabswarm')
+})
+
+test('the first edit asks the browser to keep the notes', async ({ newTab }) => {
+  const page = await newTab()
+  await page.addInitScript(() => (navigator.storage.persist = async () => true))
+  await page.getByRole('banner').getByRole('link', { name: 'Notes' }).click()
+  await expect(page.getByText('which may clear them')).toBeVisible()
+  await type(page, '# Plan')
+  await expect(page.getByText('Notes are stored in this browser.', { exact: true })).toBeVisible()
 })
 
 test('a note downloads as Markdown, and a backup restores all notes on another device', async ({ newDevice }) => {

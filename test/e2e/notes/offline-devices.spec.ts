@@ -49,7 +49,7 @@ test('three devices edit offline, restart their browsers and merge', async () =>
     await editing.goto(url)
     await type(editing, `${name} was offline\n`)
     await expect(statusOn(editing)).toContainText('Saving…')
-    await expect(statusOn(editing)).toHaveText(/Saved here\s+offline, so changes will sync later/)
+    await expect(statusOn(editing)).toHaveText(/Saved here\s+your changes are not sent yet, because you are offline/)
     const restarted = await restartBrowser(name)
     await restarted.goto(url)
     await expect(textOn(restarted)).toHaveText(`# Minutes${name} was offline`)

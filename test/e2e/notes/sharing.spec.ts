@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test'
 import type { DocumentEventMap } from '../../../src/elements/documents/events.ts'
 import type { SharedDocument } from '../../../src/services/documents/public-types.ts'
 import { test } from '../journeys/visitor.ts'
+import { openWindow } from '../open-window.ts'
 import { attributionOn, buttonOn, createNote, joinAs, share, statusOn, textOn, titlesOn, type } from './notes-page.ts'
 
 declare const opened: SharedDocument
@@ -58,14 +59,16 @@ test('after a note continues under new links, the old ones get no edits and the 
   await expect(ann.getByLabel('Edit link')).not.toHaveValue(old.edit)
   const link = await ann.getByLabel('Edit link').inputValue()
   await ann.keyboard.press('Escape')
+  await expect(bob.getByRole('alert')).toContainText('Ann has stopped using this link')
   await expect(statusOn(bob)).toContainText('no one else is online')
   await type(bob, ', vandalized')
   await type(ann, ', revised')
   const cleo = await joinAs(await newDevice(), 'Cleo', link)
   for (const page of [ann, cleo]) await expect(textOn(page)).toHaveText('# Plan by Bob, revised')
   await expect(textOn(bob)).toHaveText('# Plan by Bob, vandalized')
+  await expect(cleo.getByRole('alert')).toHaveCount(0)
   await buttonOn(ann, 'History').click()
-  await expect(ann.getByRole('option')).toHaveText([/Edited by Ann$/, /Edited by Bob$/, /Edited by Ann$/])
+  await expect(ann.getByRole('option')).toHaveText([/Edited by Ann$/, /Edited by .*Bob/, /Edited by Ann$/])
 })
 
 test('text is colored by author after a reload, and an avatar leads to its cursor', async ({ newDevice }) => {
@@ -97,7 +100,7 @@ test('a colleague’s deletion can be undone without losing later edits, and so 
   await expect(ann.getByRole('option')).toHaveText([/Edited by Bob$/, /Text was deleted$/, /Edited by Ann$/])
   await buttonOn(ann, 'Earlier version').click()
   await expect(ann.locator('.changes del')).toHaveText('We agreed on five servers.')
-  await buttonOn(ann, 'Undo these changes').click()
+  await buttonOn(ann, 'Bring back deleted text').click()
   await expect(textOn(bob)).toHaveText('# Minutes of MayWe agreed on five servers.')
 
   await buttonOn(ann, 'History').click()
@@ -106,6 +109,24 @@ test('a colleague’s deletion can be undone without losing later edits, and so 
   await expect(textOn(bob)).toHaveText('# MinutesWe agreed on five servers.')
   await buttonOn(ann, 'Undo the restore').click()
   await expect(textOn(bob)).toHaveText('# Minutes of MayWe agreed on five servers.')
+})
+
+test('edits count as not sent, even after a reload, until another device has them', async ({ newDevice, homeUrl }) => {
+  const ann = await newDevice('Notes')
+  await createNote(ann, '# Minutes')
+  const { edit } = await share(ann, 'Ann')
+  const otherTab = await openWindow(ann.context())
+  await otherTab.goto(ann.url())
+  await type(ann, ', tidied')
+  await expect(textOn(otherTab)).toHaveText('# Minutes, tidied')
+  await ann.reload()
+  await expect(statusOn(ann)).toContainText('your changes are not sent yet, because no one else is online')
+  await expect(ann.getByRole('link', { name: 'Minutes, tidied Not sent yet' })).toBeVisible()
+
+  const bob = await joinAs(await newDevice(), 'Bob', edit)
+  await expect(ann.getByRole('link', { name: 'Minutes, tidied Shared' })).toBeVisible()
+  await bob.goto(`${homeUrl}health`)
+  await expect(statusOn(ann)).toHaveText(/Saved here\s+no one else is online/)
 })
 
 test('the three notes that were opened last sync in the background @full', async ({ newDevice }) => {

@@ -131,7 +131,7 @@ test("a relay's page keeps its meta tags, and nothing else of the relay's is cac
 
 test('on plain HTTP, offline reopening is reported as unavailable', async ({ page, site }) => {
   await page.goto(`${site.origin.replace('127.0.0.1', insecureHost)}demo/notes.html`)
-  await expect(page.locator('html')).toHaveAttribute('data-offline', 'unavailable')
+  await expect(page.getByText('This page uses plain HTTP, so it cannot reopen offline.')).toBeVisible()
 })
 
 test('embedded elements, examples and framed pages register no worker', async ({ page, site }) => {

@@ -10,7 +10,7 @@ import {
 } from '@codemirror/lang-markdown'
 import { Language, LanguageSupport } from '@codemirror/language'
 import { Prec } from '@codemirror/state'
-import { keymap } from '@codemirror/view'
+import { type EditorView, keymap } from '@codemirror/view'
 import { Autolink, type MarkdownExtension, type MarkdownParser, Strikethrough, TaskList } from '@lezer/markdown'
 
 /** Two pages of text. The slowest known paragraph of this length takes a tenth of a second. */
@@ -30,12 +30,25 @@ export function markdownSupport(): LanguageSupport {
     pasteURLAsLink,
     Prec.high(
       keymap.of([
-        // By default, Enter on an empty second item would insert a blank line instead of ending the list.
-        { key: 'Enter', run: insertNewlineContinueMarkupCommand({ nonTightLists: false }) },
+        { key: 'Enter', run: continueOrEndMarkup },
         { key: 'Backspace', run: deleteMarkupBackward },
       ]),
     ),
   ])
+}
+
+/** By default, Enter on an empty second item would insert a blank line instead of ending the list. */
+const continueMarkup = insertNewlineContinueMarkupCommand({ nonTightLists: false })
+
+/** Leaves a blank line after a list that it ends, or the next paragraph would be part of the last item. */
+function continueOrEndMarkup(view: EditorView): boolean {
+  const lineCount = view.state.doc.lines
+  if (!continueMarkup(view)) return false
+  const { doc, selection } = view.state
+  const { text, number } = doc.lineAt(selection.main.head)
+  if (doc.lines === lineCount && text === '' && number > 1 && doc.line(number - 1).text !== '')
+    view.dispatch(view.state.replaceSelection('\n'), { scrollIntoView: true, userEvent: 'input' })
+  return true
 }
 
 const blockLimits: MarkdownExtension = {

@@ -11,7 +11,7 @@ export const editorStyles = css`
   .work > * { min-inline-size: 0; min-block-size: 0; }
   .work[data-view='write'] .preview, .work[data-view='read'] .text { display: none; }
   /* The whole width scrolls and takes clicks, but lines stay short enough to read. */
-  .work .cm-editor .cm-content, .preview { padding-inline: max(0px, (100% - 46rem) / 2); }
+  .work .cm-editor .cm-content, .preview { padding-inline: max(0px, 50% - 23 * var(--text)); }
   .work[data-view='split'] .preview { padding-inline: 0; border-block-start: 1px solid var(--line); }
   .work .cm-editor.cm-focused { outline: 0; }
   .preview { overflow: auto; outline-offset: -3px; }

@@ -11,6 +11,8 @@ import type { DocumentUpdates } from '../sync/update-origins.ts'
 
 /** A few words. Consecutive deletions add up, so holding Backspace counts too. */
 export const largeDeletionLength = 20
+/** A selection counts as large sooner, because it may be a whole line. */
+export const largeSelectionLength = 10
 /** Ordinary edits are saved this long after the first of them, at the next pause. */
 export const versionIntervalMs = 60_000
 /** Encoding a long document takes more than a frame, so it waits until nobody is typing. */
@@ -118,7 +120,7 @@ export class AutomaticVersions {
   #extendDeletion(length: number): void {
     const wasLarge = this.#hasLargeDeletion
     this.#deletion ??= { before: this.#loggedState('edit'), length: 0 }
-    this.#deletion.length += length
+    this.#deletion.length += length >= largeSelectionLength ? largeDeletionLength : length
     if (this.#hasLargeDeletion && !wasLarge) this.#save(this.#deletion.before)
   }
 

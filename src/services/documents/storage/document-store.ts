@@ -24,6 +24,9 @@ const storedVersion = record({
   /** Equal for versions of the same state. Both this and the state vector are empty if an earlier release saved the version. */
   digest: textOf(64),
   stateVector: bytesOf(stateVectorBytesMax),
+  /** Everything that was ever deleted, and how much of that the previous version still had. */
+  deletedTotal: uint,
+  deletedLength: uint,
 })
 export type StoredVersion = Infer<typeof storedVersion>
 
@@ -35,7 +38,16 @@ export const versionFormat = new SavedFormat('document version', 2, storedVersio
       kind: enumOf('saved', 'replaced'),
       savedMs: uint,
     }).read(from)
-    return { id, name: kind === 'saved' ? name : '', kind: 'edit', savedMs, digest: '', stateVector: new Uint8Array() }
+    return {
+      id,
+      name: kind === 'saved' ? name : '',
+      kind: 'edit',
+      savedMs,
+      digest: '',
+      stateVector: new Uint8Array(),
+      deletedTotal: 0,
+      deletedLength: 0,
+    }
   },
 })
 

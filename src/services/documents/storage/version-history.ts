@@ -84,13 +84,17 @@ export class StoredVersionHistory implements VersionHistory {
 
   async restore(id: number): Promise<DocumentVersion> {
     const version = await this.read(id)
-    return await this.#undo(version, null)
+    return await this.#undo(version, null, false)
   }
 
-  async revert(id: number): Promise<DocumentVersion> {
+  async revert(id: number, { keepsInsertions = false } = {}): Promise<DocumentVersion> {
     const versions = await this.list()
     const previous = versions[indexOf(id, versions) - 1]
-    return await this.#undo(previous === undefined ? docOf() : await this.read(previous.id), await this.#load(id))
+    return await this.#undo(
+      previous === undefined ? docOf() : await this.read(previous.id),
+      await this.#load(id),
+      keepsInsertions,
+    )
   }
 
   remove(id: number): Promise<void> {
@@ -109,7 +113,7 @@ export class StoredVersionHistory implements VersionHistory {
   }
 
   /** Undoes what `later` adds to `base`. By default, that is everything up to now. */
-  async #undo(base: Doc, later: Uint8Array | null): Promise<DocumentVersion> {
+  async #undo(base: Doc, later: Uint8Array | null, keepsInsertions: boolean): Promise<DocumentVersion> {
     const { updates, authors, loaded } = this.#options
     const { doc } = updates
     await loaded
@@ -119,11 +123,15 @@ export class StoredVersionHistory implements VersionHistory {
     // Applying the changes to the base and undoing them there yields the update that reverts them.
     const undoManager = new UndoManager(base, {
       trackedOrigins: new Set(['later']),
-      deleteFilter: ({ parent }) => parent !== base.share.get(authorsMapName),
+      deleteFilter: ({ parent }) => !keepsInsertions && parent !== base.share.get(authorsMapName),
     })
     applyUpdate(base, later ?? replaced.encode(), 'later')
     applyUpdate(base, replaced.encode())
+    const names = new Map(base.getMap(authorsMapName))
     undoManager.undo()
+    // People keep their current names.
+    for (const [key, value] of names)
+      if (base.getMap(authorsMapName).get(key) !== value) base.getMap(authorsMapName).set(key, value)
     const edit = () => {
       applyUpdate(doc, encodeStateAsUpdate(base, encodeStateVector(doc)), this) // Another tab's version can add edits too.
       if (base.store.clients.has(base.clientID)) authors.credit(base.clientID)
@@ -142,7 +150,7 @@ export class StoredVersionHistory implements VersionHistory {
     return this.#change(async (store, versions) => {
       checkName(name, versions)
       const update = encode()
-      const summary = summaryOf(update)
+      const summary = summaryOf(update, versions.at(-1))
       const index = versions.findLastIndex(version => version.digest === summary.digest)
       const same = versions[index]
       if (same !== undefined && (name === '' || same.name === '')) {
@@ -208,17 +216,29 @@ function indexOf(id: number, versions: readonly { readonly id: number }[]): numb
 const unknownVersion = (id: number) => new VersionError(`id: expected the id of a stored version, got ${id}`)
 
 /** Identifies an encoded state without building a document from it, which would take ten times as long. */
-export function summaryOf(update: Uint8Array): Pick<StoredVersion, 'digest' | 'stateVector'> {
+export function summaryOf(update: Uint8Array, previous?: StoredVersion) {
   const { structs, ds } = decodeUpdate(update)
   const clocks = new Map(structs.map(({ id, length }) => [id.client, id.clock + length]))
-  return { digest: digest(encodeSnapshot(createSnapshot(ds, clocks))), stateVector: encodeStateVector(clocks) }
+  const deletedBelow = (limits: ReadonlyMap<number, number>) =>
+    [...ds.clients]
+      .flatMap(([client, ranges]) => ranges.map(({ clock, len }) => Math.min(len, (limits.get(client) ?? 0) - clock)))
+      .reduce((sum, length) => sum + Math.max(0, length), 0)
+  return {
+    digest: digest(encodeSnapshot(createSnapshot(ds, clocks))),
+    stateVector: encodeStateVector(clocks),
+    deletedTotal: deletedBelow(clocks),
+    deletedLength: Math.max(0, deletedBelow(clocksOf(previous)) - (previous?.deletedTotal ?? 0)),
+  }
 }
 
-function describe({ id, name, kind, savedMs, stateVector }: StoredVersion, previous?: StoredVersion): DocumentVersion {
-  const clocksOf = (bytes?: Uint8Array) => (bytes?.length ? decodeStateVector(bytes) : new Map<number, number>())
-  const before = clocksOf(previous?.stateVector)
-  const clients = [...clocksOf(stateVector)].filter(([client, clock]) => clock > (before.get(client) ?? 0))
-  return { id, name, kind, savedMs, clients: clients.map(([client]) => client) }
+const clocksOf = (version?: StoredVersion): ReadonlyMap<number, number> =>
+  version?.stateVector.length ? decodeStateVector(version.stateVector) : new Map()
+
+function describe(version: StoredVersion, previous?: StoredVersion): DocumentVersion {
+  const { id, name, kind, savedMs, deletedLength } = version
+  const before = clocksOf(previous)
+  const clients = [...clocksOf(version)].filter(([client, clock]) => clock > (before.get(client) ?? 0))
+  return { id, name, kind, savedMs, deletedLength, clients: clients.map(([client]) => client) }
 }
 
 function docOf(update?: Uint8Array): Doc {

@@ -72,6 +72,8 @@ class DocumentPeer {
   fetchedDigest: string | null = null
   /** Whether we have had all of its edits at least once. */
   hasSynced = false
+  /** Whether it has reported the same state as ours since our last edit. */
+  hasOurEdits = false
   /** Consecutive fetches or updates that we could not complete or apply. */
   failures = 0
   hasWarned = false
@@ -314,6 +316,7 @@ export class DocumentSynchronizer {
     const { canWrite, onWarning } = this.#options
     this.#onChange(update)
     this.#saves.handleEdit()
+    for (const peer of this.peers.values()) peer.hasOurEdits = false
     if (!canWrite()) return onWarning({ is: 'unshared' })
     if (isTooLargeToShare(update)) onWarning({ is: 'editTooLarge' })
     this.#batcher.push(update)
@@ -440,6 +443,7 @@ export class DocumentSynchronizer {
   /** Also records when the peer turns out to have nothing that we lack. */
   #mayHaveNews(peer: DocumentPeer): boolean {
     if (peer.digest === null) return true
+    peer.hasOurEdits ||= peer.digest === this.#encoded.digest
     if (peer.digest !== emptyStateDigest && peer.digest !== this.#encoded.digest)
       return peer.digest !== peer.fetchedDigest
     peer.hasSynced ||= peer.digest !== emptyStateDigest
@@ -532,6 +536,7 @@ export class DocumentSynchronizer {
       return false
     }
     peer.hasSynced = true
+    peer.hasOurEdits ||= peer.digest === this.#encoded.digest
     peer.failures = 0
     return true
   }

@@ -77,6 +77,17 @@ test('restored text is credited to the person who restored it, and later authors
   expect(document.authors.of(document.doc.clientID)).toEqual(bob)
 })
 
+test('restoring a version does not bring back an author’s former name', async () => {
+  const document = openDocument(null, 'notes', { storage: 'memory' })
+  document.authors.identify({ ...ann, name: 'Owl 42' })
+  document.doc.getText('text').insert(0, 'text')
+  const { id } = await document.versions.save()
+  document.authors.identify(ann)
+  document.authors.identify(bob)
+  await document.versions.restore(id)
+  expect(document.authors.list[0]).toEqual(ann)
+})
+
 test('malformed entries are ignored', () => {
   const { doc, authors } = openDocument(null, 'notes', { storage: 'memory' })
   const entries = { 'client 1': 'x', 'author x': { name: 5 }, 'client 2': {}, 'author y': null }

@@ -5,6 +5,7 @@ import { openDocument } from '../../../../../src/services/documents/open-documen
 import type { SharedDocument } from '../../../../../src/services/documents/public-types.ts'
 import {
   largeDeletionLength,
+  largeSelectionLength,
   typingPauseMs,
   versionDelayMsMax,
   versionIntervalMs,
@@ -57,6 +58,17 @@ test.each([
   while (text.length > 4) text.delete(text.length - 1, 1)
   text.insert(0, 'later ')
   expect(await historyOf(document)).toEqual(expected)
+})
+
+test.each([
+  [largeSelectionLength - 1, 0],
+  [largeSelectionLength, 2],
+])('deleting %i characters at once gives %i versions', async (length, count) => {
+  const { document, text } = await open()
+  text.insert(0, 'x'.repeat(length))
+  text.delete(0, length)
+  text.insert(0, 'later')
+  expect(await historyOf(document)).toHaveLength(count)
 })
 
 test('a peer’s deletion can be reverted although the text was never saved as a version by hand', async () => {

@@ -48,7 +48,18 @@ it('stores versions separately, oldest first', async () => {
   const [store, versions] = [notesIn(disk), [] as { id: number }[]]
   for (const [savedMs, update] of updates.entries())
     versions.push(
-      await store.addVersion({ name: `v${savedMs}`, kind: 'edit', savedMs, digest: '', stateVector: update }, update),
+      await store.addVersion(
+        {
+          name: `v${savedMs}`,
+          kind: 'edit',
+          savedMs,
+          digest: '',
+          stateVector: update,
+          deletedTotal: 0,
+          deletedLength: 0,
+        },
+        update,
+      ),
     )
   await store.removeVersions([versions[0]!.id])
   const again = notesIn(disk)

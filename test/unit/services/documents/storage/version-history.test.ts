@@ -71,6 +71,8 @@ describe('thinning', () => {
     savedMs,
     digest: `${savedMs}`,
     stateVector: new Uint8Array(),
+    deletedTotal: 0,
+    deletedLength: 0,
     ...fields,
   })
   const without = (dropped: readonly StoredVersion[], versions: readonly StoredVersion[]) =>
@@ -110,18 +112,22 @@ describe('thinning', () => {
 })
 
 describe('reverting a version', () => {
-  it('undoes its insertions and deletions, and keeps later edits', async () => {
+  it.each([
+    ['undoes its insertions and deletions, and keeps later edits', false, 'two three four'],
+    ['can bring back only what it deleted', true, 'oops two three four'],
+  ])('%s', async (_, keepsInsertions, expected) => {
     const { doc, versions } = openUnshared()
     const text = doc.getText('text')
     text.insert(0, 'one two three')
     await versions.save()
     text.delete(4, 4)
     text.insert(0, 'oops ')
-    const { id } = await versions.save()
+    const { id, deletedLength } = await versions.save()
+    expect(deletedLength).toBe(4)
     text.insert(text.length, ' four')
     text.delete(5, 4)
-    await versions.revert(id)
-    expect(text.toString()).toBe('two three four')
+    await versions.revert(id, { keepsInsertions })
+    expect(text.toString()).toBe(expected)
   })
 })
 
