@@ -6,7 +6,6 @@ import { type Infer, nullable, record, textOf, uint } from '../../src/engine/cor
 import { EventEmitter } from '../../src/network/async/event-emitter.ts'
 import { randomId } from '../../src/network/identity/random-id.ts'
 import { DocumentStore, tableOfStorageKey } from '../../src/services/documents/storage/document-store.ts'
-import { hasUnsentEdits } from '../../src/services/page/unsent-edits.ts'
 import { SavedFormat } from '../../src/storage/format.ts'
 import { type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from '../../src/storage/storage.ts'
 import { canEdit, isSameNote, type NoteAccess, type NoteKind, noteAccess, noteKind } from './access.ts'
@@ -33,8 +32,6 @@ export interface Note extends Settings, Summary {
 }
 
 export const storageKeyOf = (id: string): string => `note-${id}`
-
-export const isUnsent = ({ id, access }: Note): boolean => access !== null && hasUnsentEdits(storageKeyOf(id))
 
 export class NoteLibrary {
   readonly storage: KeyValueStorage

@@ -5,24 +5,25 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { Translator } from '../../src/locales/translator.ts'
 import { canEdit } from './access.ts'
 import { displayedTitle } from './content.ts'
-import { isUnsent, type Note } from './library.ts'
+import type { Note } from './library.ts'
+import type { OpenNotes } from './open-notes.ts'
 
 const dayMs = 24 * 3_600_000
 
 export function renderNoteList(
   matches: readonly { readonly note: Note; readonly excerpt: string }[],
-  currentId: string | null,
+  open: OpenNotes,
   t: Translator,
 ): TemplateResult {
   return html`<ul class="notes">${repeat(
     matches,
     ({ note }) => note.id,
     ({ note, excerpt }) => {
-      const isCurrent = note.id === currentId
+      const isCurrent = note.id === open.currentId
       return html`<li><a href="#note=${note.id}" aria-current=${isCurrent ? 'page' : nothing}>
         <bdi class="name">${displayedTitle(note, t)}</bdi>
         ${!isCurrent && note.editedMs > note.openedMs ? html`<span class="news" role="img" aria-label=${t('New changes')}></span>` : nothing}
-        <small>${describe(note, t)} · ${timeAgo(note.editedMs, t)}</small>
+        <small>${describe(note, open.isWaitingToSend(note), t)} · ${timeAgo(note.editedMs, t)}</small>
         ${excerpt === '' ? nothing : html`<small class="excerpt" dir="auto">${excerpt}</small>`}
       </a></li>`
     },
@@ -46,10 +47,9 @@ export function renderTrash(
   </details>`
 }
 
-function describe(note: Note, t: Translator): string {
-  const { kind, access } = note
+function describe({ kind, access }: Note, isUnsent: boolean, t: Translator): string {
   const sharing =
-    access === null ? t('Private') : isUnsent(note) ? t('Not sent yet') : canEdit(access) ? t('Shared') : t('View only')
+    access === null ? t('Private') : isUnsent ? t('Not sent yet') : canEdit(access) ? t('Shared') : t('View only')
   return kind === 'board' ? `${t('Board')} · ${sharing}` : sharing
 }
 

@@ -205,7 +205,7 @@ export class NotesApp extends LitElement {
           @input=${({ target }: Event) => (this.query = (target as HTMLInputElement).value)} />
       </form>
       <div class="list" @click=${({ target }: Event) => (target as Element).closest('a[aria-current]') && this.#show(this.#current!)}>
-        ${renderNoteList(matches, this.#open.currentId, t)}
+        ${renderNoteList(matches, this.#open, t)}
         <p class="quiet" role="status">${!isComplete ? t('Searching…') : matches.length === 0 ? t('No notes match.') : nothing}</p>
         ${renderTrash(
           this.#library.notes.filter(({ deletedMs }) => deletedMs !== null),
@@ -396,8 +396,7 @@ export class NotesApp extends LitElement {
 
   async #create(kind: NoteKind): Promise<void> {
     const current = this.#current
-    const isBlank =
-      current?.kind === kind && current.access === null && this.#open.docOf(current.id)?.store.clients.size === 0
+    const isBlank = current?.kind === kind && this.#open.isBlank(current)
     this.query = ''
     this.#navigate((isBlank ? current : await this.#library.create(kind)).id)
   }

@@ -3,13 +3,16 @@
 import type { Doc, Transaction } from 'yjs'
 import { authorsMapName } from '../../src/services/documents/authors.ts'
 import type { SharedDocument } from '../../src/services/documents/public-types.ts'
+import { hasUnsentEdits } from '../../src/services/page/unsent-edits.ts'
 import { titleOf } from './content.ts'
-import { isUnsent, type Note, type NoteLibrary } from './library.ts'
+import { type Note, type NoteLibrary, storageKeyOf } from './library.ts'
 
 /** Each has a room of its own, with connections to its peers. */
 const backgroundNotesMax = 3
 /** The list is updated in a pause of the typing, or at least this often. */
 const summaryDelay = { pauseMs: 300, maxMs: 5000 }
+
+const isUnsent = ({ id, access }: Note): boolean => access !== null && hasUnsentEdits(storageKeyOf(id))
 
 export class OpenNotes {
   /** The note that the user sees. */
@@ -30,6 +33,19 @@ export class OpenNotes {
 
   docOf(id: string): Doc | undefined {
     return this.#documents.get(id)?.document.doc
+  }
+
+  /** Whether the note has edits that are waiting for another device to come online. */
+  isWaitingToSend(note: Note): boolean {
+    const document = this.#documents.get(note.id)?.document
+    if (document === undefined || !isUnsent(note)) return isUnsent(note)
+    const people = new Set([...document.awareness.getStates().values()].map(({ user }) => user?.id))
+    return people.size < 2 && document.status.alwaysOn === 'absent'
+  }
+
+  /** Whether nothing was ever written in a private note. */
+  isBlank({ id, access }: Note): boolean {
+    return access === null && this.docOf(id)?.store.clients.size === 0
   }
 
   /** Whether closing the tab now would lose something that the user wrote. */

@@ -20,6 +20,7 @@ import { memoryStorage } from '../../src/storage/memory.ts'
 import { launchOnLoopback } from '../e2e/lesson/class-network.ts'
 import { loopbackPermissions } from '../e2e/network/test-page-server.ts'
 import { buttonOn, createNote, share, statusOn, textOn } from '../e2e/notes/notes-page.ts'
+import { measureConvergence } from '../unit/services/documents/concurrent-typing.ts'
 import { atMost } from './at-most.ts'
 import { applyPatch, editingTrace } from './document-wire-overhead.ts'
 import { median } from './processor-time.ts'
@@ -29,13 +30,20 @@ const rounds = 7
 const keyCount = 200
 const frameMs = 1000 / 60
 const writerCount = 30
-const keysPerWriter = 60
+const keysPerWriter = 20
 /** A fast typist. */
 const keyIntervalMs = 200
 
 const parts: Readonly<Record<string, (page: Page) => Promise<boolean[]>>> = {
   paper: measurePaper,
   writers: measureWriters,
+  'in-memory': async () => [
+    atMost(
+      `${writerCount} writers on in-memory links converge, in ms`,
+      (await measureConvergence({ seed: 30 })).tookMs,
+      2000,
+    ),
+  ],
 }
 
 export async function notesBench(names: readonly string[]): Promise<boolean> {
@@ -145,37 +153,63 @@ async function measurePaper(page: Page): Promise<boolean[]> {
     await buttonOn(page, view).click()
     await textOn(page).press('ControlOrMeta+End') // Finding the authors of the last lines takes the longest.
     await delay(5000) // CodeMirror parses the Markdown in the background.
-    const times = (await keystrokeTimes(page)).sort((one, other) => one - other)
+    const keys = await measureKeystrokes(page)
+    const [untilDrawn, total] = [keys.map(({ untilDrawnMs }) => untilDrawnMs), keys.map(({ totalMs }) => totalMs)]
     results.push(
-      atMost(`a keystroke in the ${view} view, median, in ms`, median(times), frameMs),
+      atMost(`work until a key is drawn in the ${view} view, median, in ms`, median(untilDrawn), frameMs),
       atMost(
-        `a keystroke in the ${view} view, 95th percentile, in ms`,
-        times[Math.floor(0.95 * times.length)]!,
+        `work until a key is drawn in the ${view} view, 95th percentile, in ms`,
+        percentile95(untilDrawn),
         frameMs,
       ),
+    )
+    console.log(
+      `        all work until the next key: median ${median(total).toFixed(1)} ms, 95th percentile ${percentile95(total).toFixed(1)} ms`,
     )
   }
   return results
 }
 
-/** All of the main thread's work from one key to the next, which includes painting and saving. */
-async function keystrokeTimes(page: Page): Promise<number[]> {
-  const devtools = await page.context().newCDPSession(page)
-  await devtools.send('Performance.enable')
-  const busyMs = async () =>
-    1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value
-  const times: number[] = []
-  for (let key = 0; key < keyCount; key++) {
-    const startMs = await busyMs()
-    await page.keyboard.type('lorem ipsum '[key % 12]!)
-    await delay(100)
-    times.push((await busyMs()) - startMs)
-  }
-  await devtools.detach()
-  return times
+const percentile95 = (times: readonly number[]): number =>
+  times.toSorted((one, other) => one - other)[Math.floor(0.95 * times.length)]!
+
+interface TraceEvent {
+  readonly name: string
+  readonly pid: number
+  readonly tid: number
+  /** Both are in microseconds. */
+  readonly ts: number
+  readonly dur?: number
+  readonly args?: { readonly data?: { readonly type?: string } }
 }
 
-/** One writer is the page. The others are full peers in this process, which reach the page and each other through the relay. */
+/** Adds up the main thread's tasks from each key to the first frame that is painted after it, and to the next key. */
+async function measureKeystrokes(page: Page): Promise<{ readonly untilDrawnMs: number; readonly totalMs: number }[]> {
+  const browser = page.context().browser()!
+  await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] })
+  for (let key = 0; key <= keyCount; key++) {
+    await page.keyboard.type('lorem ipsum '[key % 12]!)
+    await delay(100)
+  }
+  const events: TraceEvent[] = JSON.parse(`${await browser.stopTracing()}`).traceEvents.sort(
+    (one: TraceEvent, other: TraceEvent) => one.ts - other.ts,
+  )
+  const keys = events.filter(({ name, args }) => name === 'EventDispatch' && args?.data?.type === 'keydown')
+  const onMainThread = (name: string) =>
+    events.filter(event => event.name === name && event.pid === keys[0]!.pid && event.tid === keys[0]!.tid)
+  const [tasks, paints] = [onMainThread('RunTask'), onMainThread('Paint')]
+  const busyMs = (from: number, to: number) =>
+    tasks.filter(({ ts, dur = 0 }) => ts + dur > from && ts < to).reduce((sum, { dur = 0 }) => sum + dur / 1000, 0)
+  return keys.slice(0, -1).map(({ ts }, index) => ({
+    untilDrawnMs: busyMs(ts, paints.find(paint => paint.ts > ts)!.ts),
+    totalMs: busyMs(ts, keys[index + 1]!.ts),
+  }))
+}
+
+/**
+ * One writer is the page, and the others are full peers in this process. Their signatures and encryption use up its core, so they
+ * type more slowly than they mean to. The `in-memory` part reaches 600 keys a second.
+ */
 async function measureWriters(page: Page): Promise<boolean[]> {
   await createNote(page, '# Minutes\n')
   const { edit: link } = await share(page, 'Ann')

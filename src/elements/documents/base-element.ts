@@ -124,6 +124,11 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     this.isNameFormOpen = false
   }
 
+  /** Whether what the selected version deleted is already back, so that undoing it again would duplicate it. */
+  protected get isDeletionUndone(): boolean {
+    return false
+  }
+
   protected get isReadOnly(): boolean {
     return this.#readOnlyReason !== null
   }
@@ -219,7 +224,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
       <div class="content" ?hidden=${isCovered}>${this.renderDocument(handle)}</div>
       ${isAwaited ? this.#renderAwaited() : nothing}
       ${shown === null ? nothing : html`<div class="content version" part="version">${this.renderVersion(shown, handle)}</div>`}
-      ${this.history.render(this.isReadOnly)}
+      ${this.history.render({ isReadOnly: this.isReadOnly, isDeletionUndone: this.isDeletionUndone })}
       <slot name="footer"></slot>`
   }
 

@@ -24,12 +24,18 @@ export interface ShownVersion {
   readonly previous: Doc | null
 }
 
+interface DocumentState {
+  readonly isReadOnly: boolean
+  readonly isDeletionUndone: boolean
+}
+
 export const historyStyles = css`
   .history { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); padding: var(--space-2) var(--space-3); border-block-start: 1px solid var(--line); background: var(--raised); }
   .history .row { align-items: center; }
   .history :is(select, input) { flex: 1 1 12rem; min-inline-size: 0; inline-size: 0; }
-  .history .row > :is(button, select, input), .restored { font-size: var(--small); }
+  .history .row > :is(button, select, input, p), .restored { font-size: var(--small); }
   .history .error { margin: 0; }
+  .history .actions > :first-child { margin-inline-end: auto; }
   .history .close { margin-inline-start: auto; }
   .timeline { display: flex; gap: var(--space-2); font-size: var(--small); line-height: 1.25rem; }
   .lane-names { max-inline-size: 6rem; }
@@ -46,11 +52,13 @@ export const historyStyles = css`
   .restored { display: flex; align-items: center; gap: var(--space-2); padding: var(--space-2) var(--space-3); border-block-start: 1px solid var(--line); background: var(--good-ground); }
   .restored p { flex: 1; }
   @container (max-width: 34rem) {
-    .history strong { order: -2; flex: 1 0 calc(100% - 6rem); }
+    .history strong { order: -2; flex: 1 0 calc(100% - 5.5rem); }
     .history .close { order: -1; }
+    .history .step { flex: 0 0 2.75rem; }
     .history select { flex-basis: calc(100% - 7rem); }
     .history .row > button { padding-inline: var(--space-2); }
     .history .row { gap: var(--space-1); }
+    .history .actions > :first-child { margin-inline-end: 0; }
     .timeline { display: none; }
   }
 `
@@ -121,7 +129,7 @@ export class VersionHistoryPanel implements ReactiveController {
     moment.parentElement!.scrollLeft = moment.offsetLeft - moment.parentElement!.clientWidth / 2
   }
 
-  render(isReadOnly: boolean): TemplateResult | typeof nothing {
+  render(state: DocumentState): TemplateResult | typeof nothing {
     const t = this.#translator()
     if (this.#open === null) return this.#renderRestored(t)
     const authorOf = this.#open.handle.collaborators.authorsByClient()
@@ -131,51 +139,65 @@ export class VersionHistoryPanel implements ReactiveController {
     return html`<section class="history" part="history" aria-labelledby="history-title" @keydown=${closeOnEscape}>
       <div class="row">
         <strong id="history-title">${t('History on this device')}</strong>
-        ${this.#isNaming ? nothing : this.#renderSelection(authorsOf, isReadOnly, t)}
+        ${this.#renderSelection(authorsOf, t)}
         <button type="button" class="close" @click=${() => this.#dismiss()}>${t('Close')}</button>
       </div>
-      ${this.#isNaming ? this.#renderNameForm(t) : nothing}
       ${this.#list?.length === 0 ? html`<p class="quiet">${t('Versions are saved automatically as you write.')}</p>` : this.#renderTimeline(authorsOf, t)}
+      ${this.#isNaming ? this.#renderNameForm(t) : this.#renderActions(state, t)}
       ${this.#renderError(t)}
     </section>`
   }
 
-  #renderSelection(authorsOf: AuthorsOf, isReadOnly: boolean, t: Translator): TemplateResult | typeof nothing {
+  #renderSelection(authorsOf: AuthorsOf, t: Translator): TemplateResult | typeof nothing {
     const list = this.#list ?? []
     const index = list.findIndex(({ id }) => id === this.#selectedId)
     const version = list[index]
     if (version === undefined) return nothing
     const step = (to: DocumentVersion | undefined, label: string, arrow: string) =>
-      html`<button type="button" aria-label=${label} title=${label} aria-disabled=${to === undefined} @click=${() => this.#show(to)}>${arrow}</button>`
+      html`<button type="button" class="step" aria-label=${label} title=${label} aria-disabled=${to === undefined} @click=${() => this.#show(to)}>${arrow}</button>`
+    return html`${step(list[index - 1], t('Earlier version'), '‹')}
+      <select aria-label=${t('Version')} @change=${({ target }: Event) => this.#show(list.at(-1 - (target as HTMLSelectElement).selectedIndex))}>
+        ${list.toReversed().map(one => html`<option .selected=${live(one === version)}>${timeOf(one, t)} · ${describe(one, authorsOf(one), t)}</option>`)}
+      </select>
+      ${step(list[index + 1], t('Later version'), '›')}`
+  }
+
+  #renderActions({ isReadOnly, isDeletionUndone }: DocumentState, t: Translator): TemplateResult | typeof nothing {
+    const list = this.#list ?? []
+    const version = list.find(({ id }) => id === this.#selectedId)
+    if (version === undefined) return nothing
     const startNaming = () => {
       this.#isNaming = true
       this.#nextFocus = '.history input'
       this.#host.requestUpdate()
     }
-    return html`${step(list[index - 1], t('Earlier version'), '‹')}
-      <select aria-label=${t('Version')} @change=${({ target }: Event) => this.#show(list.at(-1 - (target as HTMLSelectElement).selectedIndex))}>
-        ${list.toReversed().map(one => html`<option .selected=${live(one === version)}>${timeOf(one, t)} · ${describe(one, authorsOf(one), t)}</option>`)}
-      </select>
-      ${step(list[index + 1], t('Later version'), '›')}
+    const isLatest = version === list.at(-1)
+    const restore = () =>
+      this.#undo(
+        versions => versions.restore(version.id),
+        t('The version of {time} was restored.', { time: timeOf(version, t) }),
+      )
+    const undoing = isDeletionUndone
+      ? html`<p class="quiet">${t('The deleted text is back.')}</p>`
+      : this.#renderUndoing(version, version === list[0], t)
+    return html`<div class="row actions">
       <button type="button" @click=${startNaming}>${t('Name this version')}</button>
-      ${isReadOnly ? nothing : this.#renderActions(version, index === 0, version === list.at(-1), t)}`
+      ${
+        isReadOnly
+          ? nothing
+          : html`${undoing}<button type="button" title=${t('Removes all later edits, for everyone')} aria-disabled=${isLatest}
+              @click=${() => isLatest || restore()}>${t('Go back to this version')}</button>`
+      }
+    </div>`
   }
 
-  #renderActions(version: DocumentVersion, isFirst: boolean, isLatest: boolean, t: Translator): TemplateResult {
-    const { id, clients, deletedLength } = version
+  #renderUndoing({ id, clients, deletedLength }: DocumentVersion, isFirst: boolean, t: Translator): TemplateResult {
     const bringBack = () =>
       this.#undo(versions => versions.revert(id, { keepsInsertions: true }), t('The deleted text is back.'))
     const revert = () => this.#undo(versions => versions.revert(id), t('The changes were undone.'))
-    const restore = () =>
-      this.#undo(
-        versions => versions.restore(id),
-        t('The version of {time} was restored.', { time: timeOf(version, t) }),
-      )
-    // Without insertions, the first two actions would be the same.
-    return html`${deletedLength > 0 ? html`<button type="button" title=${t('Keeps everything that was added')} @click=${bringBack}>${t('Bring back deleted text')}</button>` : nothing}
-      ${!isFirst && (clients.length > 0 || deletedLength === 0) ? html`<button type="button" title=${t('Undo only the changes shown above, and keep later edits')} @click=${revert}>${t('Undo these changes')}</button>` : nothing}
-      <button type="button" class="primary" title=${t('Return the document to this version, for everyone')} aria-disabled=${isLatest}
-        @click=${() => isLatest || restore()}>${t('Restore')}</button>`
+    // Without insertions, the two actions would be the same.
+    return html`${deletedLength > 0 ? html`<button type="button" class="primary" title=${t('Keeps everything that was added')} @click=${bringBack}>${t('Bring back deleted text')}</button>` : nothing}
+      ${!isFirst && (clients.length > 0 || deletedLength === 0) ? html`<button type="button" title=${t('Undo only the changes shown above, and keep later edits')} @click=${revert}>${t('Undo these changes')}</button>` : nothing}`
   }
 
   #renderNameForm(t: Translator): TemplateResult {

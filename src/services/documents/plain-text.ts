@@ -83,6 +83,16 @@ export function compareTexts(earlier: Doc, later: Doc): ComparedText[] {
   return compared
 }
 
+/**
+ * Whether everything that a version removed is in the current text again. Recovered text gets new IDs, so only its content can
+ * tell. A passage that occurs elsewhere too is back once it occurs more often than that version left it.
+ */
+export function isRemovedTextBack(compared: readonly ComparedText[], current: string): boolean {
+  const removed = compared.filter(({ change }) => change?.type === 'removed')
+  const left = compared.flatMap(({ text, change }) => (change?.type === 'removed' ? [] : text)).join('')
+  return removed.length > 0 && removed.every(({ text }) => current.split(text).length > left.split(text).length)
+}
+
 /** `Text.delete` would skip the values of an array, and `Array.delete` would count formats as characters. */
 export function deletePlainText(text: Text, index: number, length: number): void {
   const end = index + length

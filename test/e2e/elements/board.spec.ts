@@ -218,7 +218,7 @@ test('columns can be added, renamed, deleted and restored from a version', async
   await boardIn(ann).getByRole('button', { name: 'History' }).click()
   await boardIn(ann).getByRole('button', { name: 'Earlier version' }).click()
   await expect(boardIn(ann).locator('.version .column-title')).toHaveText(['Ideas', 'Doing', 'Done', 'Later'])
-  await boardIn(ann).getByRole('button', { name: 'Restore' }).click()
+  await boardIn(ann).getByRole('button', { name: 'Go back to this version' }).click()
   await expect(columns(bob)).toHaveText(['Ideas', 'Doing', 'Done', 'Later'])
 })
 

@@ -86,6 +86,11 @@ export const boardStyles = css`
   .line { display: grid; gap: var(--space-2); }
   .more-cards, .keys { padding: var(--space-1) var(--space-3); font-size: var(--small); }
   .keys { border-block-start: 1px solid var(--line); }
+  @media print {
+    .controls, .badge, .company, .bar > button, .add, .more, .keys { display: none; }
+    .content { overflow: visible; }
+    .columns.columns { grid-auto-flow: row; grid-template-columns: repeat(3, 1fr); overflow: visible; }
+  }
   @media (pointer: coarse) {
     .grip { inline-size: 44px; padding-inline: var(--space-3); }
   }

@@ -6,7 +6,7 @@ import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap,
 import { yUndoManagerKeymap } from 'y-codemirror.next'
 import { Doc, type Text, UndoManager } from 'yjs'
 import type { Translator } from '../../../locales/translator.ts'
-import { compareTexts, plainTextOf, yjsTextName } from '../../../services/documents/plain-text.ts'
+import { compareTexts, isRemovedTextBack, plainTextOf, yjsTextName } from '../../../services/documents/plain-text.ts'
 import type { SharedDocument } from '../../../services/documents/public-types.ts'
 import type { Collaborators } from '../collaborators.ts'
 import { type AuthorLookOf, authorColors } from './author-colors.ts'
@@ -138,7 +138,7 @@ export function showChanges(
   [earlier, later]: readonly [Doc | null, Doc],
   lookOf: AuthorLookOf,
   t: Translator,
-): { readonly hasChanges: boolean; close(): void } {
+): { readonly hasChanges: boolean; isRemovedTextBack(current: string): boolean; close(): void } {
   const parts = compareTexts(earlier ?? new Doc(), later)
   let end = 0
   const marks = parts.flatMap(({ text, change }) => {
@@ -167,7 +167,11 @@ export function showChanges(
       }),
     ],
   })
-  return { hasChanges: marks.length > 0, close: () => view.destroy() }
+  return {
+    hasChanges: marks.length > 0,
+    isRemovedTextBack: current => isRemovedTextBack(parts, current),
+    close: () => view.destroy(),
+  }
 }
 
 const spellingAids = EditorView.contentAttributes.of({

@@ -30,6 +30,9 @@ export const editorStyles = css`
     .keys { display: none; }
     .views button, .below label { min-block-size: 44px; }
   }
+  @container (width < 30rem) {
+    .keys { display: none; }
+  }
   @container (width < 46rem) {
     .views [data-view='split'][aria-pressed='false'] { display: none; }
   }

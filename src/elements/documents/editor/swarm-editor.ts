@@ -191,6 +191,10 @@ export class SwarmEditor extends DocumentElement {
       <div class="work"><div class="text changes"></div></div>`
   }
 
+  protected override get isDeletionUndone(): boolean {
+    return this.#changes?.isRemovedTextBack(`${this.#editor?.view.state.doc}`) ?? false
+  }
+
   protected override reveal({ clientId }: Collaborator): boolean {
     if (this.view === 'read') {
       this.view = 'write'

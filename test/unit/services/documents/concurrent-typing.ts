@@ -40,7 +40,9 @@ export async function measureConvergence({
     { length: typistCount },
     (_, index) => new Room({ adapter: withDelays(network.adapter(peerId(`peer${index}`))) }),
   )
-  const documents = rooms.map(room => openDocument(room, 'text', { storage: 'memory' }))
+  const documents = rooms.map(room => openDocument(room, 'text', { storage: 'memory', history: true }))
+  for (const [index, { authors }] of documents.entries())
+    authors.identify({ id: `${index}`, name: `${index}`, color: 0 })
   while (documents.some(({ status }) => status.peerCount < typistCount - 1)) await wait(100)
   for (let key = 0; key < keysEach; key++) {
     for (const { doc } of documents) type(doc.getText('text'), random)

@@ -9,6 +9,7 @@ import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import {
   compareTexts,
   deletePlainText,
+  isRemovedTextBack,
   plainTextChangesOf,
   plainTextOf,
 } from '../../../../src/services/documents/plain-text.ts'
@@ -101,6 +102,14 @@ it('compares two versions by character, although garbage collection has removed 
     { text: 'new', change: { type: 'added', client: later.clientID } },
     { text: ' text', change: null },
   ])
+})
+
+it('takes removed text to be back only once it occurs more often than the deletion left it', () => {
+  const compared = [
+    { text: 'todo, ', change: null },
+    { text: 'todo', change: { type: 'removed', client: 1 } },
+  ] as const
+  expect(['todo, ', 'todo, todo'].map(current => isRemovedTextBack(compared, current))).toEqual([false, true])
 })
 
 /** Returns what an editor shows that has been told all changes. */
