@@ -165,8 +165,8 @@ export class NotesApp extends LitElement {
     if (this.#idToFocus !== note.id || this.#open.docOf(note.id) === undefined) return
     this.#idToFocus = null
     const element = this.#currentElement!
-    const isUntitledBoard = note.kind === 'board' && note.title === ''
-    ;(isUntitledBoard ? element.querySelector('input')! : element).focus()
+    const emptyTitleField = note.title === '' ? element.querySelector('input') : null
+    ;(emptyTitleField ?? element).focus()
   }
 
   protected override render(): TemplateResult | typeof nothing {

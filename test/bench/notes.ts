@@ -8,11 +8,13 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Browser, expect, type Page } from '@playwright/test'
 import { WebSocket } from 'ws'
+import type { Text } from 'yjs'
 import { parseNoteLink, permitOf } from '../../demo/notes/access.ts'
 import { backUp } from '../../demo/notes/files.ts'
 import { NoteLibrary, storageKeyOf } from '../../demo/notes/library.ts'
 import { SeededRandom } from '../../src/engine/core/seeded-random.ts'
 import { english } from '../../src/locales/translator.ts'
+import type { Room } from '../../src/network/room/room.ts'
 import { startRelay } from '../../src/server/server.ts'
 import { openDocument } from '../../src/services/documents/open-document.ts'
 import { joinRoom } from '../../src/services/join-room.ts'
@@ -215,7 +217,7 @@ async function measureWriters(page: Page): Promise<boolean[]> {
   const { edit: link } = await share(page, 'Ann')
   const { access } = parseNoteLink(link)!
   const joinStartMs = performance.now()
-  const writers = []
+  const writers: { readonly room: Room; readonly text: Text }[] = []
   for (let index = 1; index < writerCount; index++) {
     progress(`writer ${index + 1} of ${writerCount} joins`)
     const room = await joinRoom({ link, storage: 'memory', openWebSocket: url => new WebSocket(url) })
@@ -227,7 +229,7 @@ async function measureWriters(page: Page): Promise<boolean[]> {
     const author = { id: `${index}`, name: `Writer ${index}`, color: index % 8 }
     document.authors.identify(author)
     document.awareness.setLocalStateField('user', author)
-    writers.push({ room, document, text: document.doc.getText('text') })
+    writers.push({ room, text: document.doc.getText('text') })
   }
   try {
     await expect(statusOn(page)).toContainText(`in sync with ${writerCount - 1} others`, { timeout: 180_000 })

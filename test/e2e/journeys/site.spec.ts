@@ -92,14 +92,14 @@ test('under a strict CSP, the theme is set before the body exists, and the typef
   }
 })
 
-test('every link in the footer leads to a page that has the footer too', async ({ newTab }) => {
+test('every link in the footer leads to its page, which has the footer too unless it is an app', async ({ newTab }) => {
   const page = await newTab()
   const titles = {
     Labs: /^Labs/,
     Course: /course/i,
     Assignments: /assignments/i,
     Classroom: /class/i,
-    Notes: /^(Documents|Notes)/,
+    Notes: /^Untitled note/,
     Docs: /^Overview/,
     Playground: /^Playground/,
     Changelog: /^Changelog/,
@@ -109,6 +109,7 @@ test('every link in the footer leads to a page that has the footer too', async (
   for (const [name, title] of Object.entries(titles)) {
     await links.filter({ hasText: name }).press('Enter')
     await expect(page).toHaveTitle(title)
+    if (name === 'Notes') await page.goBack() // It fills the window.
     await expect(links).toHaveText(Object.keys(titles))
   }
   await expect(page.getByRole('article')).toContainText('Permission is hereby granted')
