@@ -445,7 +445,7 @@ export class NotesApp extends LitElement {
     const doc = this.#open.docOf(id)
     const before = this.#library.get(id)!.access
     const leftKey = `left ${before?.room}`
-    // Closing the old room delivers this last edit to whoever is in it.
+    // The old room's members receive this last edit when the document closes.
     if (before !== null && doc !== undefined) fieldsOf(doc).set(leftKey, authorIn(animalsIn(this.#t)).name)
     // Other devices take a document without any edit for one that has not arrived yet.
     else if (doc?.store.clients.size === 0) fieldsOf(doc).set('kind', kind)

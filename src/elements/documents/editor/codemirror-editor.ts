@@ -1,7 +1,7 @@
 // CodeMirror editor in a shadow tree, synchronized with the yjs text of a document.
 
 import { defaultKeymap, indentWithTab } from '@codemirror/commands'
-import { Compartment, EditorState, type Extension, type Text as Page, Prec } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, Prec } from '@codemirror/state'
 import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
 import { yUndoManagerKeymap } from 'y-codemirror.next'
 import { Doc, type Text, UndoManager } from 'yjs'
@@ -88,11 +88,6 @@ export class CodeMirrorEditor {
 
   get element(): HTMLElement {
     return this.#view.dom
-  }
-
-  /** The current text; immutable, so that a change yields a new object. */
-  get content(): Page {
-    return this.#view.state.doc
   }
 
   focus(): void {

@@ -30,7 +30,7 @@ import {
   type Tie,
   versionOf,
 } from './items.ts'
-import { type DocumentReport, documentReport, type Run } from './report.ts'
+import { type DocumentReport, documentReport } from './report.ts'
 
 /** Peers that use different languages must start from the same edit, so these words need no translation. */
 const defaultStarterText = 'pizza sushi'
@@ -128,11 +128,6 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
 
   get text(): string {
     return plainTextOf(this.#text)
-  }
-
-  /** The whole text, by author. */
-  get runs(): readonly Run[] {
-    return this.#current.runs
   }
 
   /** Whether the text was edited here since the replica was cut off. */

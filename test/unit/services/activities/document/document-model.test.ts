@@ -20,7 +20,7 @@ it('has the starter text once, and knows who wrote the rest', async () => {
   const trio = await openTrio()
   trio[0].insertWord('kiwi')
   await expectTexts(trio, 'pizza kiwi sushi')
-  expect(trio[1].runs).toEqual([
+  expect(trio[1].report.current.runs).toEqual([
     { author: null, text: 'pizza ' },
     { author: 'ann', text: 'kiwi ' },
     { author: null, text: 'sushi' },
@@ -97,7 +97,7 @@ it('reports a valid window around the latest change, however long and fragmented
 
 it('restores each peer’s own text and its authors after a reload, even when several peers share a tab', () => {
   open(new InMemoryNetwork(), 'ann').insertWord('kiwi')
-  expect(open(new InMemoryNetwork(), 'ann').runs[1]).toEqual({ author: 'ann', text: 'kiwi ' })
+  expect(open(new InMemoryNetwork(), 'ann').report.current.runs[1]).toEqual({ author: 'ann', text: 'kiwi ' })
   expect(open(new InMemoryNetwork(), 'ben').text).toBe('pizza sushi')
 })
 
