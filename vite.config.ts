@@ -13,6 +13,7 @@ import { siteChromePlugins } from './demo/tooling/site-chrome-plugin.ts'
 import { devServerPlugin } from './src/tooling/dev-server-plugin.ts'
 import { labCodePlugin } from './src/tooling/lab-code/plugin.ts'
 import { labSourcesPlugin } from './src/tooling/lab-sources-plugin.ts'
+import { licensePlugins } from './src/tooling/licenses-plugin.ts'
 import { localesPlugin } from './src/tooling/locales/plugin.ts'
 import { playgroundPlugin } from './src/tooling/playground-plugin.ts'
 import { pyodidePlugin } from './src/tooling/pyodide-plugin.ts'
@@ -55,6 +56,14 @@ const siteRootPlugin: Plugin = {
   config: (_, { command }) => ({ define: { TABSWARM_SITE_ROOT: JSON.stringify(command === 'build' ? '../' : '/') } }),
 }
 
+const licenses = licensePlugins('licenses.txt', [
+  '@fontsource-variable/inter',
+  'pagefind',
+  'workbox-core',
+  'workbox-routing',
+  'workbox-strategies',
+])
+
 export default defineConfig({
   base: './',
   appType: 'mpa',
@@ -84,7 +93,10 @@ export default defineConfig({
     embeddingPlugin(),
     compileHintsPlugin(/\/(src\/(network|services)|node_modules\/(@?libp2p|yjs))\//, { except: 'core' }),
     offlinePlugin(),
+    licenses.collect,
+    licenses.emit,
   ],
+  worker: { plugins: () => [licenses.collect] },
   optimizeDeps: {
     // Vite reloads every open page when it discovers a dependency late, so list what it cannot reach from an HTML file.
     entries: [
@@ -102,7 +114,6 @@ export default defineConfig({
     sourcemap: true,
     reportCompressedSize: false,
     modulePreload: false,
-    license: { fileName: 'licenses.txt' },
     rolldownOptions: {
       input,
       preserveEntrySignatures: 'exports-only',

@@ -140,10 +140,6 @@ export function offlinePlugin(): Plugin {
         emit(fileListPath, JSON.stringify(list))
         emit(workerPath, await buildWorker())
         for (const name of appFiles) emit(name, readFileSync(join(repositoryRoot, 'demo/offline', name)))
-        // Vite lists only the licenses of the pages' scripts.
-        const licenses = bundle['licenses.txt']
-        if (licenses?.type === 'asset')
-          licenses.source += `\n## workbox (MIT)\n\n${readFileSync(join(repositoryRoot, 'node_modules/workbox-core/LICENSE'))}`
       },
     },
   }

@@ -76,17 +76,4 @@ export const designTokensPlugin: Plugin = {
   },
 }
 
-/** Vite lists only the licenses of bundled scripts. */
-const fontLicensePlugin: Plugin = {
-  name: 'site-chrome:font-license',
-  generateBundle: {
-    order: 'post',
-    handler(_, bundle) {
-      const licenses = bundle['licenses.txt']
-      if (licenses?.type !== 'asset') return
-      licenses.source += `\n## @fontsource-variable/inter (OFL-1.1)\n\n${read('node_modules/@fontsource-variable/inter/LICENSE')}`
-    },
-  },
-}
-
-export const siteChromePlugins = [headerAndFooterPlugin, themePlugin, designTokensPlugin, fontLicensePlugin]
+export const siteChromePlugins = [headerAndFooterPlugin, themePlugin, designTokensPlugin]

@@ -1,4 +1,3 @@
-#!/usr/bin/env node
 // Entry point of the `tabswarm` process.
 
 import { dispatchCommand } from './dispatch-command.ts'

@@ -1,36 +1,42 @@
 // Builds what the npm package contains: `npm run build`, before `npm pack`. Output, all in `dist`:
 //
-//   library/     the modules that other projects import, with all that they need except yjs and its protocols
+//   library/     the modules that other projects import
+//   server/      the relay
 //   types/       their declarations
-//   pages/       the site, for static hosts and for the relay
-//   the rest     the command line, module by module, as it finds protocols by their folders
+//   the rest     the command line, module by module, because it finds protocols by their folders
+//
+// Both bundles import the package's dependencies, and list everything else that they contain in `licenses.txt`.
 
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
-import { bundleLibrary } from './bundle-library.ts'
+import { bundleLibrary, isDependency } from './bundle-library.ts'
 import { bundleTypes } from './bundle-types.ts'
 import { checkLibp2pInternals } from './check-libp2p-internals.ts'
+import { licensePlugins } from './licenses-plugin.ts'
 
 const root = join(import.meta.dirname, '../..')
 const distFolder = join(root, 'dist')
 /** For the compiler, such as `--noCheck` where the types were checked before. */
 const compilerOptions = process.argv.slice(2)
 
-/** With its dependencies, which would otherwise be most of what an installation downloads. */
+/** libp2p is bundled, because it would otherwise be most of what an installation downloads. */
 async function buildRelay(): Promise<void> {
+  const licenses = licensePlugins('licenses.txt')
   await build({
     root,
     configFile: false,
     logLevel: 'error',
     ssr: { noExternal: true },
+    plugins: [licenses.collect, licenses.emit],
     build: {
       ssr: 'src/server/server.ts',
       outDir: join(distFolder, 'server'),
       emptyOutDir: true,
       minify: false,
-      license: { fileName: 'licenses.md' },
+      ssrEmitAssets: true,
+      rolldownOptions: { external: isDependency },
     },
   })
 }

@@ -1,13 +1,14 @@
-// Bundles the modules that other projects import, for their bundlers and for Node. A page must have yjs once, as its documents are
-// compared with `instanceof`, so the project brings it. Not minified: that is left to the project, and stack traces name the
-// functions.
+// Bundles the modules that other projects import, for their bundlers and for Node. The code is not minified, so that stack
+// traces stay readable.
 
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { rolldown } from 'rolldown'
 import { viteImportGlobPlugin } from 'rolldown/experimental'
 import { labCodePlugin } from './lab-code/plugin.ts'
 import { labNames } from './lab-names.ts'
 import { labSourcesPlugin } from './lab-sources-plugin.ts'
+import { licensePlugins } from './licenses-plugin.ts'
 import { localesPlugin } from './locales/plugin.ts'
 import { trimLibp2pPlugin } from './trim-libp2p-plugin.ts'
 
@@ -15,7 +16,14 @@ const root = join(import.meta.dirname, '../..')
 /** It imports the project's own libp2p, because stock services need the parts that are trimmed from ours. */
 const libp2pEntry = 'src/network/libp2p/app-node.ts'
 
+const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+
+/** A project installs these itself, so that it can deduplicate, audit and patch them. */
+export const isDependency = (id: string): boolean =>
+  [...Object.keys(dependencies), 'yjs'].some(name => id === name || id.startsWith(`${name}/`))
+
 export async function bundleLibrary(folder: string): Promise<void> {
+  const licenses = licensePlugins('licenses.txt')
   const protocols = labNames().map(name => [`protocols/${name}`, `src/protocols/${name}/lab.ts`] as const)
   const bundle = await rolldown({
     cwd: root,
@@ -35,13 +43,15 @@ export async function bundleLibrary(folder: string): Promise<void> {
     },
     platform: 'browser',
     external: (id, importer) =>
-      id === 'libp2p' ? importer === join(root, libp2pEntry) : /^(yjs$|y-protocols\/awareness$|ws$|node:)/.test(id),
+      id === 'libp2p' ? importer === join(root, libp2pEntry) : id.startsWith('node:') || isDependency(id),
     plugins: [
       viteImportGlobPlugin({ root }),
       localesPlugin(name => name !== 'site' && !name.startsWith('labs/assignment-')),
       labSourcesPlugin,
       labCodePlugin(),
       trimLibp2pPlugin,
+      licenses.collect,
+      licenses.emit,
     ],
     transform: { define: { 'process.env.NODE_ENV': '"production"' } },
   })
@@ -49,5 +59,7 @@ export async function bundleLibrary(folder: string): Promise<void> {
     dir: folder,
     entryFileNames: '[name].js',
     chunkFileNames: 'chunks/[name]-[hash:7].js',
+    // A project's Lit may use a version of lit-html whose `repeat` leaks nodes. Our own range for lit-html excludes those.
+    paths: { 'lit/directives/repeat.js': 'lit-html/directives/repeat.js' },
   })
 }

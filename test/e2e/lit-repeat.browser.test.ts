@@ -1,6 +1,6 @@
 // Lists whose items come and go, such as messages in flight, must not leak DOM nodes. lit-html 3.3.1 to 3.3.3 leave a
-// comment for each removed item (https://github.com/lit/lit/issues/5298), which is why package.json pins an earlier
-// version.
+// comment for each removed item (https://github.com/lit/lit/issues/5298), which is why package.json excludes those
+// versions.
 
 import { html, render } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'

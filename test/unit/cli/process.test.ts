@@ -20,7 +20,7 @@ describe('in the checkout', limit, () => {
   test('the output does not depend on the number of processes', async () => {
     const typed = ['simulate', 'ping', '--seeds', '20', '--faults', 'random', '--mutant', 'neverSuspects', '--json']
     const alone = await runCommand(...typed)
-    expect(await call(tsx, [main, ...typed])).toEqual({ ...alone, code: 1 })
+    expect(await call(process.execPath, [join(root, 'src/cli/bin.js'), ...typed])).toEqual({ ...alone, code: 1 })
   })
 
   test('invalid arguments exit with 2 and print to standard error only', async () => {
