@@ -1,4 +1,4 @@
-// Builds and packs the npm package once for all package tests.
+// Builds the release's files once for all package tests.
 
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
@@ -9,14 +9,18 @@ import { environment } from './project.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
+    /** The release's other files are in the same folder. */
     readonly tarball: string
   }
 }
 
 export default function pack(project: TestProject): () => void {
   const folder = mkdtempSync(join(tmpdir(), 'tabswarm-package-'))
-  const options = { cwd: project.config.root, env: environment, stdio: 'inherit' } as const
-  execFileSync('npm', ['pack', '--loglevel=warn', '--pack-destination', folder], options)
-  project.provide('tarball', join(folder, readdirSync(folder)[0]!))
+  execFileSync('npm', ['run', '--silent', 'release', folder], {
+    cwd: project.config.root,
+    env: environment,
+    stdio: 'inherit',
+  })
+  project.provide('tarball', join(folder, readdirSync(folder).find(name => name.endsWith('.tgz'))!))
   return () => rmSync(folder, { recursive: true })
 }
