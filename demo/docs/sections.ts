@@ -6,7 +6,7 @@ export interface DocsSection {
 }
 
 export const docsSections: readonly DocsSection[] = [
-  { title: 'Getting started', slugs: ['index', 'quick-start', 'examples', 'notes', 'comparison'] },
+  { title: 'Getting started', slugs: ['index', 'installation', 'quick-start', 'examples', 'notes', 'comparison'] },
   {
     title: 'Building apps',
     slugs: [

@@ -118,7 +118,7 @@ export class ShareDialog {
     const links = [note, ...(this.#includesOtherNotes ? others : [])].map(
       ({ kind, access }) => `'${linkTo(kind, access!, 'edit').replaceAll("'", '%27')}'`,
     )
-    const command = `npx tabswarm peer ${links.join(' ')} --data tabswarm-data`
+    const command = `npx --offline tabswarm peer ${links.join(' ')} --data tabswarm-data`
     const toggleOthers = () => this.#update(() => (this.#includesOtherNotes = !this.#includesOtherNotes))
     return html`<details>
       <summary>${t('Keep it available with an always-on peer')}</summary>

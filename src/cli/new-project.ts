@@ -1,7 +1,9 @@
 // A project for a protocol outside of the repository: it shows the protocol in a page, and tests it.
 
+import { execSync } from 'node:child_process'
+import { join } from 'node:path'
 import { readPackageManifest } from './package-manifest.ts'
-import { readTemplate, type TemplateFiles } from './template-files.ts'
+import { readTemplate, sourceFolder, type TemplateFiles } from './template-files.ts'
 
 export function projectFiles(protocolTemplate: TemplateFiles): TemplateFiles {
   const sources = Object.entries(protocolTemplate).filter(([file]) => file.endsWith('.ts'))
@@ -13,6 +15,13 @@ export function projectFiles(protocolTemplate: TemplateFiles): TemplateFiles {
   return { ...Object.fromEntries(texts), 'package.json': projectManifest() }
 }
 
+/** Until the package is on the registry, a project depends on a copy of the installed package in its own folder. */
+export function copyPackageIfUnpublished(projectFolder: string): void {
+  if (!readPackageManifest().private) return
+  const env = { ...process.env, npm_config_pack_destination: projectFolder }
+  execSync('npm pack --ignore-scripts --loglevel=error', { cwd: join(sourceFolder, '../..'), env })
+}
+
 /** Rewrites the templates' relative imports to the package's entry points. */
 const importPackage = (code: string): string =>
   code
@@ -21,7 +30,7 @@ const importPackage = (code: string): string =>
 
 /** With the versions of the tools with which this version of the package was tested. */
 function projectManifest(): string {
-  const { version, devDependencies } = readPackageManifest()
+  const { version, devDependencies, private: isUnpublished } = readPackageManifest()
   const { '@typescript/native': compiler, vite, vitest } = devDependencies
   const tools = { typescript: compiler!.replace('npm:typescript@', '^'), vite: `^${vite}`, vitest: `^${vitest}` }
   const manifest = {
@@ -29,7 +38,7 @@ function projectManifest(): string {
     private: true,
     type: 'module',
     scripts: { start: 'vite', build: 'tsc && vite build', test: 'vitest run' },
-    dependencies: { tabswarm: `^${version}` },
+    dependencies: { tabswarm: isUnpublished ? `file:tabswarm-${version}.tgz` : `^${version}` },
     devDependencies: tools,
   }
   return `${JSON.stringify(manifest, null, 2)}\n`

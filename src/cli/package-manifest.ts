@@ -5,6 +5,8 @@ import { sourceFolder } from './template-files.ts'
 
 export interface PackageManifest {
   readonly version: string
+  /** Set until the package is published. */
+  readonly private?: boolean
   readonly devDependencies: Readonly<Record<string, string>>
 }
 

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { BadArgument } from '../arguments.ts'
 import type { Command } from '../command-definition.ts'
 import { formatFolder } from '../format-source.ts'
-import { projectFiles } from '../new-project.ts'
+import { copyPackageIfUnpublished, projectFiles } from '../new-project.ts'
 import { moduleExtension, protocolsFolderUrl } from '../protocol-loader.ts'
 import {
   readTemplate,
@@ -43,7 +43,10 @@ export const newProtocol: Command = {
     }
     assertNameIsFree(name, protocol)
     if (isCheckout) createFolder(folder, name, protocol)
-    else writeFiles(folder, renameTemplate(projectFiles(protocol), name))
+    else {
+      writeFiles(folder, renameTemplate(projectFiles(protocol), name))
+      copyPackageIfUnpublished(folder)
+    }
     const nextStep = isCheckout
       ? `Begin with its README; then: npx vitest run test/unit/protocols/${name}`
       : `cd ${name} && npm install && npm start`

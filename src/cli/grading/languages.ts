@@ -31,7 +31,7 @@ export function requirePackageFor(language: Language): void {
   if (version?.startsWith(`${major}.`)) return
   const found = version === null ? 'which is not installed' : `but ${version} is installed`
   const problem = `grading a ${extensions[language]} file needs version ${major} of ${name}, ${found}`
-  throw new BadArgument('FILE', `${problem}. Run: npm install tabswarm ${name}@${major}`)
+  throw new BadArgument('FILE', `${problem}. Run: npm install ${name}@${major}`)
 }
 
 function installedVersion(name: string): string | null {

@@ -24,7 +24,7 @@ interface Finding {
 
 const serverMessages = {
   none: msg(
-    'This page has no relay, so only tabs in this browser can join. Run “npx tabswarm relay” and open the address that it prints.',
+    'This page has no relay, so only tabs in this browser can join. Run “npx --offline tabswarm relay” and open the address that it prints.',
   ),
   unknown: msg('Connecting to the relay…'),
   joined: msg('This computer is connected to the relay.'),

@@ -40,7 +40,7 @@ function renderPeerCommand(room: Room, t: Translator): TemplateResult {
   if (!room.address?.relays.length)
     return html`${heading}<p class="quiet-text">${t('An always-on peer keeps documents available after every browser has closed. It needs a relay, and this page has none.')}</p>`
   // A quote in the link would end the shell's quoting.
-  const command = `npx tabswarm peer '${roomLink(room).replaceAll("'", '%27')}' --data tabswarm-data`
+  const command = `npx --offline tabswarm peer '${roomLink(room).replaceAll("'", '%27')}' --data tabswarm-data`
   return html`${heading}
     <label class="command">${t('To keep this room’s documents available after every browser has closed, run this command on a computer that stays on:')}
       <textarea readonly rows="3" spellcheck="false" .value=${command}

@@ -187,9 +187,12 @@ export class SwarmEmbed extends LitElement {
       'room' in widget.attributes
         ? html`<p>${t('Your readers share a new, empty document. Nothing that you have written here is included.')}</p>`
         : nothing
-    if (root === null || tab === 'npm')
-      return html`<p>${t('Run “npm install tabswarm”, and import the elements once in your app.')}</p> ${sharing}
-        ${this.#renderCode(`<script type="module">import 'tabswarm/elements'</script>\n${tag}`, t)}`
+    if (root === null || tab === 'npm') {
+      const guide = siteUrl('demo/docs/pages/installation.html')
+      return html`<p>${t('Install the Tabswarm package, and import the elements once in your app.')}
+          ${guide === null ? nothing : html`<a href=${guide.href} target="_blank">${t('How to install it')}</a>`}</p>
+        ${sharing} ${this.#renderCode(`<script type="module">import 'tabswarm/elements'</script>\n${tag}`, t)}`
+    }
     if (tab === 'file') return html`${sharing} ${this.#renderFile(root, t)}`
     if (tab === 'iframe')
       return html`<p>${t('Paste this into the HTML view of your course page’s editor.')}</p> ${sharing} ${renderWarning(root, t)}

@@ -16,7 +16,9 @@ test('one peer keeps two notes after the only browser that had them has closed',
   const second = await share(ann)
   await buttonOn(ann, 'Share').click()
   await ann.getByText('Keep it available with an always-on peer').click()
-  const [, links] = /^npx tabswarm peer '(.+)' --data \S+$/.exec(await ann.getByLabel('Command').inputValue())!
+  const [, links] = /^npx (?:--offline )?tabswarm peer '(.+)' --data \S+$/.exec(
+    await ann.getByLabel('Command').inputValue(),
+  )!
   await ann.keyboard.press('Escape')
   const peer = new PeerProcess([...links!.split("' '"), '--data', testInfo.outputPath('peer')])
   try {

@@ -1,8 +1,9 @@
 // The command line and the modules of the package work without the checkout: it is unpacked in a temporary folder.
 
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest'
+import { readPackageManifest } from '../../../src/cli/package-manifest.ts'
 import { startRelay } from '../../../src/server/server.ts'
 import { PeerProcess } from '../../support/peer-process.ts'
 import { call, root } from '../../unit/cli/call-program.ts'
@@ -13,7 +14,7 @@ const files = temporaryFolder()
 
 describe('installed from a package', () => {
   const elsewhere = files.path('elsewhere')
-  const main = join(elsewhere, 'package/dist/cli/main.js')
+  const main = join(elsewhere, 'package/src/cli/bin.js')
 
   beforeAll(async () => {
     mkdirSync(elsewhere)
@@ -120,7 +121,10 @@ describe('installed from a package', () => {
 
   test('a new protocol is scaffolded as a standalone project', async () => {
     expect(await call(process.execPath, [main, 'new', 'hello'], elsewhere)).toMatchObject({ code: 0, err: '' })
-    const { name } = JSON.parse(readFileSync(join(elsewhere, 'hello/package.json'), 'utf8'))
+    const { name, dependencies } = JSON.parse(readFileSync(join(elsewhere, 'hello/package.json'), 'utf8'))
     expect(name).toBe('hello')
+    const { version, private: isUnpublished } = readPackageManifest()
+    expect(dependencies).toEqual({ tabswarm: isUnpublished ? `file:tabswarm-${version}.tgz` : `^${version}` })
+    expect(existsSync(join(elsewhere, `hello/tabswarm-${version}.tgz`))).toBe(isUnpublished === true)
   })
 })

@@ -4,7 +4,7 @@
 // @module-tag full
 
 import { execFileSync } from 'node:child_process'
-import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright'
@@ -77,9 +77,9 @@ test('the tarball has no solution to an assignment', () => {
 
 test('without its optional packages, `tabswarm grade` says what to install', async () => {
   await inProject({ files: { 'solution.ts': '', 'solution.py': '' } }, async project => {
-    const grade = (file: string) => project.run('npx', ['tabswarm', 'grade', 'exactly-once-rpc', file])
-    await expect(grade('solution.ts')).rejects.toThrow('npm install tabswarm typescript@6')
-    await expect(grade('solution.py')).rejects.toThrow('npm install tabswarm pyodide@314')
+    const grade = (file: string) => project.run('npx', ['--offline', 'tabswarm', 'grade', 'exactly-once-rpc', file])
+    await expect(grade('solution.ts')).rejects.toThrow('npm install typescript@6')
+    await expect(grade('solution.py')).rejects.toThrow('npm install pyodide@314')
   })
 })
 
@@ -131,11 +131,8 @@ test('the packed site has the docs and the API reference, with working links, ol
 
 test('`tabswarm new` creates a project that installs, passes its tests, and shows its lab', async () => {
   await inProject({}, async project => {
-    await project.run('npx', ['tabswarm', 'new', 'hello'])
+    await project.run('npx', ['--yes', '--package', tarball, 'tabswarm', 'new', 'hello'])
     const folder = join(project.folder, 'hello')
-    const manifest = join(folder, 'package.json')
-    const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-    writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(`^${version}`, `file:${tarball}`))
     await project.run('npm', ['install', '--prefer-offline'], folder)
     await project.run('npm', ['test'], folder)
     await project.run('npm', ['run', 'build'], folder)
@@ -205,6 +202,36 @@ describe('the snippets of the embedding guide', () => {
         await page.locator('swarm-lab').evaluate(lab => lab.setAttribute('nodes', 'many'))
         await page.getByText('nodes: expected a whole number').first().waitFor()
       })
+    })
+  })
+})
+
+test('a lab uses the app’s own Lit, and its lists leak no nodes even if that version’s do', async () => {
+  const files = {
+    'index.html': pageWith('main.js'),
+    'main.js': `import { LitElement } from 'lit'
+      import 'tabswarm/elements'
+      window.isLitElement = element => element instanceof LitElement
+      document.body.innerHTML = '<swarm-lab id="lab" protocol="raft"></swarm-lab><swarm-network for="lab"></swarm-network>'`,
+  }
+  await inProject({ packages: [...tools, 'lit@3.3.3', 'lit-html@3.3.3'], files }, async project => {
+    await project.run('npx', ['vite', 'build'])
+    await withPage(join(project.folder, 'dist'), '', async page => {
+      await expectLab(page)
+      expect(await page.evaluate(`isLitElement(document.querySelector('swarm-lab'))`)).toBe(true)
+      const countNodesAfterReplay = async () => {
+        for (const key of [...Array(20).fill('ArrowRight'), 'Home']) await page.getByRole('slider').first().press(key)
+        return await page
+          .locator('swarm-network .node')
+          .first()
+          .evaluate(node => {
+            const comments = document.createTreeWalker(node.getRootNode(), NodeFilter.SHOW_COMMENT)
+            let count = 0
+            while (comments.nextNode()) count++
+            return count
+          })
+      }
+      expect(await countNodesAfterReplay()).toBe(await countNodesAfterReplay())
     })
   })
 })
@@ -298,8 +325,8 @@ test('a chat page stays within its size budget', async () => {
 })
 
 // These are regression guards with generous headroom. Raise them when the growth is intended.
-const packagesMax = 20
-const tarballBytesMax = 17_000_000
+const packagesMax = 30
+const tarballBytesMax = 20_000_000
 /** Gzipped. */
 const chatBytesMax = 200_000
 

@@ -32,9 +32,9 @@ test.each([
   }
 })
 
-test('the project’s dependencies are valid version ranges', () => {
-  const { dependencies, devDependencies } = JSON.parse(projectFiles(messages)['package.json']!)
-  for (const range of Object.values({ ...dependencies, ...devDependencies })) expect(range).toMatch(/^\^[\d.]+$/)
+test('the project’s tools have valid version ranges', () => {
+  const { devDependencies } = JSON.parse(projectFiles(messages)['package.json']!)
+  for (const range of Object.values(devDependencies)) expect(range).toMatch(/^\^[\d.]+$/)
 })
 
 test('the generated protocol satisfies its properties, and its mutant violates one', () => {

@@ -16,7 +16,9 @@ export const canRunNginx = nginx !== null && findTool('openssl') !== null && pro
 
 const page = readFileSync(join(import.meta.dirname, '../../../demo/docs/pages/tls.md'), 'utf8')
 const [mainConfig, httpConfig] = [...page.matchAll(/```nginx\n(.*?)```/gs)].map(match => match[1]!) as [string, string]
-const relayCommands = [...page.matchAll(/^npx tabswarm (relay .*--behind-proxy.*)$/gm)].map(match => match[1]!)
+const relayCommands = [...page.matchAll(/^npx (?:--offline )?tabswarm (relay .*--behind-proxy.*)$/gm)].map(
+  match => match[1]!,
+)
 export const connectionsPerAddressMax = Number(/limit_conn connections (\d+)/.exec(httpConfig)![1])
 
 const withPorts = (text: string, ports: readonly number[]): string =>

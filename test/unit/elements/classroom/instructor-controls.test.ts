@@ -69,7 +69,7 @@ describe('a saved class', () => {
 })
 
 it.each<[Partial<ClassConnections>, string, string]>([
-  [{ servers: 'none' }, 'problem', 'npx tabswarm relay'],
+  [{ servers: 'none' }, 'problem', 'tabswarm relay'],
   [{ servers: 'failed' }, 'problem', 'not responding'],
   [{ isLinkLocal: true }, 'passed problem', 'network address'],
   [{}, 'passed pending', 'scan the QR code'],
