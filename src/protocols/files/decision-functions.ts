@@ -2,6 +2,7 @@
 
 import type { PeerId, Random } from '../../protocol.ts'
 import { isPieceOf } from './hash-tree.ts'
+import type { FilesNode } from './protocol.ts'
 import type { Metainfo, Piece } from './schemas.ts'
 
 /** The piece numbers that each other peer has. */
@@ -50,3 +51,7 @@ export type FilesDecisions = typeof filesDecisions
 /** The number of other peers that have this piece. */
 export const copyCount = (number: number, peerPieces: PiecesByPeer): number =>
   [...peerPieces.values()].filter(pieces => pieces.has(number)).length
+
+/** In ascending order. */
+export const missingPieces = ({ metainfo, pieces }: Pick<FilesNode, 'metainfo' | 'pieces'>): readonly number[] =>
+  Array.from({ length: metainfo?.pieceCount ?? 0 }, (_, index) => index + 1).filter(number => !pieces.has(number))

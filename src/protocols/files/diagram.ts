@@ -11,8 +11,9 @@ import type {
   PeerId,
   ProtocolDiagram,
 } from '../../protocol.ts'
+import { missingPieces } from './decision-functions.ts'
 import { rootFrom } from './hash-tree.ts'
-import { type FilesNode, missingPieces } from './protocol.ts'
+import type { FilesNode } from './protocol.ts'
 import { sceneCount } from './sample-films.ts'
 import type { Files } from './schemas.ts'
 

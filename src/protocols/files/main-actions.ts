@@ -1,7 +1,8 @@
 // The main actions of the BitTorrent lab.
 
 import { type MainAction, msg } from '../../protocol.ts'
-import { type FilesNode, missingPieces } from './protocol.ts'
+import { missingPieces } from './decision-functions.ts'
+import type { FilesNode } from './protocol.ts'
 import { metainfoOf } from './sample-films.ts'
 import { titles } from './scenarios.ts'
 

@@ -3,7 +3,8 @@
 // rejects it, as in the Fast Extension (BEP 6).
 
 import type { PeerId } from '../../protocol.ts'
-import { type FilesContext, type FilesNode, missingPieces } from './protocol.ts'
+import { missingPieces } from './decision-functions.ts'
+import type { FilesContext, FilesNode } from './protocol.ts'
 
 export interface Pipelining {
   /** Split evenly among the peers, with at least one request each. */

@@ -11,8 +11,8 @@ import {
   received,
   sent,
 } from '../../protocol.ts'
-import { copyCount } from './decision-functions.ts'
-import { type FilesNode, type FilesOptions, missingPieces } from './protocol.ts'
+import { copyCount, missingPieces } from './decision-functions.ts'
+import type { FilesNode, FilesOptions } from './protocol.ts'
 import type { Files, Metainfo } from './schemas.ts'
 
 const { safetyAfterStep, liveness, reachabilityAfterStep } = propertiesFor<Files, FilesNode, FilesOptions>()

@@ -2,7 +2,7 @@
 // Robustness in BitTorrent", 2003, BEP 3 (the peer protocol) and BEP 52 (Merkle trees).
 
 import { type Context, defineProtocol, enumOf, intBetween, type PeerId, protocolOptions } from '../../protocol.ts'
-import { type FilesDecisions, filesDecisions } from './decision-functions.ts'
+import { type FilesDecisions, filesDecisions, missingPieces } from './decision-functions.ts'
 import { fileOf } from './hash-tree.ts'
 import * as pipelining from './pipelining.ts'
 import { type Files, type Metainfo, type Piece, schema } from './schemas.ts'
@@ -199,10 +199,6 @@ function startPipelinedRound(node: FilesNode, ctx: FilesContext): void {
   for (const peer of pipelining.leechersOf(node, ctx)) ctx.send(peer, have)
   pipelining.fillWindows(node, ctx)
 }
-
-/** In ascending order. */
-export const missingPieces = ({ metainfo, pieces }: Pick<FilesNode, 'metainfo' | 'pieces'>): readonly number[] =>
-  Array.from({ length: metainfo?.pieceCount ?? 0 }, (_, index) => index + 1).filter(number => !pieces.has(number))
 
 const hasOtherFile = (node: FilesNode, { root }: Metainfo): boolean =>
   node.metainfo !== null && node.metainfo.root !== root

@@ -19,7 +19,7 @@ import { drawLogs, logNames } from '../shared/replicated-logs/diagram.ts'
 import type { CommandLog } from '../shared/replicated-logs/refused-sales.ts'
 import { refusedSaleNames, withRefusedSales } from '../shared/replicated-logs/refused-sales-diagram.ts'
 import { seatIn, seatNames, wordsOfCommand } from '../shared/replicated-logs/theatre-seats.ts'
-import { votersOf } from './extensions/membership.ts'
+import { votersOf } from './configuration.ts'
 import type { RaftNode } from './figure-2.ts'
 import { type LogEntry, noSession, type Raft } from './schemas.ts'
 

@@ -1,7 +1,7 @@
 // In "Play the node", the student casts a server's votes and decides when it has won an election.
 
 import { type Exercises, msg, peerId, received } from '../../protocol.ts'
-import { votersOf } from './extensions/membership.ts'
+import { votersOf } from './configuration.ts'
 import type { RaftNode } from './figure-2.ts'
 import { lastIndex, lastTerm } from './log.ts'
 import type { RaftOptions } from './options.ts'

@@ -11,6 +11,7 @@ import { type AcknowledgedBy, hasJointQuorum, jointQuorumValue } from '../../alg
 import type { Context, Durable, IntRange, PeerId, RequestId, WireValue } from '../../protocol.ts'
 import { commandError } from '../shared/replicated-logs/command-error.ts'
 import { applyToMachine, type CommandResult } from '../shared/replicated-logs/exactly-once.ts'
+import { configurationAt, isSingleVoter, membersOf, votersOf } from './configuration.ts'
 import * as checkQuorum from './extensions/check-quorum.ts'
 import * as flowControl from './extensions/flow-control.ts'
 import * as transfer from './extensions/leadership-transfer.ts'
@@ -39,8 +40,9 @@ import {
   termMax,
 } from './schemas.ts'
 
-export type RaftContext = Context<Raft, RaftOptions & RaftApplication, RaftDecisions>
-export type RaftRules = Pick<RaftContext, 'options' | 'decisions'>
+export type RaftContext = Context<Raft, RaftInternalOptions & RaftOptions, RaftDecisions>
+export type RaftInternalOptions = RaftApplication & { readonly figure2: typeof figure2 }
+export type RaftRules = { readonly options: RaftApplication & RaftOptions; readonly decisions: RaftDecisions }
 
 // ---- State ----
 
@@ -126,7 +128,7 @@ export interface FollowerProgress extends flowControl.FollowerState {
  */
 export function startServer(saved: Durable<Raft>, isRestart: boolean, ctx: RaftContext): RaftNode {
   const { term, votedFor, log, snapshot } = saved
-  const { configuration, index: configurationIndex } = membership.configurationAt(log, snapshot, lastIndex(log))
+  const { configuration, index: configurationIndex } = configurationAt(log, snapshot, lastIndex(log))
   const node: RaftNode = {
     term,
     votedFor,
@@ -148,7 +150,7 @@ export function startServer(saved: Durable<Raft>, isRestart: boolean, ctx: RaftC
  * Updates stable storage. The runtime finishes a step's save before it sends the step's messages, so a crash cannot
  * undo a vote or an entry that we have acknowledged.
  */
-export function persist(node: RaftNode, changes: Partial<Durable<Raft>>, ctx: RaftContext): void {
+function persist(node: RaftNode, changes: Partial<Durable<Raft>>, ctx: RaftContext): void {
   Object.assign(node, changes)
   const { term, votedFor, snapshot, log } = node
   ctx.save({ term, votedFor, snapshot, log })
@@ -306,13 +308,13 @@ function respondToClient(requestId: RequestId, result: CommandResult | null, ctx
 }
 
 /** If a request or response contains a term T > currentTerm, set currentTerm = T and convert to follower (§5.1). */
-export function adoptHigherTerm(node: RaftNode, message: MessageWithTerm, ctx: RaftContext): void {
+function adoptHigherTerm(node: RaftNode, message: MessageWithTerm, ctx: RaftContext): void {
   if (message.term <= termMax && ctx.decisions.mustStepDown(node.term, message))
     becomeFollower(node, message.term, null, ctx)
 }
 
 /** Converts to follower. `leader` is null if we do not know the term's leader yet. */
-export function becomeFollower(node: RaftNode, term: number, leader: PeerId | null, ctx: RaftContext): void {
+function becomeFollower(node: RaftNode, term: number, leader: PeerId | null, ctx: RaftContext): void {
   const votedFor = ctx.decisions.clearsVote(node.term, term) ? null : node.votedFor
   if (term !== node.term || votedFor !== node.votedFor) persist(node, { term, votedFor }, ctx)
   const { role } = node
@@ -322,7 +324,7 @@ export function becomeFollower(node: RaftNode, term: number, leader: PeerId | nu
   if (role.type === 'leader') resetElectionTimer(node, ctx) // In every other role, the timer is already running.
 }
 
-export function changeRole(node: RaftNode, role: RaftNode['role'], ctx: RaftContext): void {
+function changeRole(node: RaftNode, role: RaftNode['role'], ctx: RaftContext): void {
   const previous = node.role
   node.role = role
   if (previous.type === 'follower') reads.refuseFollowerReads(previous, ctx)
@@ -339,7 +341,7 @@ function newFollower(leader: PeerId | null, hasRecentLeaderContact: boolean): Fo
  * Handles any message that only a leader sends. If its term is at least ours, the sender is the legitimate leader, so
  * we follow it (even as a candidate) and postpone the next election. Returns false if we must ignore the message.
  */
-export function recognizeLeader(node: RaftNode, term: number, from: PeerId, ctx: RaftContext): boolean {
+function recognizeLeader(node: RaftNode, term: number, from: PeerId, ctx: RaftContext): boolean {
   if (term < node.term || term > termMax) return false
   if (term === node.term && node.role.type === 'leader') return false // A term has one leader, so the sender is faulty.
   becomeFollower(node, term, from, ctx)
@@ -352,7 +354,7 @@ export function recognizeLeader(node: RaftNode, term: number, from: PeerId, ctx:
  * as two timers, the fixed minimum and then a random remainder, because the extensions need to know when the minimum
  * ends.
  */
-export function resetElectionTimer(node: RaftNode, ctx: RaftContext): void {
+function resetElectionTimer(node: RaftNode, ctx: RaftContext): void {
   ctx.setTimer({ type: 'minElectionTimeout' }, timeouts.electionRangeMs(node, ctx)[0])
   if (node.isRandomTimeoutRunning) ctx.cancelTimer({ type: 'electionTimeout' })
   node.isRandomTimeoutRunning = false
@@ -393,14 +395,14 @@ const candidateDecisions = {
 }
 
 /** Increment currentTerm, vote for ourselves, reset the election timer, and send RequestVote to all other servers. */
-export function startElection(node: RaftNode, ctx: RaftContext, { isLeadershipTransfer = false } = {}): void {
+function startElection(node: RaftNode, ctx: RaftContext, { isLeadershipTransfer = false } = {}): void {
   persist(node, { term: node.term + 1, votedFor: ctx.self }, ctx)
   const votes = new Set([ctx.self])
   changeRole(node, { type: 'candidate', votes }, ctx)
   resetElectionTimer(node, ctx)
   const { term, log } = node
   const request = { term, lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log), isLeadershipTransfer }
-  for (const voter of membership.votersOf(node.configuration)) {
+  for (const voter of votersOf(node.configuration)) {
     if (voter !== ctx.self) ctx.send(voter, { type: 'requestVote', ...request })
   }
   if (ctx.decisions.hasWonElection(node.configuration, votes)) becomeLeader(node, ctx) // We are the only voter.
@@ -450,7 +452,7 @@ function becomeLeader(node: RaftNode, ctx: RaftContext): void {
     membershipChange: null,
     leadershipTransfer: null,
   }
-  for (const peer of membership.membersOf(node.configuration)) {
+  for (const peer of membersOf(node.configuration)) {
     if (peer !== ctx.self) role.followers.set(peer, newProgress(peer, nextIndex))
   }
   changeRole(node, role, ctx)
@@ -463,7 +465,7 @@ function becomeLeader(node: RaftNode, ctx: RaftContext): void {
   appendEntry(node, role, { type: 'noOp' }, ctx)
 }
 
-export function newProgress(peer: PeerId, nextIndex: number): FollowerProgress {
+function newProgress(peer: PeerId, nextIndex: number): FollowerProgress {
   return { peer, nextIndex, matchIndex: 0, ...flowControl.newFollowerState(nextIndex), answeredRound: 0 }
 }
 
@@ -476,7 +478,7 @@ export function handleHeartbeat(node: RaftNode, _timer: unknown, ctx: RaftContex
 }
 
 /** A heartbeat is an AppendEntries with no entries. It also tells followers the latest commit index. */
-export function broadcastHeartbeat(node: RaftNode, role: Leader, ctx: RaftContext): void {
+function broadcastHeartbeat(node: RaftNode, role: Leader, ctx: RaftContext): void {
   reads.startRound(role, ctx)
   for (const progress of role.followers.values()) {
     if (flowControl.isProbeDue(progress)) sendNextEntries(node, role, progress, ctx)
@@ -502,18 +504,17 @@ export function propose(node: RaftNode, content: EntryContent, requestId: Reques
   appendEntry(node, role, content, ctx)
 }
 
-export function appendEntry(node: RaftNode, role: Leader, content: EntryContent, ctx: RaftContext): void {
+function appendEntry(node: RaftNode, role: Leader, content: EntryContent, ctx: RaftContext): void {
   persist(node, { log: ctx.decisions.leaderLogWith(node, content) }, ctx)
   if (content.type === 'configuration') membership.onLeaderAppend(node, role, content.configuration, ctx)
   for (const progress of role.followers.values()) sendMissingEntries(node, role, progress, ctx)
   // No reply is needed to reach a majority if we are the only voter. The same may be true if the voters have just
   // changed.
-  if (membership.isSingleVoter(node.configuration) || content.type === 'configuration')
-    advanceCommitIndex(node, role, ctx)
+  if (isSingleVoter(node.configuration) || content.type === 'configuration') advanceCommitIndex(node, role, ctx)
 }
 
 /** If the last log index ≥ nextIndex for a follower, send AppendEntries with the entries starting at nextIndex. */
-export function sendMissingEntries(node: RaftNode, role: Leader, progress: FollowerProgress, ctx: RaftContext): void {
+function sendMissingEntries(node: RaftNode, role: Leader, progress: FollowerProgress, ctx: RaftContext): void {
   while (
     flowControl.isProbeDue(progress) ||
     (lastIndex(node.log) >= progress.nextIndex && flowControl.hasRoom(progress, ctx))
@@ -575,7 +576,7 @@ export function handleAppendEntriesRejected(
  * Checks a reply's term, lets `update` record the follower's progress, and then sends whatever the follower still
  * lacks.
  */
-export function handleFollowerReply(
+function handleFollowerReply(
   node: RaftNode,
   reply: Extract<MessageWithTerm, { round: number }>,
   from: PeerId,
@@ -621,10 +622,29 @@ function stopLeading(node: RaftNode, role: Leader, ctx: RaftContext): void {
   ctx.emit({ type: 'steppedDown', term: node.term })
 }
 
+// ---- What the other files use ----
+
 export const figure2Decisions = {
   ...voteDecisions,
   ...appendDecisions,
   ...termDecisions,
   ...candidateDecisions,
   ...leaderDecisions,
+}
+
+/** This file imports the extensions, so they cannot import it. They call these as `ctx.options.figure2.name(...)`. */
+export const figure2 = {
+  persist,
+  adoptHigherTerm,
+  becomeFollower,
+  changeRole,
+  recognizeLeader,
+  resetElectionTimer,
+  handleElectionTimeout,
+  startElection,
+  newProgress,
+  broadcastHeartbeat,
+  appendEntry,
+  sendMissingEntries,
+  handleFollowerReply,
 }

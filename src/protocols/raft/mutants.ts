@@ -2,7 +2,7 @@
 
 import { quorumValue } from '../../algorithms.ts'
 import { type Durable, encode, type Mutant } from '../../protocol.ts'
-import { isVoter, simpleConfiguration, votersOf } from './extensions/membership.ts'
+import { isVoter, simpleConfiguration, votersOf } from './configuration.ts'
 import { appendToLog, createLog, lastIndex, lastTerm, truncateFrom } from './log.ts'
 import type { RaftOptions } from './options.ts'
 import { type RaftDecisions, raftDecisions } from './protocol.ts'

@@ -3,6 +3,7 @@
 
 import { compareMembers, keyValue } from '../../algorithms.ts'
 import { type Durable, defineProtocol } from '../../protocol.ts'
+import { simpleConfiguration } from './configuration.ts'
 import { checkQuorumDecisions, handleCheckQuorum } from './extensions/check-quorum.ts'
 import { acceptAndAnnounce, proposeAndAnnounce } from './extensions/commit-announcements.ts'
 import {
@@ -11,12 +12,7 @@ import {
   handleTransferTimeout,
   transferDecisions,
 } from './extensions/leadership-transfer.ts'
-import {
-  handleCatchUpTimeout,
-  handleReconfigure,
-  membershipDecisions,
-  simpleConfiguration,
-} from './extensions/membership.ts'
+import { handleCatchUpTimeout, handleReconfigure, membershipDecisions } from './extensions/membership.ts'
 import { handlePreVote, handleRequestPreVote } from './extensions/pre-vote.ts'
 import {
   handleRead,
@@ -29,6 +25,7 @@ import { sessionDecisions } from './extensions/sessions.ts'
 import { handleInstallSnapshot, handleInstallSnapshotReply, snapshotDecisions } from './extensions/snapshots.ts'
 import { handleSetElectionTimeout, onStart } from './extensions/timeouts.ts'
 import {
+  figure2,
   figure2Decisions,
   handleAppendEntries,
   handleAppendEntriesRejected,
@@ -39,11 +36,12 @@ import {
   handleVote,
   propose,
   type RaftContext,
+  type RaftInternalOptions,
   type RaftNode,
   startServer,
 } from './figure-2.ts'
 import { appendToLog, emptyLog } from './log.ts'
-import { options, type RaftApplication } from './options.ts'
+import { options } from './options.ts'
 import { type Raft, schema } from './schemas.ts'
 
 /** The rules that Raft's correctness depends on. Each mutant replaces one of them. */
@@ -63,7 +61,8 @@ export const raft = defineProtocol({
   schema,
   options,
   decisions: raftDecisions,
-  internalOptions: (): RaftApplication => ({
+  internalOptions: (): RaftInternalOptions => ({
+    figure2,
     machine: keyValue,
     announcesCommits: false,
     staggersCandidates: false,

@@ -2,7 +2,7 @@
 
 import { css, html, nothing, type TemplateResult } from 'lit'
 import { msg, type NodeView, type PeerId, type Translator } from '../../protocol.ts'
-import { votersOf } from './extensions/membership.ts'
+import { votersOf } from './configuration.ts'
 import type { Leader, RaftNode } from './figure-2.ts'
 import { entryAt, lastIndex } from './log.ts'
 import type { LogEntry } from './schemas.ts'

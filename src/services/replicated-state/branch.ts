@@ -3,8 +3,8 @@
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import type { Durable } from '../../engine/core/protocol.ts'
 import { randomId, randomInteger } from '../../network/identity/random-id.ts'
-import { configurationAt, isSingleVoter, simpleConfiguration } from '../../protocols/raft/extensions/membership.ts'
-import { replayLog } from '../../protocols/raft/extensions/snapshots.ts'
+import { configurationAt, isSingleVoter, simpleConfiguration } from '../../protocols/raft/configuration.ts'
+import { applyEntry } from '../../protocols/raft/figure-2.ts'
 import { createLog, entriesFrom, lastIndex, lastTerm, termAt } from '../../protocols/raft/log.ts'
 import { options as raftOptions } from '../../protocols/raft/options.ts'
 import { raftDecisions } from '../../protocols/raft/protocol.ts'
@@ -79,9 +79,13 @@ export function historyOf(branch: Branch): History | null {
   return { epoch, head: headOf(known.machine), committed, last, reach: Math.max(reach, floor) }
 }
 
-export function replay(disk: Durable<Raft>, index: number, reducers: Reducers): MachineState {
+/** The state after a saved log's entries up to `index`, whether or not they are committed. */
+export function replay({ snapshot, log }: Durable<Raft>, index: number, reducers: Reducers): MachineState {
   const options = { ...raftOptions.defaultOptions, ...replicatedStateOptions, machine: reducerMachine(reducers) }
-  return replayLog(disk, index, { options, decisions: raftDecisions }) as MachineState
+  const rules = { options, decisions: raftDecisions }
+  const applied = { log, machine: snapshot.machine, sessions: [...snapshot.sessions] }
+  for (let next = snapshot.index + 1; next <= index; next++) applyEntry(applied, next, rules)
+  return applied.machine as MachineState
 }
 
 /** Includes the end of the log, which may hold commands that a leader committed without telling this node. */

@@ -10,13 +10,7 @@ import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { randomInteger } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
-import {
-  configurationAt,
-  isJoint,
-  isSingleVoter,
-  isVoter,
-  votersOf,
-} from '../../protocols/raft/extensions/membership.ts'
+import { configurationAt, isJoint, isSingleVoter, isVoter, votersOf } from '../../protocols/raft/configuration.ts'
 import type { RaftNode } from '../../protocols/raft/figure-2.ts'
 import { termAt } from '../../protocols/raft/log.ts'
 import { noSession, type Raft } from '../../protocols/raft/schemas.ts'

@@ -7,7 +7,7 @@
 
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { bool, type Infer, nullable, peer, record, uint } from '../../engine/core/schema.ts'
-import { configurationAt, isVoter } from '../../protocols/raft/extensions/membership.ts'
+import { configurationAt, isVoter } from '../../protocols/raft/configuration.ts'
 import { findEntry, lastIndex } from '../../protocols/raft/log.ts'
 import { logEntry, type RaftLog, raftSnapshot } from '../../protocols/raft/schemas.ts'
 import { SavedFormat } from '../../storage/format.ts'

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message, Request } from '../../engine/core/protocol.ts'
-import { areSameVoters } from '../../protocols/raft/extensions/membership.ts'
+import { areSameVoters } from '../../protocols/raft/configuration.ts'
 import { type MembershipConfiguration, membersMax, type Raft } from '../../protocols/raft/schemas.ts'
 
 /** A replica that the leader can reach, or the leader itself. */

@@ -1,7 +1,7 @@
 // CheckQuorum keeps a working leader in office and removes an isolated one. Servers ignore candidates while they are
 // hearing from a leader (thesis §4.2.3), and a leader steps down when it stops hearing from a majority (thesis §6.2).
 
-import { becomeFollower, type Leader, type RaftContext, type RaftNode } from '../figure-2.ts'
+import type { Leader, RaftContext, RaftNode } from '../figure-2.ts'
 import type { RaftMessage } from '../schemas.ts'
 import { electionRangeMs } from './timeouts.ts'
 
@@ -34,7 +34,7 @@ export function stop(ctx: RaftContext): void {
 export function handleCheckQuorum(node: RaftNode, _timer: unknown, ctx: RaftContext): void {
   const { role } = node
   if (role.type !== 'leader') return
-  if (!ctx.decisions.isQuorumActive(role)) return becomeFollower(node, node.term, null, ctx)
+  if (!ctx.decisions.isQuorumActive(role)) return ctx.options.figure2.becomeFollower(node, node.term, null, ctx)
   role.checkedRound = role.confirmedRound
   ctx.setTimer({ type: 'checkQuorum' }, electionRangeMs(node, ctx)[1])
 }

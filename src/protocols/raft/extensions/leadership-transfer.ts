@@ -2,10 +2,11 @@
 // it TimeoutNow. That server then wins an ordinary election, so a transfer is as safe as a timeout that fires early.
 
 import type { Context, PeerId, RequestId } from '../../../protocol.ts'
-import { type Leader, type RaftContext, type RaftNode, recognizeLeader, startElection } from '../figure-2.ts'
+import { isVoter } from '../configuration.ts'
+import type { Leader, RaftContext, RaftNode } from '../figure-2.ts'
 import { lastIndex } from '../log.ts'
 import { failureReasons, type Raft, type RaftLog, type RaftMessage } from '../schemas.ts'
-import { canStartElection, isVoter } from './membership.ts'
+import { canStartElection } from './membership.ts'
 import { electionRangeMs } from './timeouts.ts'
 
 export interface Transfer {
@@ -62,8 +63,8 @@ export function handleTimeoutNow(
   from: PeerId,
   ctx: RaftContext,
 ): void {
-  if (recognizeLeader(node, term, from, ctx) && canStartElection(node, ctx))
-    startElection(node, ctx, { isLeadershipTransfer: true })
+  if (ctx.options.figure2.recognizeLeader(node, term, from, ctx) && canStartElection(node, ctx))
+    ctx.options.figure2.startElection(node, ctx, { isLeadershipTransfer: true })
 }
 
 /** The transfer has succeeded once the transferee asks for our vote. */

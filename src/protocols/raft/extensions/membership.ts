@@ -5,24 +5,17 @@
 import type { Voters } from '../../../algorithms.ts'
 import { encodedLength, type PeerId, type RequestId } from '../../../protocol.ts'
 import {
-  appendEntry,
-  becomeFollower,
-  broadcastHeartbeat,
-  type Leader,
-  newProgress,
-  type RaftContext,
-  type RaftNode,
-  sendMissingEntries,
-} from '../figure-2.ts'
-import { entryAt, lastIndex } from '../log.ts'
-import {
-  failureReasons,
-  type LogEntry,
-  type MembershipConfiguration,
-  membershipConfiguration,
-  type RaftLog,
-  type RaftSnapshot,
-} from '../schemas.ts'
+  areSameVoters,
+  configurationAt,
+  isJoint,
+  isVoter,
+  jointConfiguration,
+  membersOf,
+  simpleConfiguration,
+} from '../configuration.ts'
+import type { Leader, RaftContext, RaftNode } from '../figure-2.ts'
+import { lastIndex } from '../log.ts'
+import { failureReasons, type LogEntry, type MembershipConfiguration, membershipConfiguration } from '../schemas.ts'
 import { electionRangeMs } from './timeouts.ts'
 
 export interface Change {
@@ -71,55 +64,9 @@ export const membershipDecisions = {
       isVoter(configurationAt(log, snapshot, configurationIndex - 1).configuration, self)),
 }
 
-// ---- Configurations ----
-
-export const simpleConfiguration = (voters: Voters, learners: readonly PeerId[]): MembershipConfiguration => ({
-  incoming: voters,
-  outgoing: [],
-  learners,
-})
-
-const jointConfiguration = (
-  current: MembershipConfiguration,
-  target: MembershipConfiguration,
-): MembershipConfiguration => ({
-  ...target,
-  outgoing: current.incoming,
-})
-
-export const isJoint = ({ outgoing }: MembershipConfiguration): boolean => outgoing.length > 0
-
-/** Whether one server is a majority on its own. */
-export const isSingleVoter = ({ incoming, outgoing }: MembershipConfiguration): boolean =>
-  incoming.length === 1 && outgoing.every(voter => voter === incoming[0])
-
-export const isVoter = ({ incoming, outgoing }: MembershipConfiguration, peer: PeerId): boolean =>
-  incoming.includes(peer) || outgoing.includes(peer)
-
-export const votersOf = ({ incoming, outgoing }: MembershipConfiguration): ReadonlySet<PeerId> =>
-  new Set([...incoming, ...outgoing])
-
-/** All servers that receive the log: voters and learners. */
-export const membersOf = ({ incoming, outgoing, learners }: MembershipConfiguration): ReadonlySet<PeerId> =>
-  new Set([...incoming, ...outgoing, ...learners])
-
-export const areSameVoters = (left: Voters, right: Voters): boolean =>
-  left.length === right.length && left.every(peer => right.includes(peer))
+// ---- The current configuration ----
 
 export const canStartElection = (node: RaftNode, ctx: RaftContext): boolean => ctx.decisions.mayCampaign(node, ctx.self)
-
-/** The latest configuration at or before an index, and the index of its entry. */
-export function configurationAt(
-  log: RaftLog,
-  snapshot: RaftSnapshot,
-  index: number,
-): { readonly configuration: MembershipConfiguration; readonly index: number } {
-  for (let at = index; at > Math.max(log.compactedIndex, snapshot.index); at--) {
-    const { content } = entryAt(log, at)
-    if (content.type === 'configuration') return { configuration: content.configuration, index: at }
-  }
-  return { configuration: snapshot.configuration, index: snapshot.index }
-}
 
 /** A server always uses the latest configuration in its log, whether or not it is committed (§6). */
 export function useLatestConfiguration(node: RaftNode, ctx: RaftContext): void {
@@ -196,9 +143,9 @@ function startCatchUp(
     answeredHeartbeatRound: role.round,
   }
   for (const peer of newServers) {
-    const progress = role.followers.get(peer) ?? newProgress(peer, lastIndex(node.log) + 1)
+    const progress = role.followers.get(peer) ?? ctx.options.figure2.newProgress(peer, lastIndex(node.log) + 1)
     role.followers.set(peer, progress)
-    sendMissingEntries(node, role, progress, ctx)
+    ctx.options.figure2.sendMissingEntries(node, role, progress, ctx)
   }
   ctx.setTimer({ type: 'catchUpTimeout' }, electionRangeMs(node, ctx)[0])
 }
@@ -249,7 +196,7 @@ function abortCatchUp(node: RaftNode, role: Leader, { requestId, catchUp }: Chan
 
 function appendConfiguration(node: RaftNode, role: Leader, { targetConfiguration }: Change, ctx: RaftContext): void {
   const configuration = ctx.decisions.nextConfiguration(node.configuration, targetConfiguration)
-  appendEntry(node, role, { type: 'configuration', configuration }, ctx)
+  ctx.options.figure2.appendEntry(node, role, { type: 'configuration', configuration }, ctx)
 }
 
 /** The leader switches to a configuration as soon as it appends it, and from then on replicates to its members. */
@@ -266,7 +213,8 @@ export function onLeaderAppend(
     if (!members.has(peer)) role.followers.delete(peer)
   }
   for (const peer of members) {
-    if (peer !== ctx.self && !role.followers.has(peer)) role.followers.set(peer, newProgress(peer, lastIndex(node.log)))
+    if (peer !== ctx.self && !role.followers.has(peer))
+      role.followers.set(peer, ctx.options.figure2.newProgress(peer, lastIndex(node.log)))
   }
   ctx.emit({ type: 'configurationChanged', configuration })
 }
@@ -279,7 +227,7 @@ export function onLeaderCommit(node: RaftNode, role: Leader, ctx: RaftContext): 
   if (node.configurationIndex > node.commitIndex) return
   if (isJoint(configuration)) {
     const next = simpleConfiguration(configuration.incoming, configuration.learners)
-    return appendEntry(node, role, { type: 'configuration', configuration: next }, ctx)
+    return ctx.options.figure2.appendEntry(node, role, { type: 'configuration', configuration: next }, ctx)
   }
   if (role.membershipChange?.catchUp === null) {
     ctx.respond(role.membershipChange.requestId, undefined)
@@ -287,8 +235,8 @@ export function onLeaderCommit(node: RaftNode, role: Leader, ctx: RaftContext): 
   }
   if (isVoter(configuration, ctx.self)) return
   // A leader that is not in C_new announces the commit index in one last heartbeat and steps down.
-  broadcastHeartbeat(node, role, ctx)
-  becomeFollower(node, node.term, null, ctx)
+  ctx.options.figure2.broadcastHeartbeat(node, role, ctx)
+  ctx.options.figure2.becomeFollower(node, node.term, null, ctx)
 }
 
 /** If the configuration is already in the log, the next leader may complete the change, so its outcome is unknown. */

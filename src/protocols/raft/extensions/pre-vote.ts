@@ -2,17 +2,10 @@
 // step, a partitioned server keeps raising its term and deposes a healthy leader when it reconnects.
 
 import type { PeerId } from '../../../protocol.ts'
-import {
-  adoptHigherTerm,
-  changeRole,
-  type RaftContext,
-  type RaftNode,
-  resetElectionTimer,
-  startElection,
-} from '../figure-2.ts'
+import { votersOf } from '../configuration.ts'
+import type { RaftContext, RaftNode } from '../figure-2.ts'
 import { lastIndex, lastTerm } from '../log.ts'
 import { type RaftMessage, termMax } from '../schemas.ts'
-import { votersOf } from './membership.ts'
 
 export interface PreCandidate {
   readonly type: 'preCandidate'
@@ -22,13 +15,14 @@ export interface PreCandidate {
 /** Asks for votes in the next term, without entering that term. */
 export function start(node: RaftNode, ctx: RaftContext): void {
   const votes = new Set([ctx.self])
-  changeRole(node, { type: 'preCandidate', votes }, ctx)
-  resetElectionTimer(node, ctx)
+  ctx.options.figure2.changeRole(node, { type: 'preCandidate', votes }, ctx)
+  ctx.options.figure2.resetElectionTimer(node, ctx)
   const request = { term: node.term + 1, lastLogIndex: lastIndex(node.log), lastLogTerm: lastTerm(node.log) }
   for (const voter of votersOf(node.configuration)) {
     if (voter !== ctx.self) ctx.send(voter, { type: 'requestPreVote', ...request })
   }
-  if (ctx.decisions.hasWonElection(node.configuration, votes)) startElection(node, ctx) // We are the only voter.
+  // If we are the only voter, we have already won.
+  if (ctx.decisions.hasWonElection(node.configuration, votes)) ctx.options.figure2.startElection(node, ctx)
 }
 
 /** A pre-vote promises nothing, so we change no state and may grant one to several servers. */
@@ -46,8 +40,8 @@ export function handleRequestPreVote(
 }
 
 export function handlePreVote(node: RaftNode, reply: RaftMessage<'preVote'>, from: PeerId, ctx: RaftContext): void {
-  if (!reply.voteGranted) return adoptHigherTerm(node, reply, ctx)
+  if (!reply.voteGranted) return ctx.options.figure2.adoptHigherTerm(node, reply, ctx)
   if (node.role.type !== 'preCandidate' || reply.term !== node.term + 1) return // It answers an earlier pre-vote.
   node.role.votes.add(from)
-  if (ctx.decisions.hasWonElection(node.configuration, node.role.votes)) startElection(node, ctx)
+  if (ctx.decisions.hasWonElection(node.configuration, node.role.votes)) ctx.options.figure2.startElection(node, ctx)
 }

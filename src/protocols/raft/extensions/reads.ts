@@ -6,14 +6,7 @@
 import { jointQuorumValue } from '../../../algorithms.ts'
 import type { Milliseconds, PeerId, RequestId, WireValue } from '../../../protocol.ts'
 import { commandError } from '../../shared/replicated-logs/command-error.ts'
-import {
-  broadcastHeartbeat,
-  type Follower,
-  type FollowerProgress,
-  type Leader,
-  type RaftContext,
-  type RaftNode,
-} from '../figure-2.ts'
+import type { Follower, FollowerProgress, Leader, RaftContext, RaftNode } from '../figure-2.ts'
 import type { RaftOptions } from '../options.ts'
 import { failureReasons, type RaftMessage } from '../schemas.ts'
 import { electionRangeMs } from './timeouts.ts'
@@ -121,7 +114,7 @@ function queueLeaderRead(node: RaftNode, role: Leader, requester: LeaderRead['re
   const index = ctx.decisions.readIndex(node.commitIndex, role.noOpIndex)
   role.pendingReads.push({ index, round: role.round + 1, requester })
   respondToLeaderReads(node, role, ctx)
-  if (role.round === role.confirmedRound) broadcastHeartbeat(node, role, ctx)
+  if (role.round === role.confirmedRound) ctx.options.figure2.broadcastHeartbeat(node, role, ctx)
 }
 
 export function respondToLeaderReads(node: RaftNode, role: Leader, ctx: RaftContext): void {
@@ -177,7 +170,7 @@ export function confirmRounds(node: RaftNode, role: Leader, ctx: RaftContext): v
   respondToLeaderReads(node, role, ctx)
   // Reads that arrived during this round need another one.
   if (role.round === confirmed && role.pendingReads.some(({ round }) => round > confirmed))
-    broadcastHeartbeat(node, role, ctx)
+    ctx.options.figure2.broadcastHeartbeat(node, role, ctx)
 }
 
 // ---- Reads on a follower ----

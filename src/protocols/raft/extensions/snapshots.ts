@@ -2,38 +2,13 @@
 // entries which the leader has discarded receives the leader's snapshot through InstallSnapshot (Figure 13).
 
 import { checkSnapshotLimits } from '../../../algorithms.ts'
-import {
-  concatBytes,
-  type Durable,
-  decode,
-  durableBytesMax,
-  encode,
-  MalformedError,
-  type PeerId,
-  type WireValue,
-} from '../../../protocol.ts'
-import {
-  applyEntry,
-  type FollowerProgress,
-  handleFollowerReply,
-  type Leader,
-  persist,
-  type RaftContext,
-  type RaftNode,
-  type RaftRules,
-  recognizeLeader,
-} from '../figure-2.ts'
+import { concatBytes, decode, durableBytesMax, encode, MalformedError, type PeerId } from '../../../protocol.ts'
+import { configurationAt } from '../configuration.ts'
+import type { FollowerProgress, Leader, RaftContext, RaftNode } from '../figure-2.ts'
 import { compactTo, createLog, type LogPosition, termAt } from '../log.ts'
 import type { RaftOptions } from '../options.ts'
-import {
-  type AppendEntries,
-  type Raft,
-  type RaftLog,
-  type RaftMessage,
-  type RaftSnapshot,
-  raftSnapshot,
-} from '../schemas.ts'
-import { configurationAt, useLatestConfiguration } from './membership.ts'
+import { type AppendEntries, type RaftLog, type RaftMessage, type RaftSnapshot, raftSnapshot } from '../schemas.ts'
+import { useLatestConfiguration } from './membership.ts'
 import { respondToFollowerReads } from './reads.ts'
 
 export interface OutgoingSnapshot {
@@ -93,15 +68,8 @@ export function compactIfDue(node: RaftNode, ctx: RaftContext): void {
   // Keep a few entries for followers that are only slightly behind, but not so many that we compact again right away.
   const trailingEntries = Math.min(ctx.options.trailingEntries, Math.floor(ctx.options.snapshotThreshold / 2))
   const log = compactTo(node.log, Math.max(node.log.compactedIndex, snapshot.index - trailingEntries))
-  persist(node, { snapshot, log }, ctx)
+  ctx.options.figure2.persist(node, { snapshot, log }, ctx)
   ctx.emit({ type: 'compacted', index: snapshot.index })
-}
-
-/** The state machine's state after a saved log's entries up to `index`, whether or not they are committed. */
-export function replayLog({ snapshot, log }: Durable<Raft>, index: number, rules: RaftRules): WireValue {
-  const applied = { log, machine: snapshot.machine, sessions: [...snapshot.sessions] }
-  for (let next = snapshot.index + 1; next <= index; next++) applyEntry(applied, next, rules)
-  return applied.machine
 }
 
 /** Drops the entries that a follower has already compacted. They are committed, so they must match the leader's. */
@@ -153,7 +121,7 @@ export function handleInstallSnapshotReply(
   from: PeerId,
   ctx: RaftContext,
 ): void {
-  handleFollowerReply(node, reply, from, ctx, ({ state }) => {
+  ctx.options.figure2.handleFollowerReply(node, reply, from, ctx, ({ state }) => {
     if (state.type !== 'snapshot') return
     const { index, bytes, offset } = state.outgoingSnapshot
     if (reply.lastIncludedIndex !== index || reply.offset > bytes.length) return
@@ -178,7 +146,7 @@ export function handleInstallSnapshot(node: RaftNode, chunk: Chunk, from: PeerId
 
   // 1. Reply immediately if term < currentTerm.
   if (chunk.term < node.term) return askForChunkAt(0)
-  if (!recognizeLeader(node, chunk.term, from, ctx) || node.role.type !== 'follower') return
+  if (!ctx.options.figure2.recognizeLeader(node, chunk.term, from, ctx) || node.role.type !== 'follower') return
   const { role } = node
   if (lastIncludedIndex <= node.commitIndex) {
     role.incomingSnapshot = null // We have already applied everything that it covers.
@@ -195,7 +163,7 @@ export function handleInstallSnapshot(node: RaftNode, chunk: Chunk, from: PeerId
   if (snapshot === null) return // No correct leader sends an invalid snapshot.
 
   // 5 to 7. Save the snapshot, and discard the log unless it agrees with the snapshot.
-  persist(node, { snapshot, log: ctx.decisions.logAfterSnapshot(node.log, snapshot) }, ctx)
+  ctx.options.figure2.persist(node, { snapshot, log: ctx.decisions.logAfterSnapshot(node.log, snapshot) }, ctx)
 
   // 8. Reset the state machine and load the configuration.
   node.commitIndex = snapshot.index

@@ -2,9 +2,9 @@
 // server may use its own timeout and change it at any time. The exception is leases, which need the same one everywhere.
 
 import type { IntRange, RequestId } from '../../../protocol.ts'
-import { handleElectionTimeout, type RaftContext, type RaftNode } from '../figure-2.ts'
+import { isSingleVoter, isVoter, votersOf } from '../configuration.ts'
+import type { RaftContext, RaftNode } from '../figure-2.ts'
 import { failureReasons } from '../schemas.ts'
-import { isSingleVoter, isVoter, votersOf } from './membership.ts'
 
 /**
  * The range of this server's election timeout, from which its other timeouts are derived too. Votes split often when the
@@ -34,5 +34,5 @@ export function handleSetElectionTimeout(
 /** An only voter has no leader to wait for. */
 export function onStart(node: RaftNode, ctx: RaftContext): void {
   const isOnlyVoter = isSingleVoter(node.configuration) && isVoter(node.configuration, ctx.self)
-  if (ctx.options.electsOnlyVoterAtOnce && isOnlyVoter) handleElectionTimeout(node, null, ctx)
+  if (ctx.options.electsOnlyVoterAtOnce && isOnlyVoter) ctx.options.figure2.handleElectionTimeout(node, null, ctx)
 }

@@ -2,7 +2,7 @@
 
 import { evictOldest, msg, type PeerId } from '../../../protocol.ts'
 import { clientsSeeOneCopy, commandsTakeEffectOnce } from '../../shared/replicated-logs/properties.ts'
-import { isSingleVoter } from '../extensions/membership.ts'
+import { isSingleVoter } from '../configuration.ts'
 import { findSession } from '../extensions/sessions.ts'
 import type { RaftNode } from '../figure-2.ts'
 import { entryAt, lastIndex } from '../log.ts'

@@ -3,7 +3,7 @@
 import { jointQuorumValue } from '../../../algorithms.ts'
 import { type Digest, deepEqual, digest, emitted, evictOldest, msg, type PeerId, type Text } from '../../../protocol.ts'
 import { checkSameState, type OutcomesByIndex } from '../../shared/replicated-logs/properties.ts'
-import { configurationAt } from '../extensions/membership.ts'
+import { configurationAt } from '../configuration.ts'
 import type { RaftNode } from '../figure-2.ts'
 import { termAt } from '../log.ts'
 import type { RaftLog } from '../schemas.ts'

@@ -2,7 +2,7 @@
 
 import { jointQuorumValue, majority } from '../../../algorithms.ts'
 import { type ClusterView, completedStep, emitted, msg, type PeerId } from '../../../protocol.ts'
-import { membersOf } from '../extensions/membership.ts'
+import { membersOf } from '../configuration.ts'
 import type { RaftNode } from '../figure-2.ts'
 import { lastIndex } from '../log.ts'
 import { liveness } from './constructors.ts'

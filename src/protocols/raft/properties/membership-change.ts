@@ -1,7 +1,7 @@
 // Properties of membership changes (§6; thesis §4).
 
 import { deepEqual, msg, type PeerId } from '../../../protocol.ts'
-import { areSameVoters, configurationAt, isJoint } from '../extensions/membership.ts'
+import { areSameVoters, configurationAt, isJoint } from '../configuration.ts'
 import type { RaftNode } from '../figure-2.ts'
 import { entryAt, findEntry, lastIndex } from '../log.ts'
 import type { MembershipConfiguration, RaftLog } from '../schemas.ts'
