@@ -6,6 +6,7 @@ import ts from 'typescript'
 import { describe, expect, test } from 'vitest'
 import { tidyRuleExamples } from './examples.ts'
 import { moduleOf } from './import-boundaries.ts'
+import { importCycles } from './import-cycles.ts'
 import { requiredProtocolFiles, uniformProtocolFolders } from './protocol-folders.ts'
 import { readSourceTree, type SourceFile } from './source-tree.ts'
 
@@ -22,6 +23,10 @@ describe('this checkout', () => {
       expect(rule.violations(tree)).toEqual([])
     })
   }
+
+  test('has no runtime import cycles', () => {
+    expect(importCycles(tree)).toEqual([])
+  })
 
   test('pure modules are compiled without platform types', () => {
     const path = join(root, 'test/support/pure.tsconfig.json')
@@ -62,6 +67,34 @@ describe.each(tidyRuleExamples)('rule: $rule.sentence', ({ rule, breaks, keeps }
       expect(rule.violations([{ path, text }])).toEqual([])
     })
   }
+})
+
+describe('a chain of imports from a.ts to c.ts', () => {
+  const cyclesWith = (text: string): string[] =>
+    importCycles([
+      { path: 'src/a.ts', text: `import { b } from '../demo/b.ts'` },
+      { path: 'demo/b.ts', text: `import { c } from '../src/c.ts'` },
+      { path: 'src/c.ts', text },
+    ])
+
+  test.each([
+    `import { a } from './a.ts'`,
+    `import { type A } from './a.ts'`,
+    `import './a.ts'`,
+    `export { a } from './a.ts'`,
+    `export * from './a.ts'`,
+  ])('becomes a cycle with: %s', text => {
+    expect(cyclesWith(text)).toEqual(['src/a.ts -> demo/b.ts -> src/c.ts -> src/a.ts'])
+  })
+
+  test.each([
+    `import type { A } from './a.ts'`,
+    `export type { A } from './a.ts'`,
+    `const load = () => import('./a.ts')`,
+    `import source from './a.ts?raw'`,
+  ])('does not become a cycle with: %s', text => {
+    expect(cyclesWith(text)).toEqual([])
+  })
 })
 
 describe('a protocol folder', () => {

@@ -6,6 +6,8 @@ import type { SourceFile } from './source-tree.ts'
 export interface ParsedSource {
   /** Specifiers of imports, exports, import types, dynamic imports, globs and workers. */
   readonly imports: readonly string[]
+  /** The imports that are evaluated before the file itself: static ones, except `import type` and `export type`. */
+  readonly runtimeImports: readonly string[]
   /** The text with comments, strings and regular expressions replaced by spaces; line numbers stay the same. */
   readonly bare: string
 }
@@ -47,7 +49,20 @@ function parse({ path, text }: SourceFile): ParsedSource {
     },
     TemplateElement: node => blanks.push(node),
   }).visit(program)
-  return { imports, bare: blankOut(text, blanks) }
+  return { imports, runtimeImports: program.body.flatMap(runtimeImportOf), bare: blankOut(text, blanks) }
+}
+
+/** With `verbatimModuleSyntax`, `import { type A }` still loads its module. */
+function runtimeImportOf(statement: ESTree.Node): string[] {
+  switch (statement.type) {
+    case 'ImportDeclaration':
+      return statement.importKind === 'type' ? [] : [statement.source.value]
+    case 'ExportNamedDeclaration':
+    case 'ExportAllDeclaration':
+      return statement.exportKind === 'type' || !statement.source ? [] : [statement.source.value]
+    default:
+      return []
+  }
 }
 
 function blankOut(text: string, ranges: readonly { start: number; end: number }[]): string {
