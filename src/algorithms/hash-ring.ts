@@ -1,8 +1,8 @@
 // Consistent hashing: a name belongs to the next member on a ring, so that only a small part moves if members change.
 // Karger et al., "Consistent Hashing and Random Trees", 1997. The positions are those of Ketama, the ring of memcached.
 
+import { md5 } from '@noble/hashes/legacy.js'
 import { utf8Encode } from '../engine/core/bytes.ts'
-import { md5 } from './crypto/md5.ts'
 
 export const ringSize = 2 ** 32
 
@@ -31,6 +31,7 @@ export function membersAfter<Member>(points: readonly RingPoint<Member>[], posit
   return [...distances.keys()].sort((left, right) => distances.get(left)! - distances.get(right)!)
 }
 
+/** MD5 only spreads the names as other Ketama clients do. It protects nothing. */
 function md5Words(name: string): readonly number[] {
   const hash = md5(utf8Encode(name))
   return [0, 4, 8, 12].map(

@@ -1,6 +1,6 @@
 // Checks Marzullo's algorithm, which separates accurate time servers from faulty ones, against worked examples.
 
-import { agreedInterval } from '../../src/protocols/clocks/marzullo.ts'
+import { agreedInterval } from '../../src/protocols/clocks/clock-synchronization.ts'
 import { count, listOf, number, objectOf, parseJson } from './format.ts'
 import { type CaseResult, compareValues, defineTopic } from './topic.ts'
 

@@ -6,9 +6,8 @@ import { type Assignment, allStagesOf, type Stage } from '../../assignments/defi
 import { BadArgument, type ParsedArguments } from '../arguments.ts'
 import type { Command } from '../command-definition.ts'
 import { loadAssignment } from '../grading/assignment-loader.ts'
-import { gradeSubmission, type StageReport } from '../grading/grade-submission.ts'
+import { gradeSubmission, type StageFailure, type StageReport } from '../grading/grade-submission.ts'
 import { languageOf, requirePackageFor } from '../grading/languages.ts'
-import { formatFailure, formatStage, gradescopeResults, totalOf } from '../grading/report-formats.ts'
 import type { ProcessIo } from '../process-io.ts'
 import { readTextFile } from '../read-text-file.ts'
 
@@ -143,4 +142,36 @@ function writing(option: string, path: string, write: () => void): void {
   } catch (error) {
     throw new BadArgument(option, `cannot write '${path}': ${(error as NodeJS.ErrnoException).code}`)
   }
+}
+
+const totalOf = (stages: readonly StageReport[]) => ({
+  score: stages.reduce((sum, { score }) => sum + score, 0),
+  maxScore: stages.reduce((sum, { maxScore }) => sum + maxScore, 0),
+})
+
+function formatStage({ name, title, score, maxScore, failure }: StageReport): string {
+  const heading = `${failure === null ? 'PASS' : 'FAIL'}  ${`${score}/${maxScore}`.padStart(7)}  ${title} (${name})`
+  return failure === null ? heading : `${heading}\n\n${formatFailure(failure).replace(/^(?=.)/gm, '    ')}\n`
+}
+
+const formatFailure = ({ property, explanation, counterexample }: StageFailure): string =>
+  [
+    ...(property === null ? [] : [`Violated property ${property.id}: ${property.description}`]),
+    explanation,
+    ...(counterexample.length === 0 ? [] : ['', 'Counterexample (event, time in ms, node):', ...counterexample]),
+  ].join('\n')
+
+/** Students see this file's contents, so it omits the seed. Plain text keeps a solution's logs from being rendered as HTML. */
+function gradescopeResults(stages: readonly StageReport[], output: string): string {
+  const tests = stages.map(({ title, score, maxScore, failure }, index) => ({
+    number: String(index + 1),
+    name: title,
+    score,
+    max_score: maxScore,
+    status: failure === null ? 'passed' : 'failed',
+    output: failure === null ? '' : formatFailure(failure),
+    output_format: 'text',
+  }))
+  const results = { score: totalOf(stages).score, output, output_format: 'text', stdout_visibility: 'hidden', tests }
+  return `${JSON.stringify(results, null, 2)}\n`
 }

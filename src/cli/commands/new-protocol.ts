@@ -1,11 +1,12 @@
 // `tabswarm new`: creates a protocol that passes its tests at once: a folder of this repository, or a project of its own.
 
+import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { BadArgument } from '../arguments.ts'
 import type { Command } from '../command-definition.ts'
-import { formatFolder } from '../format-source.ts'
 import { copyPackageIfUnpublished, projectFiles } from '../new-project.ts'
 import { moduleExtension, protocolsFolderUrl } from '../protocol-loader.ts'
 import {
@@ -93,3 +94,10 @@ const reservedWords = new Set(
     'static super switch this throw true try typeof var void while with yield await arguments eval'
   ).split(' '),
 )
+
+/** Formats generated files like the rest of the checkout. */
+function formatFolder(folder: string): void {
+  const biome = createRequire(import.meta.url).resolve('@biomejs/biome/bin/biome')
+  const repositoryRoot = fileURLToPath(new URL('../../', protocolsFolderUrl))
+  execFileSync(process.execPath, [biome, 'check', '--write', folder], { cwd: repositoryRoot })
+}

@@ -5,7 +5,6 @@ import { formatValue } from '../../engine/trace/value-formatter.ts'
 import type { PaperFigures, PaperReproduction } from '../../lab/paper-reproduction.ts'
 import { BadArgument } from '../arguments.ts'
 import type { Command } from '../command-definition.ts'
-import { means, standardErrors } from '../mean-and-standard-error.ts'
 import { runTasks } from '../parallel/worker-pool.ts'
 import { createProgressReporter } from '../progress-reporter.ts'
 import { loadLab, protocolNames } from '../protocol-loader.ts'
@@ -89,4 +88,21 @@ async function paperNames(): Promise<string[]> {
     names.push(...papers.map(({ name }) => `${protocol}/${name}`))
   }
   return names
+}
+
+/** Only of figures that every run measured: a mean over some of the runs would be biased. */
+export function means(runs: readonly PaperFigures[]): PaperFigures {
+  const names = Object.keys(runs[0] ?? {}).filter(name => runs.every(run => Object.hasOwn(run, name)))
+  return Object.fromEntries(names.map(name => [name, runs.reduce((sum, run) => sum + run[name]!, 0) / runs.length]))
+}
+
+/** Standard errors of the means; none for a single run. */
+export function standardErrors(runs: readonly PaperFigures[]): PaperFigures {
+  if (runs.length < 2) return {}
+  return Object.fromEntries(
+    Object.entries(means(runs)).map(([name, mean]) => {
+      const squares = runs.reduce((sum, run) => sum + (run[name]! - mean) ** 2, 0)
+      return [name, Math.sqrt(squares / (runs.length - 1) / runs.length)]
+    }),
+  )
 }

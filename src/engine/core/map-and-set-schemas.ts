@@ -1,7 +1,7 @@
 // Schemas for maps and sets. Entries are sorted by encoded key, so that equal collections encode to the same bytes.
 
-import type { ByteReader } from './byte-reader-writer.ts'
-import { isSortedByEncoding, sortByEncoding } from './encoding-order.ts'
+import { type ByteReader, ByteWriter } from './byte-reader-writer.ts'
+import { compareBytes } from './bytes.ts'
 import { failCheck } from './failed-check.ts'
 import { listLengthMax, readItems, record, type Schema } from './schema.ts'
 
@@ -45,4 +45,25 @@ export const setOf = <T>(of: Schema<T>, sizeMax = listLengthMax): Schema<Readonl
 
 function requireAscending<K, T>(key: Schema<K>, keyOf: (item: T) => K, items: T[], from: ByteReader): T[] {
   return isSortedByEncoding(key.write, items, keyOf) ? items : from.fail('keys must be unique and sorted')
+}
+
+type Write<K> = (key: K, to: ByteWriter) => void
+
+function sortByEncoding<K, T>(write: Write<K>, items: readonly T[], keyOf: (item: T) => K): readonly T[] {
+  return items
+    .map(item => ({ item, order: encodeAlone(write, keyOf(item)) }))
+    .sort((left, right) => compareBytes(left.order, right.order))
+    .map(({ item }) => item)
+}
+
+/** Whether the keys are in strictly ascending order, with no duplicates. */
+function isSortedByEncoding<K, T>(write: Write<K>, items: readonly T[], keyOf: (item: T) => K): boolean {
+  const encoded = items.map(item => encodeAlone(write, keyOf(item)))
+  return encoded.every((bytes, index) => index === 0 || compareBytes(encoded[index - 1]!, bytes) < 0)
+}
+
+function encodeAlone<K>(write: Write<K>, key: K): Uint8Array {
+  const to = new ByteWriter()
+  write(key, to)
+  return to.finish()
 }

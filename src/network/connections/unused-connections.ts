@@ -2,8 +2,8 @@
 // a tunnel or one of the page's 500 peer connections.
 
 import type { Connection } from '@libp2p/interface'
+import { groupBy } from '../../engine/core/group-by.ts'
 import { stepTimeoutMs } from '../async/handshake-deadline.ts'
-import { evictable } from '../limits/eviction.ts'
 import { roomMembersMax } from '../network-adapters/network-adapter.ts'
 
 /** The dialing peer has given up by then, unless the handshake was slow too. */
@@ -34,9 +34,12 @@ export class UnusedConnections {
       if (!unused.includes(connection)) kept.delete(connection)
       else if (nowMs >= expiresMs) close(connection)
     }
-    while (kept.size > unusedConnectionsMax) {
-      const [oldest] = kept.keys()
-      close(evictable(kept.keys(), ({ remotePeer }): string | null => remotePeer.toString(), null)[0] ?? oldest!)
-    }
+    while (kept.size > unusedConnectionsMax) close(oldestOfGreediestPeer(kept.keys()))
   }
+}
+
+/** Evicting from the peer that has the most means that no peer needs its own limit, and none can lock the others out. */
+function oldestOfGreediestPeer(oldestFirst: Iterable<Connection>): Connection {
+  const byPeer = groupBy(oldestFirst, ({ remotePeer }) => remotePeer.toString())
+  return [...byPeer.values()].sort((left, right) => right.length - left.length)[0]![0]!
 }

@@ -3,8 +3,9 @@
 
 import { type Message, StrictSign, TopicValidatorResult } from '@chainsafe/libp2p-gossipsub'
 import { RPC } from '@chainsafe/libp2p-gossipsub/message'
+import { publicKeyFromProtobuf } from '@libp2p/crypto/keys'
 import type { PeerId as Libp2pPeerId, PrivateKey } from '@libp2p/interface'
-import { peerIdFromString } from '@libp2p/peer-id'
+import { peerIdFromPublicKey, peerIdFromString } from '@libp2p/peer-id'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { assert } from '../../engine/core/assert.ts'
 import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
@@ -17,7 +18,6 @@ import { DetachedGossipsub } from '../libp2p/internals/detached-gossipsub.ts'
 import { arrayOverheadBytes } from '../limits/array-overhead.ts'
 import { TimeSlice } from '../limits/time-slice.ts'
 import { type Announcement, announcement, gossipRpcBytesMax } from '../messaging/messages.ts'
-import { peerIdOfMultihash } from './author-id.ts'
 import { FailureDetector, type FailureDetectorOptions } from './failure-detector.ts'
 import { OutboundLink } from './outbound-link.ts'
 
@@ -275,3 +275,25 @@ function authorOf(message: Message): PeerId {
 }
 
 const noBytes = new Uint8Array(0)
+
+/** Each message arrives several times, and encoding an ID takes a sixth as long as verifying a signature. */
+const peerIdsByMultihash = new Map<string, PeerId>()
+const cachedPeerIdsMax = 1024
+/** Any other encoding of a key would give its owner a second ID, and parsing an RSA key can take seconds. */
+const ed25519Multihash = /^002408011220.{64}$/
+
+/**
+ * Reads a message's author, before its signature is verified. An Ed25519 peer's multihash is a two-byte prefix followed
+ * by its public key.
+ */
+export function peerIdOfMultihash(bytes: Uint8Array): PeerId {
+  const key = toHex(bytes)
+  const cached = peerIdsByMultihash.get(key)
+  if (cached !== undefined) return cached
+  if (!ed25519Multihash.test(key)) throw new Error('author: expected an Ed25519 key')
+  const author = peerIdFromPublicKey(publicKeyFromProtobuf(bytes.subarray(2)))
+  const id = peerId(author.toString())
+  if (peerIdsByMultihash.size === cachedPeerIdsMax) peerIdsByMultihash.clear()
+  peerIdsByMultihash.set(key, id)
+  return id
+}

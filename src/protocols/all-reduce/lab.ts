@@ -1,12 +1,17 @@
 // The all-reduce lab, with its mutants and display names.
 
-import { defaultFaultSchedule, defineLab, type Mutant, msg } from '../../protocol.ts'
+import { defaultFaultSchedule, defineLab, type MainAction, type Mutant, msg } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
-import { mainActions } from './main-actions.ts'
 import { add } from './perceptron.ts'
 import { properties } from './properties.ts'
-import { type AllReduceDecisions, type AllReduceOptions, allReduce } from './protocol.ts'
-import { scenarios } from './scenarios.ts'
+import {
+  type AllReduceDecisions,
+  type AllReduceNode,
+  type AllReduceOptions,
+  allReduce,
+  examplesMax,
+} from './protocol.ts'
+import { digits, scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<AllReduceOptions, AllReduceDecisions>[] = [
   {
@@ -41,6 +46,32 @@ const mutants: readonly Mutant<AllReduceOptions, AllReduceDecisions>[] = [
     scenario: 'around-the-ring',
     decisions: { firstRoundOfExample: round => round },
   },
+]
+
+const mainActions: readonly MainAction<AllReduceNode>[] = [
+  {
+    label: msg('Add a training example'),
+    target: ({ saved }) => saved.examples.length < examplesMax,
+    request: 'draw',
+    values({ nodes }) {
+      const digit = [...nodes.values()].flatMap(({ saved }) => saved.examples).length % digits.length
+      return { pixels: digits[digit], digit }
+    },
+    describeResponse: (_response, { digit }) => ({
+      sentence: msg('This worker trains on a {digit} from the next round on.', { digit }),
+    }),
+  },
+  {
+    label: msg('Classify a digit'),
+    request: 'recognise',
+    // Another worker's example shows what this one has learned through all-reduce.
+    values: ({ id, nodes }) => ({
+      pixels:
+        [...nodes].flatMap(([other, { saved }]) => (other === id ? [] : saved.examples)).at(-1)?.pixels ?? digits[1],
+    }),
+    describeResponse: digit => ({ sentence: msg('The model classifies the image as a {digit}.', { digit }) }),
+  },
+  { label: msg('Crash a worker'), fault: 'crash', isToggle: true },
 ]
 
 export default defineLab({

@@ -1,9 +1,9 @@
 // The Byzantine generals lab, with its mutants and display names.
 
-import { defineLab, type Mutant, msg } from '../../protocol.ts'
+import { type ClusterView, defineLab, type Mutant, msg, type Text } from '../../protocol.ts'
 import type { GeneralDecisions } from './decision-functions.ts'
 import { diagram, names } from './diagram.ts'
-import { outcomeOf } from './outcome.ts'
+import type { General } from './node-state.ts'
 import { properties, synchronousRounds } from './properties.ts'
 import { type ByzantineGeneralsOptions, byzantineGenerals, isByzantine, isTwoGenerals, options } from './protocol.ts'
 import { oralByzantineActions, scenarios, signedByzantineActions } from './scenarios.ts'
@@ -60,6 +60,28 @@ const mutants: readonly Mutant<ByzantineGeneralsOptions, GeneralDecisions>[] = [
     },
   },
 ]
+
+/** Whether the loyal generals agreed, and on what. Null until all those that are still taking part have decided. */
+function outcomeOf(cluster: ClusterView<General>): Text | null {
+  const loyal = cluster.members.filter(peer => cluster.isHonest(peer))
+  const generals = loyal.flatMap(peer => cluster.node(peer) ?? [])
+  const hasDecided = ({ role, obeyed }: General) => obeyed !== null || role === 'late'
+  if (!generals.every(hasDecided) || !generals.some(({ role }) => role === 'lieutenant')) return null
+  const attack = generals.filter(({ obeyed }) => obeyed === 'attack').length
+  const retreat = generals.filter(({ obeyed }) => obeyed === 'retreat').length
+  if (attack > 0 && retreat > 0)
+    return msg('The loyal generals are split: {attack} for attack and {retreat} for retreat.', { attack, retreat })
+  const traitors = cluster.members.length - loyal.length
+  return attack > 0
+    ? msg(
+        'The loyal generals agree to attack{traitors, plural, =0 {} one {, despite the traitor} other {, despite {traitors} traitors}}.',
+        { traitors },
+      )
+    : msg(
+        'The loyal generals agree to retreat{traitors, plural, =0 {} one {, despite the traitor} other {, despite {traitors} traitors}}.',
+        { traitors },
+      )
+}
 
 export default defineLab({
   title: 'Byzantine generals',

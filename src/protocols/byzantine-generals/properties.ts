@@ -2,7 +2,6 @@
 // generals.
 
 import { type ClusterView, digest, emitted, msg, type PeerId, propertiesFor } from '../../protocol.ts'
-import { messagesMax } from './message-complexity.ts'
 import type { General } from './node-state.ts'
 import { type ByzantineGeneralsOptions, isByzantine, isTwoGenerals } from './protocol.ts'
 import type { ByzantineGenerals, CommanderOrder } from './schemas.ts'
@@ -182,3 +181,25 @@ function obeyedOrders(
 
 const receivedOrders = (general: General | undefined): ReadonlySet<CommanderOrder> =>
   new Set([...(general?.ordersByPath.values() ?? []), ...(general?.signedOrders.map(({ order }) => order) ?? [])])
+
+/**
+ * The maximum number of messages that a loyal general sends. In OM(m), a lieutenant relays along every path to every
+ * general not yet on it (§3). In SM(m), it relays each order once.
+ */
+function messagesMax(
+  role: General['role'],
+  generals: number,
+  { algorithm, m }: Pick<ByzantineGeneralsOptions, 'algorithm' | 'm'>,
+): number {
+  if (algorithm === 'twoGenerals')
+    return role === 'commander' ? (generals - 1) * (1 + Math.floor(m / 2)) : Math.ceil(m / 2)
+  if (role === 'commander') return generals - 1
+  if (algorithm === 'signed') return 2 * (generals - 2)
+  let paths = 1
+  let messages = 0
+  for (let round = 1; round <= m; round++) {
+    messages += paths * (generals - 1 - round)
+    paths *= generals - 1 - round
+  }
+  return messages
+}

@@ -2,7 +2,6 @@
 // bound a clock's drift (TrueTime).
 
 import { majority } from '../../algorithms.ts'
-import { agreedInterval } from './marzullo.ts'
 
 /** The four timestamps of a request and its reply. The middle two come from the other clock. */
 export interface Exchange {
@@ -52,4 +51,23 @@ export function agreedOffset(offsets: readonly ClockDifference[]): ClockDifferen
     offsets.map(({ offsetMs, errorMaxMs }) => ({ low: offsetMs - errorMaxMs, high: offsetMs + errorMaxMs })),
   )
   return { offsetMs: (low + high) / 2, errorMaxMs: (high - low) / 2, sourceCount }
+}
+
+interface Interval {
+  readonly low: number
+  readonly high: number
+}
+
+/**
+ * Marzullo's algorithm separates accurate time sources from faulty ones ("Maintaining the Time in a Distributed System",
+ * 1984). It finds the interval that the most sources overlap, which always starts at some source's lower bound.
+ */
+export function agreedInterval(sources: readonly Interval[]): Interval & { readonly sourceCount: number } {
+  let best = { low: 0, high: 0, sourceCount: 0 }
+  for (const { low } of sources) {
+    const agreeing = sources.filter(source => source.low <= low && low <= source.high)
+    if (agreeing.length > best.sourceCount)
+      best = { low, high: Math.min(...agreeing.map(({ high }) => high)), sourceCount: agreeing.length }
+  }
+  return best
 }

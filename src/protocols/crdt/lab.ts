@@ -5,7 +5,8 @@ import { type Challenge, churnFaultSchedule, defineLab, type MainAction, msg } f
 import { diagram, names } from './diagram.ts'
 import { mutants } from './mutants.ts'
 import type { CrdtNode } from './node-state.ts'
-import { properties } from './properties.ts'
+import { convergenceProperties } from './properties/convergence.ts'
+import { deliveryProperties } from './properties/operation-delivery.ts'
 import { crdt, replicationModes } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
@@ -83,7 +84,7 @@ export default defineLab({
   diagram,
   names,
   nodeView: () => import('./view.ts'),
-  properties,
+  properties: [...convergenceProperties, ...deliveryProperties],
   mutants,
   mainActions: [
     { ...insertion, label: msg('Type your name') },

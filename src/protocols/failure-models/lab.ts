@@ -1,10 +1,9 @@
 // The failure models lab compares five broadcast algorithms.
 
-import { defaultFaultSchedule, defineLab, type Mutant, msg } from '../../protocol.ts'
+import { defaultFaultSchedule, defineLab, type MainAction, type Mutant, msg } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
-import { mainActions } from './main-actions.ts'
 import { properties } from './properties.ts'
-import { type BroadcastDecisions, type BroadcastOptions, failureModels } from './protocol.ts'
+import { type BroadcastDecisions, type BroadcastNode, type BroadcastOptions, failureModels } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<BroadcastOptions, BroadcastDecisions>[] = [
@@ -48,6 +47,20 @@ const mutants: readonly Mutant<BroadcastOptions, BroadcastDecisions>[] = [
     demonstration: { scenario: 'invented-alarm' },
     decisions: { reportsNeeded: () => 1 },
   },
+]
+
+const reasons = ['flood', 'storm', 'fire']
+
+const mainActions: readonly MainAction<BroadcastNode>[] = [
+  {
+    label: msg('Broadcast an alarm'),
+    request: 'broadcast',
+    // Consecutive alarms differ, so that the diagram shows who has delivered the new one.
+    values: ({ id, node }) => ({ reason: reasons[(node.saved.instances.get(id)?.number ?? 0) % reasons.length] }),
+    describeResponse: () => ({ sentence: msg('The broadcast has started. Watch which nodes deliver it.') }),
+  },
+  { label: msg('Drop a node’s messages'), fault: 'cut' },
+  { label: msg('Crash a node'), fault: 'crash', isToggle: true },
 ]
 
 export default defineLab({

@@ -1,10 +1,16 @@
 // This lab demonstrates the eight fallacies of distributed computing.
 
-import { defineLab, type Mutant, msg } from '../../protocol.ts'
+import { defineLab, type MainAction, type Mutant, msg } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
-import { mainActions } from './main-actions.ts'
 import { properties } from './properties.ts'
-import { type FallaciesDecisions, type FallaciesOptions, fallacies, fallaciesProtocol } from './protocol.ts'
+import {
+  type FallaciesDecisions,
+  type FallaciesNode,
+  type FallaciesOptions,
+  fallacies,
+  fallaciesProtocol,
+  subjects,
+} from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<FallaciesOptions, FallaciesDecisions>[] = [
@@ -96,6 +102,22 @@ const mutants: readonly Mutant<FallaciesOptions, FallaciesDecisions>[] = [
     demonstration: { scenario: 'busy-wall', seed: 9, hasRandomFaults: true },
     afterRestart: saved => (saved.type === 'owner' ? { ...saved, isPrivate: false } : saved),
   },
+]
+
+const isSharing = (node: FallaciesNode) => node.role === 'owner' && !node.saved.isPrivate
+
+const mainActions: readonly MainAction<FallaciesNode>[] = [
+  {
+    label: msg('Take a new photo'),
+    target: isSharing,
+    request: 'takePhoto',
+    values: ({ node }) => ({
+      subject: subjects[node.role === 'owner' ? (subjects.indexOf(node.saved.subject) + 1) % subjects.length : 0],
+    }),
+    describeResponse: () => ({ sentence: msg('The photo is saved on the laptop. The server has yet to fetch it.') }),
+  },
+  { label: msg('Drop a laptop’s messages'), target: isSharing, fault: 'cut' },
+  { label: msg('Pause a laptop'), target: isSharing, fault: 'pause' },
 ]
 
 export default defineLab({

@@ -1,10 +1,15 @@
 // The master-worker lab, with its mutants and display names.
 
-import { defineLab, type Mutant, msg } from '../../protocol.ts'
+import { defineLab, type MainAction, type Mutant, msg } from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
-import { mainActions } from './main-actions.ts'
+import { viewNames } from './fractal.ts'
 import { properties } from './properties.ts'
-import { type MasterWorkerDecisions, type MasterWorkerOptions, masterWorker } from './protocol.ts'
+import {
+  type MasterWorkerDecisions,
+  type MasterWorkerNode,
+  type MasterWorkerOptions,
+  masterWorker,
+} from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions>[] = [
@@ -64,6 +69,25 @@ const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions>[] = [
     scenario: 'equal-shares',
     decisions: { shareOf: (tile, count) => tile % Math.max(1, count - 1) },
   },
+]
+
+const busyWorker = (node: MasterWorkerNode) => node.role === 'worker' && Number(node.current !== null)
+
+const mainActions: readonly MainAction<MasterWorkerNode>[] = [
+  {
+    label: msg('Render an image'),
+    // The master runs one job at a time.
+    target: node => node.role === 'master' && node.image?.requestId == null,
+    request: 'draw',
+    values: ({ node }) => ({
+      view: viewNames[
+        node.role === 'master' && node.image ? (viewNames.indexOf(node.image.view) + 1) % viewNames.length : 0
+      ],
+    }),
+    describeResponse: () => ({ sentence: msg('The image is complete: the workers have finished every task.') }),
+  },
+  { label: msg('Pause a worker'), target: busyWorker, fault: 'pause' },
+  { label: msg('Crash a worker'), target: busyWorker, fault: 'crash', isToggle: true },
 ]
 
 export default defineLab({

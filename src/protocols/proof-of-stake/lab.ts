@@ -5,7 +5,9 @@ import { type Challenge, defaultFaultSchedule, defineLab, msg } from '../../prot
 import { diagram, names } from './diagram.ts'
 import { stateOf } from './local-chain.ts'
 import { mutants } from './mutants.ts'
-import { properties } from './properties.ts'
+import { blockProperties } from './properties/blocks.ts'
+import { finalityProperties } from './properties/finality.ts'
+import { livenessProperties } from './properties/liveness.ts'
 import { proofOfStake } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
@@ -67,7 +69,7 @@ export default defineLab({
   diagram,
   names,
   baseScenario: 'four-validators',
-  properties,
+  properties: [...finalityProperties, ...livenessProperties, ...blockProperties],
   mutants,
   mainActions: [
     {

@@ -5,7 +5,8 @@ import { defaultFaultSchedule, defineLab, msg, type Text } from '../../protocol.
 import { diagram, names } from './diagram.ts'
 import { workAtOnceMax } from './mining.ts'
 import { mutants } from './mutants.ts'
-import { properties } from './properties.ts'
+import { blockProperties } from './properties/blocks.ts'
+import { paymentProperties } from './properties/payments.ts'
 import { type ProofOfWorkNode, proofOfWork } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 import { wallet } from './wallet.ts'
@@ -62,7 +63,7 @@ export default defineLab({
   hasMiners: true,
   diagram,
   names,
-  properties,
+  properties: [...blockProperties, ...paymentProperties],
   mutants,
   mainActions: [
     {

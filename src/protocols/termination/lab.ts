@@ -1,8 +1,15 @@
 // The termination detection lab, with its mutants and display names.
 
-import { type ClusterView, defaultFaultSchedule, defineLab, type Mutant, msg, type Text } from '../../protocol.ts'
+import {
+  type ClusterView,
+  defaultFaultSchedule,
+  defineLab,
+  type MainAction,
+  type Mutant,
+  msg,
+  type Text,
+} from '../../protocol.ts'
 import { diagram, names } from './diagram.ts'
-import { mainActions } from './main-actions.ts'
 import { properties } from './properties.ts'
 import {
   first,
@@ -58,6 +65,25 @@ function outcomeOf(cluster: ClusterView<TerminationNode>): Text | null {
     ? msg('The initiator announced termination too early: there is still work in progress or in transit.')
     : msg('The initiator has announced termination, and every running node is passive.')
 }
+
+const mainActions: readonly MainAction<TerminationNode>[] = [
+  {
+    label: msg('Send work to another node'),
+    // Only an active node may send work, and the busiest one is the least likely to turn passive first.
+    target: ({ saved }, _id, { members }) => members.length > 1 && saved.tasks > 0 && saved.tasks,
+    request: 'sendWork',
+    values({ id, members, nodes }) {
+      const [peer] = members
+        .filter(other => other !== id)
+        .sort((left, right) => (nodes.get(left)?.saved.tasks ?? 0) - (nodes.get(right)?.saved.tasks ?? 0))
+      return { peer, tasks: 3 }
+    },
+    describeResponse: (_response, { peer }) => ({
+      sentence: msg('Three tasks are in transit to {peer}, which will be active until it has finished them.', { peer }),
+    }),
+  },
+  { label: msg('Pause a node'), fault: 'pause' },
+]
 
 export default defineLab({
   title: 'Termination detection',

@@ -16,6 +16,7 @@ import { memoryStorage } from '../../storage/memory.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
 import { nodesOn } from '../cluster/manifest.ts'
 import { createCluster, joinCluster } from '../cluster/open-cluster.ts'
+import type { ClusterPermissions } from '../cluster/options.ts'
 import { automaticNodesMax, LabClusterConfigReader, nodeCountFor } from '../live-lab/cluster-config.ts'
 import {
   LabCluster,
@@ -27,10 +28,9 @@ import {
 import { pageMiner } from '../mining/page-miner.ts'
 import { rolesIn } from './available-roles.ts'
 import { ClassFaults } from './class-faults.ts'
-import { classPermissions } from './class-permissions.ts'
 import type { ClassSession } from './class-session.ts'
-import { clusterNameOf, isSplit } from './groups.ts'
-import type { Lesson, LiveRuns, RunAttributes } from './lesson.ts'
+import { clusterNameOf, groupOf, isSplit } from './groups.ts'
+import { type Lesson, type LiveRuns, mayUseLab, type RunAttributes, roleOf } from './lesson.ts'
 import { NodePlayer, pacedForPeople } from './node-player.ts'
 import type { SummaryNode } from './run-summary.ts'
 import { type ClassWords, studentNameOf } from './student-names.ts'
@@ -319,4 +319,18 @@ async function waitForHosts({ room, session, hosts, signal }: ClassClusterOption
   const isConnected = () => hosts.every(host => host === room.self || room.peers.has(host))
   while (!isConnected() && session.summary === null && performance.now() < untilMs && !signal.aborted)
     await sleep(connectPollMs, signal)
+}
+
+/** The permissions follow from the instructor's lesson and roster, so a student cannot grant any. */
+export function classPermissions(lesson: () => Lesson, runId: string): ClusterPermissions {
+  const isInstructor = (peer: PeerId) => lesson().instructors.includes(peer)
+  const isInGroup = (peer: PeerId) => !isSplit(lesson()) || groupOf(lesson(), peer)?.runId === runId
+  return {
+    mayStart: isInstructor,
+    mayJoin: isInGroup,
+    // A network adversary may disturb links, but not nodes.
+    mayInject: (peer, fault) =>
+      isInstructor(peer) || (isInGroup(peer) && !('node' in fault) && roleOf(lesson(), peer) === 'adversary'),
+    mayRequest: peer => isInstructor(peer) || (isInGroup(peer) && mayUseLab(lesson(), peer)),
+  }
 }

@@ -19,7 +19,6 @@ import { dhtOptions, type dhtWidgetOptions } from '../node/protocol-options.ts'
 import { type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
 import { canReach, type NodeMembership, reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import type { DhtChannel } from './distributed-hash-table.ts'
-import { OpenPut } from './open-put.ts'
 
 export const messageSchema = schemasOf(kademlia().schema).message
 
@@ -119,4 +118,34 @@ function checkedKey(key: string): string {
   const { length } = new TextEncoder().encode(key)
   if (length > 0 && length <= dhtKeyBytesMax) return text.check(key, 'key')
   throw new Error(`key: expected 1 to ${dhtKeyBytesMax} bytes, got ${length}`)
+}
+
+export type StoreMessage = Extract<Message<Kademlia>, { type: 'store' }>
+
+/** Collects the confirmations of all of a value's replicas. The protocol itself waits only for the first. */
+class OpenPut {
+  readonly holders = new Set<PeerId>()
+  readonly #copy: { readonly key: string; readonly value: string }
+  readonly #openCalls = new Map<number, PeerId>()
+  #allReplied = () => {}
+
+  constructor(copy: { readonly key: string; readonly value: string }) {
+    this.#copy = copy
+  }
+
+  handleStore(to: PeerId, { key, version, callId }: StoreMessage): void {
+    if (key === this.#copy.key && version.value === this.#copy.value) this.#openCalls.set(callId, to)
+  }
+
+  handleReply(from: PeerId, { callId, response }: Extract<Message<Kademlia>, { type: 'storeReply' }>): void {
+    if (this.#openCalls.get(callId) !== from) return
+    this.#openCalls.delete(callId)
+    if (response) this.holders.add(from)
+    if (this.#openCalls.size === 0) this.#allReplied()
+  }
+
+  async repliesReceived(timeoutMs: number): Promise<void> {
+    if (this.#openCalls.size === 0) return
+    await waitAtMost(timeoutMs, new Promise<void>(resolve => (this.#allReplied = resolve)))
+  }
 }

@@ -1,16 +1,18 @@
 // Generates a state's successors, one for each possible delivery, timer, request, crash, restart and Byzantine action.
 
-import { unreachable } from '../../core/assert.ts'
+import { assert, unreachable } from '../../core/assert.ts'
 import { MemberList } from '../../core/cluster-members.ts'
+import { isWellFormed } from '../../core/codec.ts'
 import type { PeerId, RequestId } from '../../core/ids.ts'
 import type { Effect, Input, Job, JobDefinition, Protocol, ProtocolSchema, Request } from '../../core/protocol.ts'
 import { deriveSeed, type RandomState, SeededRandom } from '../../core/seeded-random.ts'
 import { deepClone } from '../../core/state-value.ts'
 import { StepContext, step } from '../../core/step.ts'
+import type { ByzantineAction } from '../../faults/byzantine-action.ts'
+import { byzantineTransform, signatureOf } from '../../faults/byzantine-node.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { MessageLostTraceEvent, TraceEvent } from '../../trace/event.ts'
 import type { ExplorationBounds } from './bounds.ts'
-import { byzantineVariants } from './byzantine-variants.ts'
 import { type ClusterState, type HostState, isSamePart, type PendingInput, statePart } from './cluster-state.ts'
 import { StepError } from './step-error.ts'
 
@@ -336,3 +338,30 @@ const faultEvent = <V extends ProtocolSchema>(state: ClusterState<V, unknown>, f
   cause: null,
   fault,
 })
+
+/** The number of variants is exponential in the number of messages that a step sends. */
+const variantsMax = 65_536
+
+/**
+ * Enumerates the possible effects of a Byzantine node's step by applying each given action to each message. Malformed
+ * messages are omitted, because real peers would reject them.
+ */
+function byzantineVariants<V extends ProtocolSchema>(
+  protocol: Protocol<V, any>,
+  self: PeerId,
+  honest: readonly Effect<V>[],
+  actions: readonly (readonly ByzantineAction[])[],
+): readonly (readonly Effect<V>[])[] {
+  const replays = actions.some(together => together.some(({ type }) => type === 'replay'))
+  assert(!replays, 'the model checker does not support the replay action, because it does not track sent messages')
+  const alphabet = actions.map(together => byzantineTransform(protocol.schema, together, signatureOf(protocol, self)))
+  const isAccepted = (effect: Effect<V>) => effect.type !== 'send' || isWellFormed(protocol.schema, effect.message)
+  let variants: readonly (readonly Effect<V>[])[] = [[]]
+  for (const effect of honest) {
+    const ways =
+      effect.type === 'send' ? alphabet.map(transform => transform([effect], new Map()).filter(isAccepted)) : [[effect]]
+    variants = variants.flatMap(before => ways.map(way => [...before, ...way]))
+    assert(variants.length <= variantsMax, `a step can have at most ${variantsMax} variants`)
+  }
+  return variants
+}

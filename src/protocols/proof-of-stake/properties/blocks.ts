@@ -1,14 +1,14 @@
 // Properties of blocks: who may propose them, which branch a node follows, and how balances change.
 
 import { type BlockHash, blockHashBytes } from '../../../algorithms.ts'
-import { emitted, expiredTimer, msg, propertiesFor } from '../../../protocol.ts'
+import { emitted, expiredTimer, groupBy, msg, propertiesFor } from '../../../protocol.ts'
+import { branchTo } from '../block-tree.ts'
 import { hashOfBlock, isSignedVote } from '../block-validation.ts'
-import { activeStakes, enterSlot, epochOf, proposerOf } from '../chain-state.ts'
+import { activeStakes, type ConsensusParameters, enterSlot, epochOf, proposerOf } from '../chain-state.ts'
 import type { ProofOfStakeNode } from '../node-state.ts'
 import type { ProofOfStakeOptions } from '../options.ts'
-import type { ChainState, ProofOfStake, Transaction } from '../schemas.ts'
+import type { ChainState, ProofOfStake, Transaction, Vote } from '../schemas.ts'
 import { transactionBytes } from '../transactions.ts'
-import { heaviestBranch } from './heaviest-branch.ts'
 import { isAncestor, knownBlocks, newBlocks, parametersOf } from './known-blocks.ts'
 
 const { safetyAfterStep, reachabilityAfterStep } = propertiesFor<ProofOfStake, ProofOfStakeNode, ProofOfStakeOptions>()
@@ -175,3 +175,37 @@ export const blockProperties = [
     check: (_options, { effects }) => emitted(effects, 'changedBranch').length > 0,
   }),
 ]
+
+/** A slow, direct implementation of LMD-GHOST, against which the protocol's fork choice is checked. */
+function heaviestBranch(
+  { tree, head, justified, votes }: ProofOfStakeNode,
+  parameters: ConsensusParameters,
+): BlockHash {
+  const possible = new Set<BlockHash>()
+  for (const [tip, { state }] of tree) {
+    if (state.justified.at(-1)!.epoch < justified.epoch) continue
+    for (let at: BlockHash | undefined = tip; at !== undefined && !possible.has(at); at = tree.get(at)?.block?.parent)
+      possible.add(at)
+  }
+  const children = groupBy(tree.keys(), hash => tree.get(hash)!.block?.parent)
+  const stakes = activeStakes((tree.get(justified.hash) ?? tree.get(head)!).state, parameters)
+  const voted = stakes.flatMap(([name, stake]) => {
+    const newest = (votes.votes.get(name) ?? []).reduce<Vote | null>(
+      (best, vote) => (best !== null && best.target.epoch >= vote.target.epoch ? best : vote),
+      null,
+    )
+    if (newest === null || votes.evidence.has(name)) return []
+    return [{ branch: new Set(branchTo(tree, newest.head).map(({ hash }) => hash)), stake }]
+  })
+  const weightOf = (hash: BlockHash) =>
+    voted.reduce((sum, { branch, stake }) => sum + (branch.has(hash) ? stake : 0), 0)
+  let at = tree.has(justified.hash) ? justified.hash : [...tree.keys()][0]!
+  for (;;) {
+    const next = (children.get(at) ?? []).filter(child => possible.has(child))
+    if (next.length === 0) return at
+    at = next.reduce((best, child) => {
+      const difference = weightOf(child) - weightOf(best)
+      return difference > 0 || (difference === 0 && child > best) ? child : best
+    })
+  }
+}

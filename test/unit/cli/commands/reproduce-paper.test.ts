@@ -1,7 +1,7 @@
 // Checks that our measurements and their standard errors are printed next to the published figures.
 
 import { describe, expect, test } from 'vitest'
-import { means, standardErrors } from '../../../../src/cli/mean-and-standard-error.ts'
+import { means, standardErrors } from '../../../../src/cli/commands/reproduce-paper.ts'
 import { runCommand } from '../run-command.ts'
 
 test('prints measured figures next to the published ones', async () => {

@@ -1,10 +1,11 @@
 // Gossipsub among members connected in a line or a ring, whose messages the test delivers.
 
+import { generateKeyPair as generateKeyPairOfType } from '@libp2p/crypto/keys'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { nextTask } from '../../../../src/network/async/sleep.ts'
 import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import { type GossipNetwork, openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
+import { type GossipNetwork, openGossipNetwork, peerIdOfMultihash } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { nameBytesMax, payloadBytesMax, roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { assertMessageFits } from '../../../../src/network/network-adapters/network-adapter.ts'
@@ -138,4 +139,10 @@ describe('gossipsub', () => {
       `${line[0]!.self} 2`,
     ])
   })
+})
+
+it('accepts only an Ed25519 key as the author of a message', async () => {
+  const [key, other] = [await generateKeyPair(), await generateKeyPairOfType('secp256k1')]
+  expect(peerIdOfMultihash(key.publicKey.toMultihash().bytes)).toBe(peerIdOfKey(key))
+  expect(() => peerIdOfMultihash(other.publicKey.toMultihash().bytes)).toThrow('expected an Ed25519 key')
 })

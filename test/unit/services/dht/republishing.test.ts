@@ -5,8 +5,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { decode, encode } from '../../../../src/engine/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { messageSchema, RoomKademlia } from '../../../../src/services/dht/kademlia.ts'
-import type { StoreMessage } from '../../../../src/services/dht/open-put.ts'
+import { messageSchema, RoomKademlia, type StoreMessage } from '../../../../src/services/dht/kademlia.ts'
 import { dhtOptions } from '../../../../src/services/node/protocol-options.ts'
 
 const { bucketSize: replicationFactor, republishRate, lifetimeMs: valueLifetimeMs } = dhtOptions
