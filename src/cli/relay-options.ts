@@ -52,7 +52,7 @@ export const relayOptions: CommandOptions = {
   },
 }
 
-export function parseRelayOptions(args: ParsedArguments, environment: NodeJS.ProcessEnv = process.env): RelaySettings {
+export function parseRelayOptions(args: ParsedArguments): RelaySettings {
   if (args.positionals.length > 0) throw new BadArgument('relay', `expected options only, got '${args.positionals[0]}'`)
   const port = args.integerOption('port', 0, 65_535) ?? relayDefaultPort
   return {
@@ -63,7 +63,7 @@ export function parseRelayOptions(args: ParsedArguments, environment: NodeJS.Pro
     isBehindProxy: args.has('behind-proxy'),
     hasFailover: args.has('failover'),
     allowedOrigins: parseOrigins(args.repeatedOption('origin')),
-    identityFile: args.textOption('identity') ?? defaultIdentityFile(port, environment),
+    identityFile: args.textOption('identity') ?? defaultIdentityFile(port),
     tls: parseTlsFiles(args.textOption('tls-cert'), args.textOption('tls-key')),
     isJson: args.has('json'),
   }
@@ -97,9 +97,9 @@ function parseOrigins(texts: readonly string[]): readonly string[] | null {
 }
 
 /** One key per port, so that two relays on one machine are two peers. With port 0 each start is a new peer. */
-function defaultIdentityFile(port: number, { XDG_STATE_HOME }: NodeJS.ProcessEnv): string | null {
+function defaultIdentityFile(port: number): string | null {
   if (port === 0) return null
-  return join(XDG_STATE_HOME || join(homedir(), '.local', 'state'), 'tabswarm', `relay-${port}.key`)
+  return join(process.env.XDG_STATE_HOME || join(homedir(), '.local', 'state'), 'tabswarm', `relay-${port}.key`)
 }
 
 function parseTlsFiles(certFile: string | null, keyFile: string | null): RelaySettings['tls'] {

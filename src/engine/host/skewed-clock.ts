@@ -10,11 +10,6 @@ export class SkewedClock {
   #lastChangeUs = 0
   #driftPerMillion = 0
 
-  /** Whether the clock has neither skew nor drift. */
-  get isExact(): boolean {
-    return this.#lastReadingUs === this.#lastChangeUs && this.#driftPerMillion === 0
-  }
-
   read(nowUs: number): Milliseconds {
     return Math.floor(this.#readUs(nowUs) / 1000)
   }

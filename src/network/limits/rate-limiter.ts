@@ -78,10 +78,6 @@ export class RateLimiter<Sender> {
     this.#buckets.get(sender)?.refund(amount)
   }
 
-  waitMsFor(sender: Sender, amount: number, nowMs: number): number {
-    return this.#bucketOf(sender, nowMs).waitMsFor(amount, nowMs)
-  }
-
   #bucketOf(sender: Sender, nowMs: number): TokenBucket {
     const bucket = this.#buckets.get(sender) ?? this.#createBucket(nowMs)
     setAsLatest(this.#buckets, sender, bucket, limitedSendersMax)

@@ -38,10 +38,6 @@ export class MiningPool {
     this.#restFactor = restFactor
   }
 
-  get workerCount(): number {
-    return this.#workers.length
-  }
-
   /** The header with the first nonce whose hash meets the target. Null if there is none, or if the search was stopped. */
   mine(header: BlockHeader, options: MiningOptions = {}): Promise<BlockHeader | null> {
     return new Promise(resolve => {

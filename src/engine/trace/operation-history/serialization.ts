@@ -12,13 +12,13 @@ const byteOrderMark = '\ufeff'
 
 export type HistoryFormat = 'json-lines' | 'jepsen'
 
-/** Detects the format unless one is given. Throws a `MalformedHistoryError` that names the line and field. */
-export function parseHistory(text: string, options: { readonly format?: HistoryFormat } = {}): OperationHistory {
+/** Detects the format. Throws a `MalformedHistoryError` that names the line and field. */
+export function parseHistory(text: string): OperationHistory {
   if (text.length > historyTextLengthMax) {
     throw new MalformedHistoryError(1, 'history', `at most ${historyTextLengthMax} characters`, text.length)
   }
   const withoutByteOrderMark = text.startsWith(byteOrderMark) ? text.slice(byteOrderMark.length) : text
-  const format = options.format ?? detectFormat(withoutByteOrderMark)
+  const format = detectFormat(withoutByteOrderMark)
   return format === 'jepsen' ? parseJepsenHistory(withoutByteOrderMark) : parseJsonLinesHistory(withoutByteOrderMark)
 }
 

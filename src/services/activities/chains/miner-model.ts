@@ -25,6 +25,8 @@ import { ChainModel, type ChainOptions, openChainCluster, type Step } from './ch
 const protocol = proofOfWork(minerOptions)
 const { parameters } = protocol.options as ChainSetup
 
+/** The peers that keep mining split a fixed hash rate, which finds a block this often on average. */
+const blockTimeMs = 3000
 const miningTickMs = 250
 const reportedBlocksMax = 8
 
@@ -53,11 +55,6 @@ export type MinerReport = Infer<typeof minerReport>
 export type ReportedBlock = Infer<typeof reportedBlock>
 export type ReportedPayments = Infer<typeof payments>
 
-export interface MinerOptions extends ChainOptions {
-  /** The peers that keep mining split a fixed hash rate, which finds a block this often on average. Default: 3 s. */
-  readonly blockTimeMs?: number
-}
-
 export interface MiningAttempt {
   readonly nonce: number
   readonly hash: string
@@ -70,7 +67,6 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
   readonly wallet = wallet
   /** The last nonce that this peer tried. */
   attempt: MiningAttempt | null = null
-  readonly #blockTimeMs: number
   /** Whether each peer keeps mining. */
   readonly #miners
   #reorganization: MinerReport['reorganization'] = null
@@ -79,13 +75,12 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
   /** The mempool before the current step. */
   #mempool: readonly Payment[] = []
 
-  static async open(options: MinerOptions): Promise<MinerModel> {
+  static async open(options: ChainOptions): Promise<MinerModel> {
     return new MinerModel(await openChainCluster(protocol, options), options)
   }
 
-  private constructor(cluster: RoomCluster<ProofOfWork, ProofOfWorkNode>, options: MinerOptions) {
+  private constructor(cluster: RoomCluster<ProofOfWork, ProofOfWorkNode>, options: ChainOptions) {
     super(cluster, options)
-    this.#blockTimeMs = options.blockTimeMs ?? 3000
     this.#miners = options.room.records(nameInGroup('proof-of-work miner', options.group), bool)
     options.signal.addEventListener('abort', () => this.#stopMiner?.())
     cluster.watch(event => {
@@ -206,7 +201,7 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     const header = this.#nextHeader()
     if (header === null) return
     const minerCount = 1 + this.cluster.otherParticipants.filter(other => this.#miners.get(other)).length
-    const count = Math.ceil((workOf(header) * miningTickMs) / this.#blockTimeMs / minerCount)
+    const count = Math.ceil((workOf(header) * miningTickMs) / blockTimeMs / minerCount)
     const found = findNonce(header, { first: this.#nextNonce, count })
     this.#nextNonce += count
     if (found !== null) {
