@@ -106,6 +106,6 @@ export {
   type StorageChange,
   type StorageEntry,
   StorageError,
-  type StorageErrorReason,
+  type StorageErrorCode,
   type StorageWriteOptions,
 } from './storage/storage.ts'

@@ -166,7 +166,7 @@ function parseBackup(bytes: Uint8Array): BackedUpNote[] {
     if (notes[0]?.noteCount !== notes.length) throw new Error('notes are missing')
     return notes
   } catch (cause) {
-    throw new ImportError(cause instanceof StorageError && cause.reason === 'newer' ? 'newer' : 'damaged', { cause })
+    throw new ImportError(cause instanceof StorageError && cause.code === 'newer' ? 'newer' : 'damaged', { cause })
   }
 }
 

@@ -557,7 +557,7 @@ export class NotesApp extends LitElement {
 function errorText(error: unknown, t: Translator): string {
   if (error instanceof RoomLinkError)
     return t('This link is incomplete or damaged. Ask for it again, and copy all of it.')
-  if (error instanceof StorageError && error.reason === 'full')
+  if (error instanceof StorageError && error.code === 'full')
     return t('There is no storage space left. Your notes are unchanged. Free some space and try again.')
   const { name, message, reason } = error as ImportError
   if (name !== 'ImportError') return t('Something went wrong: {reason}', { reason: message })

@@ -231,8 +231,8 @@ async function openRoom<Presence>({
       privateKey,
       passwordKey,
       hasServers,
-      onWrongPassword: peer => room?.reportConnectionProblem(peer, 'it uses another password', 'otherPassword'),
-      onDelay: peer => room?.reportConnectionProblem(peer, 'too many unproven passwords', 'guessLimit'),
+      onWrongPassword: peer => room?.reportConnectionProblem(peer, 'it uses another password', 'other-password'),
+      onDelay: peer => room?.reportConnectionProblem(peer, 'too many unproven passwords', 'guess-limit'),
     })
   const protection = await protect(false)
   const { local } = protection

@@ -150,12 +150,12 @@ function isStorageDenied(cause: unknown): boolean {
   return ['SecurityError', 'InvalidStateError'].includes((cause as Error).name) // The latter is an older Firefox's private window.
 }
 
-function storageError(cause: unknown, reason: 'missing' | 'failed'): StorageError {
+function storageError(cause: unknown, code: 'missing' | 'failed'): StorageError {
   const { name, message } = cause as Error
   if (name === 'QuotaExceededError')
     return new StorageError('full', 'The browser has no storage space left for this site.', { cause })
   if (name === 'ConstraintError') return new StorageError('blocked', 'Another tab has taken over this data.', { cause })
   if (name === 'VersionError')
     return new StorageError('newer', 'A newer version of Tabswarm saved this site’s data. Reload the page.', { cause })
-  return new StorageError(reason, `IndexedDB failed: ${name}: ${message}`, { cause })
+  return new StorageError(code, `IndexedDB failed: ${name}: ${message}`, { cause })
 }

@@ -13,7 +13,7 @@ export async function openStorage(option: StorageOption = 'browser'): Promise<Ke
   if (option === 'memory') return memoryStorage()
   if (option !== 'browser') return option
   return await browserStorage().catch(error => {
-    if (!(error instanceof StorageError && error.reason === 'missing')) throw error
+    if (!(error instanceof StorageError && error.code === 'missing')) throw error
     const fallback = memoryStorage()
     fallbackReasons.set(fallback, error)
     return fallback

@@ -245,4 +245,4 @@ export const anyText: Schema<string> = {
 
 /** Whether there may be saved work that is not shown. A page without storage has none. */
 export const isUnreadable = (loadError: StorageError | null): boolean =>
-  loadError !== null && loadError.reason !== 'missing'
+  loadError !== null && loadError.code !== 'missing'

@@ -18,7 +18,7 @@ export type StorageChange = StorageEntry | { readonly delete: KeyRange }
 export interface StorageWriteOptions {
   /** The changes need not have reached the disk when the write resolves. */
   readonly isRelaxed?: boolean
-  /** The write rejects with the reason `blocked` if this entry exists. Only a storage that tabs share has to check it. */
+  /** The write rejects with the code `blocked` if this entry exists. Only a storage that tabs share has to check it. */
   readonly unless?: readonly [table: string, key: string]
 }
 
@@ -46,16 +46,16 @@ export interface KeyValueStorage {
  * - `damaged`: the saved data cannot be read. It has been left untouched.
  * - `newer`: a later release saved the data. It has been left untouched.
  */
-export type StorageErrorReason = 'missing' | 'blocked' | 'full' | 'damaged' | 'newer' | 'failed'
+export type StorageErrorCode = 'missing' | 'blocked' | 'full' | 'damaged' | 'newer' | 'failed'
 
 /** Data could not be loaded or saved. */
 export class StorageError extends Error {
   override readonly name = 'StorageError'
-  readonly reason: StorageErrorReason
+  readonly code: StorageErrorCode
 
-  constructor(reason: StorageErrorReason, message: string, options?: ErrorOptions) {
+  constructor(code: StorageErrorCode, message: string, options?: ErrorOptions) {
     super(message, options)
-    this.reason = reason
+    this.code = code
   }
 }
 

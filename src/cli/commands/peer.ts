@@ -34,7 +34,7 @@ export const runPeer: Command = {
       await peer.stop()
     } catch (error) {
       if (error instanceof PeerLinkError) {
-        const hint = error.reason === 'needsPassword' ? ' Set TABSWARM_PASSWORD.' : ''
+        const hint = error.code === 'needs-password' ? ' Set TABSWARM_PASSWORD.' : ''
         throw new BadArgument(links[error.linkIndex]!.source, error.message + hint)
       }
       io.writeError((error as Error).message)
@@ -105,8 +105,8 @@ const standings = {
 const editProblems = {
   security: 'a member sent invalid data and was disconnected',
   incompatible: "a member's edits could not be applied. Update tabswarm and yjs",
-  tooLarge: 'it has reached its maximum size, so some edits were rejected',
-  editTooLarge: 'an edit is too large to share',
+  'too-large': 'it has reached its maximum size, so some edits were rejected',
+  'edit-too-large': 'an edit is too large to share',
   reader: 'an edit without a write permit was rejected',
   unshared: 'an edit without a write permit was not shared',
 }
@@ -149,8 +149,8 @@ function describe(event: PeerEvent): string {
       return `Saving ${quote(event.document)} works again.`
     case 'document-warning': {
       const { warning, document } = event
-      if (warning.is !== 'storage') return `In ${quote(document)}, ${editProblems[warning.is]}.`
-      return `${warning.reason === 'full' ? 'The disk is full. ' : ''}Cannot save ${quote(document)}: ${warning.message}`
+      if (warning.type !== 'storage') return `In ${quote(document)}, ${editProblems[warning.type]}.`
+      return `${warning.code === 'full' ? 'The disk is full. ' : ''}Cannot save ${quote(document)}: ${warning.message}`
     }
     case 'error':
       return event.message

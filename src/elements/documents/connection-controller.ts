@@ -360,16 +360,16 @@ const storageErrorMessages = {
 }
 
 function warningText(warning: DocumentWarning, t: Translator): string {
-  if (warning.is === 'storage') return t(storageErrorMessages[warning.reason])
-  if (warning.is === 'security')
+  if (warning.type === 'storage') return t(storageErrorMessages[warning.code])
+  if (warning.type === 'security')
     return t('A peer sent invalid data and was disconnected. The document was not changed.')
-  if (warning.is === 'incompatible')
+  if (warning.type === 'incompatible')
     return t('A peer uses a newer version of this page, and its edits cannot be read here. Reload the page.')
-  if (warning.is === 'tooLarge')
+  if (warning.type === 'too-large')
     return t('The document has reached its maximum size: some edits of others could not be added.')
-  if (warning.is === 'editTooLarge')
+  if (warning.type === 'edit-too-large')
     return t('Your edit is too large to be shared. Undo it and reload the page, so that others get your edits again.')
-  return warning.is === 'reader'
+  return warning.type === 'reader'
     ? t('An edit by someone without write permission was rejected.')
     : t('You do not have write permission: your changes are not shared.')
 }

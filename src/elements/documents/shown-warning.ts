@@ -9,15 +9,15 @@ export function trackShownWarning(document: Pick<SharedDocument, 'on'>): () => D
     if (shown === null || isHarmless(shown) || !isHarmless(warning)) shown = warning
   })
   document.on('status-change', ({ storage, canWrite }) => {
-    if (canWrite && shown?.is === 'unshared') shown = null
+    if (canWrite && shown?.type === 'unshared') shown = null
     if (storage === 'saved' && isTransient(shown)) shown = null
   })
   return () => shown
 }
 
 /** These warnings mean that a peer's data was rejected and no edit was lost. Any reader can trigger them. */
-const isHarmless = ({ is }: DocumentWarning): boolean => is === 'reader' || is === 'security'
+const isHarmless = ({ type }: DocumentWarning): boolean => type === 'reader' || type === 'security'
 
 /** A full or busy disk can recover, but damaged data cannot. */
 const isTransient = (warning: DocumentWarning | null): boolean =>
-  warning?.is === 'storage' && warning.reason !== 'damaged'
+  warning?.type === 'storage' && warning.code !== 'damaged'

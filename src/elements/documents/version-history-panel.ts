@@ -266,7 +266,7 @@ export class VersionHistoryPanel implements ReactiveController {
   #renderError(t: Translator): TemplateResult | typeof nothing {
     const error = this.#error
     if (error === null) return nothing
-    const isFull = error instanceof StorageError && error.reason === 'full'
+    const isFull = error instanceof StorageError && error.code === 'full'
     const text = isFull
       ? t('There is no storage space left for another version. Free some space and try again.')
       : (error as Error).message

@@ -26,10 +26,10 @@ export interface ConnectivityStatus {
 }
 
 const connectionErrorMessages = {
-  noCandidates: msg(
+  'no-candidates': msg(
     'This browser finds no way to connect directly. Check the network, and whether a firewall or an extension blocks WebRTC.',
   ),
-  turnRejected: msg(
+  'turn-rejected': msg(
     "The TURN server rejected the credentials. They may have expired: reload the page, or tell the site's operator.",
   ),
   unreachable: msg(
@@ -38,8 +38,8 @@ const connectionErrorMessages = {
   late: msg('No answer came in time. This is repeated. If it keeps failing, use another network.'),
   declined: msg('The other device gave up. This is repeated. If it keeps failing, reload both pages.'),
   forged: msg('The connection data was changed on the way. Use another network.'),
-  otherPassword: msg('Someone uses another password for this room. Compare your passwords.'),
-  guessLimit: msg(
+  'other-password': msg('Someone uses another password for this room. Compare your passwords.'),
+  'guess-limit': msg(
     'Many devices are joining this room, or somebody is guessing its password, so new devices have to wait. Keep this page open: it can take some minutes.',
   ),
   other: msg('The attempt failed and will be repeated. If it keeps failing, reload both pages.'),

@@ -25,17 +25,17 @@ type ManualSignalingState =
   | { readonly type: 'error'; readonly error: InvitationErrorKey }
 
 const invitationErrorMessages = {
-  garbled: msg('This text is incomplete. Copy all of it.'),
-  olderVersion: msg('The other device runs an older version. Ask its user to reload the page, then start over.'),
-  newerVersion: msg('The other device runs a newer version. Reload this page to update, then start over.'),
+  invalid: msg('This text is incomplete. Copy all of it.'),
+  'older-version': msg('The other device runs an older version. Ask its user to reload the page, then start over.'),
+  'newer-version': msg('The other device runs a newer version. Reload this page to update, then start over.'),
   forged: msg('This text was changed on the way, or is not meant for you.'),
   expired: msg('This invitation has expired. Ask for a new one.'),
   used: msg('This text was already used. Each invitation is valid for one device.'),
-  otherRoom: msg('This invitation is for another room.'),
+  'other-room': msg('This invitation is for another room.'),
   own: msg('This is your own invitation. Send it to the other device.'),
-  notAsked: msg('This answer does not belong to an open invitation.'),
-  tooMany: msg('There are too many open invitations. Wait until some have expired.'),
-  noWay: msg('The two devices cannot reach each other. Are both on the same network?'),
+  'not-asked': msg('This answer does not belong to an open invitation.'),
+  'too-many': msg('There are too many open invitations. Wait until some have expired.'),
+  unreachable: msg('The two devices cannot reach each other. Are both on the same network?'),
   other: msg('The connection failed. Try again.'),
 }
 

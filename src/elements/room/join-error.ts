@@ -19,7 +19,7 @@ export class RoomSettingError extends Error {
 export function joinErrorText(error: unknown, t: Translator): string {
   if (error instanceof RoomSettingError) return error.translate(t)
   if (error instanceof RoomLinkError)
-    return error.reason === 'needsPassword'
+    return error.code === 'needs-password'
       ? t('this link is for a room with a password, which this page cannot ask for.')
       : t('this invitation link is damaged. Ask for a new one.')
   return t('check your connection and reload the page. If it keeps failing, try another browser.')

@@ -22,7 +22,7 @@ const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 /** Any JSON value. This schema does not check the value's shape, so validate what you receive. */
-export const json: Schema<any> = {
+export const json: Schema<unknown> = {
   name: 'JSON',
   check(value, path) {
     assertJson(value, path)

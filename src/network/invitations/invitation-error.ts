@@ -1,25 +1,25 @@
 // Why an invitation or its answer could not be created or accepted.
 
 export type InvitationErrorCode =
-  | 'garbled'
-  | 'olderVersion'
-  | 'newerVersion'
+  | 'invalid'
+  | 'older-version'
+  | 'newer-version'
   | 'forged'
   | 'expired'
   | 'used'
-  | 'otherRoom'
+  | 'other-room'
   | 'own'
-  | 'notAsked'
-  | 'tooMany'
-  | 'noWay'
+  | 'not-asked'
+  | 'too-many'
+  | 'unreachable'
 
 /** Thrown when an invitation or its answer cannot be created or accepted. `code` identifies the cause. */
 export class InvitationError extends Error {
   override readonly name = 'InvitationError'
   readonly code: InvitationErrorCode
 
-  constructor(code: InvitationErrorCode, reason: string) {
-    super(reason)
+  constructor(code: InvitationErrorCode, message: string) {
+    super(message)
     this.code = code
   }
 }

@@ -100,7 +100,7 @@ export class InvitedConnections {
     const { self, privateKey, room } = this.#options
     const { from, terms, endpoint } = invitation
     if (from === self) throw new InvitationError('own', 'invitation: created by this page')
-    if (terms.room !== room) throw new InvitationError('otherRoom', 'invitation.room: not this room')
+    if (terms.room !== room) throw new InvitationError('other-room', 'invitation.room: not this room')
     if (this.#nowMs() / 1000 > terms.expiresAtS + clockSkewSMax)
       throw new InvitationError('expired', 'invitation.expiresAtS: expired')
     if (this.#pendingInvitations.has(terms.session) || this.#ports.has(from))
@@ -117,7 +117,7 @@ export class InvitedConnections {
     if (this.#usedInvitations.has(session)) throw new InvitationError('used', 'answer.session: already accepted')
     const pending = this.#pendingInvitations.get(session)
     if (pending === undefined || from === this.#options.self)
-      throw new InvitationError('notAsked', 'answer.session: no such pending invitation')
+      throw new InvitationError('not-asked', 'answer.session: no such pending invitation')
     if (!(await answer.isSignedFor(this.#options.self, pending.terms)))
       throw new InvitationError('forged', `answer: it is not signed by ${from} for this invitation`)
     if (this.#usedInvitations.has(session)) throw new InvitationError('used', 'answer.session: already accepted')
@@ -126,14 +126,14 @@ export class InvitedConnections {
     const connected = this.#connect(session, from, pending.connection)
     if (await Promise.race([connected, sleep(invitedConnectTimeoutMs, this.#closed)])) return
     this.#discardInvitation(session)
-    throw new InvitationError('noWay', `invitation: ${from} was not reached within ${invitedConnectTimeoutMs} ms`)
+    throw new InvitationError('unreachable', `invitation: ${from} was not reached within ${invitedConnectTimeoutMs} ms`)
   }
 
   /** Creates a connection that is closed unless it opens before the invitation expires. */
   #createConnection(terms: InvitationTerms): ManualConnection {
     this.#closed.throwIfAborted()
     if (this.#pendingInvitations.size >= pendingInvitationsMax)
-      throw new InvitationError('tooMany', `${pendingInvitationsMax} invitations are open`)
+      throw new InvitationError('too-many', `${pendingInvitationsMax} invitations are open`)
     const { createConnection = createManualConnection, ice = { iceServers: [] } } = this.#options
     const connection = createConnection(ice)
     const cancelExpiry = startTimeout(invitationLifetimeS * 1000, () => this.#discardInvitation(terms.session))

@@ -21,7 +21,7 @@ export interface ManualConnection {
 }
 
 export function createManualConnection(ice: IceOptions): ManualConnection {
-  if (!isWebRtcAvailable()) throw new InvitationError('noWay', 'invitation: this browser has no WebRTC')
+  if (!isWebRtcAvailable()) throw new InvitationError('unreachable', 'invitation: this browser has no WebRTC')
   const prepared = new PreparedPeerConnection(ice)
   const { connection, channel } = prepared
   // Ignore ICE failures, which are expected until the answer has been applied.
@@ -34,7 +34,7 @@ export function createManualConnection(ice: IceOptions): ManualConnection {
     const sdp = connection.localDescription!.sdp
     const candidates = parseCandidates(sdp)
     if (candidates.length > 0) return { description: compactSdp(sdp), candidates }
-    throw new InvitationError('noWay', 'invitation: this browser found no ICE candidates')
+    throw new InvitationError('unreachable', 'invitation: this browser found no ICE candidates')
   }
   const applyRemoteDescription = async (type: 'offer' | 'answer', endpoint: ConnectionEndpoint): Promise<void> => {
     const sdp =

@@ -121,7 +121,7 @@ export async function decodeInvitationOrAnswer(text: string): Promise<Invitation
     !isValidSessionDescription(endpoint.description) ||
     !endpoint.candidates.every(isAddressComplete)
   )
-    throw new InvitationError('garbled', `${message.type}: malformed key, description or candidate`)
+    throw new InvitationError('invalid', `${message.type}: malformed key, description or candidate`)
   const from = peerId(peerIdFromPublicKey(publicKeyFromRaw(key)).toString())
   const isSignedFor = (to: PeerId | null, terms: InvitationTerms) =>
     isSignedBy(from, encodeStatement({ from, to, ...terms, endpoint }), signature)
@@ -135,7 +135,7 @@ export async function decodeInvitationOrAnswer(text: string): Promise<Invitation
 export function roomNameInInvitation(text: string): string {
   const message = parseInvitationText(text)
   if (message.type === 'invitation') return message.room
-  throw new InvitationError('notAsked', 'invitation: expected an invitation, got an answer')
+  throw new InvitationError('not-asked', 'invitation: expected an invitation, got an answer')
 }
 
 function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
@@ -149,7 +149,7 @@ function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
   try {
     return invitationOrAnswer.read(new ByteReader(bytes, 'invitation'))
   } catch (error) {
-    throw error instanceof MalformedError ? new InvitationError('garbled', 'invitation: malformed text') : error
+    throw error instanceof MalformedError ? new InvitationError('invalid', 'invitation: malformed text') : error
   }
 }
 
@@ -157,9 +157,11 @@ function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
 function unreadableTextError(text: string): InvitationError {
   const [, version] = /swarm(\d{1,10})\.[\w-]{64}/.exec(text) ?? []
   if (version === undefined)
-    return new InvitationError('garbled', `invitation: expected text with ${invitationPrefix}..., got other text`)
+    return new InvitationError('invalid', `invitation: expected text with ${invitationPrefix}..., got other text`)
   const [code, older] =
-    Number(version) > wireVersion ? (['newerVersion', 'this page'] as const) : (['olderVersion', 'its sender'] as const)
+    Number(version) > wireVersion
+      ? (['newer-version', 'this page'] as const)
+      : (['older-version', 'its sender'] as const)
   return new InvitationError(
     code,
     `invitation: expected wire version ${wireVersion}, got ${version}; ${older} must update`,

@@ -24,8 +24,8 @@ export class RequestError extends Error {
   /** `refused` means that the request has had no effect and never will. `unknown` means that it may have taken effect. */
   readonly outcome: 'refused' | 'unknown'
 
-  constructor(outcome: 'refused' | 'unknown', reason: string) {
-    super(reason)
+  constructor(outcome: 'refused' | 'unknown', message: string) {
+    super(message)
     this.outcome = outcome
   }
 }
@@ -52,7 +52,7 @@ export interface RequestOptions {
   /** Cancels the request. If it has already been sent, its outcome is unknown. */
   readonly signal?: AbortSignal
   /** Called as the parts of a large request or response are transferred. */
-  readonly progress?: (progress: RequestProgress) => void
+  readonly onProgress?: (progress: RequestProgress) => void
 }
 
 /** Answers a request. Throwing `RequestError('refused', ...)` guarantees that nothing happened. */
@@ -101,7 +101,7 @@ export class RequestResponse {
   }
 
   request(channel: string, bytes: Uint8Array, options: RequestOptions): Promise<Uint8Array> {
-    const { timeoutMs = responseTimeoutMs, responseBytesMax = Infinity, signal, progress = () => {} } = options
+    const { timeoutMs = responseTimeoutMs, responseBytesMax = Infinity, signal, onProgress = () => {} } = options
     if (signal?.aborted) return Promise.reject(new RequestError('refused', 'aborted before the question was sent'))
     const { send, concurrentRequestsMax } = this.#options
     if (this.#pendingRequests.size >= concurrentRequestsMax) {
@@ -136,7 +136,7 @@ export class RequestResponse {
         progressed: update => {
           stopWaiting()
           stopWaiting = wait()
-          callIsolated(progress, update)
+          callIsolated(onProgress, update)
         },
         resolve: response => {
           settle()

@@ -21,9 +21,9 @@ export interface RoomEvents<Presence = unknown> {
    */
   undelivered: { readonly peer: PeerId; readonly channel: string; readonly count: number; readonly reason: string }
   /** A member called `room.send`. The message can be any JSON value or bytes, so validate it. */
-  message: { readonly from: PeerId; readonly message: any }
+  message: { readonly from: PeerId; readonly message: unknown }
   /** A member called `room.broadcast`. The message can be any JSON value or bytes, so validate it. */
-  broadcast: { readonly from: PeerId; readonly message: any }
+  broadcast: { readonly from: PeerId; readonly message: unknown }
   /** A member opened a stream with `room.stream`. If there is no listener, the stream is canceled. */
   stream: IncomingStream & { readonly from: PeerId }
   /** A peer was banned for exceeding a limit or violating a protocol. */
@@ -36,6 +36,6 @@ export interface RoomEvents<Presence = unknown> {
   'network-change': { readonly isOnline: boolean }
   /** The roster, a shared file or a vote could not be loaded or saved. Without a listener, the error is logged to the console. */
   'storage-error': StorageError
-  /** A connection attempt failed. `failure` is a code for the cause, and `reason` is a description for developers. */
-  warning: { readonly subject: string; readonly reason: string; readonly failure: DirectConnectionFailure | null }
+  /** A connection attempt failed. `code` identifies the cause, and `message` describes it for developers. */
+  warning: { readonly subject: string; readonly message: string; readonly code: DirectConnectionFailure | null }
 }

@@ -43,17 +43,20 @@ export interface RoomLinkOptions {
   readonly fields?: Readonly<Record<string, string>>
 }
 
+/**
+ * `invalid`: it is not a room link. `no-relay`: this peer could not reach the room's members. `needs-password`: the room has a
+ * password, which neither the link nor the options contain.
+ */
+export type RoomLinkErrorCode = 'invalid' | 'no-relay' | 'needs-password'
+
+/** Thrown for a link that cannot lead to its room. `code` identifies the cause. */
 export class RoomLinkError extends Error {
   override readonly name = 'RoomLinkError'
-  /**
-   * `invalid`: it is not a room link. `noRelay`: this peer could not reach the room's members. `needsPassword`: the room has a
-   * password, which neither the link nor the options contain.
-   */
-  readonly reason: 'invalid' | 'noRelay' | 'needsPassword'
+  readonly code: RoomLinkErrorCode
 
-  constructor(reason: RoomLinkError['reason'], message: string) {
+  constructor(code: RoomLinkErrorCode, message: string) {
     super(message)
-    this.reason = reason
+    this.code = code
   }
 }
 
@@ -104,7 +107,8 @@ export function linkToPage(page: URL, address: RoomAddress, options: RoomLinkOpt
 export function pageOfLink([relay]: readonly string[] = []): URL {
   if (typeof document !== 'undefined')
     return Object.assign(sharedPageUrl(), { search: location.search, hash: location.hash })
-  if (relay === undefined) throw new RoomLinkError('noRelay', 'Outside of a browser, a link needs a room with a relay.')
+  if (relay === undefined)
+    throw new RoomLinkError('no-relay', 'Outside of a browser, a link needs a room with a relay.')
   return new URL(relay.replace(/^ws/, 'http'))
 }
 
@@ -162,21 +166,21 @@ export function joinOptionsOfLink(options: LinkOverrides) {
     )
   const { relays, meet, hasPassword, ...named } = address
   if (hasPassword && (options.password ?? address.password) === undefined)
-    throw new RoomLinkError('needsPassword', 'The room has a password, which the link does not contain.')
+    throw new RoomLinkError('needs-password', 'The room has a password, which the link does not contain.')
   if (options.relays !== undefined || options.meet !== undefined) return named
   if (typeof document === 'undefined') {
     if (relays.length > 0) return { ...named, relays }
     throw new RoomLinkError(
-      'noRelay',
+      'no-relay',
       'The link names no relay, and Node can only reach browsers through one. Serve the page with `tabswarm relay`, or pass `relays` to joinRoom, and create a new link.',
     )
   }
   if (meet === 'tabs') return { ...named, relays: [] }
   if (meet === 'anywhere' && relays.length === 0)
     throw new RoomLinkError(
-      'noRelay',
+      'no-relay',
       "The room uses public servers. If the user agrees, pass `meet: 'anywhere'` to joinRoom.",
     )
   if (relays.length === 0 || relaysOfPage().length > 0) return named
-  throw new RoomLinkError('noRelay', 'The room uses a relay, but this page has none. Pass `relays` to joinRoom.')
+  throw new RoomLinkError('no-relay', 'The room uses a relay, but this page has none. Pass `relays` to joinRoom.')
 }

@@ -315,7 +315,7 @@ export class Room<Presence = unknown> {
   }
 
   #requireInvitations(): Invitations {
-    if (this.#invitations === null) throw new InvitationError('noWay', 'this room does not support invitations')
+    if (this.#invitations === null) throw new InvitationError('unreachable', 'this room does not support invitations')
     return this.#invitations
   }
 
@@ -433,8 +433,8 @@ export class Room<Presence = unknown> {
   }
 
   /** Emits a failed connection attempt. @internal */
-  reportConnectionProblem(subject: string, reason: string, failure: DirectConnectionFailure | null = null): void {
-    this.#events.emit('warning', { subject, reason, failure })
+  reportConnectionProblem(subject: string, message: string, code: DirectConnectionFailure | null = null): void {
+    this.#events.emit('warning', { subject, message, code })
   }
 
   /** Reports a failure to load or save in the background, where no caller is waiting for the result. @internal */

@@ -29,18 +29,18 @@ export interface NegotiationOptions {
 
 /** Why a WebRTC connection failed, as a code that pages can translate. */
 export type DirectConnectionFailure =
-  | 'noCandidates'
-  | 'turnRejected'
+  | 'no-candidates'
+  | 'turn-rejected'
   | 'unreachable'
   | 'late'
   | 'declined'
   | 'forged'
-  | 'otherPassword'
-  | 'guessLimit'
+  | 'other-password'
+  | 'guess-limit'
   | 'other'
 
 /** Failures that a working TURN server would have prevented. */
-const pathFailures: readonly DirectConnectionFailure[] = ['noCandidates', 'unreachable']
+const pathFailures: readonly DirectConnectionFailure[] = ['no-candidates', 'unreachable']
 /** STUN's Unauthenticated (RFC 8489 §14.8) and TURN's Wrong Credentials (RFC 8656 §19). */
 const credentialErrorCodes = [401, 441]
 
@@ -136,7 +136,7 @@ export class Negotiation {
       const details = `(${this.#progress}; ${candidates})`
       this.#reject(
         this.#rejectingTurnUrl !== null && pathFailures.includes(failure)
-          ? new NegotiationError('turnRejected', `${this.#rejectingTurnUrl} rejected the TURN credentials ${details}`)
+          ? new NegotiationError('turn-rejected', `${this.#rejectingTurnUrl} rejected the TURN credentials ${details}`)
           : new NegotiationError(failure, `${reason} ${details}`),
       )
     })
@@ -180,7 +180,7 @@ export class Negotiation {
   #handleLocalCandidate(candidate: RTCIceCandidate | null): void {
     if (this.#isSettled) return
     if (candidate === null || candidate.candidate === '') {
-      if (this.#localCandidateCount === 0) this.fail('this browser found no ICE candidates', 'noCandidates')
+      if (this.#localCandidateCount === 0) this.fail('this browser found no ICE candidates', 'no-candidates')
       return
     }
     if (this.#isDeclinedByPeer) return this.fail('the other side gave up', 'declined')

@@ -159,7 +159,7 @@ function logRoom(room: RoomWithServices, log: (event: PeerRoomEvent) => void): v
   })
   for (const event of ['peer-join', 'peer-leave'] as const) room.on(event, ({ id, name }) => log({ event, id, name }))
   room.on('storage-error', ({ message }) => log({ event: 'error', message }))
-  room.on('warning', ({ failure }) => failure === 'otherPassword' && log({ event: 'other-password' }))
+  room.on('warning', ({ code }) => code === 'other-password' && log({ event: 'other-password' }))
   let logged = new Set<string>()
   room.on('incompatibility-change', current => {
     const keyOf = ({ id, version }: Incompatibility) => `${version} ${id}`

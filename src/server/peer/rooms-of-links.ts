@@ -11,7 +11,7 @@ export class PeerLinkError extends RoomLinkError {
   readonly linkIndex: number
 
   constructor(linkIndex: number, cause: Error) {
-    super(cause instanceof RoomLinkError ? cause.reason : 'invalid', cause.message)
+    super(cause instanceof RoomLinkError ? cause.code : 'invalid', cause.message)
     this.linkIndex = linkIndex
   }
 }

@@ -428,7 +428,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   }
 
   #warn(subject: string, reason: string): boolean {
-    return this.#emitter.emit('warning', { subject, reason: truncateText(reason, reasonBytesMax) })
+    return this.#emitter.emit('warning', { subject, message: truncateText(reason, reasonBytesMax) })
   }
 
   #stop(): void {

@@ -75,7 +75,7 @@ export interface ClusterPermissions {
 export interface ClusterWarning {
   readonly subject: string
   /** For developers. It can quote what another peer sent. */
-  readonly reason: string
+  readonly message: string
 }
 
 export type Warn = (subject: string, reason: string) => void

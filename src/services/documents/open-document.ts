@@ -106,7 +106,7 @@ class OpenDocument implements SharedDocument {
     const onStatusChange = () => this.#emitStatusIfChanged()
     const onWarning = (warning: DocumentWarning) => void this.#events.emit('warning', warning)
     const onMisbehavingPeer = (peer: PeerId, message: string) => {
-      onWarning({ is: 'security', peer, message })
+      onWarning({ type: 'security', peer, message })
       room?.ban(peer, `document ${name}: ${message}`)
     }
     this.#channel = room && documentMuxOf(room).open(documentId, this.#channelListener())

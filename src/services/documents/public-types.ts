@@ -3,7 +3,7 @@
 import type { Awareness } from 'y-protocols/awareness'
 import type { Doc } from 'yjs'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { StorageErrorReason } from '../../storage/storage.ts'
+import type { StorageErrorCode } from '../../storage/storage.ts'
 import type { WritePermit } from './write-permission.ts'
 
 /** A Yjs document that is synchronized with a room and saved locally. Open one with `openDocument`. */
@@ -87,25 +87,25 @@ export interface DocumentEvents {
   'authors-change': undefined
 }
 
-/** A problem with a document. The `is` field identifies its kind. */
+/** A problem with a document. The `type` field identifies its kind. */
 export type DocumentWarning =
   /**
    * The document cannot be stored. It stays in memory, and we retry unless the storage failed to open. `damaged` means that some
    * stored updates could not be decoded and were skipped, or that the document cannot be encoded for peers.
    */
-  | { readonly is: 'storage'; readonly reason: StorageErrorReason; readonly message: string }
+  | { readonly type: 'storage'; readonly code: StorageErrorCode; readonly message: string }
   /** A peer violated the protocol, and was disconnected. */
-  | { readonly is: 'security'; readonly peer: PeerId; readonly message: string }
+  | { readonly type: 'security'; readonly peer: PeerId; readonly message: string }
   /** A peer's edits cannot be applied, usually because it uses a newer version of yjs. */
-  | { readonly is: 'incompatible'; readonly peer: PeerId }
+  | { readonly type: 'incompatible'; readonly peer: PeerId }
   /** Some of a peer's edits were rejected because the document would become too large. */
-  | { readonly is: 'tooLarge'; readonly peer: PeerId }
+  | { readonly type: 'too-large'; readonly peer: PeerId }
   /** An edit in this tab is larger than a document may be. It is kept and stored, but peers may reject it and later edits. */
-  | { readonly is: 'editTooLarge' }
+  | { readonly type: 'edit-too-large' }
   /** A peer without write permission sent an edit, which was rejected. */
-  | { readonly is: 'reader'; readonly peer: PeerId }
+  | { readonly type: 'reader'; readonly peer: PeerId }
   /** This tab edited `doc` without write permission, so the edit is not shared. */
-  | { readonly is: 'unshared' }
+  | { readonly type: 'unshared' }
 
 /** Versions of a document, stored in this browser. Unnamed ones are thinned as they age. */
 export interface VersionHistory {

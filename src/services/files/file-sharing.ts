@@ -91,12 +91,12 @@ export class FileSharing {
     })
   }
 
-  async share(blob: Blob, { name, to, signal, progress, unreadable }: ShareOptions): Promise<string> {
+  async share(blob: Blob, { name, to, signal, onProgress, onUnreadable }: ShareOptions): Promise<string> {
     const safeName = sanitizeFileName(name ?? (blob as Partial<File>).name ?? '')
     if (blob.size > fileBytesMax) throw new RangeError(`${safeName}: expected at most ${fileBytesMax} bytes`)
     const digests = await pieceDigestsOf(blob, bytes => {
       signal?.throwIfAborted()
-      progress?.({ bytes, size: blob.size })
+      onProgress?.({ bytes, size: blob.size })
     })
     const { metainfo, pieces } = fileOf(digests)
     const key = { root: metainfo.root, size: blob.size }
@@ -113,7 +113,7 @@ export class FileSharing {
     file.isOwn = true
     file.onReadError = () => {
       this.remove(id)
-      if (unreadable !== undefined) callIsolated(unreadable, id)
+      if (onUnreadable !== undefined) callIsolated(onUnreadable, id)
     }
     this.#start(file, ownPieces, readers ?? known?.file.readers)
     file.save(ownPieces)

@@ -41,9 +41,9 @@ export interface ShareOptions {
   /** Cancels sharing while the file is still being hashed. */
   readonly signal?: AbortSignal
   /** Reports progress while the file is hashed, before it is offered. */
-  readonly progress?: (progress: { readonly bytes: number; readonly size: number }) => void
+  readonly onProgress?: (progress: { readonly bytes: number; readonly size: number }) => void
   /** Called if the file is removed because it can no longer be read, usually because it changed on disk. */
-  readonly unreadable?: (id: string) => void
+  readonly onUnreadable?: (id: string) => void
 }
 
 /** Shares files among the members of a room. It is available as `room.files`. */
@@ -67,15 +67,15 @@ export class RoomFiles {
         offers,
         changed: files => {
           this.#latest = files
-          for (const watcher of this.#watchers) callIsolated(watcher, files)
+          for (const listener of this.#watchers) callIsolated(listener, files)
         },
       })
     })
   }
 
-  /** Calls the watcher with the room's files, now and after each change. Returns a function that stops watching. */
-  watch(watcher: (files: readonly RoomFile[]) => void): () => void {
-    const own: typeof watcher = files => watcher(files) // the same function can be registered twice
+  /** Calls the listener with the room's files, now and after each change. Returns a function that stops watching. */
+  subscribe(listener: (files: readonly RoomFile[]) => void): () => void {
+    const own: typeof listener = files => listener(files) // the same function can be registered twice
     this.#watchers.add(own)
     own(this.#latest)
     void this.#open()

@@ -90,7 +90,7 @@ export abstract class LabCluster {
     this.sameBrowserPeers = new SameBrowserPeers(() => this.update()).add(cluster.self)
     cluster.on('run', () => this.#switchRun())
     cluster.on('change', () => this.update())
-    cluster.on('warning', ({ subject, reason }) => options.onError(`${subject}: ${reason}`))
+    cluster.on('warning', ({ subject, message }) => options.onError(`${subject}: ${message}`))
     this.#removeLeaveHandler = options.room.onLeave(() => this.#close())
   }
 

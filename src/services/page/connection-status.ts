@@ -31,9 +31,9 @@ export class ConnectionStatus extends EventTarget {
     const changed = () => void this.dispatchEvent(new Event('change'))
     room.on('relay-change', ({ url, error }) => void this.#errorByUrl.set(url, error))
     room.on('peer-leave', ({ id }) => this.#failures.remove(id))
-    room.on('warning', ({ subject, failure }) => {
-      if (failure === null) return
-      this.#failures.add(subject, failure, performance.now())
+    room.on('warning', ({ subject, code }) => {
+      if (code === null) return
+      this.#failures.add(subject, code, performance.now())
       clearTimeout(this.#expiryTimer)
       this.#expiryTimer = setTimeout(changed, failureLifetimeMs + 1000) // clocks and timers are rounded
     })

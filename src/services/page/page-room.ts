@@ -146,7 +146,7 @@ export class PageRoom {
 
   /** Adds a member. A page can run several, each with its own `identity` label. */
   async join({ identity }: Pick<CommonJoinOptions, 'identity'> = {}): Promise<RoomWithServices> {
-    if (this.needsPassword) throw new RoomLinkError('needsPassword', 'The link is for a room with a password.')
+    if (this.needsPassword) throw new RoomLinkError('needs-password', 'The link is for a room with a password.')
     const { joinRoom } = await import('../join-room.ts')
     const { joinOptions, owner = this.#link?.owner } = this.#settings
     const [reachAtStart, password] = [this.#reach, this.#password]

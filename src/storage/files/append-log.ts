@@ -74,7 +74,7 @@ export class AppendLog {
     } catch (cause) {
       this.#intactBytes = null
       const { code, message } = cause as NodeJS.ErrnoException
-      if (code === undefined) throw cause
+      if (cause instanceof StorageError || code === undefined) throw cause
       if (fullDiskCodes.includes(code))
         throw new StorageError('full', `There is no space left to write ${this.#path} (${code}).`, { cause })
       throw new StorageError('failed', `${this.#path}: ${message}`, { cause })

@@ -78,9 +78,9 @@ export async function withBrowserMigration(opening: Promise<IndexedDbStorage>): 
 }
 
 export function migrationError(cause: unknown): StorageError {
-  const reason = cause instanceof StorageError ? cause.reason : 'failed'
+  const code = cause instanceof StorageError ? cause.code : 'failed'
   const message = `Data from an earlier version of Tabswarm could not be converted, and has been kept. ${(cause as Error).message}`
-  return new StorageError(reason, message, { cause })
+  return new StorageError(code, message, { cause })
 }
 
 export function oldKeys(prefix: string): string[] {

@@ -42,7 +42,7 @@ window.filesBench = {
   download: share =>
     new Promise(resolve => {
       let [bytes, arrivedMs, longestPauseMs] = [0, performance.now(), 0]
-      room.files.watch(([file]) => {
+      room.files.subscribe(([file]) => {
         if (file?.status === 'offered') void room.files.download(file.id)
         else if (file !== undefined && file.bytes > bytes) {
           longestPauseMs = Math.max(longestPauseMs, performance.now() - arrivedMs)

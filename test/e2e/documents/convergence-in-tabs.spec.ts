@@ -95,7 +95,7 @@ test('without IndexedDB, the page is warned and the document is still shared', a
   await expect.poll(textsIn(tabs)).toEqual(['shared', 'shared'])
   expect(await tabs[1]!.evaluate(() => [window.shared.status.storage, window.warnings])).toEqual([
     'memory',
-    [{ is: 'storage', reason: 'missing', message: expect.stringContaining('not here') }],
+    [{ type: 'storage', code: 'missing', message: expect.stringContaining('not here') }],
   ])
 })
 
@@ -117,7 +117,7 @@ test('a full disk is reported, and edits are saved once there is space again', a
   expect(isSaved).toBe(false)
   expect(await tab.evaluate(() => [window.shared.status.storage, window.warnings])).toMatchObject([
     'memory',
-    [{ is: 'storage', reason: 'full' }],
+    [{ type: 'storage', code: 'full' }],
   ])
   await tab.evaluate(async () => {
     Object.assign(window, { isFull: false })
@@ -141,7 +141,7 @@ test("exceeding the site's real quota is reported as a full disk", async ({ cont
   })
   expect([isSaved, await tab.evaluate(() => window.warnings)]).toMatchObject([
     false,
-    [{ is: 'storage', reason: 'full' }],
+    [{ type: 'storage', code: 'full' }],
   ])
 })
 

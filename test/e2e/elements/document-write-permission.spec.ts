@@ -63,7 +63,7 @@ test('everyone sees who may write, and a reader is told why their edits stay loc
     opened.doc.getText('text').insert(0, 'by a script')
     return errors
   })
-  expect(errors).toEqual([{ is: 'unshared' }])
+  expect(errors).toEqual([{ type: 'unshared' }])
   await expect(eve.getByRole('alert')).toHaveText('You do not have write permission: your changes are not shared.')
   await textIn(bob).focus()
   await bob.keyboard.type('by a writer')

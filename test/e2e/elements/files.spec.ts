@@ -71,7 +71,7 @@ async function expectForgerNamed(ann: Page, eve: Page): Promise<void> {
     const { files, peers } = element.joinedRoom!
     const file = { id: 'a', name: 'a', type: '', size: 1, bytes: 1, copies: 1, seeders: [], forgers: [...peers.keys()] }
     let watcher: (listed: readonly RoomFile[]) => void
-    files.watch = added => {
+    files.subscribe = added => {
       watcher = added
       return () => {}
     }

@@ -37,7 +37,7 @@ test('without a STUN server the relay tunnels the data between two home networks
   for (const tab of [left, right])
     await expect
       .poll(async () => (await eventsSeenBy(tab)).join('\n'), { timeout: 30_000 })
-      .toMatch(/warning .* (unreachable|noCandidates|declined)/)
+      .toMatch(/warning .* (unreachable|no-candidates|declined)/)
 })
 
 test('with a STUN server, two home networks connect directly, even by invitation without a relay', async () => {

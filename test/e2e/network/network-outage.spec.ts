@@ -35,7 +35,7 @@ test('where a firewall drops UDP, the relay tunnels ten megabytes, and both room
   for (const tab of [left, right])
     await expect
       .poll(async () => (await eventsSeenBy(tab)).join('\n'), { timeout: 30_000 })
-      .toMatch(/warning .* (noCandidates|declined)/)
+      .toMatch(/warning .* (no-candidates|declined)/)
 })
 
 async function connectPair(number: number, route: 'direct' | 'relay') {

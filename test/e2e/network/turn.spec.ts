@@ -66,7 +66,7 @@ test('rejected credentials are reported as such, and the peers fall back to a tu
     const events = async () => (await eventsSeenBy(tab)).join('\n')
     await expect
       .poll(events, { timeout: 15_000 })
-      .toMatch(/turn:127.0.0.1.* rejected the TURN credentials.* turnRejected/)
-    expect(await events()).not.toContain('noCandidates')
+      .toMatch(/turn:127.0.0.1.* rejected the TURN credentials.* turn-rejected/)
+    expect(await events()).not.toContain('no-candidates')
   }
 })

@@ -37,7 +37,7 @@ it("a replay from before a reload does not stop us from acknowledging the author
 it('replays from many earlier sessions neither hide nor duplicate current broadcasts', async () => {
   const { room, forward, proof } = await joinLargeRoom([bob])
   const received: number[] = []
-  room.on('broadcast', ({ message }) => received.push(...message))
+  room.on('broadcast', ({ message }) => received.push(...(message as Uint8Array)))
   const current = sessionsPerAuthorMax
   forward(current, 0, proof)
   for (let earlier = 0; earlier < current; earlier++) forward(earlier, 9)
@@ -49,7 +49,7 @@ it('replays from many earlier sessions neither hide nor duplicate current broadc
 it('replays from before we joined are not delivered, and do not get their author banned', async () => {
   const { room, forward, proof } = await joinLargeRoom([bob], { messageBurstMax: 100 })
   const events: (number | string)[] = []
-  room.on('broadcast', ({ message }) => events.push(...message))
+  room.on('broadcast', ({ message }) => events.push(...(message as Uint8Array)))
   room.on('peer-ban', ({ peer }) => events.push(peer))
   const forwarded = Array.from({ length: 200 }, (_, number) => forward(1, number))
   await vi.advanceTimersByTimeAsync(1) // The author's account refills.
@@ -61,7 +61,7 @@ it('replays from before we joined are not delivered, and do not get their author
 it('delayed broadcasts neither keep a departed member listed nor bring it back', async () => {
   const { room, announce, forward, proof } = await joinLargeRoom([bob])
   const received: number[] = []
-  room.on('broadcast', ({ message }) => received.push(...message))
+  room.on('broadcast', ({ message }) => received.push(...(message as Uint8Array)))
   forward(1, 0, proof)
   forward(1, 9)
   await announce({}, 'departed')
@@ -130,7 +130,7 @@ it('a member known only through gossip gets its route as soon as it connects', a
 it("a stale connection from before a reload does not hide the new page's broadcasts", async () => {
   const { room, network, forward, proof } = await joinLargeRoom([cleo])
   const received: number[] = []
-  room.on('broadcast', ({ message }) => received.push(...message))
+  room.on('broadcast', ({ message }) => received.push(...(message as Uint8Array)))
   join(network, bob)
   await vi.advanceTimersByTimeAsync(1)
   expect(room.peers.get(bob)?.route).toBe('link')
@@ -159,7 +159,7 @@ it('a reload is reported once, whatever is replayed from other sessions', async 
 it('a broadcast that is delayed until its author has reloaded and connected is dropped', async () => {
   const { room, network, forward, proof } = await joinLargeRoom([bob])
   const received: number[] = []
-  room.on('broadcast', ({ message }) => received.push(...message))
+  room.on('broadcast', ({ message }) => received.push(...(message as Uint8Array)))
   forward(1, 0, proof)
   await vi.advanceTimersByTimeAsync(1)
   join(network, bob)

@@ -26,7 +26,7 @@ it("a reader's edits and diffs are rejected, even with a writer's proof, until i
     await serve(typed('forged'))
   }
   expect(encodedStateOf(member.document.doc)).toBe(before)
-  expect([member.warnings, member.room.peers.size]).toEqual([[{ is: 'reader', peer: 'eve' }], 1])
+  expect([member.warnings, member.room.peers.size]).toEqual([[{ type: 'reader', peer: 'eve' }], 1])
 
   await post({ ...heartbeat, writerProof: proofFor('eve') })
   await send(typed('edit'))
@@ -62,14 +62,14 @@ it.each([
   const { member, post } = await attackStoredDocument(owned)
   await post({ type: 'awareness', bytes })
   await vi.advanceTimersByTimeAsync(10)
-  expect([member.warnings, member.room.peers.size]).toMatchObject([[{ is: 'security', peer: 'eve' }], 0])
+  expect([member.warnings, member.room.peers.size]).toMatchObject([[{ type: 'security', peer: 'eve' }], 0])
 })
 
 it('a member that sends an invalid state vector is disconnected', async () => {
   const { member, request } = await attackStoredDocument(owned)
   void request({ type: 'diff', stateVector: Uint8Array.of(9, 9), offset: 0 }).catch(() => {})
   await vi.advanceTimersByTimeAsync(10)
-  expect([member.warnings, member.room.peers.size]).toMatchObject([[{ is: 'security', peer: 'eve' }], 0])
+  expect([member.warnings, member.room.peers.size]).toMatchObject([[{ type: 'security', peer: 'eve' }], 0])
 })
 
 it('client IDs that a reader invents never become map keys, where they could all collide', async () => {

@@ -29,7 +29,7 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
   const left: PeerId[] = []
   for (const { room } of [ann, bob]) {
     room.on('peer-leave', ({ id }) => left.push(id))
-    withServices(room).files.watch(() => {})
+    withServices(room).files.subscribe(() => {})
   }
   await vi.dynamicImportSettled() // File sharing loads on demand, and must be there to receive the messages.
   insertText(ann, 'lesson')

@@ -21,13 +21,13 @@ vi.mock('../../../src/services/documents/limits.ts', async importOriginal => ({
 it('a writer cannot overfill a document, and the next editor is not disconnected', async () => {
   const { member, send, join } = await attackStoredDocument()
   for (let count = 0; count < 10; count++) await send(typed('x'.repeat(100_000), 'appendix'))
-  expect(member.warnings).toEqual([{ is: 'tooLarge', peer: 'eve' }])
+  expect(member.warnings).toEqual([{ type: 'too-large', peer: 'eve' }])
   expect(member.document.export().length).toBeLessThan(400_000)
   const bob = await join('bob')
   expect(textOf(bob)).toBe('precious')
   insertText(bob, 'y'.repeat(100_000))
   await vi.advanceTimersByTimeAsync(100)
-  expect([member.warnings.at(-1), member.room.peers.size]).toEqual([{ is: 'tooLarge', peer: 'bob' }, 2])
+  expect([member.warnings.at(-1), member.room.peers.size]).toEqual([{ type: 'too-large', peer: 'bob' }, 2])
 })
 
 it("a writer's edits arrive again once it has deleted what was too large", async () => {
@@ -35,13 +35,13 @@ it("a writer's edits arrive again once it has deleted what was too large", async
   const bob = await join('bob')
   insertText(member, 'x'.repeat(550_000))
   await vi.advanceTimersByTimeAsync(61_000)
-  expect(member.warnings).toEqual([{ is: 'editTooLarge' }])
+  expect(member.warnings).toEqual([{ type: 'edit-too-large' }])
   member.document.doc.getText('text').delete(0, 550_000)
   insertText(member, 'still ')
   expect([textOf(bob), bob.document.status.sync]).toEqual(['precious', 'syncing'])
   await vi.advanceTimersByTimeAsync(60_000)
   expect([textOf(bob), bob.document.status.sync]).toEqual(['still precious', 'synced'])
-  expect(bob.warnings).toEqual([{ is: 'tooLarge', peer: 'ann' }])
+  expect(bob.warnings).toEqual([{ type: 'too-large', peer: 'ann' }])
 })
 
 /** An update of client `client` with `count` structs. */
@@ -69,7 +69,7 @@ it.each<[string, (client: number) => Uint8Array]>([
   expect(member.warnings).toEqual([])
   const before = member.document.export()
   await send(updateOf(2))
-  expect(member.warnings).toEqual([{ is: 'tooLarge', peer: 'eve' }])
+  expect(member.warnings).toEqual([{ type: 'too-large', peer: 'eve' }])
   expect(member.document.export().length).toBe(before.length)
   await eve.leave()
   insertText(await join('bob'), 'still ')
@@ -91,7 +91,7 @@ it('a stored document above the limits is loaded, and a newcomer that cannot tak
   const { member, join } = await attackStoredDocument({ database })
   expect(member.document.doc.store.clients.size).toBe(201)
   const bob = await join('bob')
-  expect([bob.warnings, bob.document.status.sync]).toEqual([[{ is: 'tooLarge', peer: 'ann' }], 'syncing'])
+  expect([bob.warnings, bob.document.status.sync]).toEqual([[{ type: 'too-large', peer: 'ann' }], 'syncing'])
 })
 
 it('a newcomer does not download a diff above the limit', async () => {
@@ -99,7 +99,7 @@ it('a newcomer does not download a diff above the limit', async () => {
   insertText(member, 'x'.repeat(700_000))
   await vi.advanceTimersByTimeAsync(100)
   const bob = await join('bob')
-  expect(bob.warnings).toEqual([{ is: 'tooLarge', peer: 'ann' }])
+  expect(bob.warnings).toEqual([{ type: 'too-large', peer: 'ann' }])
 })
 
 it('a page is warned if its own edit has too many objects', async () => {
@@ -108,7 +108,7 @@ it('a page is warned if its own edit has too many objects', async () => {
   member.document.doc.getArray('stroke').push(points(1000))
   expect(member.warnings).toEqual([])
   member.document.doc.getArray('stroke').push(points(2000))
-  expect(member.warnings).toEqual([{ is: 'editTooLarge' }])
+  expect(member.warnings).toEqual([{ type: 'edit-too-large' }])
 })
 
 it('the stored edits count toward the limit even if they are slow to load', async () => {
@@ -120,7 +120,7 @@ it('the stored edits count toward the limit even if they are slow to load', asyn
     await serve(typed('y'.repeat(350_000)))
     await vi.advanceTimersByTimeAsync(1500)
   }
-  expect([textOf(reloaded).length, reloaded.warnings]).toEqual([350_000, [{ is: 'tooLarge', peer: 'eve' }]])
+  expect([textOf(reloaded).length, reloaded.warnings]).toEqual([350_000, [{ type: 'too-large', peer: 'eve' }]])
 })
 
 it('the store stays near the size limit while a writer keeps adding and deleting', async () => {

@@ -24,7 +24,7 @@ it.each([
   const { member, send } = await attackStoredDocument()
   const before = encodedStateOf(member.document.doc)
   await send(bytes)
-  expect(member.warnings).toEqual([{ is: 'security', peer: 'eve', message: expect.stringMatching(/^update\./) }])
+  expect(member.warnings).toEqual([{ type: 'security', peer: 'eve', message: expect.stringMatching(/^update\./) }])
   expect([member.room.peers.size, member.document.status.sync]).toEqual([0, 'alone'])
   expect(encodedStateOf(member.document.doc)).toBe(before)
 })
@@ -42,7 +42,7 @@ it.each([
   const before = encodedStateOf(member.document.doc)
   for (const bytes of [edit, edit]) await send(bytes)
   expect(textOf(await join('bob'))).toBe('precious')
-  expect(member.warnings).toEqual([{ is: 'incompatible', peer: 'eve' }])
+  expect(member.warnings).toEqual([{ type: 'incompatible', peer: 'eve' }])
   expect(member.room.peers.size).toBe(2)
   expect(encodedStateOf(member.document.doc)).toBe(before)
 })
@@ -50,7 +50,7 @@ it.each([
 it("an invalid diff is rejected without a ban, because it contains other people's edits", async () => {
   const { member, serve } = await attackStoredDocument()
   await serve(typed('taken over').subarray(0, -1))
-  expect([textOf(member), member.warnings]).toEqual(['precious', [{ is: 'incompatible', peer: 'eve' }]])
+  expect([textOf(member), member.warnings]).toEqual(['precious', [{ type: 'incompatible', peer: 'eve' }]])
 })
 
 it('updates whose dependencies never arrive do not pile up in the document', async () => {
@@ -77,5 +77,5 @@ it('a writer of one document cannot reach another by giving both the same alias'
     .channel(compactUpdatesChannelName, { message: compactUpdate })
     .send(member.room.self, { alias: 0, bytes: typed('spam') })
   await vi.advanceTimersByTimeAsync(100)
-  expect([textOf(notice), notice.warnings]).toEqual(['', [{ is: 'reader', peer: 'eve' }]])
+  expect([textOf(notice), notice.warnings]).toEqual(['', [{ type: 'reader', peer: 'eve' }]])
 })

@@ -136,7 +136,7 @@ describe('the library', () => {
     const [damaged, intact] = [await write(library, 'one'), await write(library, 'two')]
     await library.storage.write(notesTable, [{ key: `settings ${damaged}`, value: Uint8Array.of(99) }])
     await library.refresh()
-    expect([library.loadError?.reason, library.notes.map(({ id }) => id)]).toEqual(['newer', [intact]])
+    expect([library.loadError?.code, library.notes.map(({ id }) => id)]).toEqual(['newer', [intact]])
   })
 
   test('on a full disk, refuses to share, and saves a new note once there is space', async () => {

@@ -36,7 +36,7 @@ export class InMemorySignaling {
   }
 
   #gather(user: string): ConnectionEndpoint {
-    if (this.isOffline) throw new InvitationError('noWay', 'invitation: no ICE candidates')
+    if (this.isOffline) throw new InvitationError('unreachable', 'invitation: no ICE candidates')
     return signalOf(user)
   }
 }

@@ -139,7 +139,7 @@ describe('joinRoom', () => {
     const errors = catchErrorsOfMicrotasks()
     bob.channel('large').onRequest(() => new Uint8Array(100_000))
     const progress = () => JSON.parse('{')
-    expect(await ann.channel('large').request(bob.self, 1, { progress })).toHaveLength(100_000)
+    expect(await ann.channel('large').request(bob.self, 1, { onProgress: progress })).toHaveLength(100_000)
     expect(errors).toContainEqual(expect.any(SyntaxError))
   })
   it('keeps out peers with a missing or wrong password', async () => {

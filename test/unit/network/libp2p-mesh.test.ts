@@ -41,7 +41,7 @@ async function enter(network: InMemoryNetwork, passwordKey: Uint8Array | null): 
   })
   room.onLeave(() => node.stop())
   const guest: Guest = { room, broadcasts: [] }
-  room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${message.join()}`))
+  room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${(message as Uint8Array).join()}`))
   guests.push(guest)
   return guest
 }

@@ -15,14 +15,14 @@ storageAcceptance('IndexedDB', () => browserStorage)
 it('saves nothing from a batch that fails', async () => {
   const storage = await browserStorage()
   const uncloneable = { key: 'b', value: (() => {}) as never }
-  await expect(storage.write('a', [entry, uncloneable])).rejects.toMatchObject({ reason: 'failed' })
+  await expect(storage.write('a', [entry, uncloneable])).rejects.toMatchObject({ code: 'failed' })
   expect(await storage.read('a')).toEqual([])
 })
 
 it('fails once its database is deleted, and can be opened again', async () => {
   const storage = await browserStorage()
   await deleteDB('tabswarm storage')
-  await expect(storage.write('a', [entry])).rejects.toMatchObject({ name: 'StorageError', reason: 'failed' })
+  await expect(storage.write('a', [entry])).rejects.toMatchObject({ name: 'StorageError', code: 'failed' })
   await (await browserStorage()).write('a', [entry])
 })
 
@@ -31,7 +31,7 @@ it('writes nothing if the entry named in `unless` exists', async () => {
   await storage.write('a', [entry], { unless: ['fences', 'a'] })
   expect(await storage.tables('')).toEqual(['a'])
   await storage.write('fences', [entry])
-  await expect(storage.write('b', [entry], { unless: ['fences', 'a'] })).rejects.toMatchObject({ reason: 'blocked' })
+  await expect(storage.write('b', [entry], { unless: ['fences', 'a'] })).rejects.toMatchObject({ code: 'blocked' })
   expect(await storage.tables('')).toEqual(['a', 'fences'])
 })
 
@@ -45,5 +45,5 @@ it('falls back to memory if the page may not use IndexedDB, but not if the datab
   failWith('SecurityError')
   expect((await openStorage()).isPersistent).toBe(false)
   failWith('UnknownError')
-  await expect(openStorage()).rejects.toMatchObject({ reason: 'failed' })
+  await expect(openStorage()).rejects.toMatchObject({ code: 'failed' })
 })

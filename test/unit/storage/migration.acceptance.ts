@@ -104,7 +104,7 @@ export function migrationAcceptance(holdLock: (name: string) => Promise<() => vo
       writeOnce: (...all) =>
         isFull ? Promise.reject(new StorageError('full', 'No space.')) : storage.writeOnce(...all),
     }))
-    const error = { reason: 'full', message: expect.stringMatching(/earlier version .* has been kept\. No space\.$/) }
+    const error = { code: 'full', message: expect.stringMatching(/earlier version .* has been kept\. No space\.$/) }
     for (const area of areas) await expect(tab.tables(area)).rejects.toMatchObject(error)
     await expect(tab.write(codeTable, [])).rejects.toMatchObject(error)
     expect(await remainingOldData()).toEqual(allOldData)
@@ -132,7 +132,7 @@ export function migrationAcceptance(holdLock: (name: string) => Promise<() => vo
     await restoreOldBrowser()
     localStorage.setItem('tabswarm walkthroughs paxos', '[{')
     const tab = await openTab()
-    await expect(tab.read('walkthroughs/paxos')).rejects.toMatchObject({ reason: 'damaged' })
+    await expect(tab.read('walkthroughs/paxos')).rejects.toMatchObject({ code: 'damaged' })
     expect(await tab.read('walkthroughs/raft')).toHaveLength(1)
     expect(localStorage.getItem('tabswarm walkthroughs paxos')).toBe('[{')
   })

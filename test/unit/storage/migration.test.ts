@@ -68,7 +68,7 @@ describe('in a browser', () => {
     vi.spyOn(indexedDB, 'open').mockReturnValue({} as IDBOpenDBRequest)
     vi.useFakeTimers({ toFake: ['setTimeout'] })
     onTestFinished(() => void vi.useRealTimers())
-    const reading = expect(tab.read('identities')).rejects.toMatchObject({ reason: 'blocked' })
+    const reading = expect(tab.read('identities')).rejects.toMatchObject({ code: 'blocked' })
     await vi.waitFor(() => expect(indexedDB.open).toHaveBeenCalled())
     await vi.advanceTimersByTimeAsync(blockedTimeoutMs)
     await reading
@@ -116,7 +116,7 @@ describe('in a directory', () => {
     const path = oldDirectory()
     const before = filesIn(path)
     const full = beforeWrites(tablesIn(path), () => Promise.reject(new StorageError('full', 'No space.')))
-    expect(new Set((await migrateDirectory(path, full)).map(({ error }) => error.reason))).toEqual(new Set(['full']))
+    expect(new Set((await migrateDirectory(path, full)).map(({ error }) => error.code))).toEqual(new Set(['full']))
     expect(filesIn(path)).toEqual(before)
   })
 
@@ -132,7 +132,7 @@ describe('in a directory', () => {
     const { storage, close } = await openDataDirectory(path, ({ message }) => errors.push(message))
     onTestFinished(close)
     expect(errors).toEqual([expect.stringContaining('damaged.log is unreadable')])
-    await expect(storage.write('documents/room/damaged', [])).rejects.toMatchObject({ reason: 'damaged' })
+    await expect(storage.write('documents/room/damaged', [])).rejects.toMatchObject({ code: 'damaged' })
     expect(readFileSync(damagedPath)).toEqual(damaged)
     expect(await storage.read('documents/room/torn')).toHaveLength(1)
   })

@@ -67,7 +67,7 @@ describe('a table in a directory', () => {
     for (let at = 0; at < content.length; at++) {
       const damaged = Buffer.from(content.map((byte, index) => (index === at ? byte ^ 1 : byte)))
       writeFileSync(file, damaged)
-      await expect(reopen().write('t', [d])).rejects.toMatchObject({ reason: 'damaged' })
+      await expect(reopen().write('t', [d])).rejects.toMatchObject({ code: 'damaged' })
       expect(readFileSync(file)).toEqual(damaged)
     }
   })
@@ -84,7 +84,7 @@ describe('a table in a directory', () => {
   it('reports a full disk, and changes nothing', async () => {
     const { file, storage, reopen } = await write([a])
     await failOnce(file, 'datasync')
-    await expect(storage.write('t', [b])).rejects.toMatchObject({ name: 'StorageError', reason: 'full' })
+    await expect(storage.write('t', [b])).rejects.toMatchObject({ name: 'StorageError', code: 'full' })
     await storage.write('t', [c])
     expect(await reopen().read('t')).toEqual([a, c])
   })
@@ -130,7 +130,7 @@ describe('a saved format', () => {
     const damaged = { key: 'damaged', value: first.encode('hello').slice(0, -1) }
     await storage.write('notes', [second.entry('newer', { text: '', stars: 1 }), damaged])
     expect(await first.load(storage, 'notes', 'absent')).toBeUndefined()
-    await expect(first.load(storage, 'notes', 'newer')).rejects.toMatchObject({ reason: 'newer' })
-    await expect(first.load(storage, 'notes', 'damaged')).rejects.toMatchObject({ reason: 'damaged' })
+    await expect(first.load(storage, 'notes', 'newer')).rejects.toMatchObject({ code: 'newer' })
+    await expect(first.load(storage, 'notes', 'damaged')).rejects.toMatchObject({ code: 'damaged' })
   })
 })

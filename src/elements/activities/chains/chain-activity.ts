@@ -26,7 +26,7 @@ export abstract class ChainActivity<Model extends ChainModel, Report> extends Ac
       discoveryMs: isVisitor ? (isOpenElsewhere ? startTimeoutMs : 500) : 3 * startTimeoutMs,
       isExpected: peer => this.scene.peers.get(peer)?.isOnline ?? false,
     })
-    model.cluster.on('warning', ({ subject, reason }) => console.warn(`${subject}: ${reason}`))
+    model.cluster.on('warning', ({ subject, message }) => console.warn(`${subject}: ${message}`))
     return model
   }
 

@@ -74,7 +74,7 @@ export class SwarmFiles extends LitElement {
     this.problems = []
     const room = this.joinedRoom
     const stops = room && [
-      room.files.watch(files => this.#show(files, room)),
+      room.files.subscribe(files => this.#show(files, room)),
       room.on('peer-leave', peer => this.#forgerNames.recordDeparture(peer)),
       ...(['peer-join', 'peer-leave'] as const).map(name => room.on(name, () => this.requestUpdate())),
     ]
@@ -256,7 +256,7 @@ export class SwarmFiles extends LitElement {
       ]
     }
     try {
-      await room.files.share(file, { signal, progress, unreadable })
+      await room.files.share(file, { signal, onProgress: progress, onUnreadable: unreadable })
     } catch (error) {
       const problem = (t: Translator) =>
         error instanceof RangeError

@@ -175,7 +175,11 @@ export class Recording<V extends ProtocolSchema = any, Node = any> implements Cl
     const progress = ({ direction }: { direction: string }) => {
       if (direction === 'response') reader.heardMs = this.nowMs
     }
-    const request = options.channel.request(peer, { type: 'readLog', runId: manifest.id, cursor }, { progress })
+    const request = options.channel.request(
+      peer,
+      { type: 'readLog', runId: manifest.id, cursor },
+      { onProgress: progress },
+    )
     const response = await request.catch(() => null)
     return response?.type === 'logBatch' ? response : null
   }

@@ -82,7 +82,7 @@ export class DocumentStore {
       try {
         return updateFormat.decode(value)
       } catch (error) {
-        if (error instanceof StorageError && error.reason === 'damaged') return null
+        if (error instanceof StorageError && error.code === 'damaged') return null
         throw error
       }
     })

@@ -4,7 +4,7 @@ import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
 import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
 import { memoryStorage } from '../../../storage/memory.ts'
 import { reasonForFallback } from '../../../storage/open-storage.ts'
-import { type KeyValueStorage, StorageError, type StorageErrorReason } from '../../../storage/storage.ts'
+import { type KeyValueStorage, StorageError, type StorageErrorCode } from '../../../storage/storage.ts'
 import { documentBytesMax } from '../limits.ts'
 import type { DocumentWarning } from '../public-types.ts'
 import { withoutFormatCleanup } from '../sync/format-cleanup.ts'
@@ -39,7 +39,7 @@ export class DocumentPersistence {
   readonly #stopListening: () => void
   #storeState: 'opening' | 'blocked' | 'ready' | 'failing' | 'none' = 'opening'
   #isClosed = false
-  #lastErrorReason: StorageErrorReason | null = null
+  #lastErrorCode: StorageErrorCode | null = null
   /** Null if the whole document has to be written. */
   #unsaved: Uint8Array[] | null = []
   /** Bytes appended since the last compaction, as far as this tab knows. */
@@ -78,8 +78,8 @@ export class DocumentPersistence {
   }
 
   /** Why the latest write failed, if it did. */
-  get errorReason(): StorageErrorReason | null {
-    return this.#lastErrorReason
+  get errorReason(): StorageErrorCode | null {
+    return this.#lastErrorCode
   }
 
   /** Resolves to true once the current state is saved, or to false if it cannot be. */
@@ -132,7 +132,7 @@ export class DocumentPersistence {
     try {
       await this.#loadUpdates()
       if (this.#storeState !== 'none') this.#storeState = 'ready'
-      this.#lastErrorReason = null
+      this.#lastErrorCode = null
     } catch (error) {
       this.#handleWriteError(error)
     }
@@ -156,7 +156,7 @@ export class DocumentPersistence {
     if (damaged === 0) return
     this.#hasDamagedUpdates = true
     const message = `${damaged} of ${updates.length} updates cannot be decoded`
-    this.#options.onWarning({ is: 'storage', reason: 'damaged', message })
+    this.#options.onWarning({ type: 'storage', code: 'damaged', message })
   }
 
   #scheduleWrite(ms: number): void {
@@ -182,7 +182,7 @@ export class DocumentPersistence {
       await this.#append(mergeManyUpdates(updates))
       this.#savedCount = upTo
       this.#storeState = 'ready'
-      this.#lastErrorReason = null
+      this.#lastErrorCode = null
     } catch (error) {
       this.#handleWriteError(error)
     }
@@ -197,7 +197,7 @@ export class DocumentPersistence {
     try {
       count = await store.append(update)
     } catch (error) {
-      if (!(error instanceof StorageError && error.reason === 'full')) throw error
+      if (!(error instanceof StorageError && error.code === 'full')) throw error
       await this.#compact(store)
       count = await store.append(update)
     }
@@ -235,12 +235,12 @@ export class DocumentPersistence {
     this.#reportError(error)
   }
 
-  /** Reports an error once, until the reason changes. */
+  /** Reports an error once, until its code changes. */
   #reportError(error: unknown): void {
-    const reason = error instanceof StorageError ? error.reason : 'failed'
-    if (reason === this.#lastErrorReason) return
-    this.#lastErrorReason = reason
-    this.#options.onWarning({ is: 'storage', reason, message: (error as Error).message })
+    const code = error instanceof StorageError ? error.code : 'failed'
+    if (code === this.#lastErrorCode) return
+    this.#lastErrorCode = code
+    this.#options.onWarning({ type: 'storage', code, message: (error as Error).message })
   }
 }
 

@@ -17,7 +17,7 @@ export interface DownloadOptions {
 }
 
 /** The requests set no timeout of their own, so a download continues where it stopped after a stall. */
-export async function downloadDiff(options: DownloadOptions): Promise<Uint8Array | 'failed' | 'tooLarge'> {
+export async function downloadDiff(options: DownloadOptions): Promise<Uint8Array | 'failed' | 'too-large'> {
   const { channel, from, stateVector, signal, onProgress } = options
   const pages: Uint8Array[] = []
   let size = 0
@@ -28,13 +28,13 @@ export async function downloadDiff(options: DownloadOptions): Promise<Uint8Array
       { type: 'diff', stateVector, offset },
       {
         signal,
-        progress({ direction, bytes, size: pageSize }) {
+        onProgress({ direction, bytes, size: pageSize }) {
           if (direction === 'response') onProgress((offset + bytes) / Math.max(size, offset + pageSize))
         },
       },
     )
     if (page === null || page.bytes.length !== Math.min(diffPageBytesMax, page.size - offset)) return 'failed'
-    if (page.size > diffBytesMax) return 'tooLarge'
+    if (page.size > diffBytesMax) return 'too-large'
     pages.push(page.bytes)
     size = page.size
   } while (pages.length * diffPageBytesMax < size)

@@ -9,7 +9,7 @@ import type { DocumentUpdates } from './update-origins.ts'
 import { OversizedUpdate, UnsupportedUpdate } from './update-scanner.ts'
 import { type UpdateSummary, validateUpdate } from './update-validator.ts'
 
-export type Rejection = 'incompatible' | 'tooLarge'
+export type Rejection = 'incompatible' | 'too-large'
 
 export interface IncomingUpdatesOptions {
   readonly updates: DocumentUpdates
@@ -79,7 +79,7 @@ export class IncomingUpdates {
   }
 
   #apply({ from, update, summary }: ReceivedUpdate, kind: UpdateKind): 'applied' | Rejection {
-    if (!this.#size.fits(summary, kind)) return 'tooLarge'
+    if (!this.#size.fits(summary, kind)) return 'too-large'
     return this.#options.updates.applyRemote(update, from, kind !== 'edit') ? 'applied' : 'incompatible'
   }
 
@@ -111,4 +111,4 @@ export class IncomingUpdates {
   }
 }
 
-const rejectionFor = (error: unknown): Rejection => (error instanceof OversizedUpdate ? 'tooLarge' : 'incompatible')
+const rejectionFor = (error: unknown): Rejection => (error instanceof OversizedUpdate ? 'too-large' : 'incompatible')

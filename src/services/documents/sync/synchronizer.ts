@@ -227,7 +227,7 @@ export class DocumentSynchronizer {
     else if (message.type === 'closed') this.#removePeer(from)
     else if (message.type !== 'update') return
     else if (this.#provenWriters.has(from)) this.#receiveUpdate(from, message.bytes)
-    else this.#warnOnce({ is: 'reader', peer: from })
+    else this.#warnOnce({ type: 'reader', peer: from })
   }
 
   handleRequest(from: PeerId, request: DocumentRequest): DocumentResponse | Promise<DocumentResponse> {
@@ -317,8 +317,8 @@ export class DocumentSynchronizer {
     this.#onChange(update)
     this.#saves.handleEdit()
     for (const peer of this.peers.values()) peer.hasOurEdits = false
-    if (!canWrite()) return onWarning({ is: 'unshared' })
-    if (isTooLargeToShare(update)) onWarning({ is: 'editTooLarge' })
+    if (!canWrite()) return onWarning({ type: 'unshared' })
+    if (isTooLargeToShare(update)) onWarning({ type: 'edit-too-large' })
     this.#batcher.push(update)
   }
 
@@ -366,7 +366,7 @@ export class DocumentSynchronizer {
   #reportDamage({ message }: Error): void {
     if (this.#hasReportedDamage) return
     this.#hasReportedDamage = true
-    this.#options.onWarning({ is: 'storage', reason: 'damaged', message: `the document cannot be encoded: ${message}` })
+    this.#options.onWarning({ type: 'storage', code: 'damaged', message: `the document cannot be encoded: ${message}` })
   }
 
   // Heartbeats
@@ -545,7 +545,7 @@ export class DocumentSynchronizer {
   #reject(id: PeerId, rejection: Rejection): void {
     const peer = this.peers.get(id)
     if (peer !== undefined) peer.failures++
-    this.#warnOnce({ is: rejection, peer: id })
+    this.#warnOnce({ type: rejection, peer: id })
     this.#options.onStatusChange()
   }
 

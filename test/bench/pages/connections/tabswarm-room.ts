@@ -12,7 +12,7 @@ export const openConnections: OpenConnections = async ({ name, count, remoteRout
     paths.set(peer, path)
     return path
   }
-  room.on('message', ({ from, message }) => pathTo(from).hear(message))
+  room.on('message', ({ from, message }) => pathTo(from).hear(message as Uint8Array))
   room.on('peer-leave', () => onLeave?.())
   const route = remoteRoute ?? ('RTCPeerConnection' in window ? 'direct' : 'tabs')
   await new Promise<void>(resolve => {
@@ -30,11 +30,11 @@ export const openConnections: OpenConnections = async ({ name, count, remoteRout
     async sendFile(file) {
       const id = await room.files.share(file)
       await new Promise<void>(resolve => {
-        room.files.watch(files => files.some(other => other.id === id && other.copies === 2) && resolve())
+        room.files.subscribe(files => files.some(other => other.id === id && other.copies === 2) && resolve())
       })
     },
     receiveFiles() {
-      room.files.watch(files => {
+      room.files.subscribe(files => {
         for (const { id, status } of files) if (status === 'offered') void room.files.download(id)
       })
     },

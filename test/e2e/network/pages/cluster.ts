@@ -54,7 +54,7 @@ window.openCluster = async participants => {
     room.self === participants[0]
       ? await room.createCluster(protocol, { nodes: 5, participants, readyTimeoutMs: 30_000 })
       : await room.joinCluster(protocol)
-  window.cluster.on('warning', ({ subject, reason }) => window.clusterWarnings.push(`${subject}: ${reason}`))
+  window.cluster.on('warning', ({ subject, message }) => window.clusterWarnings.push(`${subject}: ${message}`))
   recording = window.cluster.record()
 }
 

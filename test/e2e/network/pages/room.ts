@@ -43,10 +43,10 @@ window.join = async options => {
   room.on('peer-change', ({ id, route }) => tell(`changed ${id} ${route}`))
   room.on('peer-change', ({ id, isReachable }) => isReachable || tell(`unreachable ${id}`))
   room.on('message', ({ from, message }) => tell(`message ${from} ${message}`))
-  room.on('broadcast', ({ from, message }) => tell(`broadcast ${from} ${message.length}`))
+  room.on('broadcast', ({ from, message }) => tell(`broadcast ${from} ${(message as Uint8Array).length}`))
   room.on('relay-change', ({ isJoined }) => tell(`relay ${isJoined ? 'joined' : 'lost'}`))
   room.on('network-change', ({ isOnline }) => tell(`network ${isOnline ? 'back' : 'lost'}`))
-  room.on('warning', ({ subject, reason, failure }) => tell(`warning ${subject} ${reason} ${failure ?? ''}`))
+  room.on('warning', ({ subject, message, code }) => tell(`warning ${subject} ${message} ${code ?? ''}`))
   const received = new Promise<string>(resolve => {
     room.on('stream', async ({ readable }) => resolve(await digest(await new Response(readable).arrayBuffer())))
   })
@@ -95,7 +95,7 @@ window.fileOf = length => {
 
 window.listedFile = () =>
   new Promise(resolve => {
-    const stop = window.room.files.watch(([file]) => {
+    const stop = window.room.files.subscribe(([file]) => {
       if (file === undefined) return
       resolve(file)
       queueMicrotask(() => stop())

@@ -73,7 +73,7 @@ test('a failed save is reported, and the next one catches up', async () => {
   isFull = true
   work.edit('unsaved')
   await work.saved.flush()
-  expect(work).toMatchObject({ saved: { saveError: { reason: 'full' } }, current: { code: 'unsaved' } })
+  expect(work).toMatchObject({ saved: { saveError: { code: 'full' } }, current: { code: 'unsaved' } })
   isFull = false
   work.edit('saved')
   expect([await savedCode(), work.saved.saveError]).toEqual(['saved', null])
@@ -93,11 +93,11 @@ test('a reset and the backup of the code are saved together or not at all', asyn
 test.each([
   ['damaged', Uint8Array.of(1, 1, 123)],
   ['newer', Uint8Array.of(2)],
-])('%s code is reported, and never overwritten', async (reason, value) => {
+])('%s code is reported, and never overwritten', async (code, value) => {
   await disk.write('assignments/code/raft.ts', [{ key: 'code', value }])
   const work = await openTab()
   work.edit('typed')
   await work.saved.flush()
-  expect(work.saved).toMatchObject({ loadError: { reason }, saveError: { reason } })
+  expect(work.saved).toMatchObject({ loadError: { code }, saveError: { code } })
   expect(await disk.read('assignments/code/raft.ts')).toEqual([{ key: 'code', value }])
 })

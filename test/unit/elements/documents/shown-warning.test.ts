@@ -10,8 +10,8 @@ import type {
   DocumentWarning,
 } from '../../../../src/services/documents/public-types.ts'
 
-const fullDisk: DocumentWarning = { is: 'storage', reason: 'full', message: '' }
-const rejectedEdit: DocumentWarning = { is: 'reader', peer: peerId('eve') }
+const fullDisk: DocumentWarning = { type: 'storage', code: 'full', message: '' }
+const rejectedEdit: DocumentWarning = { type: 'reader', peer: peerId('eve') }
 
 it('a reader cannot hide the warning about a full disk, which stays until the document is saved', () => {
   const document = new EventEmitter<DocumentEvents>()
@@ -28,10 +28,10 @@ it('a reader cannot hide the warning about a full disk, which stays until the do
 it('the warning that edits are not shared stays until the page may write', () => {
   const document = new EventEmitter<DocumentEvents>()
   const shownWarning = trackShownWarning(document)
-  document.emit('warning', { is: 'unshared' })
+  document.emit('warning', { type: 'unshared' })
   const shown = [false, true].map(canWrite => {
     document.emit('status-change', { canWrite } as DocumentStatus)
     return shownWarning()
   })
-  expect(shown).toEqual([{ is: 'unshared' }, null])
+  expect(shown).toEqual([{ type: 'unshared' }, null])
 })

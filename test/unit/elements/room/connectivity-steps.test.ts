@@ -39,7 +39,7 @@ describe('connectivity steps', () => {
     for (const language of languages) {
       const t = await loadTranslator(language, 'ui')
       const steps = connectivitySteps(
-        { ...alone, relay: 'sought', routes: ['relay'], failures: { unreachedCount: 0, cause: 'noCandidates' } },
+        { ...alone, relay: 'sought', routes: ['relay'], failures: { unreachedCount: 0, cause: 'no-candidates' } },
         t,
       )
       expect(steps[1]).toEqual({
@@ -66,7 +66,7 @@ describe('connectivity steps', () => {
     )
   })
   it('devices that are found but not reached are counted, with the cause and what would help', () => {
-    const failures = { unreachedCount: 2, cause: 'otherPassword' } as const
+    const failures = { unreachedCount: 2, cause: 'other-password' } as const
     const explanation = `${english('{count, plural, one {A device was found but cannot be reached.} other {{count} devices were found but cannot be reached.}}', { count: 2 })} Someone uses another password for this room. Compare your passwords.`
     expect(shown({ ...alone, failures })[3]).toBe(
       `direct false Tried with every peer. Until it works, one of the connections above is used. ${explanation}`,
@@ -77,7 +77,7 @@ describe('connectivity steps', () => {
   })
   it('counts direct peers, and hides failure causes for peers that are otherwise connected', () => {
     const routes = ['direct', 'relay2', 'direct', 'invitation', 'others', 'member']
-    const lines = shown({ ...alone, relay: 'joined', routes, failures: { unreachedCount: 0, cause: 'noCandidates' } })
+    const lines = shown({ ...alone, relay: 'joined', routes, failures: { unreachedCount: 0, cause: 'no-candidates' } })
     expect(lines[3]).toBe('direct true Data is sent directly to 2 peers.')
     expect(routes.map(stepOfPeerConnection)).toEqual(['direct', 'relay', 'direct', 'invitation', 'others', 'others'])
   })
@@ -103,8 +103,8 @@ describe('connection failures', () => {
   })
   it('explain a tunnel for as long as it lasts, but not a TURN route', () => {
     const failures = new ConnectionFailures()
-    failures.add(ann.id, 'turnRejected', 0)
-    expect(failures.summary([{ ...ann, route: 'relay' }], 10 * failureLifetimeMs).cause).toBe('turnRejected')
+    failures.add(ann.id, 'turn-rejected', 0)
+    expect(failures.summary([{ ...ann, route: 'relay' }], 10 * failureLifetimeMs).cause).toBe('turn-rejected')
     expect(failures.summary([{ ...ann, route: 'turn' }], 0).cause).toBeNull()
   })
 })

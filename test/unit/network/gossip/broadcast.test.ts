@@ -16,7 +16,7 @@ afterEach(leaveRooms)
 it('a newcomer ignores broadcasts from before it joined, and receives all new ones', async () => {
   const { room, announce, forward, proof } = await joinLargeRoom([bob])
   const received: number[] = []
-  room.on('broadcast', ({ message }) => received.push(...message))
+  room.on('broadcast', ({ message }) => received.push(...(message as Uint8Array)))
   await announce()
   forward(1, 1)
   forward(1, 3, proof)

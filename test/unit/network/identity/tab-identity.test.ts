@@ -88,7 +88,7 @@ describe('a tab identity', () => {
   it('is not replaced if its seed is damaged', async () => {
     const [storage, damaged] = [memoryStorage(), [{ key: 'damaged 0', value: Uint8Array.of(1, 1, 7) }]]
     await storage.write('identities', damaged)
-    await expect(claimAs(newTab(), 'damaged', storage)).rejects.toMatchObject({ reason: 'damaged' })
+    await expect(claimAs(newTab(), 'damaged', storage)).rejects.toMatchObject({ code: 'damaged' })
     expect(await storage.read('identities')).toEqual(damaged)
   })
   it('is stored in IndexedDB', async () => {

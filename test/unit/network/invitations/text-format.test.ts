@@ -64,9 +64,9 @@ describe('an invitation', () => {
     const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
     const invitation = await ann.link.invite()
     calls.isOffline = true
-    expect(await errorCodeOf(bob.link.accept(invitation))).toBe('noWay')
+    expect(await errorCodeOf(bob.link.accept(invitation))).toBe('unreachable')
     for (let count = 0; count < pendingInvitationsMax; count++)
-      expect(await errorCodeOf(ann.link.invite())).toBe('noWay')
+      expect(await errorCodeOf(ann.link.invite())).toBe('unreachable')
     calls.isOffline = false
     expect([await errorCodeOf(bob.link.accept(invitation)), await errorCodeOf(ann.link.invite())]).toEqual([
       'none',
@@ -134,7 +134,7 @@ describe('an invitation', () => {
     const invitation = await ann.link.invite()
     const answer = await bob.link.accept(invitation)
     vi.advanceTimersByTime(invitationLifetimeS * 1000)
-    expect(await errorCodeOf(ann.link.accept(answer!))).toBe('notAsked')
+    expect(await errorCodeOf(ann.link.accept(answer!))).toBe('not-asked')
     laterMs = (invitationLifetimeS + clockSkewSMax) * 1000
     expect(await errorCodeOf(bob.link.accept(invitation))).not.toBe('expired')
     laterMs += 1000
@@ -146,11 +146,11 @@ describe('an invitation', () => {
     const [elsewhere, carol] = [await open(calls, 3, { room: 'cs102' }), await open(calls, 4)]
     const invitation = await ann.link.invite()
     expect(await errorCodeOf(ann.link.accept(invitation))).toBe('own')
-    expect(await errorCodeOf(elsewhere.link.accept(invitation))).toBe('otherRoom')
+    expect(await errorCodeOf(elsewhere.link.accept(invitation))).toBe('other-room')
     const answer = await bob.link.accept(invitation)
-    expect(await errorCodeOf(carol.link.accept(answer!))).toBe('notAsked')
+    expect(await errorCodeOf(carol.link.accept(answer!))).toBe('not-asked')
     for (let number = 1; number < pendingInvitationsMax; number++) await ann.link.invite()
-    expect(await errorCodeOf(ann.link.invite())).toBe('tooMany')
+    expect(await errorCodeOf(ann.link.invite())).toBe('too-many')
   })
   it('is rejected when any character was changed', async () => {
     const calls = new InMemorySignaling()
@@ -163,7 +163,7 @@ describe('an invitation', () => {
       found.add(await errorCodeOf(decodeInvitationOrAnswer(changed)))
     }
     found.delete('none') // the unused bits of base64
-    expect([...found].sort()).toEqual(['forged', 'garbled'])
+    expect([...found].sort()).toEqual(['forged', 'invalid'])
     for (const garbage of [
       '',
       'hello',
@@ -172,16 +172,16 @@ describe('an invitation', () => {
       'x'.repeat(2 * invitationTextLengthMax),
       text.slice(0, -9),
     ])
-      expect(await errorCodeOf(bob.link.accept(garbage))).toBe('garbled')
+      expect(await errorCodeOf(bob.link.accept(garbage))).toBe('invalid')
   })
   it('says which side must update if an invitation or answer is from another version', async () => {
     const calls = new InMemorySignaling()
     const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
     const from = (version: number, text: string) => text.replace(`swarm${wireVersion}.`, `swarm${version}.`)
     const invitation = await ann.link.invite()
-    expect(await errorCodeOf(bob.link.accept(from(wireVersion + 1, invitation)))).toBe('newerVersion')
+    expect(await errorCodeOf(bob.link.accept(from(wireVersion + 1, invitation)))).toBe('newer-version')
     const answer = await bob.link.accept(invitation)
-    expect(await errorCodeOf(ann.link.accept(from(wireVersion - 1, answer!)))).toBe('olderVersion')
+    expect(await errorCodeOf(ann.link.accept(from(wireVersion - 1, answer!)))).toBe('older-version')
   })
   it('rejects an answer to another invitation', async () => {
     const calls = new InMemorySignaling()
@@ -203,7 +203,9 @@ describe('an invitation', () => {
     const invitation = (await decodeInvitationOrAnswer(await ann.link.invite())) as Invitation
     const answer = await bob.link.accept(await encodeInvitation(eveKey, invitation.terms, invitation.endpoint))
     const { endpoint } = await decodeInvitationOrAnswer(answer!)
-    expect(await errorCodeOf(ann.link.accept(await encodeInvitationAnswer(eveKey, invitation, endpoint)))).toBe('noWay')
+    expect(await errorCodeOf(ann.link.accept(await encodeInvitationAnswer(eveKey, invitation, endpoint)))).toBe(
+      'unreachable',
+    )
     expect([ann.link.peers(), bob.link.peers()]).toEqual([[], []])
   })
   it('fails when no connection opens', async () => {
@@ -214,7 +216,7 @@ describe('an invitation', () => {
     calls.isCut = true
     const taken = errorCodeOf(ann.link.accept(answer!))
     await vi.advanceTimersByTimeAsync(invitedConnectTimeoutMs)
-    expect(await taken).toBe('noWay')
+    expect(await taken).toBe('unreachable')
   })
   it('fails when the room is left before its connection opens', async () => {
     const calls = new InMemorySignaling()

@@ -92,7 +92,7 @@ describe('large requests', () => {
     other.channel('echo').onRequest(bytes => bytes.toReversed())
     const log: string[] = []
     const progress = ({ direction, bytes, size }: RequestProgress) => log.push(`${direction} ${bytes} of ${size}`)
-    const response = await room.channel('echo').request(bob, large, { progress })
+    const response = await room.channel('echo').request(bob, large, { onProgress: progress })
     expect(digest(response)).toBe(digest(large.toReversed()))
     const size = 1_000_004 // with its type and length
     expect(log).toContain(`request ${size} of ${size}`)

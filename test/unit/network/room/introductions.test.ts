@@ -166,7 +166,7 @@ it('two peers whose connection is tunneled through a member download files from 
   })
   const [sender, , receiver] = (await Promise.all(joining)) as [RoomWithServices, RoomWithServices, RoomWithServices]
   let listed: readonly RoomFile[] = []
-  receiver.files.watch(files => (listed = files))
+  receiver.files.subscribe(files => (listed = files))
   await eventually(() => receiver.peers.get(sender.self)?.route).toBe('member')
   const id = await sender.files.share(new Blob(['hello']))
   await eventually(() => listed.length).toBe(1)

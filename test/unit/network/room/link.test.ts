@@ -10,7 +10,7 @@ import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
 afterEach(() => void vi.unstubAllGlobals())
 
 const address = { room: 'team & co #1', site: '', relays: ['wss://relay.example/relay'], hasPassword: false }
-const reasonOf = (reason: string) => expect.objectContaining({ name: 'RoomLinkError', reason })
+const errorWith = (code: string) => expect.objectContaining({ name: 'RoomLinkError', code })
 
 function stubPage(url: string, { sharedAddress = '', relays = [] as string[] } = {}): void {
   const meta = (content: string) => ({ getAttribute: () => content })
@@ -46,7 +46,7 @@ it('leaves out the password by default, and then joining asks for it', () => {
   const link = roomLink({ address: { ...address, password: 'secret', hasPassword: true } })
   expect(link).not.toContain('secret')
   expect(parseRoomLink(link)).toEqual({ ...address, hasPassword: true })
-  expect(() => joinOptionsOfLink({ link })).toThrow(reasonOf('needsPassword'))
+  expect(() => joinOptionsOfLink({ link })).toThrow(errorWith('needs-password'))
   expect(joinOptionsOfLink({ link, password: 'secret' })).toMatchObject({ relays: address.relays })
 })
 
@@ -64,13 +64,13 @@ it('a link cannot make a page contact another relay, or public servers', () => {
   stubPage('https://app.example/', { relays: ['./relay'] })
   expect(joinOptionsOfLink({ link })).toEqual({ room: address.room, site: '' })
   stubPage('https://app.example/')
-  expect(() => joinOptionsOfLink({ link })).toThrow(reasonOf('noRelay'))
+  expect(() => joinOptionsOfLink({ link })).toThrow(errorWith('no-relay'))
 })
 
 it('a link that only public servers can reach asks the app for consent', () => {
   stubPage('https://app.example/')
   const link = 'https://app.example/#room=team&meet=anywhere'
-  expect(() => joinOptionsOfLink({ link })).toThrow(reasonOf('noRelay'))
+  expect(() => joinOptionsOfLink({ link })).toThrow(errorWith('no-relay'))
   expect(joinOptionsOfLink({ link, meet: 'anywhere' })).toMatchObject({ room: 'team' })
 })
 
@@ -107,7 +107,7 @@ it.each([
   ['https://app.example/#room=team&meet=evil.example', 'invalid'],
   ['https://app.example/#room=team&site=s&relay=javascript:1', 'invalid'],
   [`https://app.example/#room=team&site=s${'&relay=/relay'.repeat(9)}`, 'invalid'],
-  ['https://app.example/#room=team&site=s', 'noRelay'],
-])('Node refuses to join %s', async (link, reason) => {
-  await expect(joinRoom({ link })).rejects.toEqual(reasonOf(reason))
+  ['https://app.example/#room=team&site=s', 'no-relay'],
+])('Node refuses to join %s', async (link, code) => {
+  await expect(joinRoom({ link })).rejects.toEqual(errorWith(code))
 })

@@ -73,7 +73,8 @@ async function expectToRecover(meetingPoint: MeetingPoint, memberCount: number, 
   expect(new Set(texts).size, story).toBe(1)
 
   const heard = rooms.map((): string[] => [])
-  for (const [index, room] of rooms.entries()) room.on('broadcast', ({ message }) => heard[index]!.push(message))
+  for (const [index, room] of rooms.entries())
+    room.on('broadcast', ({ message }) => heard[index]!.push(message as string))
   for (const room of rooms) void room.broadcast(room.name)
   await clock.advance(3000)
   expect(

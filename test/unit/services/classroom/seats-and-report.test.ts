@@ -120,8 +120,8 @@ test.each([
   ['newer', Buffer.of(recordsFormat.version + 1).toString('base64url')],
   ['damaged', Buffer.of(recordsFormat.version, 200).toString('base64url')],
   ['damaged', '{"classCode":"ABCDEFGH"}'],
-])('reports %s records instead of starting without them: %s', (reason, saved) => {
-  expect(() => loadRecords(storageWith(saved), 'ABCDEFGH')).toThrow(expect.objectContaining({ reason }))
+])('reports %s records instead of starting without them: %s', (code, saved) => {
+  expect(() => loadRecords(storageWith(saved), 'ABCDEFGH')).toThrow(expect.objectContaining({ code }))
 })
 
 test('saves the predictions of a full class', () => {

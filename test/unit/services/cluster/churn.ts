@@ -347,7 +347,7 @@ class Churn {
   #observe(peer: Peer, tab: Tab, cluster: RoomCluster, isRecording: boolean): void {
     tab.cluster = cluster
     if (isRecording) this.#checkedRuns.push(raft.check(cluster, cluster.record()))
-    cluster.on('warning', ({ subject, reason }) => this.#problems.add(`${peer.id} warns of ${subject}: ${reason}`))
+    cluster.on('warning', ({ subject, message }) => this.#problems.add(`${peer.id} warns of ${subject}: ${message}`))
     cluster.watch(event => {
       if (event.type !== 'step') return
       const node = `${event.node} of run ${cluster.manifest.id}`

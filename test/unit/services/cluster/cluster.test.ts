@@ -317,7 +317,7 @@ describe('a peer that leaves', () => {
     const [table] = await storage.tables('clusters/')
     const before = await storage.read(table!)
     await settle(
-      expect(pages.open('ann', { ...options, storage }, createCluster)).rejects.toMatchObject({ reason: 'newer' }),
+      expect(pages.open('ann', { ...options, storage }, createCluster)).rejects.toMatchObject({ code: 'newer' }),
     )
     expect(await storage.read(table!)).toEqual(before)
   })

@@ -50,7 +50,7 @@ export class InMemoryPages {
     const defaults = typeof protocol === 'function' ? { name: 'test' } : {}
     const cluster = await openCluster(room, { ...defaults, ...options, storage })
     const warnings: string[] = []
-    cluster.on('warning', ({ subject, reason }) => warnings.push(`${subject}: ${reason}`))
+    cluster.on('warning', ({ subject, message }) => warnings.push(`${subject}: ${message}`))
     return { room, storage, cluster, warnings }
   }
 

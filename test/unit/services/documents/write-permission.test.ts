@@ -94,7 +94,7 @@ describe('in a room', () => {
     insertText(member, 'text')
     await eventually(() => textOf(reader)).toBe('text')
     insertText(reader, 'mine, not ')
-    expect(reader.warnings).toEqual([{ is: 'unshared' }])
+    expect(reader.warnings).toEqual([{ type: 'unshared' }])
     insertText(member, 'the ')
     await eventually(() => textOf(reader)).toContain('the ')
     const late = rooms.join('eve', readerOptions)
@@ -144,7 +144,7 @@ describe('the permit of an open document', () => {
     expect(await seenByReader()).toEqual(['before', 0, 'Ann'])
     author.document.setPermit(writerOptions.permit)
     expect(await seenByReader()).toEqual(['after before', 1, 'Ann'])
-    expect([author.warnings, reader.warnings]).toEqual([[{ is: 'unshared' }], []])
+    expect([author.warnings, reader.warnings]).toEqual([[{ type: 'unshared' }], []])
   })
   it('is not replaced by an invalid one, and can be removed after leaving the room', async () => {
     const { document, room } = new InMemoryRooms().join('ann', ownerOptions)

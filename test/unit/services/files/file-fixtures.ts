@@ -16,7 +16,7 @@ export const seederOffer = (key: FileKey): FileOffer => ({ ...key, name: 'a', mi
 /** Reads the latest list of the room. */
 export function watchFiles(room: RoomWithServices): () => readonly RoomFile[] {
   let latest: readonly RoomFile[] = []
-  room.files.watch(files => {
+  room.files.subscribe(files => {
     latest = files
   })
   return () => latest
@@ -24,4 +24,4 @@ export function watchFiles(room: RoomWithServices): () => readonly RoomFile[] {
 
 /** The first file that the room lists. */
 export const offerIn = (room: RoomWithServices): Promise<RoomFile> =>
-  new Promise(resolve => room.files.watch(([file]) => file !== undefined && resolve(file)))
+  new Promise(resolve => room.files.subscribe(([file]) => file !== undefined && resolve(file)))

@@ -38,7 +38,7 @@ async function beginDownload(receivers: readonly PeerId[]): Promise<Download> {
   let longestPauseMs = 0
   for (const id of [owner, ...receivers]) {
     const room = join(network, id, { adapter: withLimitedUplink(network.adapter(id), 2_000_000) })
-    room.files.watch(([file]) => {
+    room.files.subscribe(([file]) => {
       if (file?.status === 'offered') room.files.download(file.id).catch(() => {}) // the test ends before
       if (file === undefined) return
       if (file.status !== 'offered' && file.bytes > (files.get(id)?.bytes ?? 0)) {

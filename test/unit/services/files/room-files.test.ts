@@ -177,7 +177,7 @@ describe('a shared file', () => {
     const [from, to] = [join(network, ann), join(network, bob)]
     const list = watchFiles(to)
     const unreadable = vi.fn()
-    const id = await from.files.share(testFile(3 * pieceBytes), { unreadable })
+    const id = await from.files.share(testFile(3 * pieceBytes), { onUnreadable: unreadable })
     await offerIn(to)
     const failReads: (() => void)[] = []
     const read = vi.spyOn(Blob.prototype, 'arrayBuffer')
@@ -235,7 +235,7 @@ describe('after a reload', () => {
     const storage = beforeWrites(memoryDisk(), (_, changes) => changes.length > 1 && savePieces())
     const receiver = join(network, bob, { storage })
     const errors: string[] = []
-    receiver.on('storage-error', ({ reason }) => errors.push(reason))
+    receiver.on('storage-error', ({ code }) => errors.push(code))
     const id = await join(network, ann).files.share(testFile(12 * pieceBytes))
     await offerIn(receiver)
     await receiver.files.download(id)

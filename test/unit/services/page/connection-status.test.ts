@@ -15,7 +15,7 @@ test('reports that a failure has expired, even though no event signals it', () =
   const status = new ConnectionStatus(room as unknown as Room)
   const counts: number[] = []
   status.addEventListener('change', () => counts.push(status.failures.unreachedCount))
-  room.emit('warning', { subject: 'ann', failure: 'late' })
+  room.emit('warning', { subject: 'ann', code: 'late' })
   vi.advanceTimersByTime(2 * failureLifetimeMs)
   expect(counts).toEqual([1, 0])
 })

@@ -56,7 +56,7 @@ it('has room for the largest state next to the longest lineage', { timeout: 120_
 it.each([
   ['damaged', (bytes: Uint8Array) => Uint8Array.of(...bytes, 0)],
   ['newer', (bytes: Uint8Array) => bytes.with(0, 99)],
-])('reports a %s replica and leaves it untouched, whichever part is unreadable', async (reason, change) => {
+])('reports a %s replica and leaves it untouched, whichever part is unreadable', async (code, change) => {
   const [ann] = await peers.start('ann')
   await settled(ann.dispatch('first'))
   await peers.close('ann')
@@ -65,7 +65,7 @@ it.each([
   for (const { key, value } of await storage.read(table)) {
     await settled(storage.write(table, [{ key, value: change(value as Uint8Array) }]))
     const write = vi.spyOn(storage, 'write')
-    expect(await failureOf(peers.open('ann'))).toMatchObject({ code: 'storage', cause: { reason } })
+    expect(await failureOf(peers.open('ann'))).toMatchObject({ code: 'storage', cause: { code } })
     expect(write).not.toHaveBeenCalled()
     write.mockRestore()
     await settled(storage.write(table, [{ key, value }]))

@@ -68,7 +68,7 @@ it('an unreadable vote is reported, and archived before the next one replaces it
   const { saved, store, errors, reloadWithDamaged } = await saveTwoVotes()
   await reloadWithDamaged('replica')
   await saved.load()
-  expect(errors).toMatchObject([{ reason: 'damaged' }])
+  expect(errors).toMatchObject([{ code: 'damaged' }])
   await saved.save(null, null)
   const [archive] = await store.tables('archive/')
   expect((await store.read(archive!)).map(({ value }) => value)).toContainEqual(damage)

@@ -36,10 +36,10 @@ it('keeps what another tab appends and compacts during a compaction', async () =
 it.each([
   ['damaged', Uint8Array.of(1, 9)],
   ['newer', Uint8Array.of(2, 0)],
-])('never compacts a %s update away', async (reason, value) => {
+])('never compacts a %s update away', async (code, value) => {
   const disk = await diskWith(3)
   await disk.write(notesTable('classroom'), [{ key: 'x', value }])
-  await expect(notesIn(disk).compact(merge)).rejects.toMatchObject({ reason })
+  await expect(notesIn(disk).compact(merge)).rejects.toMatchObject({ code })
   expect(await disk.read(notesTable('classroom'))).toHaveLength(4)
 })
 

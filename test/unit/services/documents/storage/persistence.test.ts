@@ -16,7 +16,7 @@ import {
   updatesBeforeCompactionMax,
 } from '../../../../../src/services/documents/storage/persistence.ts'
 import { MalformedUpdate } from '../../../../../src/services/documents/sync/update-scanner.ts'
-import { type KeyValueStorage, StorageError, type StorageErrorReason } from '../../../../../src/storage/storage.ts'
+import { type KeyValueStorage, StorageError, type StorageErrorCode } from '../../../../../src/storage/storage.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { beforeReads, beforeWrites, memoryDisk } from '../../../storage/test-storage.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
@@ -121,7 +121,7 @@ describe('an edit', () => {
 })
 
 describe('a store', () => {
-  const failing = (reason: StorageErrorReason) => async (): Promise<never> => {
+  const failing = (reason: StorageErrorCode) => async (): Promise<never> => {
     throw new StorageError(reason, 'injected')
   }
   it('that is missing is reported once, and the document stays in memory', async () => {
@@ -137,7 +137,7 @@ describe('a store', () => {
     document.doc.getText('text').insert(0, 'it ')
     expect(document.doc.getText('text').toString()).toBe('it goes on')
     expect(warnings).toEqual([
-      { is: 'storage', reason: 'missing', message: 'IndexedDB is not available to this page.' },
+      { type: 'storage', code: 'missing', message: 'IndexedDB is not available to this page.' },
     ])
     await document.close()
   })
@@ -165,7 +165,7 @@ describe('a store', () => {
     await vi.advanceTimersByTimeAsync(storeOpenTimeoutMs)
     await document.loaded
     expect([document.status.storage, await document.flush()]).toEqual(['memory', false])
-    expect(warnings).toMatchObject([{ is: 'storage', reason: 'blocked' }])
+    expect(warnings).toMatchObject([{ type: 'storage', code: 'blocked' }])
     open()
     await vi.advanceTimersByTimeAsync(0)
     expect([document.status.storage, await document.flush()]).toEqual(['saved', true])
@@ -186,7 +186,7 @@ describe('a store', () => {
     text.insert(4, 'two ')
     await vi.advanceTimersByTimeAsync(storeRetryDelayMs)
     expect(storage()).toBe('memory')
-    expect(warnings).toEqual([{ is: 'storage', reason: 'full', message: 'no room' }]) // reported once, not at each attempt
+    expect(warnings).toEqual([{ type: 'storage', code: 'full', message: 'no room' }]) // reported once, not at each attempt
     isFull = false
     await vi.advanceTimersByTimeAsync(storeRetryDelayMs)
     expect(storage()).toBe('saved')
@@ -235,7 +235,7 @@ describe('a store', () => {
     const failTwice = () => failures-- > 0 && failing('failed')()
     const { document, text, warnings, storage } = openPage(beforeReads(database, failTwice))
     await document.loaded
-    expect(warnings).toMatchObject([{ is: 'storage', reason: 'failed' }])
+    expect(warnings).toMatchObject([{ type: 'storage', code: 'failed' }])
     text.insert(0, 'new')
     expect(await document.flush()).toBe(false)
     expect([storage(), text.toString()]).toEqual(['memory', 'new'])
@@ -255,7 +255,7 @@ describe('a store', () => {
     const { document, text, warnings } = openPage(database)
     await document.loaded
     expect(text.toString()).toBe('abc')
-    expect(warnings).toMatchObject([{ is: 'storage', reason: 'damaged', message: expect.stringContaining('1 of 504') }])
+    expect(warnings).toMatchObject([{ type: 'storage', code: 'damaged', message: expect.stringContaining('1 of 504') }])
     text.insert(3, 'd')
     expect(await document.flush()).toBe(true)
     expect(await store.load()).toHaveLength(505)

@@ -56,6 +56,6 @@ it('a stored document that cannot be encoded is reported once, and disconnects n
   await notesIn(database).append(bytesOf(1, 1, 7, 0, 8, 1, 'x', 1, 118, 1, '__proto__', 116, 0, 0))
   const { ann, bob } = await joinPair(database)
   await vi.advanceTimersByTimeAsync(15_000)
-  expect(ann.warnings).toMatchObject([{ is: 'storage', reason: 'damaged' }])
+  expect(ann.warnings).toMatchObject([{ type: 'storage', code: 'damaged' }])
   expect(bob.document.status).toMatchObject({ peerCount: 1, sync: 'syncing' })
 })
