@@ -52,6 +52,7 @@ export {
   incrementGCounter,
   mergeGCounters,
   mergePnCounters,
+  type PnCounter,
   pnCounter,
   pnCounterValue,
 } from './algorithms/crdt/counters.ts'
@@ -67,15 +68,22 @@ export {
   isSameDot,
   sortByDot,
 } from './algorithms/crdt/dot.ts'
-export { collectLwwMapTombstones, lwwMap, lwwMapValues, mergeLwwMaps } from './algorithms/crdt/lww-map.ts'
-export { isLater, lwwRegisterOf, mergeLwwRegisters, type TimestampedValue } from './algorithms/crdt/lww-register.ts'
-export { mergeMvRegisters, mvRegisterOf } from './algorithms/crdt/mv-register.ts'
-export { addToOrSet, mergeOrSets, orSet, orSetElements, removeFromOrSet } from './algorithms/crdt/or-set.ts'
+export { collectLwwMapTombstones, type LwwMap, lwwMap, lwwMapValues, mergeLwwMaps } from './algorithms/crdt/lww-map.ts'
+export {
+  isLater,
+  type LwwRegister,
+  lwwRegisterOf,
+  mergeLwwRegisters,
+  type TimestampedValue,
+} from './algorithms/crdt/lww-register.ts'
+export { type MvRegister, mergeMvRegisters, mvRegisterOf } from './algorithms/crdt/mv-register.ts'
+export { addToOrSet, mergeOrSets, type OrSet, orSet, orSetElements, removeFromOrSet } from './algorithms/crdt/or-set.ts'
 export {
   collectRgaTombstones,
   deleteCharacters,
   insertText,
   mergeRgas,
+  type Rga,
   type RgaCharacter,
   rga,
   rgaText,

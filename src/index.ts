@@ -2,7 +2,6 @@
 // `tabswarm/elements`, and the tools for writing protocols are in `tabswarm/protocol`.
 
 export { JsonRpcError } from './algorithms/json-rpc.ts'
-export { AssertionError } from './engine/core/assert.ts'
 export { MalformedError } from './engine/core/byte-reader-writer.ts'
 export { type PeerId, peerId } from './engine/core/ids.ts'
 export { mapOf, setOf } from './engine/core/map-and-set-schemas.ts'
@@ -24,42 +23,50 @@ export {
   uint,
   variantOf,
 } from './engine/core/schema.ts'
-export type { Cluster } from './engine/trace/cluster-interface.ts'
 export type { TraceEvent } from './engine/trace/event.ts'
 export { float, json } from './network/encoding/value-schemas.ts'
 export { TabIdentityError } from './network/identity/tab-identity.ts'
-export { InvitationError } from './network/invitations/invitation-error.ts'
+export { InvitationError, type InvitationErrorCode } from './network/invitations/invitation-error.ts'
 export type { CommonJoinOptions, JoinOptions } from './network/join-room.ts'
+export type { WebSocketFactory } from './network/libp2p/web-socket-transport.ts'
+export type { WebSocketLike } from './network/message-ports/web-socket.ts'
 export { type IncomingStream, StreamError, type StreamOptions } from './network/messaging/byte-streams.ts'
 export { type JsonRpcEndpoint, type JsonRpcMethods, openJsonRpc } from './network/messaging/json-rpc-endpoint.ts'
-export { RequestError, type RequestOptions } from './network/messaging/request-response.ts'
-export type { Channel, ChannelOptions } from './network/messaging/typed-channel.ts'
+export { RequestError, type RequestOptions, type RequestProgress } from './network/messaging/request-response.ts'
+export type { Channel, ChannelOptions, RequestContext } from './network/messaging/typed-channel.ts'
+export type { PeerRoute } from './network/network-adapters/network-adapter.ts'
 export type { Records } from './network/records/records.ts'
+export type { RoomLimits } from './network/room/limits.ts'
 export {
   linkFields,
   parseRoomLink,
   type RoomAddress,
   RoomLinkError,
+  type RoomLinkErrorCode,
   type RoomLinkOptions,
   roomLink,
   type ServerOptions,
 } from './network/room/link.ts'
 export type { RoomEvents, RoomPeer } from './network/room/room.ts'
+export type { Libp2pSetup } from './network/room/room-libp2p.ts'
 export { type OwnerKey, ownerKey } from './network/roster/owner-key.ts'
 export { NotOwnerError, type OwnerRecord } from './network/roster/owner-record.ts'
 export type { Roster } from './network/roster/roster.ts'
 export type { Admission, RosterMember, Standing } from './network/roster/roster-state.ts'
 export type { Incompatibility } from './network/versions/version-tracker.ts'
+export type { DirectConnectionFailure } from './network/webrtc/negotiation.ts'
+export type { IceOptions } from './network/webrtc/prepared-peer-connection.ts'
 export type { ClusterNode, RoomCluster, RoomClusterEvents } from './services/cluster/cluster.ts'
 export type { RunManifest } from './services/cluster/manifest.ts'
 export {
   ClusterError,
   type ClusterOptions,
   type ClusterPermissions,
+  type ClusterWarning,
   type RunSettings,
 } from './services/cluster/options.ts'
-export type { Recording, RecordingOptions } from './services/cluster/recording/recording.ts'
-export type { DistributedHashTable } from './services/dht/distributed-hash-table.ts'
+export type { Recording, RecordingEvents, RecordingOptions } from './services/cluster/recording/recording.ts'
+export type { DhtOptions, DistributedHashTable } from './services/dht/distributed-hash-table.ts'
 export { DhtError } from './services/dht/distributed-hash-table.ts'
 export { type OpenDocumentOptions, openDocument } from './services/documents/open-document.ts'
 export type {
@@ -95,6 +102,7 @@ export {
   ReplicatedStateError,
   type ReplicatedStateErrorCode,
   type ReplicatedStateStatus,
+  type StopReason,
 } from './services/replicated-state/public-types.ts'
 export { createReplicatedState, joinReplicatedState } from './services/replicated-state/replicated-state.ts'
 export { browserStorage } from './storage/indexeddb.ts'

@@ -16,15 +16,19 @@ export type {
   CellRow,
   CellsPart,
   ChartPart,
+  ColumnPart,
   Diagram,
   GraphPart,
+  ImagePart,
   LanesPart,
   LayoutPart,
   MatrixPart,
   MetricPart,
   NetworkPart,
   NodesPart,
+  PrefixTreePart,
   ProcessEvent,
+  QuorumOverlapPart,
   QuorumPart,
   ReplicaPart,
   RingPart,
@@ -34,8 +38,10 @@ export type {
   TreePart,
   WeightedVotesPart,
 } from './diagrams/model/parts.ts'
+export type { Counterexample } from './engine/checkers/consistency/counterexample.ts'
 export { linearizable } from './engine/checkers/consistency/linearizable.ts'
 export { keyValue as keyValueModel } from './engine/checkers/models/key-value.ts'
+export type { Model } from './engine/checkers/models/model.ts'
 export {
   nodeWithFailingRequests,
   noRequests,
@@ -66,9 +72,10 @@ export {
   type ReachabilityProperty,
   type SafetyProperty,
 } from './engine/checkers/properties/property.ts'
-export type { PropertyReport } from './engine/checkers/properties/property-monitor.ts'
+export type { PropertyReport, PropertyVerdict } from './engine/checkers/properties/property-monitor.ts'
 export { isFullyConnected, withNoClientWaiting } from './engine/checkers/properties/waiting-clients.ts'
 export { type Sliced, verdictOf } from './engine/checkers/time-slicing.ts'
+export type { Anomaly, IsolationLevel } from './engine/checkers/transactions/anomaly.ts'
 export { isolated } from './engine/checkers/transactions/isolation.ts'
 export { unknown as unknownVerdict, type Verdict } from './engine/checkers/verdict.ts'
 export { assert, unreachable } from './engine/core/assert.ts'
@@ -109,7 +116,7 @@ export type {
   Request,
   Timer,
 } from './engine/core/protocol.ts'
-export { protocolOptions } from './engine/core/protocol-options.ts'
+export { type ProtocolOptions, protocolOptions } from './engine/core/protocol-options.ts'
 export { answered, type Outcome, refused, unknownOutcome } from './engine/core/request-outcome.ts'
 export { assignRoles, type HandlersOfRole, handlersByRole, type Roles, rolesInOrder } from './engine/core/roles.ts'
 export {
@@ -119,6 +126,7 @@ export {
   countUpTo,
   empty,
   enumOf,
+  type Fields,
   type Infer,
   int,
   intBetween,
@@ -133,12 +141,14 @@ export {
   textOf,
   uint,
   uintMax,
+  type VariantOf,
+  type Variants,
   variantOf,
 } from './engine/core/schema.ts'
 export { deriveSeed, exponentialTime, type Indexable, type Random, SeededRandom } from './engine/core/seeded-random.ts'
 export { digest } from './engine/core/state-digest.ts'
 export { deepEqual } from './engine/core/state-value.ts'
-export { msg, type Text } from './engine/core/text.ts'
+export { msg, type Text, type TextValues } from './engine/core/text.ts'
 export { type WireValue, wireValue, wireValueBytesMax } from './engine/core/wire-value.ts'
 export type { Adversaries, AdversarySetting } from './engine/faults/adversary.ts'
 export { type ByzantineAction, byzantineDelayMsMax } from './engine/faults/byzantine-action.ts'
@@ -149,30 +159,53 @@ export {
   type FaultSchedule,
   quickRestartFaultSchedule,
 } from './engine/faults/fault-schedule.ts'
-export { healthyNetwork, linkKey, type NetworkConditions, networkLatency } from './engine/faults/network-conditions.ts'
+export {
+  healthyNetwork,
+  type LinkConditions,
+  linkKey,
+  type NetworkConditions,
+  networkLatency,
+} from './engine/faults/network-conditions.ts'
+export type { ExplorationBounds } from './engine/simulator/exploration/bounds.ts'
+export type { SimulatorOptions } from './engine/simulator/options.ts'
 export { Simulator } from './engine/simulator/simulator.ts'
-export type { ClusterView } from './engine/trace/cluster-interface.ts'
+export type { Cluster, ClusterView } from './engine/trace/cluster-interface.ts'
 export { type ClientOperation, clockMsOf, type StepTraceEvent, type TraceEvent } from './engine/trace/event.ts'
 export { historyFromTrace } from './engine/trace/operation-history/from-trace.ts'
+export type { HistoryOperation, HistoryValue, OperationHistory } from './engine/trace/operation-history/history.ts'
 export { MalformedHistoryError } from './engine/trace/operation-history/malformed-error.ts'
 export type { ScriptLine } from './engine/trace/script-line.ts'
 export type { Workload, WorkloadRun } from './engine/trace/workload.ts'
+export type { ScriptedCluster, ScriptSteps } from './lab/adaptive-script.ts'
 export { backgroundWorkload } from './lab/background-workload.ts'
-export { defineLab, type Lab, type LabDefinition, type Mutant } from './lab/define-lab.ts'
+export {
+  type Attacks,
+  defineLab,
+  type Lab,
+  type LabDefinition,
+  type LabParameter,
+  type LabVariant,
+  type Mutant,
+  type MutantDemonstration,
+  type PropertyFix,
+  type RealPeersSettings,
+  type Tradeoff,
+} from './lab/define-lab.ts'
 export type { DisplayNames } from './lab/display-names.ts'
-export type { Exercises } from './lab/exercise.ts'
+export type { Answer, Exercise, Exercises, Question } from './lab/exercise.ts'
 export { type Experiment, type ExperimentCounts, type ExperimentReport, runExperiment } from './lab/experiment.ts'
 export {
   type CounterexampleSearch,
   findCounterexample,
   type PropertyCounterexample,
 } from './lab/find-counterexample.ts'
-export type { Challenge } from './lab/interactive/challenge.ts'
+export type { Challenge, ChallengeGoal, ChallengeRules } from './lab/interactive/challenge.ts'
 export { type LastReceived, observeLastReceived, withLastReceived } from './lab/last-received.ts'
 export { ringLayout } from './lab/layout/ring-or-sunflower.ts'
 export { pointOnUnitCircle } from './lab/layout/unit-circle.ts'
 export type { MainAction } from './lab/main-action.ts'
 export type { NodeView, NodeViewContext } from './lab/node-view.ts'
+export type { PaperReproduction } from './lab/paper-reproduction.ts'
 export {
   type ClusterMoment,
   type MessageMoment,
@@ -182,5 +215,14 @@ export {
   rowsByPartition,
 } from './lab/protocol-diagram.ts'
 export { type AnswerDescription, formsOfRequests, type RequestForm, type RequestForms } from './lab/request-forms.ts'
-export type { KeyMoment, MomentFacts, Scenario, TriggeredFault } from './lab/scenario.ts'
+export type {
+  EventPattern,
+  KeyMoment,
+  MomentFacts,
+  Scenario,
+  StepPattern,
+  TriggeredFault,
+  TriggeredRequest,
+} from './lab/scenario.ts'
+export type { Language } from './locales/languages.ts'
 export { type Catalog, english, type Translator } from './locales/translator.ts'

@@ -6,8 +6,11 @@ import { elementNames, isElementName, loadElement } from './element-loaders.ts'
 import { reservedSpaceCss } from './reserved-space.ts'
 import { slideSelector } from './shared/surroundings.ts'
 
+export type { LabSession } from '../lab/interactive/session.ts'
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
+export type { ViolatedProperty } from './lab/events.ts'
+export type { RoomStatus } from './room/events.ts'
 export { configureRooms, type PageRoomOptions } from './room/page-room-options.ts'
 
 /** The page's own scripts get this long to define an element whose name only looks like one of ours. */

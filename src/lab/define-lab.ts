@@ -188,7 +188,7 @@ export interface Lab<V extends ProtocolSchema = any, Node = any, Options = any, 
 }
 
 /** A choice of options that deliberately gives up some properties. */
-interface Tradeoff<Options = any> {
+export interface Tradeoff<Options = any> {
   appliesTo(options: Options): boolean
   /** The IDs of the properties. */
   readonly givesUp: readonly string[]
@@ -196,7 +196,7 @@ interface Tradeoff<Options = any> {
   readonly reason: string
 }
 
-interface RealPeersSettings<Options = any> {
+export interface RealPeersSettings<Options = any> {
   /** These replace the scenario's options, usually to allow for real delays. */
   readonly options?: Partial<Options>
   /** Every participant gets a node, even a latecomer, and the scenario's number of nodes does not apply. */

@@ -29,9 +29,9 @@ export interface Experiment {
   readonly faultSchedule?: FaultSchedule | null
   /** Faults at fixed times, in addition to the scenario's own. */
   readonly faults?: readonly TimedFault[]
-  /** Recorded user actions to replay. */
+  /** Recorded user actions to replay. @internal */
   readonly manualActions?: readonly TimedManualAction[]
-  /** The end time given to clients. Defaults to the scenario's duration, plus time to recover from random faults. */
+  /** The end time given to clients. Defaults to the scenario's duration, plus time to recover from random faults. @internal */
   readonly plannedEndMs?: number
   /** How long a save takes. A fault schedule has its own setting for this. */
   readonly saveMs?: readonly [low: number, high: number]
@@ -39,7 +39,7 @@ export interface Experiment {
   readonly isWithoutClients?: boolean
   /** Disables the scenario's scripted and triggered faults and requests. */
   readonly isWithoutScript?: boolean
-  /** Pass `strictStep` to enforce the protocol contract. It is about ten times slower. */
+  /** Pass `strictStep` to enforce the protocol contract. It is about ten times slower. @internal */
   readonly step?: StepFunction
   readonly stopsAtFirstViolation?: boolean
   readonly onTraceEvent?: (event: TraceEvent) => void

@@ -102,7 +102,7 @@ export interface TriggeredFault<V extends ProtocolSchema = any> {
 }
 
 /** A request sent after one node's `count`-th matching step, such as a read that follows a write's acknowledgment. */
-interface TriggeredRequest<V extends ProtocolSchema = any> extends Omit<TriggeredFault<V>, 'fault'> {
+export interface TriggeredRequest<V extends ProtocolSchema = any> extends Omit<TriggeredFault<V>, 'fault'> {
   readonly node: PeerId
   readonly request: Request<V>
 }

@@ -18,6 +18,8 @@ import { RoomRegistry } from './room-registry.ts'
 import { createSiteHandler, type PageHandler, requestPath, sendNotFound } from './static-site.ts'
 import { createVisitorNode } from './visitor-node.ts'
 
+export type { RelayLimits }
+
 /** Options for `startRelay`. */
 export interface RelayOptions {
   /** The port to listen on. Defaults to 4040. Pass 0 to use any free port. */
@@ -56,6 +58,7 @@ export interface Relay {
   readonly port: number
   /** Where a stock libp2p node can dial, identify and ping the relay. */
   readonly multiaddr: string
+  /** @internal */
   readonly metrics: Metrics
   /** Closes all connections, then stops. */
   stop(): Promise<void>

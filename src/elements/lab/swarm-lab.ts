@@ -148,7 +148,7 @@ export class SwarmLab extends LitElement {
   /** The session that is shown; null until the lab is loaded. */
   declare session: LabSession | null
   declare private error: string | null
-  /** Set by the classroom when the actions in the run are the instructor's. */
+  /** Set by the classroom when the actions in the run are the instructor's. @internal */
   declare isFollowing: boolean
   readonly #language = new LocalizeController(this)
   readonly #labTexts = new LabTextsController(this, () => ({ lab: this.session?.lab, language: this.#language.code }))

@@ -4,7 +4,7 @@ import type { RoomPeer } from '../../network/room/room.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import type { RelayState } from './connectivity-steps.ts'
 
-interface RoomStatus {
+export interface RoomStatus {
   readonly relay: RelayState
   readonly peers: readonly RoomPeer[]
 }

@@ -20,10 +20,10 @@ export interface SimulatorOptions<V extends ProtocolSchema, Node> {
   readonly workload?: Workload<V>
   /** The planned end time. Only the workload uses it, and the simulator can run past it. */
   readonly endMs?: number
-  /** Enables random faults. See `randomFaults`. */
+  /** Enables random faults. See `randomFaults`. @internal */
   readonly startNemesis?: (environment: NemesisEnvironment) => Nemesis
-  /** Recorded user actions to replay. */
+  /** Recorded user actions to replay. @internal */
   readonly manualActions?: readonly TimedManualAction<V>[]
-  /** Pass `strictStep` to enforce the protocol contract. It is about ten times slower. */
+  /** Pass `strictStep` to enforce the protocol contract. It is about ten times slower. @internal */
   readonly step?: StepFunction
 }

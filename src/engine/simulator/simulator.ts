@@ -77,26 +77,27 @@ export class Simulator<V extends ProtocolSchema, Node> implements Cluster<V, Nod
     return this.#eventCount
   }
 
-  /** The number of user actions performed so far. */
+  /** The number of user actions performed so far. @internal */
   get manualActionCount(): number {
     return this.#manualControl.manualActionCount
   }
 
-  /** The outcomes of the user's requests, keyed by action index. */
+  /** The outcomes of the user's requests, keyed by action index. @internal */
   get manualRequestResults(): ReadonlyMap<number, ManualRequestResult> {
     return this.#manualControl.results
   }
 
-  /** The input that a played node is holding. The simulator does not stop for it, but its caller can. */
+  /** The input that a played node is holding. The simulator does not stop for it, but its caller can. @internal */
   get heldInput(): HeldInput<V> | null {
     return this.#manualControl.heldInput
   }
 
+  /** @internal */
   get overruledFaults(): readonly OverruledFault[] {
     return this.#overruledFaults
   }
 
-  /** The number of scheduled events. It should stay bounded in a long run. */
+  /** The number of scheduled events. It should stay bounded in a long run. @internal */
   get pendingCount(): number {
     return this.#environment.queue.length
   }
@@ -113,12 +114,13 @@ export class Simulator<V extends ProtocolSchema, Node> implements Cluster<V, Nod
     return this.#environment.hosts.get(peer)?.isPaused ?? false
   }
 
-  /** Whether the node's current or next save will fail. */
+  /** Whether the node's current or next save will fail. @internal */
   isDiskFailing(peer: PeerId): boolean {
     const { diskFaults, hosts } = this.#environment
     return diskFaults.isFailing(peer) || (hosts.get(peer)?.disk.isSaveRejected ?? false)
   }
 
+  /** @internal */
   wasMember(peer: PeerId): boolean {
     return this.#environment.hosts.has(peer) || this.#environment.startCounts.has(peer)
   }
@@ -145,7 +147,7 @@ export class Simulator<V extends ProtocolSchema, Node> implements Cluster<V, Nod
     )
   }
 
-  /** Injects a scripted fault without undoing the user's faults. */
+  /** Injects a scripted fault without undoing the user's faults. @internal */
   injectScriptedFault(fault: Fault): void {
     const { network } = this.#environment
     const { faults, isOverruled } = this.#manualControl.faults.planScriptedFault(
@@ -159,12 +161,12 @@ export class Simulator<V extends ProtocolSchema, Node> implements Cluster<V, Nod
     if (isOverruled) this.#overruledFaults.push({ fault, position })
   }
 
-  /** Messages in flight, timers, saves and jobs, soonest first. */
+  /** Messages in flight, timers, saves and jobs, soonest first. @internal */
   pending(): readonly PendingEvent<V>[] {
     return this.#manualControl.pending()
   }
 
-  /** Performs a user action and discards any recorded actions not yet replayed. False if its event is not pending. */
+  /** Performs a user action and discards any recorded actions not yet replayed. False if its event is not pending. @internal */
   perform(action: ManualAction<V>): boolean {
     return this.#manualControl.perform(action)
   }
@@ -199,20 +201,22 @@ export class Simulator<V extends ProtocolSchema, Node> implements Cluster<V, Nod
     return true
   }
 
-  /** Schedules a callback. Pass the result to `cancel` to cancel it. */
+  /** Schedules a callback. Pass the result to `cancel` to cancel it. @internal */
   callAt(atMs: number, call: () => void): ScheduledEvent<V> {
     return this.#environment.callAt(Math.round(atMs * 1000), call)
   }
 
-  /** Schedules a callback ahead of other events at the same time, so that random and scripted faults behave alike. */
+  /** Schedules a callback ahead of other events at the same time, so that random and scripted faults behave alike. @internal */
   callFirstAt(atMs: number, call: () => void): void {
     this.#environment.callFirstAt(Math.round(atMs * 1000), call)
   }
 
+  /** @internal */
   cancel(event: ScheduledEvent<V>): void {
     this.#environment.cancel(event)
   }
 
+  /** @internal */
   recordTraceEvent(event: Parameters<SimulatedEnvironment<V, Node>['recordTraceEvent']>[0]): number {
     return this.#environment.recordTraceEvent(event)
   }

@@ -53,13 +53,14 @@ export class LabSession {
   /** Caches the run re-simulated up to a past position, which is needed to list the events pending there. */
   #resimulated: { readonly run: SimulatedRun; readonly branch: RunBranch; readonly position: number } | null = null
 
-  /** Returns the reader's own node in a live cluster, or null. */
+  /** Returns the reader's own node in a live cluster, or null. @internal */
   readonly ownNode: () => PeerId | null
-  /** Returns null in a simulation, and wherever the participants are anonymous. */
+  /** Returns null in a simulation, and wherever the participants are anonymous. @internal */
   readonly hostOf: (node: PeerId) => NodeOwner | null
-  /** In the live run of a class, views call each node by its student's name, and requests carry no names. */
+  /** In the live run of a class, views call each node by its student's name, and requests carry no names. @internal */
   readonly isClass: boolean
 
+  /** @internal */
   constructor(
     run: Run,
     ownNode: LabSession['ownNode'] = () => null,
@@ -74,6 +75,7 @@ export class LabSession {
     if (!run.isEnded) this.#startAllNodes(run)
   }
 
+  /** @internal */
   get run(): Run {
     return this.#branch.run
   }
@@ -87,6 +89,7 @@ export class LabSession {
     return this.run.backend !== 'simulated' && !this.run.isEnded
   }
 
+  /** @internal */
   get history(): RunHistory {
     return this.run.history
   }
@@ -117,7 +120,7 @@ export class LabSession {
     return this.run.propertyVerdicts.reportsAt(this.#position)
   }
 
-  /** Null if the lab has no properties. */
+  /** Null if the lab has no properties. @internal */
   get violatedPropertyCount(): number | null {
     const { propertyReports } = this
     return propertyReports.length === 0
@@ -125,22 +128,24 @@ export class LabSession {
       : propertyReports.filter(({ verdict }) => verdict.type === 'violated').length
   }
 
-  /** Whether every liveness property has a verdict and no property has exceeded its memory limit. */
+  /** Whether every liveness property has a verdict and no property has exceeded its memory limit. @internal */
   get arePropertiesDecided(): boolean {
     const reports = this.propertyReports
     const isLivenessDecided = reports.every(({ type, verdict }) => type !== 'liveness' || verdict.type !== 'unknown')
     return isLivenessDecided && propertiesOverMemoryLimit(reports).length === 0
   }
 
-  /** Returns a node at the current position. The result is read-only and valid until the next call. */
+  /** Returns a node at the current position. The result is read-only and valid until the next call. @internal */
   replayedNode(peer: PeerId): ReplayedNode<any, any> {
     return this.history.nodeAt(peer, this.#position)
   }
 
+  /** @internal */
   get branches(): readonly RunBranch[] {
     return this.#branches
   }
 
+  /** @internal */
   get branch(): RunBranch {
     return this.#branch
   }
@@ -173,7 +178,7 @@ export class LabSession {
     return index === position
   }
 
-  /** Call when a live run's window slides by `count` events. Stays on the same event if it is still in the window. */
+  /** Call when a live run's window slides by `count` events. Stays on the same event if it is still in the window. @internal */
   slide(count: number): void {
     this.goTo(this.#position - count)
   }
@@ -192,7 +197,7 @@ export class LabSession {
     this.notifyListeners()
   }
 
-  /** Advances playback, or jumps to the latest event of a live run. Returns false once the run is over. */
+  /** Advances playback, or jumps to the latest event of a live run. Returns false once the run is over. @internal */
   play(elapsedMs: number): boolean {
     const { run } = this
     if (this.isLive) return this.isAtEnd || this.goTo(run.history.length)
@@ -204,7 +209,7 @@ export class LabSession {
     return run.nowMs >= target
   }
 
-  /** Runs to the end of the scenario, or until `isTimeUp`. Returns true if the run can go no further. */
+  /** Runs to the end of the scenario, or until `isTimeUp`. Returns true if the run can go no further. @internal */
   playToEnd(isTimeUp: () => boolean): boolean {
     const { run } = this
     const endMs = () => run.endMs ?? run.nowMs // The end can move while the run advances.
@@ -224,12 +229,12 @@ export class LabSession {
     return violation !== undefined && this.goTo(violation.position)
   }
 
-  /** Whether the reader's last action can be undone. Live runs do not support undo. */
+  /** Whether the reader's last action can be undone. Live runs do not support undo. @internal */
   get isUndoable(): boolean {
     return this.run instanceof SimulatedRun && this.run.actions.length > 0
   }
 
-  /** Undoes the reader's last action. */
+  /** Undoes the reader's last action. @internal */
   undo(): void {
     const { run, branch, atMs } = this
     if (!(run instanceof SimulatedRun)) return
@@ -246,6 +251,7 @@ export class LabSession {
     else this.goTo(start)
   }
 
+  /** @internal */
   switchToBranch(id: number): boolean {
     const branch = this.#branches.find(branch => branch.id === id)
     if (branch === undefined) return false
@@ -253,12 +259,12 @@ export class LabSession {
     return this.goTo(Math.min(this.#position, branch.run.history.length))
   }
 
-  /** Returns the events that are scheduled at the current position, if known. */
+  /** Returns the events that are scheduled at the current position, if known. @internal */
   pendingEvents(): readonly PendingEvent[] {
     return this.#runAtPosition()?.pendingEvents() ?? []
   }
 
-  /** Performs an action. Acting in the past of a simulation creates a new branch. */
+  /** Performs an action. Acting in the past of a simulation creates a new branch. @internal */
   perform(action: ManualAction<any>): boolean {
     const { isAtEnd } = this
     const run = isAtEnd || this.run.backend !== 'simulated' ? this.run : this.#runAtPosition()
@@ -272,13 +278,13 @@ export class LabSession {
     return true
   }
 
-  /** Calls the listener whenever views need to update. Returns a function that unsubscribes. */
+  /** Calls the listener whenever views need to update. Returns a function that unsubscribes. @internal */
   watch(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => void this.#listeners.delete(listener)
   }
 
-  /** Public because live runs grow without going through the session. */
+  /** Public because live runs grow without going through the session. @internal */
   notifyListeners(): void {
     for (const listener of this.#listeners) listener()
   }

@@ -56,6 +56,7 @@ export class Channel<Request, Response, Message = Uint8Array> {
   readonly #transport: ChannelTransport
   readonly #options: Required<ChannelOptions<Request, Response, Message>>
 
+  /** @internal */
   constructor(transport: ChannelTransport, options: Required<ChannelOptions<Request, Response, Message>>) {
     this.#transport = transport
     this.#options = options

@@ -11,13 +11,16 @@ export const libp2pRefusal = 'this member joined without the libp2p option'
 
 /** What `libp2pNode()` from `tabswarm/libp2p` returns. */
 export interface Libp2pSetup<Node> {
-  /** Called by `joinRoom` with the member's key. @internal */
+  /** Called by `joinRoom` with the member's key. */
   start(privateKey: unknown): Promise<RoomLibp2p<Node>>
 }
 
 export interface RoomLibp2p<Node> {
   readonly node: Node
+  /** @internal */
   attach(room: Room): void
+  /** @internal */
   acceptStream(from: PeerId, stream: IncomingStream): void
+  /** @internal */
   stop(): Promise<void>
 }

@@ -95,7 +95,7 @@ export class Room<Presence = unknown> {
   readonly tabIndex: number
   /** Where this peer saves its data, as chosen by the `storage` option. The room's services use it by default. */
   readonly storage: KeyValueStorage
-  /** The room's STUN and TURN settings, for opening further WebRTC connections to its members. */
+  /** The room's STUN and TURN settings, for opening further WebRTC connections to its members. @internal */
   readonly ice: IceOptions
   /** The member list and the owner's controls. Null unless the room was joined with an `owner`. */
   readonly roster: Roster | null
@@ -127,6 +127,7 @@ export class Room<Presence = unknown> {
   #leaving: Promise<void> | null = null
   #isConnected = true
 
+  /** @internal */
   constructor({
     adapter,
     name = '',

@@ -46,7 +46,7 @@ export class OwnerRecord<Value> {
     this.#write(value, Date.now())
   }
 
-  /** Publishes an initial or saved value under the given version. Any newer version takes precedence, even if it arrives later. */
+  /** Publishes an initial or saved value under the given version. Any newer version takes precedence, even if it arrives later. @internal */
   restore(value: Value, version: number): void {
     if (version > this.version) this.#write(value, version)
   }

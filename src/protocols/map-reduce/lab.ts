@@ -112,7 +112,7 @@ const countText: RequestForm<MapReduce, MapReduceNode, { text: typeof line }> = 
   },
 }
 
-export const requestForms: RequestForms = { countText }
+const requestForms: RequestForms = { countText }
 
 function mostFrequentWords(text: string): readonly string[] {
   const counts = new Map<string, number>()

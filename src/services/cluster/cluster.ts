@@ -197,7 +197,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return this.nodes.findLast(({ peer, isBot }) => peer === this.self && !isBot)?.id ?? null
   }
 
-  /** The other peers in this run that are reachable, including clients. */
+  /** The other peers in this run that are reachable, including clients. @internal */
   get otherParticipants(): readonly PeerId[] {
     const { id } = this.manifest
     return [...this.#reachablePeers].filter(peer => this.#statuses.get(peer)?.runId === id)
@@ -217,12 +217,12 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return nodes.filter(({ isReachable }) => isReachable).length >= needed
   }
 
-  /** Whether the peer has announced that it closed the cluster, as opposed to going silent. */
+  /** Whether the peer has announced that it closed the cluster, as opposed to going silent. @internal */
   hasLeft(peer: PeerId): boolean {
     return this.#statuses.get(peer)?.runId === null
   }
 
-  /** The network faults that any peer has injected since the last `heal`. */
+  /** The network faults that any peer has injected since the last `heal`. @internal */
   get networkFaults(): readonly Fault[] {
     return this.#run.conditions.network
   }
@@ -274,7 +274,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return requestOutcome(this.#run, node, request, options.signal)
   }
 
-  /** Runs simulated clients on this peer, until the run ends or the returned function is called. */
+  /** Runs simulated clients on this peer, until the run ends or the returned function is called. @internal */
   startLoad(workload: Workload<V>): () => void {
     return startClients(this.#run, workload)
   }

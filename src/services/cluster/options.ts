@@ -10,7 +10,7 @@ export type ClusterRoom = Pick<Room, 'id' | 'self' | 'storage' | 'peers' | 'on' 
 
 /** Options for creating or joining a cluster. */
 export interface ClusterOptions<V extends ProtocolSchema = any, Node = any> {
-  /** The protocol, or a function that builds it from a run's configuration and throws if that is not supported. */
+  /** The protocol, or a function that builds it from a run's configuration and throws if that is not supported. @internal */
   readonly protocol: Protocol<V, Node> | ((config: string, nodeCount: number) => Protocol<V, Node>)
   /** Distinguishes the clusters of one room. At most 48 bytes. Default: the protocol's name. */
   readonly name?: string

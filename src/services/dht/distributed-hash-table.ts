@@ -44,6 +44,7 @@ export class DistributedHashTable {
   readonly #open: () => Promise<RoomKademlia>
   #searchEndMs = performance.now() + searchMs
 
+  /** @internal */
   constructor(room: DhtRoom) {
     this.#room = room
     const channel = room.channel('tabswarm lookup', {

@@ -6,17 +6,14 @@ import { analyzeElements, type ElementDeclaration } from './custom-elements-mani
 /** Where the types of properties are declared that no attribute can hold. Paths start in `src/elements`. */
 const propertyTypes = {
   Lab: '../lab/define-lab.ts',
-  LabAttributes: '../lab/experiment-from-attributes.ts',
   LabSession: '../lab/interactive/session.ts',
-  PeerId: '../engine/core/ids.ts',
-  Room: '../network/room/room.ts',
   RoomWithServices: '../services/join-room.ts',
   WritePermit: '../services/documents/write-permission.ts',
 } as const
 
 /** The text of a declaration file in `src/elements`. */
 export function elementTypes(): string {
-  const elements = analyzeElements()
+  const elements = analyzeElements().sort((a, b) => (a.tagName! < b.tagName! ? -1 : 1))
   return `${Object.entries(propertyTypes)
     .map(([name, path]) => `import type { ${name} } from '${path}'`)
     .join('\n')}
@@ -26,11 +23,15 @@ import type { LabEventMap } from './lab/events.ts'
 import type { RoomEventMap } from './room/events.ts'
 import type { VoteEventMap } from './activities/vote/events.ts'
 
+export type { LabSession } from '../lab/interactive/session.ts'
+export type { ViolatedProperty } from './lab/events.ts'
+export type { RoomStatus } from './room/events.ts'
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
 export { configureRooms, type PageRoomOptions } from './room/page-room-options.ts'
 
-type SwarmEventMap = Omit<LabEventMap, keyof RoomEventMap> & DocumentEventMap & RoomEventMap & ClassroomEventMap & VoteEventMap
+/** The events of all elements, by name. */
+export type SwarmEventMap = Omit<LabEventMap, keyof RoomEventMap> & DocumentEventMap & RoomEventMap & ClassroomEventMap & VoteEventMap
 
 ${elements.map(interfaceOf).join('\n\n')}
 
@@ -45,13 +46,13 @@ type JsxProperties<Element, EventName extends string> = Partial<Omit<Element, ke
   readonly id?: string
   readonly class?: string
   readonly className?: string
-  readonly style?: any
+  readonly style?: unknown
   readonly slot?: string
   readonly lang?: string
   readonly hidden?: boolean
-  readonly children?: any
-  readonly key?: any
-  readonly ref?: any
+  readonly children?: unknown
+  readonly key?: unknown
+  readonly ref?: unknown
 }
 
 declare global {

@@ -100,9 +100,9 @@ export class SwarmLiveCluster extends LitElement {
   declare meet: string
   /** Set to `off` to ignore the page's link. */
   declare links: string
-  /** The setup of the runs that this page starts. */
+  /** The setup of the runs that this page starts. @internal */
   declare labAttributes: LabAttributes
-  /** What the lab is showing, which may be an earlier run or a simulation. */
+  /** What the lab is showing, which may be an earlier run or a simulation. @internal */
   declare shownSession: LabSession | null
   declare private joinState: JoinState
   declare private error: ((t: Translator) => string) | null

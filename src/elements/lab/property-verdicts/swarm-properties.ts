@@ -71,7 +71,7 @@ export class SwarmProperties extends LabViewElement {
     applyFix: { attribute: false },
   }
 
-  /** Called when the user chooses the fix for a violated property. If it is not set, no fixes are offered. */
+  /** Called when the user chooses the fix for a violated property. If it is not set, no fixes are offered. @internal */
   declare applyFix: ((propertyId: string) => void) | null
   readonly #language = new LocalizeController(this)
   readonly #labTexts = new LabTextsController(this, () => ({ lab: this.session?.lab, language: this.#language.code }))
