@@ -4,6 +4,7 @@
 
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { joinRoom } from '../../../../src/network/join-room.ts'
+import { deriveRoomKeys } from '../../../../src/network/room/keys.ts'
 import { joinOptionsOfLink, linkFields, parseRoomLink, roomLink } from '../../../../src/network/room/link.ts'
 import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
 
@@ -31,6 +32,24 @@ it("a link leads to the same room, and never contains the owner's secret", async
   const guest = await joinRoom({ link, relays: [], storage: 'memory' })
   onTestFinished(() => guest.leave())
   expect([guest.id, guest.roster?.isOwner]).toEqual([room.id, false])
+})
+
+// Never update these expectations: people have shared such links, and their data is saved under the room's ID.
+it('a link from an earlier release leads to the same room', async () => {
+  const link =
+    'https://school.example/#/3?room=cs+101&site=https%3A%2F%2Fschool.example%2F&relay=%2Frelay&meet=anywhere&owner=OWNER&password=p%26ss'
+  const parsed = parseRoomLink(link)!
+  expect(parsed).toEqual({
+    room: 'cs 101',
+    site: 'https://school.example/',
+    relays: ['https://school.example/relay'],
+    meet: 'anywhere',
+    owner: 'OWNER',
+    password: 'p&ss',
+    hasPassword: true,
+  })
+  expect((await deriveRoomKeys(parsed)).roomId).toBe('465ebb0cfffb02417fb6656be0c462a922a8a11d72d6943a058b6943d1913b59')
+  expect(parseRoomLink('https://school.example/#room=team&protected=1')?.hasPassword).toBe(true)
 })
 
 it("keeps the link's values when an option is undefined", async () => {
