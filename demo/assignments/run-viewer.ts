@@ -3,6 +3,7 @@
 
 import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { live } from 'lit/directives/live.js'
+import type { ProgramFailure } from '../../src/assignments/program.ts'
 import type { Violation } from '../../src/assignments/violation.ts'
 import { loadElement } from '../../src/elements/element-loaders.ts'
 import { stateTreeStyles } from '../../src/elements/lab/node-state/state-tree.ts'
@@ -13,12 +14,13 @@ import { LabTextsController } from '../../src/elements/lab/view/texts-controller
 import { baseStyles } from '../../src/elements/shared/base-styles.ts'
 import { LocalizeController } from '../../src/elements/shared/localize-controller.ts'
 import type { PeerId } from '../../src/engine/core/ids.ts'
+import { formatValue, formatVariant } from '../../src/engine/trace/value-formatter.ts'
 import type { Experiment } from '../../src/lab/experiment.ts'
+import { LocalizedFormatter } from '../../src/lab/localized-formatter.ts'
 import { countPrefixWhere } from '../../src/lab/recording/binary-search.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { type OutputLine, type ReplayedRun, replayRun } from './replay-run.ts'
 import { type RunDetails, renderEvent, renderMessage, renderNodeState, timeText } from './run-details.ts'
-import { SolutionFormatter } from './solution-formatter.ts'
 
 /** A run can print hundreds of thousands of lines. */
 const outputPageSize = 200
@@ -54,6 +56,24 @@ const viewerStyles = css`
     .output { min-block-size: 0; max-block-size: 11rem; }
   }
 `
+
+type Tagged = { readonly type: string; readonly [field: string]: unknown }
+
+/** Formats messages, timers and fields as they appear in the student's code, without the simulator's wrappers. */
+class SolutionFormatter extends LocalizedFormatter {
+  override readonly name = (identifier: string): string => identifier
+
+  override readonly value = (value: unknown): string =>
+    typeof value === 'string' && !/^[\w-]+$/.test(value) ? JSON.stringify(value) : formatValue(value ?? null)
+
+  override readonly variant = (tagged: Tagged): string => {
+    if ('body' in tagged) return formatVariant({ type: tagged.type, ...(tagged.body as object) })
+    if (tagged.type === 'timer') return `${tagged.name}`
+    if (tagged.type === 'log') return `“${tagged.text}”`
+    if (tagged.type === 'programError') return (tagged.failure as ProgramFailure).message
+    return formatVariant(tagged)
+  }
+}
 
 class RunViewer extends LitElement {
   static override readonly styles = [baseStyles, stateTreeStyles, timerListStyles, viewerStyles]

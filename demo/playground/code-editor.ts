@@ -10,11 +10,11 @@ import {
 } from '@codemirror/autocomplete'
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { javascript } from '@codemirror/lang-javascript'
-import { bracketMatching, indentOnInput } from '@codemirror/language'
+import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language'
 import { type Diagnostic, forceLinting, linter, lintGutter } from '@codemirror/lint'
 import { EditorState, type Extension, type Line, StateEffect, type Text } from '@codemirror/state'
 import { EditorView, highlightActiveLine, hoverTooltip, keymap, lineNumbers, type Tooltip } from '@codemirror/view'
-import { codeHighlighting } from './code-highlighting.ts'
+import { tagHighlighter, tags } from '@lezer/highlight'
 import type { Compiler } from './compiler/compiler.ts'
 import type { Files } from './edits.ts'
 
@@ -46,6 +46,16 @@ const centerWithinEditor = EditorView.scrollHandler.of((view, { head }, { y }) =
  * page, a keystroke can arrive in between and be lost or inserted on line 1. `view.focus()` restores the caret immediately.
  */
 const restoreCaretOnFocus = EditorView.domEventObservers({ focus: (_event, view) => view.focus() })
+
+/** Uses CSS classes, so that the colors follow the page's light or dark theme. */
+const codeHighlighting = syntaxHighlighting(
+  tagHighlighter([
+    { tag: tags.comment, class: 'code-comment' },
+    { tag: [tags.keyword, tags.modifier, tags.operatorKeyword], class: 'code-keyword' },
+    { tag: [tags.string, tags.number, tags.bool, tags.null], class: 'code-value' },
+    { tag: [tags.typeName, tags.className], class: 'code-type' },
+  ]),
+)
 
 export class CodeEditor {
   readonly #view: EditorView

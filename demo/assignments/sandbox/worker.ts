@@ -5,9 +5,9 @@ import type { Assignment } from '../../../src/assignments/define-assignment.ts'
 import { LiveNodes } from '../../../src/assignments/live/live-protocol.ts'
 import { performTask } from '../../../src/assignments/perform-task.ts'
 import { clipText, type Program, ProgramError } from '../../../src/assignments/program.ts'
+import { loadPython, pyodideOptions } from '../../../src/assignments/python/runtime.ts'
 import { loadTypeScript } from '../../../src/assignments/typescript/runtime.ts'
-import type { Call, SandboxReport } from './messages.ts'
-import { startPython } from './start-python.ts'
+import type { Call, PyodideFiles, SandboxReport } from './messages.ts'
 
 const heartbeatIntervalMs = 1_000
 
@@ -16,6 +16,26 @@ const report = (message: SandboxReport): void => postMessage(message)
 let loadProgram: (code: string) => Program = loadTypeScript
 let loaded: { readonly assignment: Assignment; readonly program: Program }
 const liveNodes = new LiveNodes()
+
+/** Pyodide needs a base URL for its files. Nothing is ever requested from it. */
+const indexURL = 'https://pyodide.invalid/'
+
+/** Starts Pyodide from files in memory, because the sandbox's policy blocks every request. Returns a solution loader. */
+async function startPython(files: PyodideFiles): Promise<(source: string) => Program> {
+  globalThis.fetch = async url => {
+    const content = files[String(url).slice(indexURL.length)]
+    if (content === undefined) throw new TypeError('The sandbox has no network access.')
+    return new Response(content, { headers: { 'content-type': 'application/wasm' } }) // Only the .wasm file's type matters.
+  }
+  const importFile = (name: string) =>
+    import(URL.createObjectURL(new Blob([files[name]!], { type: 'text/javascript' })))
+  const [{ loadPyodide }, { default: createPyodideModule }] = await Promise.all([
+    importFile('pyodide.mjs'),
+    importFile('pyodide.asm.mjs'),
+  ])
+  const pyodide = await loadPyodide({ ...pyodideOptions, indexURL, createPyodideModule })
+  return source => loadPython(pyodide, source)
+}
 
 async function answer(call: Call): Promise<unknown> {
   if (call.type === 'perform') return performTask(loaded.assignment, loaded.program, call.task)

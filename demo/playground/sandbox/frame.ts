@@ -1,6 +1,7 @@
 // Runs inside the sandboxed iframe. It tries the code in a worker first, and shows it in a <swarm-lab> if that succeeds.
 
 import * as lit from 'lit'
+import { css } from 'lit'
 import { ExecutionMeter } from '../../../src/assignments/typescript/execution-meter.ts'
 import { loadElement } from '../../../src/elements/element-loaders.ts'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
@@ -8,7 +9,6 @@ import { adoptStyles } from '../../../src/elements/shared/lazy-loading.ts'
 import type { Lab } from '../../../src/lab/define-lab.ts'
 import { evaluateLab } from './evaluate-lab.ts'
 import { onPageCommand, reportToPage, startWorker } from './inside-frame.ts'
-import { labOverrides } from './lab-overrides.ts'
 import type { SandboxCommand, SandboxReport, Task } from './messages.ts'
 import { problemOf, usableSettingsOf } from './run-protocol.ts'
 
@@ -20,6 +20,15 @@ let isCounterexample = false
 const report: (message: SandboxReport) => void = reportToPage
 
 const reportError = (error: unknown): void => report({ type: 'failed', problem: problemOf(error, meter) })
+
+/**
+ * Links cannot be followed from the sandbox, and the editor replaces the Code panel. The diagram gets a fixed height
+ * because the iframe grows with its content, so viewport units would feed back into themselves.
+ */
+const labOverrides = css`
+  #section-share, #section-captions, #section-code, .introduce-bug, .breadcrumb, footer[part='references'] { display: none; }
+  .lab { --diagram-height: 18rem; }
+`
 
 function startTask(task: Task): void {
   worker = startWorker()

@@ -28,7 +28,6 @@ import { activityTitleOf } from './class-words.ts'
 import { markdown, markdownStyles } from './markdown.ts'
 import { pollStyles, renderBallot } from './prediction-poll-view.ts'
 import { classLabStyles, classroomStyles, runSummaryStyles } from './styles.ts'
-import { WakeLock } from './wake-lock.ts'
 
 /** The labs download in the background, once the student has had time to appear on the instructor's screen. */
 const preloadDelayMs = 2000
@@ -230,5 +229,27 @@ export class SwarmClassStudent extends LitElement {
           'Not connected to the instructor. This page will reconnect automatically. If the class has continued without you, check your network.',
         )
       : t('The instructor is away. You are still connected to other students.')
+  }
+}
+
+/** Keeps the screen on while a device runs a node, because a phone that locks its screen suspends the page. */
+export class WakeLock {
+  #isWanted = false
+  #request: Promise<WakeLockSentinel | null> | null = null
+
+  /** Cheap enough to call after every update. */
+  set(isWanted: boolean): void {
+    if (isWanted === this.#isWanted) return
+    this.#isWanted = isWanted
+    if (isWanted) document.addEventListener('visibilitychange', this.#renew)
+    else document.removeEventListener('visibilitychange', this.#renew)
+    this.#renew()
+  }
+
+  /** Browsers release the lock whenever the page is hidden. They refuse it on plain HTTP and may refuse it to save power. */
+  readonly #renew = (): void => {
+    void this.#request?.then(lock => lock?.release())
+    const mayRequest = this.#isWanted && document.visibilityState === 'visible' && 'wakeLock' in navigator
+    this.#request = mayRequest ? navigator.wakeLock.request('screen').catch(() => null) : null
   }
 }

@@ -8,7 +8,10 @@ import { animalsIn } from '../shared/animal-names.ts'
 import { RoomSettingError } from './join-error.ts'
 import { usePageRoomOptions } from './page-room-options.ts'
 import { parsePageRoomOptions } from './page-room-options-parser.ts'
-import { parseRelaysAttribute } from './relay-attribute-parser.ts'
+
+export const relaysMax = 8
+const addressLengthMax = 200
+const shownLengthMax = 60
 
 export interface RoomAttributes
   extends Pick<PageRoomSettings, 'purpose' | 'room' | 'owner' | 'ignoresLink' | 'startsPrivate'> {
@@ -60,3 +63,24 @@ export async function joinRoomOfElement(attributes: RoomAttributes): Promise<Roo
 /** An element's `name` attribute takes precedence over the user's own name. */
 export const showUserIn = (room: RoomWithServices, element: { readonly name: string }, t: Translator): void =>
   showNameIn(room, () => element.name || profileIn(room, animalsIn(t)).name)
+
+/** Null if the attribute is empty. URLs may be relative to the page. */
+export function parseRelaysAttribute(attribute: string): string[] | null {
+  const relays = attribute.split(/[\s,]+/).filter(relay => relay !== '')
+  const odd = relays.find(relay => relay.length > addressLengthMax || !isRelayUrl(relay))
+  if (odd !== undefined || relays.length > relaysMax)
+    throw new RoomSettingError(t =>
+      t('relays: expected addresses such as wss://school.example/relay, got {value}', {
+        value: (odd ?? attribute).slice(0, shownLengthMax),
+      }),
+    )
+  return relays.length === 0 ? null : relays
+}
+
+function isRelayUrl(relay: string): boolean {
+  try {
+    return /^(wss?|https?):$/.test(new URL(relay, 'http://page.invalid/').protocol)
+  } catch {
+    return false
+  }
+}

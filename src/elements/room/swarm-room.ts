@@ -1,11 +1,12 @@
 // The <swarm-room> element.
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { repeat } from 'lit/directives/repeat.js'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { RoomAddress } from '../../network/room/link.ts'
 import type { RoomPeer } from '../../network/room/room.ts'
-import { Chat, type ChatMessage } from '../../services/chat.ts'
+import { Chat, type ChatMessage, chatMessageLengthMax } from '../../services/chat.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
 import { onPageLinkChange, pageLinkFor } from '../../services/page/page-link.ts'
@@ -15,7 +16,6 @@ import { animalsIn } from '../shared/animal-names.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
-import { renderChat } from './chat-view.ts'
 import {
   connectivitySteps,
   incompatibilityText,
@@ -356,4 +356,22 @@ export class SwarmRoom extends LitElement {
         )}
       </ol></details>`
   }
+}
+
+function renderChat(
+  messages: readonly ChatMessage[],
+  t: Translator,
+  send: (event: SubmitEvent) => void,
+): TemplateResult {
+  const renderMessage = ({ sender, text }: ChatMessage) =>
+    html`<li class=${sender === null ? 'own' : ''}><strong>${sender ?? t('you')}</strong> ${text}</li>`
+  return html`<h3>${t('Messages')}</h3>
+    <ol aria-label=${t('Messages')} aria-live="polite" tabindex="0">
+      ${repeat(messages, message => message, renderMessage)}
+    </ol>
+    <form @submit=${send}>
+      <input name="line" aria-label=${t('Message to everyone')} placeholder=${t('Message to everyone')}
+        maxlength=${chatMessageLengthMax} autocomplete="off" />
+      <button class="quiet" part="button">${t('Send')}</button>
+    </form>`
 }

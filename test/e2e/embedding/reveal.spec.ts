@@ -1,14 +1,25 @@
 // The elements in a real reveal.js deck, from the downloaded folder.
 
+import { symlink } from 'node:fs/promises'
+import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { labNames } from '../../../src/tooling/lab-names.ts'
 import { isInSample } from '../../support/tiers.ts'
 import { expectPeers, inviteDevice } from '../journeys/swarm.ts'
 import { openWindow } from '../open-window.ts'
-import { type Published, visitAsAuthor } from './author.ts'
+import { embeddingSnippet } from '../package/snippets.ts'
+import { type Published, publish, type Takeaways, visitAsAuthor, writeFiles } from './author.ts'
 import { runChecklist } from './checklist.ts'
 import { widgetNames } from './embed-dialog.ts'
-import { publishDeck } from './reveal-deck.ts'
+
+/** Builds a deck from the guide's recipe. The slides follow the recipe's title slide. */
+async function publishDeck(takeaways: Takeaways, folder: string, slides: readonly string[]): Promise<Published> {
+  const recipe = embeddingSnippet('reveal.js', 'publishing-tools')
+  await writeFiles(folder, { 'index.html': recipe.replace(/<section><swarm-.*<\/section>/s, () => slides.join('\n')) })
+  await symlink(join(takeaways.folder, 'tabswarm'), join(folder, 'tabswarm'))
+  await symlink(join(import.meta.dirname, '../../../node_modules/reveal.js/dist'), join(folder, 'dist'))
+  return await publish(folder)
+}
 
 test.describe('checklist', () =>
   runChecklist({

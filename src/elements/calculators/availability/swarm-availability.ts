@@ -1,6 +1,6 @@
 // The <swarm-availability> element.
 
-import { html, LitElement, type TemplateResult } from 'lit'
+import { css, html, LitElement, type TemplateResult } from 'lit'
 import type { WeightedVotesPart } from '../../../diagrams/model/parts.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { loadElement } from '../../element-loaders.ts'
@@ -8,7 +8,6 @@ import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { atLeastWorking, hoursPerYear, inSeries, machineAvailability } from './availability.ts'
-import { availabilityStyles } from './styles.ts'
 
 interface Part {
   readonly name: 'website' | 'database' | 'payments'
@@ -23,6 +22,17 @@ const partMessages = {
   database: msg('Database'),
   payments: msg('Payments'),
 }
+
+const availabilityStyles = css`
+  section { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
+  h3 { font-size: var(--text); }
+  .sliders, fieldset { display: flex; flex-wrap: wrap; gap: var(--space-2) var(--space-4); margin: 0; padding: 0; border: 0; }
+  legend { padding: 0; font-weight: 700; }
+  label { display: grid; grid-template-columns: minmax(0, 1fr) 2.5rem; gap: 0 var(--space-2); inline-size: min(18rem, 100%); font-size: var(--small); }
+  input { grid-row: 2; min-block-size: 1.75rem; inline-size: 100%; margin: 0; accent-color: var(--accent); }
+  label .number { grid-row: 2; align-self: center; }
+  .result { font-size: var(--large); font-weight: 700; }
+`
 
 /**
  * Shows how a service's availability depends on machine failure rates and redundancy.

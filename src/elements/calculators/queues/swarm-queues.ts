@@ -1,6 +1,6 @@
 // The <swarm-queues> element.
 
-import { html, LitElement, type TemplateResult } from 'lit'
+import { css, html, LitElement, type TemplateResult } from 'lit'
 import { anyServer, shorterOfTwo } from '../../../algorithms/load-balancing/strategies.ts'
 import type { ChartPart } from '../../../diagrams/model/parts.ts'
 import { loadElement } from '../../element-loaders.ts'
@@ -9,8 +9,13 @@ import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { TimeSlicingController } from '../../shared/time-slicing-controller.ts'
 import { VisibilityController } from '../../shared/visibility-controller.ts'
-import { queuesStyles } from './styles.ts'
 import { measureTimesByLoad, serverCount, type TimeAtLoad } from './times-by-load.ts'
+
+const queuesStyles = css`
+  section { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
+  h3 { font-size: var(--text); }
+  .result { min-block-size: 3em; }
+`
 
 /**
  * Compares waiting times when customers join a random queue or the shorter of two.

@@ -1,13 +1,12 @@
 // The <swarm-shard-keys> element.
 
-import { html, LitElement, type TemplateResult } from 'lit'
+import { css, html, LitElement, type TemplateResult } from 'lit'
 import { styled } from '../../../diagrams/style-map.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { renderHeading } from '../../embed/embed-button.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { askedShards, ordersOfToday, type ShardKey, shardKeys, writeShares } from './shard-keys.ts'
-import { shardKeyStyles } from './styles.ts'
 
 /** A shard is hot if it gets more than one and a half times its fair share of the writes. */
 const hotShardFactor = 1.5
@@ -23,6 +22,21 @@ const queryMessages = {
   date: msg('“What was ordered yesterday?”'),
   product: msg('“Who has bought the teapot?”'),
 }
+
+const shardKeyStyles = css`
+  section { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
+  h3 { font-size: var(--text); }
+  table { inline-size: 100%; table-layout: fixed; border-collapse: collapse; }
+  th, td { padding: 0 var(--space-3) var(--space-2) 0; text-align: start; vertical-align: top; }
+  tbody th { padding-block-start: var(--space-2); border-block-start: 1px solid var(--line); font-weight: 400; }
+  td { font-size: var(--small); }
+  .shards { display: flex; gap: var(--space-1); max-inline-size: calc(3 * var(--space-5)); block-size: var(--space-4); margin-block-end: var(--space-1); }
+  .writes .shards { block-size: var(--space-6); }
+  .shards > div { flex: 1; display: grid; align-items: end; overflow: hidden; border: 1px solid var(--field); border-radius: var(--radius-cell); }
+  .shards > div > div { background: var(--hue); forced-color-adjust: none; }
+  label { display: grid; inline-size: min(22rem, 100%); font-size: var(--small); }
+  input { min-block-size: 1.75rem; margin: 0; accent-color: var(--accent); }
+`
 
 /**
  * Compares three shard keys by how evenly they spread writes and how many shards a query touches.

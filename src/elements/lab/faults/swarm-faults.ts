@@ -26,7 +26,6 @@ import {
 import { LabViewElement } from '../view/base-element.ts'
 import { selectionOf } from '../view/selection.ts'
 import { adversaryActions, type NodeFaultAction, nodeFaultActions } from './node-fault-actions.ts'
-import { parsePartitionGroups, twoHalvesText } from './partition-groups-parser.ts'
 import { PendingEventList } from './pending-event-list.ts'
 import { renderRequestOutcomes } from './request-outcomes.ts'
 import { faultStyles } from './styles.ts'
@@ -284,4 +283,19 @@ const selectedValue = (event: Event): string => (event.target as HTMLSelectEleme
 function formFieldReader(event: SubmitEvent): (name: string) => string {
   const typed = new FormData(event.target as HTMLFormElement)
   return name => String(typed.get(name) ?? '')
+}
+
+/** Parses text such as `n1 n2 | n3 n4 n5`. Returns null if a name is unknown or listed twice. */
+export function parsePartitionGroups(text: string, members: readonly PeerId[]): readonly (readonly PeerId[])[] | null {
+  const groups = text.split('|').map(group => group.split(/[\s,]+/).filter(name => name !== ''))
+  const names = groups.flat()
+  const isKnown = names.every(name => (members as readonly string[]).includes(name))
+  if (!isKnown || new Set(names).size < names.length || names.length === 0) return null
+  return groups.filter(group => group.length > 0) as PeerId[][]
+}
+
+/** Suggests a partition into two halves. */
+export function twoHalvesText(members: readonly PeerId[]): string {
+  const middle = Math.ceil(members.length / 2)
+  return `${members.slice(0, middle).join(' ')} | ${members.slice(middle).join(' ')}`
 }

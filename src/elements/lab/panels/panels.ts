@@ -5,17 +5,18 @@ import { html, type LitElement, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { demonstrationOf } from '../../../lab/define-lab.ts'
-import type { OpenedSession } from '../../../lab/experiment-from-attributes.ts'
 import {
   attributesForChallenge,
   attributesForMutant,
   type LabAttributes,
+  type OpenedSession,
 } from '../../../lab/experiment-from-attributes.ts'
 import { type Challenge, isChangeAllowed } from '../../../lab/interactive/challenge.ts'
 import { PredictionQuiz } from '../../../lab/interactive/prediction-quiz.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
+import { momentsOf } from '../../../lab/player-moments.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import type { Translator } from '../../../locales/translator.ts'
@@ -26,11 +27,13 @@ import type { RunCaptions } from '../caption.ts'
 import { DiagramHeight } from '../diagram-height.ts'
 import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 import type { ContextMenu } from '../network/interaction/context-menu.ts'
+import { connectedGroupsOf } from '../network/state/active-partitions.ts'
 import { runPlaybackCommand } from '../playback/commands.ts'
 import type { PlaybackController } from '../playback/controller.ts'
 import { listenForShortcuts, type PlaybackCommand } from '../playback/keyboard-shortcuts.ts'
 import { setupPositionOf } from '../playback/steps.ts'
 import type { LivePlace } from '../run-on-switch.ts'
+import { defaultRun } from '../scenario-choice.ts'
 import type { Opening } from '../session/opening-position.ts'
 import { optionsWith } from '../session/options-attribute.ts'
 import { attributesForSettings, fixFor, settingsOfFix } from '../session/run-settings.ts'
@@ -41,14 +44,12 @@ import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
 import { type ComparingHost, followDefaultComparison } from './default-comparison.ts'
-import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
 import { MainActionButtons } from './main-action-buttons.ts'
 import { renderParameters } from './parameters.ts'
 import { PendingSetUp } from './pending-set-up.ts'
 import type { PlayTheNodePanel } from './play-the-node.ts'
 import { renderPredictionQuiz } from './prediction-quiz.ts'
-import { reconnectNetwork } from './reconnect-network.ts'
 import { renderReferences } from './references.ts'
 import { RestartNotice } from './restart-notice.ts'
 import { createRunCaptions } from './run-captions.ts'
@@ -372,4 +373,29 @@ interface ShownLab {
   readonly password: string | null
   readonly relays: string | null
   readonly meet: string | null
+}
+
+/** Toggles between a scenario and its faulty counterpart. */
+function renderFaultSwitch(
+  { lab, run }: LabSession,
+  t: Translator,
+  choose: (change: LabAttributes) => void,
+): TemplateResult | typeof nothing {
+  const current = run.header.scenario
+  const without = lab.scenarios.find(
+    ({ name, withFault }) => withFault !== undefined && (name === current || withFault === current),
+  )
+  if (without === undefined || run.backend !== 'simulated') return nothing
+  const isOn = current === without.withFault
+  return html`<label class="check"><input type="checkbox" role="switch" .checked=${isOn}
+    @change=${() => choose({ ...defaultRun, scenario: isOn ? without.name : without.withFault! })} />${t('With the fault')}</label>`
+}
+
+/** Heals a partition, unless the scenario is about to heal it anyway. Calls `play` afterward to show the effect. */
+export function reconnectNetwork(session: LabSession, play: () => void): void {
+  const { run, history, members, position } = session
+  const next = momentsOf(run).find(moment => moment.position > position)
+  const isRepairedNext =
+    next !== undefined && connectedGroupsOf(history.networkConditionsAt(next.position), members).length === 0
+  if (isRepairedNext || session.perform({ type: 'fault', fault: { type: 'heal' } })) play()
 }

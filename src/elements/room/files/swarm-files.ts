@@ -1,6 +1,6 @@
 // The <swarm-files> element.
 
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import type { Translator } from '../../../locales/translator.ts'
 import { offersMax } from '../../../services/files/messages.ts'
@@ -8,14 +8,37 @@ import { fileBytesMax } from '../../../services/files/pieces.ts'
 import { FileError, type RoomFile } from '../../../services/files/room-files.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
-import { cardStyles } from '../../shared/card-styles.ts'
 import { downloadFile } from '../../shared/download-file.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { JoinedRoomController } from '../joined-room-controller.ts'
 import { AutomaticDownloads } from './automatic-downloads.ts'
 import { ForgerNames } from './forger-names.ts'
-import { formatBytes } from './format-bytes.ts'
-import { filesStyles } from './styles.ts'
+
+const filesStyles = css`
+  .card {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-surface);
+  }
+  .card.dropping { outline: 3px dashed var(--accent); outline-offset: -6px; }
+  h3 { font-size: var(--text); font-weight: 700; }
+  li { display: grid; gap: var(--space-1) var(--space-3); padding-block: var(--space-3); border-block-start: 1px solid var(--line); }
+  li:last-child { padding-block-end: 0; }
+  .name { font-weight: 600; overflow-wrap: anywhere; }
+  .size { color: var(--quiet); font-size: var(--small); font-variant-numeric: tabular-nums; }
+  progress { inline-size: 100%; accent-color: var(--accent); }
+  .choose, .actions { display: flex; flex-wrap: wrap; gap: var(--space-2); }
+  [role='alert'] { overflow-wrap: anywhere; }
+  [role='status']:empty { display: none; }
+  @container (min-width: 32rem) {
+    li { grid-template-columns: minmax(0, 1fr) auto; align-items: center; }
+    .actions { grid-column: 2; grid-row: 1 / span 2; }
+    progress, .warning { grid-column: 1 / -1; }
+  }
+`
 
 /**
  * Shares dropped files with a room. Members pass on the pieces they already have.
@@ -26,7 +49,7 @@ import { filesStyles } from './styles.ts'
  * @csspart file
  */
 export class SwarmFiles extends LitElement {
-  static override readonly styles = [baseStyles, cardStyles, filesStyles]
+  static override readonly styles = [baseStyles, filesStyles]
   static override readonly properties = {
     joinedRoom: { attribute: false },
     files: { state: true },
@@ -273,4 +296,13 @@ export class SwarmFiles extends LitElement {
       if (!signal.aborted) this.problems = [...this.problems, problem]
     }
   }
+}
+
+const byteUnits = ['byte', 'kilobyte', 'megabyte', 'gigabyte'] as const
+
+/** Three digits at most, such as 1.5 MB. */
+export function formatBytes(bytes: number, language: string): string {
+  const power = Math.min(byteUnits.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3))
+  const options = { style: 'unit', unit: byteUnits[power]!, unitDisplay: 'short', maximumSignificantDigits: 3 } as const
+  return new Intl.NumberFormat(language, options).format(bytes / 1000 ** power)
 }

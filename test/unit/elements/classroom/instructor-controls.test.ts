@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type ClassConnections, checkConnections } from '../../../../src/elements/classroom/connection-check.ts'
-import { WakeLock } from '../../../../src/elements/classroom/wake-lock.ts'
+import { WakeLock } from '../../../../src/elements/classroom/swarm-class-student.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import {
   claimClass,

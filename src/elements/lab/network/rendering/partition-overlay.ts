@@ -1,13 +1,13 @@
 // SVG overlay for network faults: cut links and the sides of a partition.
 
 import { nothing, svg, type TemplateResult } from 'lit'
+import type { PeerId } from '../../../../engine/core/ids.ts'
+import { isLinkCut, type NetworkConditions } from '../../../../engine/faults/network-conditions.ts'
 import type { Point } from '../../../../lab/layout/unit-circle.ts'
 import type { Translator } from '../../../../locales/translator.ts'
 import { type DiagramGeometry, pointAlong } from '../layout/node-and-link-geometry.ts'
 import { partitionGroupsOf } from '../state/active-partitions.ts'
-import { cutLinksOf } from '../state/cut-links.ts'
 import type { NetworkViewModel } from '../view-model.ts'
-import { convexHullOf } from './convex-hull.ts'
 import { crossPath } from './node-shape.ts'
 
 /** Above this count, the lines would cover the diagram. */
@@ -63,3 +63,37 @@ const centroidOf = (points: readonly Point[]): Point => ({
   x: points.reduce((sum, { x }) => sum + x, 0) / points.length,
   y: points.reduce((sum, { y }) => sum + y, 0) / points.length,
 })
+
+/** Pairs of members with a cut link in one or both directions, as indices. */
+export function cutLinksOf(
+  conditions: NetworkConditions,
+  members: readonly PeerId[],
+): readonly { readonly from: number; readonly to: number; readonly isBothWays: boolean }[] {
+  if (conditions.groups === null && conditions.cuts.size === 0) return []
+  return members.flatMap((left, from) =>
+    members.slice(from + 1).flatMap((right, offset) => {
+      const to = from + 1 + offset
+      const [there, back] = [isLinkCut(conditions, left, right), isLinkCut(conditions, right, left)]
+      if (!there && !back) return []
+      return [there ? { from, to, isBothWays: back } : { from: to, to: from, isBothWays: false }]
+    }),
+  )
+}
+
+/** Andrew's monotone chain; clockwise. */
+export function convexHullOf(points: readonly Point[]): readonly Point[] {
+  const sorted = points.toSorted((left, right) => left.x - right.x || left.y - right.y)
+  if (sorted.length < 3) return sorted
+  const half = (all: readonly Point[]): Point[] => {
+    const chain: Point[] = []
+    for (const point of all) {
+      while (chain.length > 1 && crossProduct(chain.at(-2)!, chain.at(-1)!, point) <= 0) chain.pop()
+      chain.push(point)
+    }
+    return chain.slice(0, -1)
+  }
+  return [...half(sorted), ...half(sorted.toReversed())]
+}
+
+const crossProduct = (first: Point, second: Point, third: Point): number =>
+  (second.x - first.x) * (third.y - first.y) - (second.y - first.y) * (third.x - first.x)

@@ -1,7 +1,7 @@
 // Text typed by the user is parsed, or rejected with an error that names the field.
 
 import { describe, expect, test } from 'vitest'
-import { parsePartitionGroups, twoHalvesText } from '../../../../../src/elements/lab/faults/partition-groups-parser.ts'
+import { parsePartitionGroups, twoHalvesText } from '../../../../../src/elements/lab/faults/swarm-faults.ts'
 import { InvalidFieldError, parseTypedText } from '../../../../../src/elements/shared/schema-control.ts'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { intRangeBetween } from '../../../../../src/engine/core/int-range.ts'

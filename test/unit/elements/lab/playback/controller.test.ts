@@ -2,7 +2,7 @@
 // drive the frames with a fake clock.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { reconnectNetwork } from '../../../../../src/elements/lab/panels/reconnect-network.ts'
+import { reconnectNetwork } from '../../../../../src/elements/lab/panels/panels.ts'
 import { PlaybackController } from '../../../../../src/elements/lab/playback/controller.ts'
 import type { Experiment } from '../../../../../src/lab/experiment.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'

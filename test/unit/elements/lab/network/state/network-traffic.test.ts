@@ -1,15 +1,14 @@
 // Network diagram: its view model and layout, checked at many positions of simulated runs.
 
 import { describe, expect, test } from 'vitest'
-import { isPointInPolygon } from '../../../../../../src/elements/lab/network/interaction/point-in-polygon.ts'
+import { isPointInPolygon } from '../../../../../../src/elements/lab/network/interaction/partition-fault.ts'
 import {
   diagramGeometryOf,
   labelPositionOf,
 } from '../../../../../../src/elements/lab/network/layout/node-and-link-geometry.ts'
 import { NodeLayout } from '../../../../../../src/elements/lab/network/layout/node-layout.ts'
-import { convexHullOf } from '../../../../../../src/elements/lab/network/rendering/convex-hull.ts'
+import { convexHullOf, cutLinksOf } from '../../../../../../src/elements/lab/network/rendering/partition-overlay.ts'
 import { partitionGroupsOf } from '../../../../../../src/elements/lab/network/state/active-partitions.ts'
-import { cutLinksOf } from '../../../../../../src/elements/lab/network/state/cut-links.ts'
 import { MessageArrivalTimes } from '../../../../../../src/elements/lab/network/state/message-arrival-times.ts'
 import { networkTrafficAt } from '../../../../../../src/elements/lab/network/state/network-traffic.ts'
 import { epochOf, nodeSnapshotAt } from '../../../../../../src/elements/lab/network/state/node-snapshot.ts'

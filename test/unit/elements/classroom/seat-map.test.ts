@@ -1,7 +1,7 @@
 // Tests the line that partitions a class's seats.
 
 import { expect, test } from 'vitest'
-import { middleLine, sidesOf } from '../../../../src/elements/classroom/partition-line.ts'
+import { middleLine, sidesOf } from '../../../../src/elements/classroom/seat-map.ts'
 
 /** Two rows of two. */
 const seats = [

@@ -1,7 +1,7 @@
 // Tests the button that heals a partition, in the two-leader scenario.
 
 import { expect, test } from 'vitest'
-import { reconnectNetwork } from '../../../../../src/elements/lab/panels/reconnect-network.ts'
+import { reconnectNetwork } from '../../../../../src/elements/lab/panels/panels.ts'
 import { LabSession } from '../../../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../../../src/lab/simulated-run.ts'
 import raft from '../../../../../src/protocols/raft/lab.ts'

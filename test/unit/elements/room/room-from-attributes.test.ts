@@ -1,7 +1,7 @@
 // Parsing of the `relays` attribute.
 
 import { expect, it } from 'vitest'
-import { parseRelaysAttribute, relaysMax } from '../../../../src/elements/room/relay-attribute-parser.ts'
+import { parseRelaysAttribute, relaysMax } from '../../../../src/elements/room/room-from-attributes.ts'
 
 it('addresses are separated by spaces or commas, and an empty attribute is null', () => {
   expect(parseRelaysAttribute('wss://a.example/relay, ws://b.example:4040/relay\n./relay')).toEqual([
