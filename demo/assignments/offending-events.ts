@@ -98,9 +98,9 @@ class OffendingEvents implements Highlight {
   /** Adds the start of each partition or cut during which a highlighted event happened. */
   addNetworkFaults(): void {
     const indexes = [...this.events]
-    for (const { peer, from, to } of this.#history.faultIntervals)
-      if (peer === null && indexes.some(index => from.index < index && index < (to?.index ?? Infinity)))
-        this.events.add(from.index)
+    for (const { peer, fromIndex, toIndex } of this.#history.faultIntervals)
+      if (peer === null && indexes.some(index => fromIndex < index && index < (toIndex ?? Infinity)))
+        this.events.add(fromIndex)
   }
 
   #sentBy(step: number): readonly RecordedMessage[] {

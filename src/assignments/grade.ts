@@ -5,8 +5,7 @@ import { utf8Encode } from '../engine/core/bytes.ts'
 import { findByName } from '../lab/define-lab.ts'
 import type { Experiment } from '../lab/experiment.ts'
 import { type Assignment, allStagesOf, type Stage } from './define-assignment.ts'
-import { type GradingTask, performTask, taskResult } from './perform-task.ts'
-import type { Program } from './program.ts'
+import { type GradingTask, taskResult } from './perform-task.ts'
 import { messageTypesIn, type Recording, replayer } from './recording.ts'
 import { stageExperiment } from './stage-lab.ts'
 import { findViolation, type Violation, withFaults } from './violation.ts'
@@ -116,9 +115,3 @@ function runSeed(gradingSeed: number, assignment: Assignment, stage: Stage, run:
   const input = utf8Encode(JSON.stringify([gradingSeed, assignment.name, stage.name, run]))
   return Number.parseInt(sha256Hex(input).slice(0, 8), 16)
 }
-
-/** Runs the solution in this process. Use it only for code that you trust. */
-export const localRunner =
-  (assignment: Assignment, program: Program): Runner =>
-  async task =>
-    performTask(assignment, program, task)

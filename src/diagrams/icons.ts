@@ -22,7 +22,6 @@ const icons: Readonly<Record<IconName, readonly [viewBox: string, shape: SVGTemp
   ],
   castle: ['0 4 64 52', svg`<path d="M0 56V4h12v10h8V4h24v10h8V4h12v52H40V40a8 8 0 0 0-16 0v16Z"/>`],
   flame: ['0 0 20 28', svg`<path d="M10 0c1 6 8 9 8 17a8 9 0 0 1-16 1c0-4 2-6 3-9 1 2 2 3 3 3 1-4 0-8 2-12Z"/>`],
-  mountain: ['0 0 100 100', svg`<path d="M0 100 30 42 42 58 62 0 100 100Z"/>`],
   person: ['0 0 20 40', svg`<circle cx="10" cy="9" r="6"/><path d="M2 38V25a8 8 0 0 1 16 0v13Z"/>`],
   pizza: ['0 0 32 32', svg`<circle cx="16" cy="16" r="15"/><path class="cut" d="M16 1v30M3 8.5l26 15M29 8.5l-26 15"/>`],
   plane: [

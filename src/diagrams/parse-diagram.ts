@@ -57,7 +57,7 @@ const texts = listOf(text)
 const hue = optional(oneOf(...hues))
 const fill = optional(oneOf('full', 'light'))
 const things = ['arrow', 'bed', 'bicycle', 'car', 'flame', 'person', 'pizza', 'plane'] as const
-const icon = oneOf<IconName>(...things, 'castle', 'mountain', 'room')
+const icon = oneOf<IconName>(...things, 'castle', 'room')
 
 const nodeFields: Fields<DiagramNode> = {
   id: text,

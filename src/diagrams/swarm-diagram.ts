@@ -39,8 +39,8 @@ export class SwarmDiagram extends LitElement {
   declare diagram: Diagram | null
   /** The ID of a node to highlight wherever it appears. */
   declare selected: string | null
-  /** `card` shows only shapes and is not interactive. `hall` doubles the size for a projector. */
-  declare size: 'card' | 'hall' | null
+  /** `card` shows only shapes and is not interactive. */
+  declare size: 'card' | null
   declare t: Translator
   declare labels: DiagramLabels
   /** The hovered or focused node. */
@@ -178,7 +178,6 @@ export class SwarmDiagram extends LitElement {
     css`
       :host { display: block; container: part / inline-size; color: var(--ink); font: 400 var(--text) / 1.5 var(--font); }
       :host([hidden]) { display: none; }
-      :host([size='hall']) { --scale: 2; }
       :host([size='card']) { pointer-events: none; }
       @media (prefers-reduced-motion: reduce) {
         *, ::before, ::after { transition: none !important; }

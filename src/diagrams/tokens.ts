@@ -16,7 +16,6 @@ export const tokens = css`
     --large: calc(1.25rem * var(--scale));
     --title: calc(1.75rem * var(--scale));
     --display: calc(2.75rem * var(--scale));
-    --giant: calc(4.5rem * var(--scale));
     --space-1: calc(0.25rem * var(--scale));
     --space-2: calc(0.5rem * var(--scale));
     --space-3: calc(1rem * var(--scale));

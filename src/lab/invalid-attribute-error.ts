@@ -2,10 +2,8 @@
 
 export class InvalidAttributeError extends Error {
   override readonly name = 'InvalidAttributeError'
-  readonly attribute: string
 
   constructor(attribute: string, problem: string) {
     super(`${attribute}: ${problem}`)
-    this.attribute = attribute
   }
 }

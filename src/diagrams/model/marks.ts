@@ -5,7 +5,7 @@ export type Hue = 'blue' | 'vermillion' | 'green' | 'purple'
 export const hues: readonly Hue[] = ['blue', 'vermillion', 'green', 'purple']
 
 type Thing = 'arrow' | 'bed' | 'bicycle' | 'car' | 'flame' | 'person' | 'pizza' | 'plane'
-export type IconName = Thing | 'castle' | 'mountain' | 'room'
+export type IconName = Thing | 'castle' | 'room'
 
 /**
  * A cluster member or client. Its shape shows its role, its hue and fill show its data, and its badge shows its status.

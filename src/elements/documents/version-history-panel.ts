@@ -18,7 +18,6 @@ const lanesMax = 5
 const notableDeletionLength = 10
 
 export interface ShownVersion {
-  readonly version: DocumentVersion
   readonly doc: Doc
   /** Null for the first version. */
   readonly previous: Doc | null
@@ -304,7 +303,7 @@ export class VersionHistoryPanel implements ReactiveController {
       this.#versions.read(version.id),
       before && this.#versions.read(before.id),
     ])
-    if (this.#selectedId === version.id) this.shown = { version, doc, previous }
+    if (this.#selectedId === version.id) this.shown = { doc, previous }
   }
 
   async #undo(run: (versions: VersionHistory) => Promise<DocumentVersion>, text: string): Promise<void> {

@@ -4,7 +4,7 @@
 import { peerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { ManualAction } from '../../engine/trace/manual-actions.ts'
-import { defaultSeed, type Lab } from '../define-lab.ts'
+import { defaultSeed } from '../define-lab.ts'
 import { matchesEvent } from '../event-patterns.ts'
 import { type Experiment, protocolOptionsOf } from '../experiment.ts'
 import { type Settings, settingsOf } from '../moment-facts.ts'
@@ -68,9 +68,6 @@ export interface ChallengeProgress {
   /** Null unless the goal is a `CostGoal`. */
   readonly costProgress: { readonly cost: OperationCost; readonly goal: CostGoal } | null
 }
-
-export const findChallenge = ({ challenges = [] }: Lab, name: string): Challenge | null =>
-  challenges.find(challenge => challenge.name === name) ?? null
 
 /** Protocol options that someone other than the reader chose, such as the link in an exercise's solution. */
 export type GivenOptions = NonNullable<Experiment['options']>

@@ -73,21 +73,19 @@ export function advanceToNextMessage(session: LabSession): boolean {
 /** A tally of a run's manual actions, together with its operation cost. */
 export interface InterventionCounts extends OperationCost {
   readonly interventions: Readonly<Record<InterventionVerb, number>>
-  readonly messagesLost: number
   readonly crashes: number
 }
 
 export function countInterventions(session: Pick<LabSession, 'history' | 'position'>): InterventionCounts {
   const { history, position } = session
   const interventions = { deliver: 0, drop: 0, duplicate: 0, delay: 0, corrupt: 0 }
-  let [messagesLost, crashes] = [0, 0]
+  let crashes = 0
   for (let index = 0; index < position; index++) {
     const event = history.events[index]!
     if (event.type === 'intervention' && event.from !== null) interventions[event.verb]++
-    else if (event.type === 'lost') messagesLost++
     else if (event.type === 'fault' && event.fault.type === 'crash') crashes++
   }
-  return { ...operationCostOf(session), interventions, messagesLost, crashes }
+  return { ...operationCostOf(session), interventions, crashes }
 }
 
 export function violatedSafetyProperties({

@@ -14,7 +14,6 @@ export interface PredictionQuestion {
 export interface PredictionAnswer {
   /** The index of the step that emitted the event. */
   readonly index: number
-  readonly eventType: string
   readonly predicted: PeerId
   readonly actual: PeerId
 }
@@ -72,8 +71,8 @@ export class PredictionQuiz {
   answer(predicted: PeerId): void {
     const { question } = this
     if (question === null) return
-    const { node, event } = this.#emittedEventAt(question.index)!
-    this.#answers.push({ index: question.index, eventType: event, predicted, actual: node })
+    const { node } = this.#emittedEventAt(question.index)!
+    this.#answers.push({ index: question.index, predicted, actual: node })
     if (this.#answers.length > predictionAnswersMax) this.#answers.shift()
     this.#question = null
     this.session.goTo(question.index + 1)

@@ -10,10 +10,10 @@ export type LayoutEdge = readonly [number, number]
 const edgesPerNodeMax = 6
 
 /** Falls back to the sunflower layout for very sparse or very dense graphs, which have no clusters to reveal. */
-export function forceDirectedLayout(count: number, edges: readonly LayoutEdge[], seed = 0): readonly Point[] {
+export function forceDirectedLayout(count: number, edges: readonly LayoutEdge[]): readonly Point[] {
   const isNeitherSparseNorFull = edges.length >= count - 1 && edges.length <= count * edgesPerNodeMax
   return isNeitherSparseNorFull
-    ? relaxPositions(new SeededRandom(deriveSeed(seed, 'layout')).shuffle(sunflowerLayout(count)), edges)
+    ? relaxPositions(new SeededRandom(deriveSeed(0, 'layout')).shuffle(sunflowerLayout(count)), edges)
     : sunflowerLayout(count)
 }
 

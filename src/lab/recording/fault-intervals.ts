@@ -4,14 +4,10 @@ import type { TraceEvent } from '../../engine/trace/event.ts'
 import type { ActiveFault } from '../../engine/trace/fault-reducer.ts'
 
 export interface FaultInterval extends ActiveFault {
-  readonly from: FaultIntervalBound
+  /** The index of the event that started the fault. */
+  readonly fromIndex: number
   /** Null while the fault is active. */
-  readonly to: FaultIntervalBound | null
-}
-
-interface FaultIntervalBound {
-  readonly index: number
-  readonly atMs: number
+  readonly toIndex: number | null
 }
 
 type MutableInterval = { -readonly [Field in keyof FaultInterval]: FaultInterval[Field] }
@@ -25,17 +21,16 @@ export class FaultIntervals {
   }
 
   /** Call with an event and the faults that are active after it. */
-  update({ index, atMs }: TraceEvent, activeFaults: readonly ActiveFault[]): void {
-    const bound = { index, atMs }
+  update({ index }: TraceEvent, activeFaults: readonly ActiveFault[]): void {
     const inForce = new Set(activeFaults)
     for (const [active, interval] of this.#open) {
       if (inForce.has(active)) continue
-      interval.to = bound
+      interval.toIndex = index
       this.#open.delete(active)
     }
     for (const active of activeFaults) {
       if (this.#open.has(active)) continue
-      const interval = { ...active, from: bound, to: null }
+      const interval = { ...active, fromIndex: index, toIndex: null }
       this.#open.set(active, interval)
       this.#all.push(interval)
     }

@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Assignment } from '../../../src/assignments/define-assignment.ts'
-import { type Grade, type GradingOptions, gradeAssignment, localRunner } from '../../../src/assignments/grade.ts'
+import { type Grade, type GradingOptions, gradeAssignment, type Runner } from '../../../src/assignments/grade.ts'
+import { performTask } from '../../../src/assignments/perform-task.ts'
 import type { Program } from '../../../src/assignments/program.ts'
 import { loadPython, type Pyodide, pyodideOptions } from '../../../src/assignments/python/runtime.ts'
 import { compileTypeScript } from '../../../src/assignments/typescript/compile.ts'
@@ -35,6 +36,12 @@ export async function loadSolution(source: string, extension: Extension): Promis
   python ??= import('pyodide').then(({ loadPyodide }) => loadPyodide({ ...pyodideOptions, indexURL }))
   return loadPython(await python, source)
 }
+
+/** Runs the solution in this process. */
+export const localRunner =
+  (assignment: Assignment, program: Program): Runner =>
+  async task =>
+    performTask(assignment, program, task)
 
 /** Does not minimize counterexamples unless the options say so. */
 export const grade = async (

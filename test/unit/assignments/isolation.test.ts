@@ -5,13 +5,13 @@
 import { describe, expect, test } from 'vitest'
 import { assignmentLoaders } from '../../../src/assignments/catalog.ts'
 import gossip from '../../../src/assignments/gossip-broadcast/assignment.ts'
-import { gradeAssignment, localRunner } from '../../../src/assignments/grade.ts'
+import { gradeAssignment } from '../../../src/assignments/grade.ts'
 import { performTask } from '../../../src/assignments/perform-task.ts'
 import type { Program } from '../../../src/assignments/program.ts'
 import register from '../../../src/assignments/quorum-register/assignment.ts'
 import { deriveSeed } from '../../../src/engine/core/seeded-random.ts'
 import { counter, counterSolution } from './counter.ts'
-import { type Extension, grade, loadSolution, referenceOf } from './grading.ts'
+import { type Extension, grade, loadSolution, localRunner, referenceOf } from './grading.ts'
 
 /** The distinct values that clients send to the reference solution in one run. */
 async function requestedValues(name: string, stage: string, seed: number): Promise<unknown[]> {

@@ -69,7 +69,7 @@ export function renderSpaceTimeDiagram(viewport: TimelineViewport, goTo: (index:
 }
 
 function isBandVisible(interval: FaultInterval, { firstIndex, endIndex }: TimelineViewport): boolean {
-  return interval.from.index < endIndex && (interval.to === null || interval.to.index >= firstIndex)
+  return interval.fromIndex < endIndex && (interval.toIndex === null || interval.toIndex >= firstIndex)
 }
 
 const faultIntervalMessages = {
@@ -88,11 +88,8 @@ function renderBand(
 ): Record<'area' | 'label', TemplateResult> | null {
   const index = lanes.indexOf(interval.peer)
   if (interval.peer !== null && index === undefined) return null
-  const begin = Math.max(top - 10, timeScale.yOf(interval.from.index))
-  const end = Math.min(
-    bottom + 10,
-    interval.to === null ? timeScale.yOf(session.history.length) : timeScale.yOf(interval.to.index),
-  )
+  const begin = Math.max(top - 10, timeScale.yOf(interval.fromIndex))
+  const end = Math.min(bottom + 10, timeScale.yOf(interval.toIndex ?? session.history.length))
   if (begin === end) return null // Every event during the fault is hidden.
   const half = Math.min(13, lanes.width / 4)
   const [x, width] =

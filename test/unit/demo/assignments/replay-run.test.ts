@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest'
 import { replayRun } from '../../../../demo/assignments/replay-run.ts'
 import { assignmentLoaders } from '../../../../src/assignments/catalog.ts'
-import { inspectRun, localRunner } from '../../../../src/assignments/grade.ts'
+import { inspectRun } from '../../../../src/assignments/grade.ts'
 import { emitted } from '../../../../src/engine/checkers/properties/completed-step.ts'
 import type { RecordedMessage } from '../../../../src/lab/recording/message-history.ts'
-import { edited, grade, loadSolution, referenceOf, starterOf } from '../../assignments/grading.ts'
+import { edited, grade, loadSolution, localRunner, referenceOf, starterOf } from '../../assignments/grading.ts'
 
 const load = async (name: string) => (await assignmentLoaders[name]!()).default
 

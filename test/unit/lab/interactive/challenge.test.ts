@@ -12,7 +12,6 @@ import {
   type ChallengeRules,
   challengeProgress,
   challengeWithoutLimits,
-  findChallenge,
   isChangeAllowed,
 } from '../../../../src/lab/interactive/challenge.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
@@ -30,8 +29,10 @@ const part = (...groups: (typeof n1)[][]): ManualAction<any> => ({
   fault: { type: 'partition', groups },
 })
 
+const findChallenge = (lab: Lab, name: string) => lab.challenges!.find(challenge => challenge.name === name)!
+
 function begun(lab: Lab, name: string, options = {}) {
-  const challenge = findChallenge(lab, name)!
+  const challenge = findChallenge(lab, name)
   const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: challenge.scenario, options }))
   return { session, progress: () => challengeProgress(challenge, session) }
 }
@@ -111,7 +112,7 @@ describe('raft: cost goal', () => {
   })
   test('is not reached if a safety property is violated', () => {
     const goal = { answered: 1, messagesPerOperationMax: 99, p99LatencyMsMax: 9_999 }
-    const easy = { ...findChallenge(raft, 'thrift')!, goal }
+    const easy = { ...findChallenge(raft, 'thrift'), goal }
     const played = (mutant: object) => {
       const session = new LabSession(new SimulatedRun({ lab: raft, seed: 12, scenario: 'stale-leader', ...mutant }))
       session.playToEnd(() => false)
@@ -121,11 +122,11 @@ describe('raft: cost goal', () => {
     expect(played({ mutant: 'readsWithoutAsking' })).toBe('missed')
   })
   test('allows only option changes', () => {
-    const thrift = findChallenge(raft, 'thrift')!
+    const thrift = findChallenge(raft, 'thrift')
     expect([{ options: '{}' }, {}].every(change => isChangeAllowed(thrift, change))).toBe(true)
     expect([{ seed: '2' }, { options: '{}', mutant: 'x' }].some(change => isChangeAllowed(thrift, change))).toBe(false)
-    expect(isChangeAllowed(findChallenge(raft, 'dethrone')!, { options: '{}' })).toBe(false)
-    expect(isChangeAllowed(findChallenge(raft, 'dethrone')!, {})).toBe(true) // an empty change
+    expect(isChangeAllowed(findChallenge(raft, 'dethrone'), { options: '{}' })).toBe(false)
+    expect(isChangeAllowed(findChallenge(raft, 'dethrone'), {})).toBe(true) // an empty change
   })
 })
 

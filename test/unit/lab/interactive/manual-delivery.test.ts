@@ -109,7 +109,8 @@ describe('with manual delivery', () => {
     const [first] = messagesInFlight(session)
     session.perform({ type: 'fault', fault: { type: 'crash', node: first!.to, disk: 'synced' } })
     expect(deliverMessage(session, first!)).toBe(false)
-    expect(countInterventions(session)).toMatchObject({ messagesLost: 1, crashes: 1 })
+    expect(session.history.events.slice(0, session.position).filter(({ type }) => type === 'lost')).toHaveLength(1)
+    expect(countInterventions(session).crashes).toBe(1)
   })
 })
 
@@ -151,12 +152,11 @@ test('manual actions are counted up to the current position', () => {
   session.perform({ type: 'drop', pendingId: second!.id })
   expect(countInterventions(session)).toMatchObject({
     interventions: { deliver: 1, drop: 1, corrupt: 0 },
-    messagesLost: 1,
     operationsAnswered: 0,
     messagesPerOperation: null,
   })
   session.goTo(start)
-  expect(countInterventions(session)).toMatchObject({ interventions: { deliver: 0, drop: 0 }, messagesLost: 0 })
+  expect(countInterventions(session)).toMatchObject({ interventions: { deliver: 0, drop: 0 } })
 })
 
 test('the cost of operations is counted in messages', () => {

@@ -33,7 +33,7 @@ test('scores a correct answer, and records a wrong one with the actual node', ()
   again.askNext()
   again.answer(actual)
   expect([prediction.correctCount, again.correctCount]).toEqual([0, 1])
-  expect(prediction.answers[0]).toEqual({ index, eventType: 'becameLeader', predicted: 'nobody', actual })
+  expect(prediction.answers[0]).toEqual({ index, predicted: 'nobody', actual })
 })
 
 test('discards the question when the session moves', () => {

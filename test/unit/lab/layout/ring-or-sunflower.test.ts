@@ -41,7 +41,7 @@ describe('the force-directed layout', () => {
   }).flat()
 
   test('draws connected nodes much closer together than others', () => {
-    const points = forceDirectedLayout(100, pairs, 7)
+    const points = forceDirectedLayout(100, pairs)
     const mean = (of: readonly LayoutEdge[]) =>
       of.reduce((sum, [left, right]) => sum + distance(points[left]!, points[right]!), 0) / of.length
     const strangers = Array.from({ length: 50 }, (_, node): LayoutEdge => [node, node + 50])
@@ -49,15 +49,14 @@ describe('the force-directed layout', () => {
     expect(closest(points)).toBeGreaterThan(0.01)
   })
 
-  test('depends on the seed only', () => {
-    expect(forceDirectedLayout(100, pairs, 7)).toEqual(forceDirectedLayout(100, pairs, 7))
-    expect(forceDirectedLayout(100, pairs, 8)).not.toEqual(forceDirectedLayout(100, pairs, 7))
+  test('is deterministic', () => {
+    expect(forceDirectedLayout(100, pairs)).toEqual(forceDirectedLayout(100, pairs))
   })
 
-  test('keeps the sunflower for a full mesh, whatever the seed', () => {
+  test('keeps the sunflower for a full mesh', () => {
     const mesh = Array.from({ length: 40 }, (_, left) =>
       Array.from({ length: left }, (_, right): LayoutEdge => [left, right]),
     ).flat()
-    expect(forceDirectedLayout(40, mesh, 1)).toEqual(forceDirectedLayout(40, [], 2))
+    expect(forceDirectedLayout(40, mesh)).toEqual(forceDirectedLayout(40, []))
   })
 })

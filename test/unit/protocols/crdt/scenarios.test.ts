@@ -10,7 +10,7 @@ import type { Fault } from '../../../../src/engine/faults/fault.ts'
 import { worstFaultScheduleOf } from '../../../../src/lab/define-lab.ts'
 import { type Experiment, prepareExperiment, runExperiment } from '../../../../src/lab/experiment.ts'
 import { withFaultSchedule } from '../../../../src/lab/find-counterexample.ts'
-import { challengeProgress, findChallenge } from '../../../../src/lab/interactive/challenge.ts'
+import { challengeProgress } from '../../../../src/lab/interactive/challenge.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import lab from '../../../../src/protocols/crdt/lab.ts'
@@ -149,7 +149,8 @@ test('the challenge is solved by two assignments at one node whose clock is set 
   session.play(10)
   session.perform({ type: 'request', node: n1!, request: { type: 'assign', value: 'evening' } })
   session.play(100)
-  expect(challengeProgress(findChallenge(lab, 'later-loses')!, session)).toMatchObject({
+  const challenge = lab.challenges!.find(({ name }) => name === 'later-loses')!
+  expect(challengeProgress(challenge, session)).toMatchObject({
     status: 'reached',
     actionCount: 3,
   })

@@ -13,7 +13,7 @@ export const messagesInFlightStyles = css`
   .delivered-head { fill: var(--hue); }
   .message { cursor: pointer; }
   .message .body { fill: var(--hue); stroke: var(--ground); stroke-width: 1.5; stroke-linejoin: round; }
-  .message text, .count { font-size: 11px; font-weight: 650; text-anchor: middle; paint-order: stroke; stroke: var(--ground); stroke-width: 3px; }
+  .message text { font-size: 11px; font-weight: 650; text-anchor: middle; paint-order: stroke; stroke: var(--ground); stroke-width: 3px; }
   .message:hover .body, .message.hovered .body { stroke: var(--ink); stroke-width: 2.5; }
   .message .ring { fill: none; stroke: var(--accent); stroke-width: 2; stroke-dasharray: 5 3; }
   .message .target { fill: transparent; }

@@ -23,7 +23,7 @@ export function renderNodeShape(node: NodeSnapshot, { role, radius, isSelected }
   const shape = isDown || role === null ? 'circle' : role.shape
   const inner = radius * 0.86
   return svg`
-    ${node.timers.map(({ remainingFraction }, index) => svg`<path class="timer" d=${arcPath(radius + 5 + index * timerGap, remainingFraction)} />`)}
+    ${node.timers.map((remainingFraction, index) => svg`<path class="timer" d=${arcPath(radius + 5 + index * timerGap, remainingFraction)} />`)}
     ${isSelected ? svg`<circle class="ring" r=${radius + 9} />` : nothing}
     ${node.isHonest ? nothing : svg`<path class="teeth" d=${jaggedCirclePath(radius + 4)} />`}
     ${role?.isLeader === true && !isDown ? svg`<circle class="crown" r=${radius + 1} />` : nothing}

@@ -15,7 +15,7 @@ export interface NodeSnapshot {
   /** The protocol's logical clock; null if it has none. */
   readonly epoch: Epoch | null
   /** Remaining fraction of each timer, soonest first. */
-  readonly timers: readonly { readonly name: string; readonly remainingFraction: number }[]
+  readonly timers: readonly number[]
 }
 
 interface Epoch {
@@ -46,10 +46,7 @@ function timersOf(timers: readonly RunningTimer[], atMs: number): NodeSnapshot['
   return timers
     .toSorted((left, right) => left.dueAtMs - right.dueAtMs)
     .slice(0, timersShownMax)
-    .map(({ timer, setAtMs, dueAtMs }) => ({
-      name: timer.type,
-      remainingFraction: remainingFractionOf(atMs, setAtMs, dueAtMs),
-    }))
+    .map(({ setAtMs, dueAtMs }) => remainingFractionOf(atMs, setAtMs, dueAtMs))
 }
 
 export function epochOf(node: unknown): Epoch | null {
