@@ -9,10 +9,14 @@ import { msg } from '../../src/engine/core/text.ts'
 import { loadTranslator } from '../../src/locales/load-translator.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { splitFragment, withLinkFields } from '../../src/network/room/link.ts'
+import type { ActivityKind } from '../../src/services/classroom/class-activity.ts'
 import { onPageLinkChange } from '../../src/services/page/page-link.ts'
 import { language } from '../shared/page-language.ts'
 
-/** The key is the widget's `kind`, and its tag is `swarm-KIND`. */
+/**
+ * The key is the widget's `kind`, and its tag is `swarm-KIND`. These repeat the classroom's `activityTitles`, so that the
+ * tabs appear without waiting for the classroom's code or the elements' catalog.
+ */
 const titles: Readonly<Record<string, ReturnType<typeof msg>>> = {
   gossip: msg('Gossip'),
   dht: msg('DHT lookup'),
@@ -20,7 +24,7 @@ const titles: Readonly<Record<string, ReturnType<typeof msg>>> = {
   'proof-of-work': msg('Proof of work'),
   'proof-of-stake': msg('Proof of stake'),
   vote: msg('Byzantine vote'),
-}
+} satisfies Record<ActivityKind, unknown>
 
 const kinds = Object.keys(titles)
 

@@ -33,7 +33,7 @@ import { clusterNameOf, groupOf, isSplit } from './groups.ts'
 import { type Lesson, type LiveRuns, mayUseLab, type RunAttributes, roleOf } from './lesson.ts'
 import { NodePlayer, pacedForPeople } from './node-player.ts'
 import type { SummaryNode } from './run-summary.ts'
-import { type ClassWords, studentNameOf } from './student-names.ts'
+import { type ClassWords, rememberNames } from './student-names.ts'
 
 /** How long the instructor waits for the hosts to load the lab and connect. Bots replace slower ones. */
 const readyTimeoutMs = 20_000
@@ -151,11 +151,12 @@ export class ClassCluster extends LabCluster {
       // A browser keeps only a few saved runs. After a reload, the students hand the groups' manifests back.
       ...(isGroup && session.isInstructor && { storage: memoryStorage() }),
     }
+    const nameOfStudent = rememberNames(options)
     const labOptions = {
       lab,
       room,
       attributes: exercises === null ? attributes : pacedForPeople(attributes, exercises),
-      nameOf: rememberNames(options),
+      nameOf: (peer: PeerId) => (session.lesson.instructors.includes(peer) ? '' : nameOfStudent(peer)),
       isClass: true,
       onChange,
       onError,
@@ -296,18 +297,6 @@ export class ClassCluster extends LabCluster {
   override close(): Promise<void> {
     this.allowMining(true)
     return super.close()
-  }
-}
-
-/** Returns a function that names a participant, even one who has left. */
-function rememberNames({ room, session, words }: ClassClusterOptions): ClassCluster['nameOf'] {
-  const names = new Map<PeerId, string>()
-  return peer => {
-    if (session.lesson.instructors.includes(peer)) return ''
-    // The name may be the reason for the removal, and it would stay on the projector for the rest of the run.
-    if (session.roster.removed.includes(peer)) return words().removedStudent
-    names.set(peer, (peer === room.self ? room : room.peers.get(peer))?.name || names.get(peer) || '')
-    return studentNameOf(session.lesson, peer, names.get(peer))
   }
 }
 

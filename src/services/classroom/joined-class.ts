@@ -16,7 +16,7 @@ import {
 } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
 import { StudentActivity } from './student-activity.ts'
-import { type ClassWords, studentNameOf } from './student-names.ts'
+import { type ClassWords, rememberNames } from './student-names.ts'
 
 export interface JoinedClassOptions {
   readonly room: Room
@@ -45,11 +45,12 @@ export class JoinedClass {
   /** Null for the instructor. */
   readonly activity: StudentActivity | null
   readonly words: () => ClassWords
+  /** What to call a student on this page, even one who has left. */
+  readonly nameOf: (student: PeerId) => string
   readonly #options: JoinedClassOptions
   readonly #sameBrowserPeers: SameBrowserPeers
   readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #leaveTasks: (() => Promise<void> | void)[] = []
-  readonly #chosenNames = new Map<PeerId, string>()
   #isOpen = false
   #isUpdateScheduled = false
 
@@ -72,6 +73,7 @@ export class JoinedClass {
       savePrediction: own => storeOwnPrediction(storage, own),
       changed: this.changed,
     })
+    this.nameOf = rememberNames(this)
     this.activity = this.session.isInstructor ? null : new StudentActivity(room, this.session, this.changed)
     this.#sameBrowserPeers = new SameBrowserPeers(this.changed).add(room.self)
     room.onLeave(() => this.#sameBrowserPeers.close())
@@ -83,16 +85,6 @@ export class JoinedClass {
   /** The members who are present, except for this browser's other tabs. */
   get otherDevices(): readonly RoomPeer[] {
     return [...this.session.present.values()].filter(({ id }) => !this.#sameBrowserPeers.has(id))
-  }
-
-  /** What to call a student on this page, even one who has left. */
-  readonly nameOf = (student: PeerId): string => {
-    const { room, session } = this
-    // The name may be the reason for the removal.
-    if (session.roster.removed.includes(student)) return this.words().removedStudent
-    const chosen = (student === room.self ? room : room.peers.get(student))?.name
-    if (chosen) this.#chosenNames.set(student, chosen)
-    return studentNameOf(session.lesson, student, this.#chosenNames.get(student))
   }
 
   /** Calls the listener whenever anything about the class may have changed. Returns a function that unsubscribes. */

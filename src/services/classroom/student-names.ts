@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { nameBytesMax } from '../../network/messaging/messages.ts'
+import type { Room } from '../../network/room/room.ts'
 import type { LessonContent } from './lesson.ts'
 
 /** For text fields. Most letters take one or two bytes, and a name that needs more is truncated. */
@@ -37,6 +38,24 @@ export const replacementNameOf = ({ replacedNames }: Naming, student: PeerId): s
 /** Falls back to the end of the peer ID for a student who has no name. */
 export const studentNameOf = (naming: Naming, student: PeerId, chosenName = ''): string =>
   imposedNameOf(naming, student) ?? replacementNameOf(naming, student) ?? (chosenName.trim() || student.slice(-4))
+
+interface NameSources {
+  readonly room: Room
+  readonly session: { readonly lesson: Naming; readonly roster: { readonly removed: readonly PeerId[] } }
+  readonly words: () => ClassWords
+}
+
+/** Returns a function that says what to call a student on this page, even one who has left. */
+export function rememberNames({ room, session, words }: NameSources): (student: PeerId) => string {
+  const chosenNames = new Map<PeerId, string>()
+  return student => {
+    // The name may be the reason for the removal, and it would otherwise stay on the projector.
+    if (session.roster.removed.includes(student)) return words().removedStudent
+    const chosen = (student === room.self ? room : room.peers.get(student))?.name
+    if (chosen) chosenNames.set(student, chosen)
+    return studentNameOf(session.lesson, student, chosenNames.get(student))
+  }
+}
 
 /**
  * The students whose chosen name is reserved or belongs to someone else. `claims` lists the earliest choice first. That

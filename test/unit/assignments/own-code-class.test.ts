@@ -18,7 +18,7 @@ import { isAwaitingCode } from '../../../src/services/classroom/lesson.ts'
 import { ownCodeSubjectOf } from '../../../src/services/classroom/lesson-player.ts'
 import { advanceTimeUntilSettled as settled } from '../network/simulated-time.ts'
 import { batchTimers } from '../services/classroom/batch-timers.ts'
-import { type ClassPage, openClass, useClassPages, wait } from '../services/classroom/class-pages.ts'
+import { type ClassPage, eventually, openClass, useClassPages, wait } from '../services/classroom/class-pages.ts'
 import { loadSolution, referenceOf } from './grading.ts'
 import { LocalRunner } from './local-runner.ts'
 import { editedReference } from './test-solutions.ts'
@@ -38,17 +38,6 @@ const [raftInTypeScript, raftInPython, gossipInTypeScript, gossipInPython] = (aw
 useClassPages()
 vi.setConfig({ testTimeout: 300_000 })
 beforeEach(batchTimers)
-
-async function eventually(check: () => void): Promise<void> {
-  for (let elapsedMs = 0; elapsedMs < 60_000; elapsedMs += 250) {
-    try {
-      return check()
-    } catch {
-      await wait(250)
-    }
-  }
-  check()
-}
 
 const ownCode: OwnCode = { status: 'ready', subscribe: () => () => {}, render: () => null }
 

@@ -173,6 +173,18 @@ export async function openClass(studentCount: number, protocol = 'raft', { isLar
   return { instructor, students: students as [ClassPage, ClassPage, ClassPage, ClassPage, ...ClassPage[]], startRun }
 }
 
+/** Advances fake time until the check passes. Raft's elections are random, so this allows for many split votes. */
+export async function eventually(check: () => void): Promise<void> {
+  for (let elapsedMs = 0; elapsedMs < 60_000; elapsedMs += 250) {
+    try {
+      return check()
+    } catch {
+      await wait(250)
+    }
+  }
+  check()
+}
+
 export async function measureTraffic(durationMs: number) {
   traffic.clear()
   await wait(durationMs)

@@ -18,24 +18,12 @@ import { key, peersOf } from '../../network/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import { put } from '../cluster/live-raft.ts'
 import { batchTimers } from './batch-timers.ts'
-import { type ClassPage, join, openClass, useClassPages, wait } from './class-pages.ts'
+import { type ClassPage, eventually, join, openClass, useClassPages, wait } from './class-pages.ts'
 
 useClassPages()
 
 vi.setConfig({ testTimeout: 600_000 })
 beforeEach(batchTimers)
-
-/** Raft's elections are random, so this allows for many split votes. */
-async function eventually(check: () => void): Promise<void> {
-  for (let elapsedMs = 0; elapsedMs < 60_000; elapsedMs += 250) {
-    try {
-      return check()
-    } catch {
-      await wait(250)
-    }
-  }
-  check()
-}
 
 const idsOf = (pages: readonly ClassPage[]) => pages.map(({ room }) => room.self)
 const summariesOn = ({ session }: ClassPage) => groupsOf(session.lesson).map(group => session.summaryOf(group))
