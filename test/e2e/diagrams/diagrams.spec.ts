@@ -6,15 +6,10 @@ import { expect, type Locator, type Page, test } from '@playwright/test'
 import type { Diagram } from '../../../src/diagrams/model/parts.ts'
 import type { SwarmDiagram } from '../../../src/diagrams/swarm-diagram.ts'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
-import { type ServedSite, serveSite } from '../elements/site-server.ts'
+import { useSite } from '../elements/site-server.ts'
 import { findTextProblem } from './text-room.ts'
 
-let pages: ServedSite
-
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 const open = async (page: Page, width = 1200) => {
   await page.setViewportSize({ width, height: 900 })

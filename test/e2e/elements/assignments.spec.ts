@@ -8,13 +8,9 @@ import raft from '../../../src/assignments/raft/assignment.ts'
 import { english } from '../../../src/locales/translator.ts'
 import { type Extension, edited, grade, referenceOf, starterOf } from '../../unit/assignments/grading.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 /** Starting TypeScript or Python takes a few seconds of CPU time, which is much longer on a busy machine. */
 const grading = { timeout: 120_000 }

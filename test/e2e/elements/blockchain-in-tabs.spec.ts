@@ -8,15 +8,11 @@ import type { SwarmMiners } from '../../../src/elements/lab/live-cluster/swarm-m
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { enterName, runOn } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } }) // or the pages draw sixty times a second while blocks come
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 /** A slow computer finds a block in less than a second, and however fast another one is, blocks get no harder. */
 const options = JSON.stringify({ initialWork: 2 ** 18, blockIntervalMs: 1_000, adjustmentBlocks: 2_016 })

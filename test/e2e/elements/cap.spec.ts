@@ -1,13 +1,9 @@
 // Tests the CAP lab's side-by-side stores and its link to real databases.
 
 import { expect, test } from '@playwright/test'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 test('opens with both stores, and switches the comparison with the scenario', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=cap`)

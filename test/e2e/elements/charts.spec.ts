@@ -5,13 +5,9 @@
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 async function openCharts(page: Page, query: string): Promise<void> {
   await openLabAtEnd(page, `${pages.origin}demo/lab.html?${query}`)

@@ -5,16 +5,12 @@
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
 import { enterName, openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 test.describe.configure({ timeout: 180_000 })
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 test('counts words correctly even if a tab closes midway', async ({ context }) => {
   const [ann, bob, cleo] = await joinAll('map-reduce', context)

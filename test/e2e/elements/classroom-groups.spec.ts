@@ -6,16 +6,12 @@ import { expect as impatientExpect, type Page, test } from '@playwright/test'
 import { joinClass, next, openNodeTable, openPanel, ownNodeOn, press, seatOf, teach } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 const expect = impatientExpect.configure({ timeout: 60_000 })
 test.describe.configure({ timeout: 600_000 })
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 test('the instructor splits the class, crashes a node in every group, projects one and reloads', async ({
   context,

@@ -30,17 +30,13 @@ import {
 } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 /** Tabs that run a cluster keep a busy machine busy. */
 const expect = impatientExpect.configure({ timeout: 60_000 })
 test.describe.configure({ timeout: 600_000 })
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 async function open(context: BrowserContext, query = ''): Promise<Page> {
   const page = await openWindow(context)

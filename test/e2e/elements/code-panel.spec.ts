@@ -3,13 +3,9 @@
 import { expect, test } from '@playwright/test'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { goToStart, openSection, sectionButton } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 test('the Code panel loads on demand, follows the run, and shows the diff of a bug', async ({ page }) => {
   const codeRequests: string[] = []

@@ -7,13 +7,9 @@ import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { switchLanguage } from '../journeys/visitor.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { goToEnd } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 test('a stale read is forbidden until it overlaps the write or returns the written value', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/consistency.html`)

@@ -6,13 +6,9 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 const lab = (page: Page): Locator => page.locator('swarm-lab')
 const story = (page: Page): Locator => lab(page).locator('swarm-event-log .now p').first()

@@ -2,13 +2,9 @@
 
 import { expect, type Page, test } from '@playwright/test'
 import { docsSections } from '../../../demo/docs/sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { serveSite, useSite } from './site-server.ts'
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 const urlOf = (slug: string) => `${site.origin}demo/docs/pages/${slug}.html`
 

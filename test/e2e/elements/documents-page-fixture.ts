@@ -73,3 +73,7 @@ export const test = base.extend<{ documents: DocumentsPageFixture }, { pages: Se
 /** Waits until the first matching element has opened its document. */
 export const documentOf = (page: Page, selector = 'swarm-editor') =>
   page.waitForFunction(selector => window.openedDocuments.get(document.querySelector(selector)!)!, selector)
+
+export const editorIn = (page: Page) => page.locator('swarm-editor')
+
+export const textIn = (page: Page) => editorIn(page).getByRole('textbox', { name: 'Text', exact: true })

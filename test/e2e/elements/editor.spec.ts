@@ -4,15 +4,13 @@
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
 import { startRelay } from '../../../src/server/server.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
-import { DocumentsPageFixture, documentOf, scrollToBoard, test } from './documents-page-fixture.ts'
+import { DocumentsPageFixture, documentOf, editorIn, scrollToBoard, test, textIn } from './documents-page-fixture.ts'
 
 let documents: DocumentsPageFixture
 test.beforeEach(({ documents: opened }) => {
   documents = opened
 })
 
-const editorIn = (page: Page) => page.locator('swarm-editor')
-const textIn = (page: Page) => editorIn(page).getByRole('textbox', { name: 'Text', exact: true })
 const tool = (page: Page, name: string) => editorIn(page).getByRole('button', { name, exact: true })
 
 async function openAs(context: BrowserContext, name: string, query = '#room=cs101'): Promise<Page> {

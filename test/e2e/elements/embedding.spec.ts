@@ -12,17 +12,13 @@ import { build } from 'vite'
 import { bundleLibrary } from '../../../src/tooling/bundle-library.ts'
 import { embeddingSnippet } from '../package/snippets.ts'
 import { openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 const root = join(import.meta.dirname, '../../..')
 /** Where the snippets say that the pages are. */
 const told = 'https://example.org/tabswarm/'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 const types: Readonly<Record<string, string>> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' }
 

@@ -10,18 +10,14 @@ import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { followWalkthrough, labsWithWalkthrough } from './keyboard-walkthroughs.ts'
 import { runOn, sectionButton } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 /** Work can be sent only until the computation terminates, so it has to outlast a slow machine. */
 const optionsByLab: Readonly<Record<string, string>> = { termination: '{"taskMs":10000}' }
 
 const often = { intervals: [100, 100, 200, 500], timeout: 60_000 }
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 test.use({ viewport: { width: 1280, height: 800 }, contextOptions: { reducedMotion: 'reduce' } })
 test.describe.configure({ mode: 'parallel', timeout: 300_000 })
 

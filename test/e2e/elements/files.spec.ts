@@ -10,13 +10,9 @@ import { fileBytesMax } from '../../../src/services/files/pieces.ts'
 import type { RoomFile } from '../../../src/services/files/room-files.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 const joinAs = (context: BrowserContext, name: string): Promise<Page> =>
   joinRoomsPage(context, { origin: pages.origin, room: 'files', name })

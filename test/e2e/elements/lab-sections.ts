@@ -68,3 +68,6 @@ export const hostsOf = (page: Page): Promise<string[]> =>
         [...host.querySelectorAll('span')].map(part => part.textContent?.trim().replace(' (bot)', '*')).join(' '),
       ),
     )
+
+/** The player's position, as it is displayed. */
+export const placeOf = (page: Page) => page.locator('swarm-lab .place .number').textContent()

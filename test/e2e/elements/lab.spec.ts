@@ -5,14 +5,10 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, type Page, test } from '@playwright/test'
 import { findAccessibilityViolations, languagesAndColorSchemes, runAxe } from './accessibility-checks.ts'
-import { goToStart, openSection, openShareDialog, sectionButton } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { goToStart, openSection, openShareDialog, placeOf, sectionButton } from './lab-sections.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 async function openLab(page: Page, query: string): Promise<void> {
   await page.goto(`${pages.origin}demo/lab.html?${query}`)
@@ -22,7 +18,6 @@ async function openLab(page: Page, query: string): Promise<void> {
 }
 
 /** What can be read off the run, with nothing but what the element shows to everyone. */
-const placeOf = (page: Page) => page.locator('swarm-lab .place .number').textContent()
 
 test('a page that only simulates loads no network code', async ({ page }) => {
   const asked: string[] = []

@@ -8,13 +8,9 @@ import type { LabAttributes } from '../../../src/lab/experiment-from-attributes.
 import { portuguese, spanish } from '../../support/translators.ts'
 import { next, teach } from '../lesson/class-steps.ts'
 import { runOn } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 const restartWith = (cluster: Locator, attributes: LabAttributes) =>
   cluster.evaluate(

@@ -8,13 +8,9 @@ import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { enterName, hostsOf, openSection, openShareDialog, runOn } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 async function openLab(context: BrowserContext, query: string, origin = pages.origin): Promise<Page> {
   const page = await openWindow(context)

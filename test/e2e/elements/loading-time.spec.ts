@@ -7,13 +7,9 @@ import { expect, type Page, test } from '@playwright/test'
 import { compileHintComment } from '../../../src/tooling/v8-compile-hints-plugin.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 const mainThreadMsMax = 600
 /** What else the machine does may spoil some loads, and not all. */

@@ -3,13 +3,9 @@
 import { expect, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 test('diagrams and charts are drawn after a message of an unknown type', async ({ page }) => {
   const errors: string[] = []

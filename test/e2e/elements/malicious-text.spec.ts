@@ -3,9 +3,7 @@
 import { expect, type Page } from '@playwright/test'
 import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/documents/editor/split-long-text.ts'
 import type { SwarmEditor } from '../../../src/elements/documents/editor/swarm-editor.ts'
-import { documentOf, test } from './documents-page-fixture.ts'
-
-const textIn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
+import { documentOf, test, textIn } from './documents-page-fixture.ts'
 
 /** Writes directly to the document, bypassing the editor. */
 async function write(page: Page, markdown: string): Promise<void> {

@@ -6,13 +6,9 @@
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessible } from './accessibility-checks.ts'
 import { goToEnd, goToStart, openSection, sectionButton } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 async function openHand(page: Page, query: string): Promise<void> {
   await page.goto(`${pages.origin}demo/lab.html?${query}`)

@@ -4,14 +4,12 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import type { SwarmEditor } from '../../../src/elements/documents/editor/swarm-editor.ts'
 import { startRelay } from '../../../src/server/server.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
-import { DocumentsPageFixture, documentOf, test as documentsTest } from './documents-page-fixture.ts'
+import { DocumentsPageFixture, documentOf, test as documentsTest, editorIn, textIn } from './documents-page-fixture.ts'
 
 const test = documentsTest.extend<{ note: Page }>({
   note: async ({ context, documents }, use) => await use(await documents.open(context, 'Ann', '')),
 })
 
-const editorIn = (page: Page) => page.locator('swarm-editor')
-const textIn = (page: Page) => editorIn(page).getByRole('textbox', { name: 'Text', exact: true })
 const previewIn = (page: Page) => editorIn(page).locator('.preview')
 const scrollerIn = (page: Page) => editorIn(page).locator('.cm-scroller')
 const taskIn = (pane: Locator, name: string) => pane.getByRole('checkbox', { name, exact: true })

@@ -5,13 +5,9 @@
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 async function openMining(page: Page) {
   await page.goto(`${pages.origin}demo/lab.html?protocol=proof-of-work`)

@@ -6,13 +6,9 @@
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 /** A leader that answers reads without asking whether it still leads. */
 const stale = 'protocol=raft&scenario=stale-leader&seed=12&mutant=readsWithoutAsking'

@@ -5,13 +5,9 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 interface Box {
   readonly words: string

@@ -6,13 +6,9 @@ import { expect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { openWindow } from '../open-window.ts'
 import { enterName, hostsOf, runOn } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 /** Halves the speed of a page, and blocks its main thread again and again. Returns a function that ends both. */
 async function overload(page: Page, blockMs: number): Promise<() => Promise<void>> {

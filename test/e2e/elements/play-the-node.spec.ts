@@ -6,13 +6,9 @@ import { expect, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { enterName, runOn } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a wrong answer plays out until a property fails, and can be taken back', async ({ page }) => {

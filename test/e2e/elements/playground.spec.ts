@@ -6,13 +6,9 @@ import { deflateRawSync } from 'node:zlib'
 import { expect, type Page, test } from '@playwright/test'
 import { readLabSources } from '../../../src/tooling/lab-sources-plugin.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 /** Loading TypeScript and compiling takes a few seconds of CPU time, which is much longer on a busy machine. */
 const compiling = { timeout: 60_000 }

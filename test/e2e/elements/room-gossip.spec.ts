@@ -4,13 +4,9 @@ import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import { cardOn, expectPeers, overviewOn } from '../journeys/swarm.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 const joinAs = (context: BrowserContext, name: string): Promise<Page> =>
   joinRoomsPage(context, { origin: pages.origin, room: 'gossip', name })

@@ -5,13 +5,9 @@
 import { expect, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
 import { enterName, runOn } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const switchOn = (page: Page) => page.getByRole('group', { name: 'Run on' })

@@ -4,13 +4,9 @@ import { expect as baseExpect, type Page, test } from '@playwright/test'
 import gossip from '../../../src/assignments/gossip-broadcast/assignment.ts'
 import { edited, referenceOf } from '../../unit/assignments/grading.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let site: ServedSite
-test.beforeAll(async () => {
-  site = await serveSite()
-})
-test.afterAll(() => site.close())
+const site = useSite()
 
 const expect = baseExpect.configure({ timeout: 90_000 })
 test.describe.configure({ timeout: 300_000 })

@@ -5,17 +5,13 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { openSection } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 const takenWith = join(import.meta.dirname, 'goldens/taken-with.json')
 /** Edges are smoothed a little differently from run to run. */
 const tolerance = { maxDiffPixelRatio: 0.01 }
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 /** What decides how letters look: the browser, and how wide its fonts draw them. */
 const lettersOf = (page: Page): Promise<Record<string, string | number>> =>

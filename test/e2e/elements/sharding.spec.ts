@@ -1,13 +1,9 @@
 // Tests adding a fifth server in the sharding lab, and its link to the section on shard keys.
 
 import { expect, test } from '@playwright/test'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 test('a fifth server gets a distinct arc style, which is highlighted on selection', async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 900 }) // the buttons above the caption take two lines

@@ -4,14 +4,10 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { embedCode } from '../embedding/embed-dialog.ts'
 import { findAccessibilityViolations, languagesAndColorSchemes } from './accessibility-checks.ts'
-import { goToEnd, goToStart, openSection, openShareDialog } from './lab-sections.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { goToEnd, goToStart, openSection, openShareDialog, placeOf } from './lab-sections.ts'
+import { useSite } from './site-server.ts'
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 async function openLab(page: Page, query: string): Promise<void> {
   await page.goto(`${pages.origin}demo/lab.html?${query}`)
@@ -19,7 +15,6 @@ async function openLab(page: Page, query: string): Promise<void> {
   await expect(page.locator('swarm-lab .place')).toBeVisible()
 }
 
-const placeOf = (page: Page) => page.locator('swarm-lab .place .number').textContent()
 const positionOf = async (page: Page) => Number.parseInt((await placeOf(page))!, 10)
 
 /** Clicks, and waits until the place has moved: read at once, it is at times still the one before. */

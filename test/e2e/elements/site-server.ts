@@ -2,6 +2,7 @@
 
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { test } from '@playwright/test'
 import sirv from 'sirv'
 import { builtSiteFolder } from '../build-pages.ts'
 
@@ -34,6 +35,23 @@ export async function serveSite(folder = builtSiteFolder(), scriptSources = "'se
     async close() {
       server.closeAllConnections()
       await new Promise(resolve => server.close(resolve))
+    },
+  }
+}
+
+/** Serves the site for the tests of the current file or group. Its fields can be read only once a test is running. */
+export function useSite(): Omit<ServedSite, 'close'> {
+  let site: ServedSite
+  test.beforeAll(async () => {
+    site = await serveSite()
+  })
+  test.afterAll(() => site.close())
+  return {
+    get folder() {
+      return site.folder
+    },
+    get origin() {
+      return site.origin
     },
   }
 }

@@ -10,17 +10,13 @@ import { cardOn, openMenu, overviewOn } from '../journeys/swarm.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
-import { type ServedSite, serveSite } from './site-server.ts'
+import { useSite } from './site-server.ts'
 
 /** Seven tabs take half a minute on two idle cores, and several minutes on busy ones. */
 const expect = impatientExpect.configure({ timeout: 120_000 })
 test.describe.configure({ timeout: 600_000 })
 
-let pages: ServedSite
-test.beforeAll(async () => {
-  pages = await serveSite()
-})
-test.afterAll(() => pages.close())
+const pages = useSite()
 
 const voteOn = (page: Page): Locator => page.locator('swarm-vote')
 const panelOn = (page: Page): Locator => voteOn(page).locator('[part="panel"]')

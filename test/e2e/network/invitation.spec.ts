@@ -3,7 +3,7 @@
 // @module-tag full
 
 import { type Browser, chromium, expect, test } from '@playwright/test'
-import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
+import { closeAll, connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer
@@ -28,8 +28,6 @@ async function openLaptops(count: number, passwords: readonly string[] = []): Pr
   }
   return tabs
 }
-
-const closeAll = (tabs: readonly RoomTab[]) => Promise.all(tabs.map(({ page }) => page.context().close()))
 
 const invite = ({ page }: RoomTab) => page.evaluate(() => window.room.invite())
 const accept = ({ page }: RoomTab, text: string) => page.evaluate(text => window.room.accept(text), text)

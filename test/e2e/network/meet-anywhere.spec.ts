@@ -4,7 +4,7 @@
 
 import { type Browser, expect, test } from '@playwright/test'
 import { startNostrRelay, type TestNostrRelay } from '../../unit/network/nostr/nostr-relay.ts'
-import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
+import { closeAll, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { loopbackPermissions, serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer
@@ -33,8 +33,6 @@ async function visit(browser: Browser, room: string, password?: string): Promise
   })
 }
 
-const leave = (tabs: readonly RoomTab[]) => Promise.all(tabs.map(({ page }) => page.context().close()))
-
 test('two computers connect directly, and meet again after one has closed its tab', async ({ browser }) => {
   const [left, right] = [await visit(browser, 'cs101'), await visit(browser, 'cs101')]
   await expectPeers(left, [right], 'direct')
@@ -45,7 +43,7 @@ test('two computers connect directly, and meet again after one has closed its ta
   await expectPeers(left, [], 'direct')
   const again = await visit(browser, 'cs101')
   await expectPeers(left, [again], 'direct')
-  await leave([left, right, again])
+  await closeAll([left, right, again])
 })
 
 test('a password keeps out peers that know only the room name', async ({ browser }) => {
@@ -57,7 +55,7 @@ test('a password keeps out peers that know only the room name', async ({ browser
   await expectPeers(left, [right], 'direct')
   await expect.poll(async () => (await eventsSeenBy(stranger)).join()).toContain('it uses another password')
   await expectPeers(stranger, [], 'direct')
-  await leave([left, right, stranger])
+  await closeAll([left, right, stranger])
 })
 
 test('a newcomer reaches all members, although only three stay on the relays', async ({ browser }) => {
@@ -71,5 +69,5 @@ test('a newcomer reaches all members, although only three stay on the relays', a
   await expect.poll(() => relays[2]!.clientCount, { timeout: 40_000 }).toBe(3)
   const newcomer = await visit(browser, 'mesh')
   await expectPeers(newcomer, tabs, 'direct', 30_000)
-  await leave([...tabs, newcomer])
+  await closeAll([...tabs, newcomer])
 })

@@ -5,6 +5,7 @@ import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { repetitions } from '../../support/tiers.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import {
+  closeAll,
   connectionsOf,
   eventsSeenBy,
   exchange,
@@ -62,8 +63,6 @@ const dropUdp = (context: BrowserContext) =>
       override async addIceCandidate() {}
     }
   })
-
-const closeAll = (tabs: readonly RoomTab[]) => Promise.all(tabs.map(({ page }) => page.context().close()))
 
 test('two browsers find the relay that served their page, and connect directly', async () => {
   const [left, right] = await openLaptops('cs101')

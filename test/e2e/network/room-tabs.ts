@@ -69,3 +69,6 @@ export async function expectExchanged(
     .poll(() => Promise.all(tabs.map(eventsOf)), { timeout: timeoutMs, intervals: [100] })
     .toEqual(tabs.toReversed().map(({ id }) => numbers.map(number => `message ${id} ${number}`)))
 }
+
+/** Closes the tabs' browser contexts. */
+export const closeAll = (tabs: readonly RoomTab[]) => Promise.all(tabs.map(({ page }) => page.context().close()))
