@@ -24,6 +24,7 @@ export {
   variantOf,
 } from './engine/core/schema.ts'
 export type { TraceEvent } from './engine/trace/event.ts'
+export type { Validator } from './network/encoding/validator.ts'
 export { float, json } from './network/encoding/value-schemas.ts'
 export { TabIdentityError } from './network/identity/tab-identity.ts'
 export { InvitationError, type InvitationErrorCode } from './network/invitations/invitation-error.ts'

@@ -3,12 +3,12 @@
 
 import { assert } from '../engine/core/assert.ts'
 import type { PeerId } from '../engine/core/ids.ts'
-import type { Schema } from '../engine/core/schema.ts'
 import { openStorage, type StorageOption } from '../storage/open-storage.ts'
 import type { KeyValueStorage } from '../storage/storage.ts'
 import { listenForPageClose } from './async/page-close.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
 import { RoomServers, relayUrlsOf } from './connections/room-servers.ts'
+import type { Validator } from './encoding/validator.ts'
 import { isSignedBy, peerIdOfKey } from './identity/ed25519-key-pair.ts'
 import { claimIdentity, type TabIdentity, temporaryIdentity } from './identity/tab-identity.ts'
 import { invitationAdapter } from './invitations/network-adapter.ts'
@@ -70,7 +70,7 @@ export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> extends
   /** The display name that other members see. */
   readonly name?: string
   /** The schema for presence values. Values that do not match arrive as null. By default, any JSON is accepted. */
-  readonly presence?: Schema<Presence>
+  readonly presence?: Validator<Presence>
   /** A shared secret. Only peers that know it can join the room or read its messages. */
   readonly password?: string
   /**

@@ -34,10 +34,10 @@ export class ChannelRegistry {
     this.#options = options
   }
 
-  open<Request, Response, Message>(
+  open<Request, Response, Message, RequestInput, ResponseInput, MessageInput>(
     name: string,
-    options: ChannelOptions<Request, Response, Message>,
-  ): Channel<Request, Response, Message> {
+    options: ChannelOptions<Request, Response, Message, RequestInput, ResponseInput, MessageInput>,
+  ): Channel<Request, Response, Message, RequestInput, ResponseInput, MessageInput> {
     assert(truncateText(name, nameBytesMax) === name, `a channel name has at most ${nameBytesMax} bytes`)
     const { charge, request, send, broadcast } = this.#options
     return new Channel(

@@ -2,8 +2,7 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Schema } from '../../engine/core/schema.ts'
-import { decodeIfValid, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { decodeValue, encodeValue, type Validator } from '../encoding/validator.ts'
 import { RequestError, type RequestOptions } from './request-response.ts'
 
 /** What a channel needs from its room. */
@@ -16,24 +15,34 @@ export interface ChannelTransport {
   addMessageListener(listener: PeerMessageListener): () => void
 }
 
-/** Options for `room.channel`. If you omit a schema, any JSON value or `Uint8Array` is accepted. */
-export interface ChannelOptions<Request, Response, Message> {
+/**
+ * Options for `room.channel`. Each schema is a built-in one or a Standard Schema validator. If you omit one, any JSON value or
+ * `Uint8Array` is accepted.
+ */
+export interface ChannelOptions<
+  Request,
+  Response,
+  Message,
+  RequestInput = Request,
+  ResponseInput = Response,
+  MessageInput = Message,
+> {
   /** Validates requests. */
-  readonly request?: Schema<Request>
+  readonly request?: Validator<Request, RequestInput>
   /** Validates responses. */
-  readonly response?: Schema<Response>
+  readonly response?: Validator<Response, ResponseInput>
   /** Validates messages and broadcasts. Invalid incoming ones are dropped. */
-  readonly message?: Schema<Message>
+  readonly message?: Validator<Message, MessageInput>
   /**
    * Decides which messages may be broadcast. By default, all of them may. Exclude messages that trigger a reply, because
-   * broadcasting one would make every member connect to the sender.
+   * broadcasting one would make every member connect to the sender. Both the sender and the receivers call it.
    */
-  readonly mayBeBroadcast?: (message: Message) => boolean
+  readonly mayBeBroadcast?: (message: Message | MessageInput) => boolean
   /**
    * Decides which messages are dropped rather than kept for an unreachable member. By default, none is. Use it for messages
    * that the next one supersedes, or that your protocol retries by itself.
    */
-  readonly isTransient?: (message: Message) => boolean
+  readonly isTransient?: (message: MessageInput) => boolean
 }
 
 export type PeerRequestHandler = (from: PeerId, question: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>
@@ -51,24 +60,37 @@ export interface RequestContext {
  */
 const errorsOfQuestions = new WeakSet<RequestError>()
 
-/** A named channel for messages and requests between members. Open one with `room.channel`. */
-export class Channel<Request, Response, Message = Uint8Array> {
+/**
+ * A named channel for messages and requests between members. Open one with `room.channel`. You receive values of the first
+ * three types and send values of the last three, which differ only if a validator has defaults or transforms.
+ */
+export class Channel<
+  Request,
+  Response,
+  Message = Uint8Array,
+  RequestInput = Request,
+  ResponseInput = Response,
+  MessageInput = Message,
+> {
   readonly #transport: ChannelTransport
-  readonly #options: Required<ChannelOptions<Request, Response, Message>>
+  readonly #options: Required<ChannelOptions<Request, Response, Message, RequestInput, ResponseInput, MessageInput>>
 
   /** @internal */
-  constructor(transport: ChannelTransport, options: Required<ChannelOptions<Request, Response, Message>>) {
+  constructor(
+    transport: ChannelTransport,
+    options: Required<ChannelOptions<Request, Response, Message, RequestInput, ResponseInput, MessageInput>>,
+  ) {
     this.#transport = transport
     this.#options = options
   }
 
   /** Sends a request and resolves with the response. On failure, it rejects with a `RequestError`. */
-  async request(to: PeerId, request: Request, options: RequestOptions = {}): Promise<Response> {
+  async request(to: PeerId, request: RequestInput, options: RequestOptions = {}): Promise<Response> {
     const response = await this.#transport.request(to, this.#encode('request', request), options).catch(error => {
       if (error instanceof RequestError) errorsOfQuestions.add(error)
       throw error
     })
-    const decoded = decodeIfValid(this.#options.response, response, 'response')
+    const decoded = decodeValue(this.#options.response, response, 'response')
     if (decoded === null) throw new RequestError('unknown', `${to} sent a malformed answer`)
     return decoded.value
   }
@@ -77,9 +99,11 @@ export class Channel<Request, Response, Message = Uint8Array> {
    * Sets the channel's only request handler. An asynchronous handler's result may be encoded in a later task, so do not
    * mutate that result. Returns a function that removes the handler.
    */
-  onRequest(handler: (request: Request, context: RequestContext) => Response | Promise<Response>): () => void {
+  onRequest(
+    handler: (request: Request, context: RequestContext) => ResponseInput | Promise<ResponseInput>,
+  ): () => void {
     return this.#transport.setRequestHandler(async (from, question, signal) => {
-      const request = decodeIfValid(this.#options.request, question, 'request')
+      const request = decodeValue(this.#options.request, question, 'request')
       if (request === null) throw new RequestError('refused', 'malformed question')
       try {
         const result = handler(request.value, { from, signal })
@@ -98,7 +122,7 @@ export class Channel<Request, Response, Message = Uint8Array> {
   }
 
   /** Sends a one-way message. Resolves when the connection is ready for more data, which can be before the message arrives. */
-  send(to: PeerId, message: Message): Promise<void> {
+  send(to: PeerId, message: MessageInput): Promise<void> {
     // Not `async`, because each call suspended on a stalled member would take far more memory than a small message.
     try {
       return Promise.resolve(
@@ -110,16 +134,15 @@ export class Channel<Request, Response, Message = Uint8Array> {
   }
 
   /** Sends a message to every other member. Resolves when all connections are ready for more data. */
-  async broadcast(message: Message): Promise<void> {
+  async broadcast(message: MessageInput): Promise<void> {
     const bytes = this.#encode('message', message)
     assert(this.#options.mayBeBroadcast(message), 'the channel allows this message to be broadcast')
     await this.#transport.broadcast(bytes, this.#options.isTransient(message))
   }
 
   /** Throws a `MalformedError` that names the invalid field. */
-  #encode<Type extends 'request' | 'response' | 'message'>(type: Type, value: unknown): Uint8Array {
-    const schema = this.#options[type] as Schema<unknown>
-    return encodeWithSchema(schema, schema.check(value, type))
+  #encode(type: 'request' | 'response' | 'message', value: unknown): Uint8Array {
+    return encodeValue(this.#options[type], value, type)
   }
 
   /**
@@ -128,7 +151,7 @@ export class Channel<Request, Response, Message = Uint8Array> {
    */
   onMessage(listener: (from: PeerId, message: Message) => void): () => void {
     return this.#transport.addMessageListener((from, bytes, isBroadcast) => {
-      const message = decodeIfValid(this.#options.message, bytes, 'message')
+      const message = decodeValue(this.#options.message, bytes, 'message')
       if (message === null) return // The sender uses different schemas.
       if (!isBroadcast || this.#options.mayBeBroadcast(message.value)) listener(from, message.value)
     })

@@ -2,8 +2,7 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Schema } from '../../engine/core/schema.ts'
-import { decodeIfValid, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { decodeValue, encodeValue, type Validator } from '../encoding/validator.ts'
 import { nameBytesMax, truncateText } from '../messaging/messages.ts'
 import type { RecordStore, StoredRecord } from './store.ts'
 
@@ -11,15 +10,15 @@ import type { RecordStore, StoredRecord } from './store.ts'
  * A topic in which each peer publishes one signed value. Every member gets a copy, including members that join later.
  * A record remains after its author leaves, so check `room.peers` if you need only the peers that are present.
  */
-export class Records<Value> {
+export class Records<Value, Input = Value> {
   readonly #store: RecordStore
   readonly #author: PeerId
   readonly #topic: string
-  readonly #schema: Schema<Value>
+  readonly #schema: Validator<Value, Input>
   readonly #decoded = new WeakMap<StoredRecord, { readonly value: Value } | null>()
 
   /** @internal */
-  constructor(store: RecordStore, author: PeerId, topic: string, schema: Schema<Value>) {
+  constructor(store: RecordStore, author: PeerId, topic: string, schema: Validator<Value, Input>) {
     assert(truncateText(topic, nameBytesMax) === topic, `a record's topic has at most ${nameBytesMax} bytes`)
     this.#store = store
     this.#author = author
@@ -28,8 +27,8 @@ export class Records<Value> {
   }
 
   /** Replaces this peer's record. Other peers may skip intermediate values, but they end up with the latest one. */
-  publish(value: Value): void {
-    const bytes = encodeWithSchema(this.#schema, this.#schema.check(value, this.#topic))
+  publish(value: Input): void {
+    const bytes = encodeValue(this.#schema, value, this.#topic)
     this.#store.publish({ author: this.#author, topic: this.#topic }, bytes)
   }
 
@@ -37,7 +36,7 @@ export class Records<Value> {
   get(author: PeerId): Value | undefined {
     const stored = this.#store.get({ author, topic: this.#topic })
     if (stored === undefined) return undefined
-    if (!this.#decoded.has(stored)) this.#decoded.set(stored, decodeIfValid(this.#schema, stored.value, this.#topic))
+    if (!this.#decoded.has(stored)) this.#decoded.set(stored, decodeValue(this.#schema, stored.value, this.#topic))
     return this.#decoded.get(stored)?.value
   }
 

@@ -1,10 +1,10 @@
 // What we keep about one other member: its profile, the handshake, and the requests and streams in progress.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Schema } from '../../engine/core/schema.ts'
 import { controlCharacters } from '../encoding/control-characters.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
+import { type Validator, validate } from '../encoding/validator.ts'
 import type { SequenceNumber } from '../gossip/author-sessions.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import type { Account } from '../limits/budget.ts'
@@ -22,7 +22,7 @@ export interface MemberSessionOptions {
   readonly id: PeerId
   /** What this peer sends in its hello. */
   readonly ownHello: () => MemberProfile & SequenceNumber
-  readonly presenceSchema: Schema<unknown>
+  readonly presenceSchema: Validator<unknown>
   readonly limits: RoomLimits
   readonly account: Account
   readonly now: () => number
@@ -186,9 +186,9 @@ export class MemberSession {
 export const isBackground = (message: RoomMessage): boolean =>
   message.type === 'message' && message.channel === recordsChannelName
 
-function parsePresence(text: string, schema: Schema<unknown>): unknown {
+function parsePresence(text: string, schema: Validator<unknown>): unknown {
   try {
-    return text === '' ? null : schema.check(parseUntrustedJson(text), 'presence')
+    return text === '' || text === 'null' ? null : validate(schema, parseUntrustedJson(text), 'presence')
   } catch {
     return null
   }

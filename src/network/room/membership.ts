@@ -2,9 +2,9 @@
 // incoming message enters here and is charged to a member's budget.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Schema } from '../../engine/core/schema.ts'
 import { waitAtMost } from '../async/sleep.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import type { Validator } from '../encoding/validator.ts'
 import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
 import type { Budget } from '../limits/budget.ts'
@@ -35,7 +35,7 @@ const endDescriptions: Readonly<Record<SessionEndReason, string>> = {
 export interface RoomMembershipOptions {
   readonly adapter: RoomNetworkAdapter
   readonly name: string
-  readonly presenceSchema: Schema<unknown>
+  readonly presenceSchema: Validator<unknown>
   readonly limits: RoomLimits
   readonly budget: Budget
   readonly now: () => number

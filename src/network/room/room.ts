@@ -3,12 +3,12 @@
 
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Schema } from '../../engine/core/schema.ts'
 import { memoryStorage } from '../../storage/memory.ts'
 import { type KeyValueStorage, StorageError } from '../../storage/storage.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import { decodeIfValid, decodeOrNull } from '../encoding/schema-codec.ts'
+import { type Validator, validate } from '../encoding/validator.ts'
 import { json } from '../encoding/value-schemas.ts'
 import type { OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { InvitationError } from '../invitations/invitation-error.ts'
@@ -57,7 +57,7 @@ interface Servers {
 export interface RoomOptions<Presence = unknown> {
   readonly adapter: RoomNetworkAdapter
   readonly name?: string
-  readonly presence?: Schema<Presence> | undefined
+  readonly presence?: Validator<Presence> | undefined
   /** Unique per room. Persistent data of the room is stored under it. */
   readonly id?: string
   readonly address?: RoomAddress
@@ -112,7 +112,7 @@ export class Room<Presence = unknown> {
   readonly #channels: ChannelRegistry
   readonly #defaultChannel: Channel<never, never, unknown>
   readonly #invitations: Invitations | null
-  readonly #presenceSchema: Schema<unknown>
+  readonly #presenceSchema: Validator<unknown>
   readonly #recordStore: RecordStore
   readonly #replication: RecordReplication
   readonly #leaveHandlers = new CleanupStack()
@@ -248,7 +248,7 @@ export class Room<Presence = unknown> {
 
   /** Shows the other members a small JSON value, such as a color, a status or a cursor. Null clears it. */
   setPresence(value: Presence | null): void {
-    if (value !== null) this.#presenceSchema.check(value, 'presence')
+    if (value !== null) validate(this.#presenceSchema, value, 'presence')
     const presence = JSON.stringify(json.check(value, 'presence'))
     if (utf8Length(presence) > presenceBytesMax)
       throw new RangeError(`presence: expected at most ${presenceBytesMax} bytes of JSON`)
@@ -274,15 +274,22 @@ export class Room<Presence = unknown> {
    * Opens a named channel for messages and requests. Pass schemas to validate and type its values. Without them, the
    * channel accepts any JSON value or bytes.
    */
-  channel<Request = any, Response = any, Message = any>(
+  channel<
+    Request = any,
+    Response = any,
+    Message = any,
+    RequestInput = Request,
+    ResponseInput = Response,
+    MessageInput = Message,
+  >(
     name: string,
-    options: ChannelOptions<Request, Response, Message> = {},
-  ): Channel<Request, Response, Message> {
+    options: ChannelOptions<Request, Response, Message, RequestInput, ResponseInput, MessageInput> = {},
+  ): Channel<Request, Response, Message, RequestInput, ResponseInput, MessageInput> {
     return this.#channels.open(name, options)
   }
 
   /** Opens a topic on which each member can publish one signed value for all others, present and future. */
-  records<Value>(topic: string, schema: Schema<Value>): Records<Value> {
+  records<Value, Input = Value>(topic: string, schema: Validator<Value, Input>): Records<Value, Input> {
     return new Records(this.#recordStore, this.self, topic, schema)
   }
 

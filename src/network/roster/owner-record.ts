@@ -1,7 +1,6 @@
 // A record signed with the owner's key.
 
-import type { Schema } from '../../engine/core/schema.ts'
-import { encodeWithSchema } from '../encoding/schema-codec.ts'
+import { encodeValue, type Validator } from '../encoding/validator.ts'
 import { Records } from '../records/records.ts'
 import { ownerAuthor, type RecordName, type RecordStore } from '../records/store.ts'
 
@@ -15,15 +14,15 @@ export class NotOwnerError extends Error {
 }
 
 /** A value that only the room's owner can change. Both members and the audience receive it. Open one with `roster.record`. */
-export class OwnerRecord<Value> {
+export class OwnerRecord<Value, Input = Value> {
   readonly #store: RecordStore
   readonly #name: RecordName
-  readonly #schema: Schema<Value>
-  readonly #records: Records<Value>
+  readonly #schema: Validator<Value, Input>
+  readonly #records: Records<Value, Input>
   readonly #isOwner: boolean
 
   /** @internal */
-  constructor(store: RecordStore, topic: string, schema: Schema<Value>, isOwner: boolean) {
+  constructor(store: RecordStore, topic: string, schema: Validator<Value, Input>, isOwner: boolean) {
     this.#store = store
     this.#name = { author: ownerAuthor, topic }
     this.#schema = schema
@@ -42,18 +41,18 @@ export class OwnerRecord<Value> {
   }
 
   /** Replaces the value. Versions are timestamps, so this also replaces values that the owner published on other devices. */
-  publish(value: Value): void {
+  publish(value: Input): void {
     this.#write(value, Date.now())
   }
 
   /** Publishes an initial or saved value under the given version. Any newer version takes precedence, even if it arrives later. @internal */
-  restore(value: Value, version: number): void {
+  restore(value: Input, version: number): void {
     if (version > this.version) this.#write(value, version)
   }
 
-  #write(value: Value, versionMin: number): void {
+  #write(value: Input, versionMin: number): void {
     if (!this.#isOwner) throw new NotOwnerError()
-    const bytes = encodeWithSchema(this.#schema, this.#schema.check(value, this.#name.topic))
+    const bytes = encodeValue(this.#schema, value, this.#name.topic)
     this.#store.publish(this.#name, bytes, versionMin)
   }
 

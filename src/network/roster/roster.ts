@@ -1,10 +1,10 @@
 // `room.roster`: the members of a room that has an owner, and the owner's controls.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Schema } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { controlCharacters } from '../encoding/control-characters.ts'
+import type { Validator } from '../encoding/validator.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import type { RecordStore } from '../records/store.ts'
 import type { AdmissionGate } from './admission-gate.ts'
@@ -114,7 +114,7 @@ export class Roster {
   }
 
   /** Opens a record that only the owner can write. */
-  record<Value>(topic: string, schema: Schema<Value>): OwnerRecord<Value> {
+  record<Value, Input = Value>(topic: string, schema: Validator<Value, Input>): OwnerRecord<Value, Input> {
     return new OwnerRecord(this.#store, topic, schema, this.isOwner)
   }
 

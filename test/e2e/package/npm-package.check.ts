@@ -160,7 +160,11 @@ describe('the TypeScript snippets in the docs', () => {
       'main.js': `const snippets = { ${loaders} }\nwindow.runSnippet = async file => void (await snippets[file]())`,
       ...Object.fromEntries(snippets.map(({ file, code }) => [file, code])),
     }
-    const packages = [...tools, ...stockLibp2pPackages, ...['@types/react-dom', 'react', 'react-dom'].map(pinned)]
+    const packages = [
+      ...tools,
+      ...stockLibp2pPackages,
+      ...['@types/react-dom', 'react', 'react-dom', 'valibot', 'zod'].map(pinned),
+    ]
     project = await Project.create({ tarball, packages, files })
     compiled = project.run('npx', ['tsc']).catch(error => {
       if (!/error TS\d/.test(error.message)) throw error
