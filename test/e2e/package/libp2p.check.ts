@@ -1,8 +1,13 @@
 // The packed package works next to stock libp2p packages, whose copies of shared modules differ from the bundled ones.
 
-import { expect, inject, onTestFinished, test } from 'vitest'
-import { Project } from './project.ts'
+import { join } from 'node:path'
+import { afterAll, expect, inject, onTestFinished, test } from 'vitest'
+import { startRelay } from '../../../src/server/server.ts'
+import { closeBrowser, Project, withPage } from './project.ts'
+import { snippetsUnder } from './snippets.ts'
 import { stockLibp2pNames } from './stock-libp2p.ts'
+
+afterAll(closeBrowser)
 
 const main = `
   import { generateKeyPair } from '@libp2p/crypto/keys'
@@ -81,4 +86,39 @@ test('`tabswarm/libp2p` and the relay work with stock packages, and their types 
   project.write(files)
   await project.run('node', ['node_modules/@typescript/native/bin/tsc'])
   expect(await project.run('node', ['main.js'])).toBe('hello from a member\nhello from outside\nnumber\n')
+})
+
+// The guide's programs get processes of their own, because Tabswarm's polyfill would hide what they lack on Node 20.
+
+/** A project with the packages that the guide tells its reader to install. */
+async function projectFor(installCommand: string, otherNames: readonly string[] = []): Promise<Project> {
+  const project = await Project.createOffline(inject('tarball'), otherNames)
+  onTestFinished(() => project.remove())
+  for (const name of installCommand.trim().split(' ').slice(2))
+    project.link(name, name === '@libp2p/gossipsub' ? '@chainsafe/libp2p-gossipsub' : name)
+  return project
+}
+
+test("the guide's gossipsub server and tab exchange messages", async () => {
+  const [install, server, tab] = snippetsUnder('libp2p', 'Exchange messages with a gossipsub node')
+  const project = await projectFor(install!, ['vite', '@multiformats/multiaddr'])
+  const html = `<script type="module">window.run = async () => void (await import('./tab.ts'))</script>`
+  project.write({ 'server.mjs': server!, 'tab.ts': tab!, 'index.html': html })
+  await project.run('node', ['node_modules/vite/bin/vite.js', 'build'])
+  const output = project.start('server.mjs')
+  await expect.poll(output, { timeout: 60_000 }).toContain('Listening on')
+  await withPage(join(project.folder, 'dist'), '', async page => {
+    const answered = page.waitForEvent('console', message => message.text() === 'hello from the server')
+    await Promise.all([answered, page.evaluate('run()')])
+  })
+  await expect.poll(output).toContain('hello from a tab')
+})
+
+test("the guide's program pings a relay", async () => {
+  const [install, program] = snippetsUnder('libp2p', 'Dial the relay')
+  const project = await projectFor(install!)
+  project.write({ 'ping.mjs': program! })
+  const relay = await startRelay({ port: 0, host: '127.0.0.1' })
+  onTestFinished(() => relay.stop())
+  expect(await project.run('node', ['ping.mjs', relay.multiaddr])).toMatch(/^\d+ ms$/m)
 })

@@ -1,7 +1,8 @@
 // Creates projects outside the repository and installs the packed package into them, as a user would.
 
-import { type ExecFileException, execFile } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { type ExecFileException, execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -9,7 +10,9 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { type Browser, chromium, type Page } from 'playwright'
 import sirv from 'sirv'
+import { onTestFinished } from 'vitest'
 import { chromiumFlags, findChromium } from '../../support/find-chromium.ts'
+import { insecureHost } from '../network/test-page-server.ts'
 
 const execute = promisify(execFile)
 
@@ -58,12 +61,29 @@ export class Project {
       readFileSync(join(unpacked, 'package.json'), 'utf8'),
     )
     const requiredPeers = Object.keys(peerDependencies).filter(name => !peerDependenciesMeta[name]?.optional)
-    for (const name of new Set([...Object.keys(dependencies), ...requiredPeers, ...packageNames])) {
-      const link = join(project.folder, 'node_modules', name)
-      mkdirSync(dirname(link), { recursive: true })
-      symlinkSync(join(import.meta.dirname, '../../../node_modules', name), link, 'junction')
-    }
+    for (const name of new Set([...Object.keys(dependencies), ...requiredPeers, ...packageNames])) project.link(name)
     return project
+  }
+
+  /** Links a package from the repository, which may have installed it under an alias. */
+  link(name: string, alias = name): void {
+    const link = join(this.folder, 'node_modules', name)
+    if (existsSync(link)) return
+    mkdirSync(dirname(link), { recursive: true })
+    symlinkSync(join(import.meta.dirname, '../../../node_modules', alias), link, 'junction')
+  }
+
+  /** Starts a Node program that runs until the test ends. Returns a function that reads its output so far. */
+  start(...args: readonly string[]): () => string {
+    const child = spawn(process.execPath, args, { cwd: this.folder, env: { ...environment, NO_COLOR: '1' } })
+    const closed = once(child, 'close')
+    let output = ''
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', chunk => (output += chunk))
+    onTestFinished(async () => {
+      child.kill()
+      await closed
+    })
+    return () => output
   }
 
   write(files: Readonly<Record<string, string>>): void {
@@ -103,16 +123,26 @@ export class Project {
 
 let browser: Browser | null = null
 
+/** Each page has its own browser context, like a separate device. */
+export async function newPage(): Promise<Page> {
+  const executablePath = findChromium()
+  browser ??= await chromium.launch({
+    args: [
+      ...chromiumFlags,
+      '--use-fake-device-for-media-stream',
+      '--use-fake-ui-for-media-stream',
+      `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
+    ],
+    ...(executablePath === null ? {} : { executablePath }),
+  })
+  return await browser.newPage()
+}
+
 /** Serves a folder, and shows one of its pages until `use` is done. An error on the page is an error here. */
 export async function withPage(folder: string, path: string, use: (page: Page) => Promise<void>): Promise<void> {
   const server = createServer(sirv(folder, { dev: true }))
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  const executablePath = findChromium()
-  browser ??= await chromium.launch({
-    args: [...chromiumFlags, '--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
-    ...(executablePath === null ? {} : { executablePath }),
-  })
-  const page = await browser.newPage()
+  const page = await newPage()
   const errors: string[] = []
   page.on('pageerror', ({ message }) => errors.push(message))
   try {

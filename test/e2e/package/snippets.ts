@@ -7,11 +7,17 @@ import { codeBlocksOf } from '../../../demo/docs/render-markdown.ts'
 const root = join(import.meta.dirname, '../../..')
 const blocksIn = (path: string) => codeBlocksOf(readFileSync(join(root, path), 'utf8'))
 
+/** Returns the code blocks under a heading of a docs page. */
+export const snippetsUnder = (page: string, heading: string): string[] =>
+  blocksIn(`demo/docs/pages/${page}.md`)
+    .filter(block => block.heading === heading)
+    .map(({ code }) => code)
+
 /** Returns the first code block under a heading of the embedding guide, or of another page. */
 export function embeddingSnippet(heading: string, page = 'embedding'): string {
-  const block = blocksIn(`demo/docs/pages/${page}.md`).find(block => block.heading === heading)
-  if (block === undefined) throw new Error(`${page}.md has no code under "${heading}".`)
-  return block.code
+  const [code] = snippetsUnder(page, heading)
+  if (code === undefined) throw new Error(`${page}.md has no code under "${heading}".`)
+  return code
 }
 
 interface Snippet {
