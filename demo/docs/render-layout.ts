@@ -29,6 +29,7 @@ export const referenceModules = {
   'server/server': 'tabswarm/relay',
   'server/peer/peer': 'tabswarm/peer',
   'network/libp2p/app-node': 'tabswarm/libp2p',
+  'server/vite': 'tabswarm/vite',
 }
 
 export const referencePathOf = (module: string): string => `reference/modules/${module.replace('/', '_')}.html`

@@ -25,6 +25,7 @@ export const docsSections: readonly DocsSection[] = [
       'storage',
       'always-on-peer',
       'libp2p',
+      'vite',
       'testing',
     ],
   },

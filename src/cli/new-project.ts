@@ -27,6 +27,7 @@ const importPackage = (code: string): string =>
   code
     .replaceAll(/'(\.\.\/)+protocol-templates\/messages\//g, "'./")
     .replaceAll(/'(?:\.\.\/)+(protocol|algorithms|elements)\b[^']*'/g, "'tabswarm/$1'")
+    .replace("'../../server/vite.ts'", "'tabswarm/vite'")
 
 /** With the versions of the tools with which this version of the package was tested. */
 function projectManifest(): string {

@@ -28,15 +28,18 @@ async function buildRelay(): Promise<void> {
     root,
     configFile: false,
     logLevel: 'error',
-    ssr: { noExternal: true },
     plugins: [licenses.collect, licenses.emit],
+    ssr: { noExternal: true, external: ['vite'] },
     build: {
-      ssr: 'src/server/server.ts',
+      ssr: true,
+      rolldownOptions: {
+        input: { server: 'src/server/server.ts', vite: 'src/server/vite.ts' },
+        external: isDependency,
+      },
       outDir: join(distFolder, 'server'),
       emptyOutDir: true,
       minify: false,
       ssrEmitAssets: true,
-      rolldownOptions: { external: isDependency },
     },
   })
 }

@@ -23,6 +23,7 @@ export async function bundleTypes(distFolder: string, compilerOptions: readonly 
     relay: 'server/server',
     peer: 'server/peer/peer',
     libp2p: 'network/libp2p/app-node',
+    vite: 'server/vite',
     ...Object.fromEntries(labNames().map(name => [`protocols/${name}`, `protocols/${name}/lab`])),
   }
   const bundle = await rolldown({

@@ -6,31 +6,13 @@ import { promisify } from 'node:util'
 import sirv from 'sirv'
 import { type Plugin, runnerImport } from 'vite'
 import type * as RelayModule from '../server/server.ts'
+import { relayPlugin } from '../server/vite-plugin.ts'
 
-export const devServerPlugin = (): Plugin[] => [relayPlugin(), referencePlugin()]
+export const devServerPlugin = (): Plugin[] => [relayPlugin(loadRelay), referencePlugin()]
 
-/** Runs a relay on a private port and proxies `/relay` to it, so that pages and relay share an origin as in production. */
-function relayPlugin(): Plugin {
-  return {
-    name: 'dev-relay',
-    apply: 'serve',
-    async configureServer({ config, httpServer }) {
-      // A regular import would be bundled into the Vite config, and then every build would load libp2p.
-      const { module } = await runnerImport<typeof RelayModule>(join(config.root, 'src/server/server.ts'))
-      const relay = await module.startRelay({ host: '127.0.0.1', port: 0 })
-      httpServer?.once('close', () => relay.stop())
-      config.server.proxy = {
-        ...config.server.proxy,
-        '^/relay\\?': { target: `ws://127.0.0.1:${relay.port}`, ws: true },
-      }
-    },
-    transformIndexHtml: () => [
-      { tag: 'meta', attrs: { name: 'tabswarm-relay', content: '/relay' } },
-      // A fixed site name lets a page on localhost meet one that was opened through the network address.
-      { tag: 'meta', attrs: { name: 'tabswarm-site', content: 'development' } },
-    ],
-  }
-}
+/** A regular import would be bundled into the Vite config, and then every build would load libp2p. */
+const loadRelay = async () =>
+  (await runnerImport<typeof RelayModule>(join(import.meta.dirname, '../server/server.ts'))).module
 
 /** Builds the reference the first time it is requested, because TypeDoc is slow and rarely needed. */
 function referencePlugin(): Plugin {

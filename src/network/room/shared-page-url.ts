@@ -1,7 +1,7 @@
 // Finds the URL at which other devices can open this page. On `localhost`, that is the address advertised by the relay,
 // if any.
 
-const sharedAddressMetaName = 'tabswarm-shared-address'
+export const sharedAddressMetaName = 'tabswarm-shared-address'
 
 export function sharedPageUrl(): URL {
   const shared = document.querySelector(`meta[name="${sharedAddressMetaName}"]`)?.getAttribute('content')

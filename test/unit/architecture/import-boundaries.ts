@@ -140,7 +140,7 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'project template',
     path: 'src/cli/project-template',
-    mayImport: ['protocol entry', 'elements', 'protocol template'],
+    mayImport: ['protocol entry', 'elements', 'protocol template', 'server'],
   },
   {
     name: 'cli',

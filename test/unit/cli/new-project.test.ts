@@ -13,6 +13,7 @@ const read = (path: string): string => readFileSync(new URL(`../../../${path}`, 
 const exportedNames = {
   'tabswarm/protocol': new Set(read('src/protocol.ts').match(/\w+/g)),
   'tabswarm/elements': new Set(read('src/elements/autoloader.ts').match(/\w+/g)),
+  'tabswarm/vite': new Set(read('src/server/vite.ts').match(/\w+/g)),
 }
 
 test.each([
@@ -27,7 +28,7 @@ test.each([
       if (module! in exportedNames)
         for (const name of names) expect(exportedNames[module as keyof typeof exportedNames], path).toContain(name)
       else if (module!.startsWith('.')) expect(files, path).toHaveProperty([`src/${module!.slice(2)}`])
-      else expect(module).toBe('vitest')
+      else expect(['vite', 'vitest']).toContain(module)
     }
   }
 })
