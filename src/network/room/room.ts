@@ -272,12 +272,12 @@ export class Room<Presence = unknown> {
 
   /**
    * Opens a named channel for messages and requests. Pass schemas to validate and type its values. Without them, the
-   * channel accepts any JSON value or bytes.
+   * channel accepts any JSON value or bytes, and what you receive has the type `unknown`.
    */
   channel<
-    Request = any,
-    Response = any,
-    Message = any,
+    Request = unknown,
+    Response = unknown,
+    Message = unknown,
     RequestInput = Request,
     ResponseInput = Response,
     MessageInput = Message,

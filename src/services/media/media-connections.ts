@@ -36,13 +36,17 @@ export const inviteIntervalMs = 3000
 
 export class MediaConnections {
   readonly #room: Room
-  readonly #channel: Channel<MediaRequest, Uint8Array>
+  readonly #channel: Channel<MediaRequest, Uint8Array, unknown>
   readonly #received: (media: IncomingMedia) => void
   /** By sender and share. */
   readonly #incoming = new Map<string, MediaConnection>()
   readonly #incomingOfferRate = new RateLimiter<PeerId>(offerRate)
 
-  constructor(room: Room, channel: Channel<MediaRequest, Uint8Array>, received: (media: IncomingMedia) => void) {
+  constructor(
+    room: Room,
+    channel: Channel<MediaRequest, Uint8Array, unknown>,
+    received: (media: IncomingMedia) => void,
+  ) {
     this.#room = room
     this.#channel = channel
     this.#received = received

@@ -79,7 +79,7 @@ test('a byte stream that began in a tunnel continues on the direct connection', 
   await writeHalf(2)
   await writer.evaluate(writer => writer.close())
   const digest = await left.page.evaluate(
-    async id => new TextDecoder().decode(await window.room.channel('digest').request(id, null)),
+    async id => new TextDecoder().decode(await window.room.channel<unknown, Uint8Array>('digest').request(id, null)),
     right.id,
   )
   expect(digest).toBe(createHash('sha256').update(Buffer.alloc(4e6, 1).fill(2, 2e6)).digest().join())

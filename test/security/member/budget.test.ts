@@ -317,7 +317,10 @@ describe('with simulated time', () => {
     it('count responses that the member does not read, while others still get theirs', async () => {
       const { ann, join, stalled } = await openRoom({ retainedBytesMax: 1_000_000 })
       ann.channel('book').onRequest(() => new Uint8Array(600_000))
-      const [attacker, honest] = [(await join(eve)).channel('book'), (await join(bob)).channel('book')]
+      const [attacker, honest] = [
+        (await join(eve)).channel('book'),
+        (await join(bob)).channel<number, Uint8Array>('book'),
+      ]
       stalled.add(eve)
       attacker.request(ann.self, 1).catch(() => {})
       await expect(attacker.request(ann.self, 2)).rejects.toThrow('too many answers are unread')
@@ -333,7 +336,7 @@ describe('with simulated time', () => {
       other.channel('book').onRequest(() => new Uint8Array(600_000))
       const ask = () =>
         ann
-          .channel('book')
+          .channel<number, Uint8Array>('book')
           .request(eve, 1)
           .then(({ length }) => length, String)
       expect(await Promise.all([ask(), ask()])).toEqual([600_000, expect.stringMatching('too many large answers')])
@@ -386,7 +389,7 @@ describe('over real connections, a member that floods', () => {
     const [ann, flooder] = [await joinAsRealPeer({ relay, room, limits }), await joinAsRealPeer({ relay, room })]
     await eventually(() => [ann.peers.size, flooder.peers.size]).toEqual([1, 1])
     const events: unknown[] = []
-    ann.channel('numbers').onMessage((_, [number]) => {
+    ann.channel<never, never, [number]>('numbers').onMessage((_, [number]) => {
       events.push(number)
       handle()
     })

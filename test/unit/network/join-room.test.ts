@@ -126,7 +126,7 @@ describe('joinRoom', () => {
     const errors = catchErrorsOfMicrotasks()
     const heard: unknown[] = []
     bob.on('peer-leave', () => heard.push('left'))
-    bob.channel('chat').onMessage((_from, { text }) => heard.push(text))
+    bob.channel<never, never, { text: string }>('chat').onMessage((_from, { text }) => heard.push(text))
     bob.channel('chat').onMessage((_from, message) => heard.push(message))
     for (const message of [null, { text: 'next' }]) void ann.channel('chat').send(bob.self, message)
     await eventually(() => heard).toEqual([null, 'next', { text: 'next' }])

@@ -56,7 +56,9 @@ window.join = async options => {
 
 window.sendStream = async (to, length) => {
   const sent = Uint8Array.from({ length }, (_, index) => (index * 31) & 255)
-  const response = window.room.channel('digest').request(to, new Uint8Array(0), { timeoutMs: 30_000 })
+  const response = window.room
+    .channel<unknown, Uint8Array>('digest')
+    .request(to, new Uint8Array(0), { timeoutMs: 30_000 })
   await new Blob([sent]).stream().pipeTo(window.room.stream(to, { name: 'bytes', size: length }))
   return { digest: await digest(sent.buffer), response: new TextDecoder().decode(await response) }
 }

@@ -185,7 +185,7 @@ it('infers the input type for sending and the output type for receiving', async 
 
   const builtIn = room.channel('test', { message: text, isTransient: message => message.length > 0 })
   expectTypeOf(builtIn.broadcast).parameter(0).toEqualTypeOf<string>()
-  expectTypeOf(builtIn.request).parameter(1).toBeAny()
+  expectTypeOf(builtIn.request).parameter(1).toBeUnknown()
 
   const records = room.records('test', valibot.length)
   expectTypeOf(records.publish).parameter(0).toEqualTypeOf<string>()

@@ -48,7 +48,7 @@ describe('requests', () => {
       message: 'eve is not in the room',
     })
     const aborted = vi.fn()
-    other.channel('fate').onRequest(async (request, { signal }) => {
+    other.channel<Uint8Array>('fate').onRequest(async (request, { signal }) => {
       if (request[0] === 1) throw new Error('it broke')
       signal.addEventListener('abort', aborted)
       return await new Promise<Uint8Array>(() => {})
@@ -89,7 +89,7 @@ describe('large requests', () => {
   const large = Uint8Array.from({ length: 1_000_000 }, (_, index) => (index * 31) & 255)
   it('and responses of a megabyte arrive intact, with progress', async () => {
     const [room, other] = await joinPair()
-    other.channel('echo').onRequest(bytes => bytes.toReversed())
+    other.channel<Uint8Array>('echo').onRequest(bytes => bytes.toReversed())
     const log: string[] = []
     const progress = ({ direction, bytes, size }: RequestProgress) => log.push(`${direction} ${bytes} of ${size}`)
     const response = await room.channel('echo').request(bob, large, { onProgress: progress })
@@ -101,9 +101,11 @@ describe('large requests', () => {
   })
   it('do not interfere with each other', async () => {
     const [room, other] = await joinPair()
-    other.channel('first').onRequest(bytes => bytes.slice(0, 1))
+    other.channel<Uint8Array>('first').onRequest(bytes => bytes.slice(0, 1))
     const responses = await Promise.all(
-      [1, 2, 3, 4].map(mark => room.channel('first').request(bob, new Uint8Array(300_000).fill(mark))),
+      [1, 2, 3, 4].map(mark =>
+        room.channel<Uint8Array, Uint8Array>('first').request(bob, new Uint8Array(300_000).fill(mark)),
+      ),
     )
     expect(responses.map(([mark]) => mark)).toEqual([1, 2, 3, 4])
   })

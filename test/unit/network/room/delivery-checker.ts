@@ -33,7 +33,7 @@ export class DeliveryChecker {
       if (channel === channelName) current.get(peer)!.undeliveredCount = count
     })
     room.on('peer-leave', ({ id }) => current.delete(id))
-    room.channel(channelName).onMessage((_, [id, number]) => {
+    room.channel<never, never, [number, number]>(channelName).onMessage((_, [id, number]) => {
       const flow = this.#flows[id]!
       flow.receiver ??= room
       if (flow.receiver !== room) this.#violations.push(`${flow.label}: ${number} reached ${room.name}`)

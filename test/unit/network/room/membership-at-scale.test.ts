@@ -244,7 +244,8 @@ describe.each(isEndurance ? [16, 64] : [16])('in a room of %i', { timeout }, siz
 it('gossip keeps only non-transient broadcasts for an unreachable member', { timeout }, async () => {
   const hall = await openHall(14)
   const [sleeper, ...rest] = hall.all as [SimulatedPage, ...Pages]
-  const channelOf = ({ room }: SimulatedPage) => room.channel('moves', { isTransient: move => move === 'transient' })
+  const channelOf = ({ room }: SimulatedPage) =>
+    room.channel<never, never, string>('moves', { isTransient: move => move === 'transient' })
   const received = new Set<string>()
   channelOf(sleeper).onMessage((_, move) => received.add(move))
   hall.setStalled(sleeper, true)
