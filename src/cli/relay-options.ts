@@ -18,6 +18,7 @@ export interface RelaySettings {
   readonly prefix: string
   readonly isBehindProxy: boolean
   readonly hasFailover: boolean
+  readonly isSinglePageApp: boolean
   /** Null: all. */
   readonly allowedOrigins: readonly string[] | null
   /** Null: a new identity at each start. */
@@ -36,6 +37,7 @@ export const relayOptions: CommandOptions = {
     description: `Address to listen on; default: ${relayDefaultHost}; 127.0.0.1 allows this computer only, :: adds IPv6.`,
   },
   pages: { valueName: 'FOLDER', description: 'Built pages to serve; default: those of this package.' },
+  spa: { description: 'Serves index.html for unknown pages, as an app with client-side routing needs.' },
   prefix: { valueName: 'PATH', description: 'Path prefix of a reverse proxy, such as /lab.' },
   'behind-proxy': { description: 'Takes the addresses of clients from the X-Forwarded-For header of a reverse proxy.' },
   failover: { description: 'Tells the served pages that the load balancer has a backup relay for each room.' },
@@ -61,6 +63,7 @@ export function parseRelayOptions(args: ParsedArguments): RelaySettings {
     pages: parsePagesFolder(args.textOption('pages')),
     prefix: parsePrefix(args.textOption('prefix') ?? '/'),
     isBehindProxy: args.has('behind-proxy'),
+    isSinglePageApp: args.has('spa'),
     hasFailover: args.has('failover'),
     allowedOrigins: parseOrigins(args.repeatedOption('origin')),
     identityFile: args.textOption('identity') ?? defaultIdentityFile(port),

@@ -28,6 +28,8 @@ export interface RelayOptions {
   readonly host?: string
   /** A folder of built pages to serve. Default: none. */
   readonly pagesFolder?: string
+  /** Serves `index.html` for pages that the folder lacks, as an app with client-side routing needs. */
+  readonly isSinglePageApp?: boolean
   /** The path under which a reverse proxy serves the relay, such as `/lab`. The proxy may strip it or not. */
   readonly pathPrefix?: string
   /** The host name or IP address at which other devices reach this computer. Pages use it in links. */
@@ -77,6 +79,7 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     sharedHost,
     isBehindProxy = false,
     hasFailover = false,
+    isSinglePageApp = false,
     allowedOrigins = null,
     identityFile = null,
     tls,
@@ -103,7 +106,9 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
       ? null
       : `${tls ? 'https' : 'http'}://${sharedHost}:${(server.address() as AddressInfo).port}${pathPrefix}/`
   const siteHandler =
-    pagesFolder === undefined ? null : createSiteHandler({ folder: pagesFolder, site: id, hasFailover, sharedAddress })
+    pagesFolder === undefined
+      ? null
+      : createSiteHandler({ folder: pagesFolder, site: id, hasFailover, isSinglePageApp, sharedAddress })
   const { libp2p, accept } = await createRelayNode(privateKey, limits)
   const logRate = new TokenBucket({ ...incompatibleLogRate, nowMs: performance.now() })
   const onIncompatible = (peer: string, peerVersion: number) => {

@@ -18,6 +18,7 @@ export interface SiteOptions {
   readonly folder: string
   readonly site: string
   readonly hasFailover: boolean
+  readonly isSinglePageApp: boolean
   /** The site's URL for other devices, with a trailing slash, or null if it is unknown. */
   readonly sharedAddress: () => string | null
 }
@@ -28,8 +29,16 @@ export function createSiteHandler(options: SiteOptions): PageHandler {
   const compress = compressionCache()
 
   async function serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const path = requestPath(request).replace(/\/$/, '/index.html')
-    const file = isIndexed(path) ? await describeFile(path, options) : null
+    const url = URL.parse(request.url ?? '/', 'http://relay')
+    if (url === null) return sendNotFound(response)
+    const { pathname, search } = url
+    const requested = requestPath(request).replace(/\/$/, '/index.html')
+    if (isIndexed(`${requested}/index.html`))
+      return void response.writeHead(302, { location: `./${posix.basename(pathname)}/${search}` }).end()
+    const isRoute = options.isSinglePageApp && !isIndexed(requested) && acceptsPage(request)
+    const path = isRoute ? '/index.html' : requested
+    // `pathname` is percent-encoded, so it cannot break out of a meta tag's attribute.
+    const file = isIndexed(path) ? await describeFile(path, isRoute ? pathname : path, options) : null
     if (file === null) return sendNotFound(response)
     const headers = {
       etag: file.etag,
@@ -88,11 +97,11 @@ interface SiteFile extends Body {
 }
 
 /** Returns null for a folder, and for a file that was deleted after indexing. */
-async function describeFile(path: string, options: SiteOptions): Promise<SiteFile | null> {
+async function describeFile(path: string, urlPath: string, options: SiteOptions): Promise<SiteFile | null> {
   const file = join(options.folder, path)
   const stats = await stat(file).catch(() => null)
   if (!stats?.isFile()) return null
-  const tags = isPage(path) && stats.size > 0 ? metaTags(path, options) : ''
+  const tags = isPage(path) && stats.size > 0 ? metaTags(urlPath, options) : ''
   return {
     type: isPage(path) ? 'text/html; charset=utf-8' : (lookup(path) ?? 'application/octet-stream'),
     etag: `W/"${createHash('sha1').update(`${stats.size} ${stats.mtimeMs} ${tags}`).digest('base64url')}"`,
@@ -110,6 +119,9 @@ const compressedFileBytesMax = 32 * 1024 * 1024
 
 const isCompressible = ({ type, length }: SiteFile): boolean =>
   /^text\/|[/+](json|wasm|xml)$/.test(type) && length <= compressedFileBytesMax
+
+/** Only a navigation asks for HTML, so a missing script or image is still reported as missing. */
+const acceptsPage = ({ headers }: IncomingMessage): boolean => headers.accept?.includes('text/html') ?? false
 
 /** Browsers do not accept Brotli over plain HTTP, which is how a class on a local network is served. */
 const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
@@ -187,7 +199,7 @@ const metaTags = (page: string, { site, hasFailover, sharedAddress }: SiteOption
 
 /** The URL is relative, so that it also works under a proxy's path prefix. */
 const relayMetaTag = (page: string, hasFailover: boolean): string =>
-  `<meta name="${relayMetaName}" content="${posix.relative(posix.dirname(page), '/relay')}${hasFailover ? primaryPoolQuery : ''}">`
+  `<meta name="${relayMetaName}" content="${'../'.repeat(page.split('/').length - 2)}relay${hasFailover ? primaryPoolQuery : ''}">`
 
 /** Lets a page that was opened on `localhost` create links that work on other devices. */
 const sharedAddressMetaTag = (address: string | null, page: string): string =>

@@ -45,6 +45,7 @@ async function startFromSettings(settings: RelaySettings, io: ProcessIo): Promis
     pathPrefix: prefix,
     isBehindProxy,
     hasFailover,
+    isSinglePageApp: settings.isSinglePageApp,
     ...(shared !== null && !isBehindProxy && { sharedHost: formatUrlHost(shared.address) }),
     ...(allowedOrigins !== null && { allowedOrigins }),
     ...(pages !== null && { pagesFolder: pages }),

@@ -5,7 +5,7 @@ import { keyed } from 'lit/directives/keyed.js'
 import { msg } from '../../engine/core/text.ts'
 import { languageNames } from '../../locales/languages.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { baseUrlOfPage, relaysOfPage } from '../../network/room/site.ts'
+import { relaysOfPage } from '../../network/room/site.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { copyFrom } from '../shared/copy-text.ts'
 import { downloadFile } from '../shared/download-file.ts'
@@ -134,9 +134,7 @@ export class SwarmEmbed extends LitElement {
 
   /** Defaults to this page's relay, if readers can reach it. */
   get #typedRelay(): string {
-    const own = relaysOfPage().flatMap(relay =>
-      URL.canParse(relay, baseUrlOfPage()) ? [new URL(relay, baseUrlOfPage())] : [],
-    )
+    const own = relaysOfPage().flatMap(relay => (URL.canParse(relay) ? [new URL(relay)] : []))
     return this.choices.relay ?? own.find(url => !isPrivateAddress(url))?.href.replace(/^http/, 'ws') ?? ''
   }
 

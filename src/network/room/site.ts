@@ -14,11 +14,18 @@ export function siteOfPage(): string {
   return URL.canParse(folder, baseUrlOfPage()) ? new URL(folder, baseUrlOfPage()).href : ''
 }
 
-/** The relays that the page names, as it wrote them. A static host has none. */
+/** The relays that the page names. A static host has none. */
 export function relaysOfPage(): string[] {
   if (typeof document === 'undefined') return []
-  return [...document.querySelectorAll(`meta[name="${relayMetaName}"]`)].map(meta => meta.getAttribute('content') ?? '')
+  // A relative address refers to where the page was served, but a client-side router may have changed the URL since.
+  const served = withoutUserName(performance.getEntriesByType('navigation')[0]?.name ?? '')
+  const base = served.startsWith('http') && document.querySelector('base[href]') === null ? served : baseUrlOfPage()
+  return [...document.querySelectorAll(`meta[name="${relayMetaName}"]`)]
+    .map(meta => meta.getAttribute('content') ?? '')
+    .map(relay => (URL.canParse(relay, base) ? new URL(relay, base).href : relay))
 }
 
-/** Without the user name that a link can have: Chromium keeps it, and `fetch` refuses it. */
-export const baseUrlOfPage = (): string => document.baseURI.replace(/^(https?:\/\/)[^/]*@/, '$1')
+export const baseUrlOfPage = (): string => withoutUserName(document.baseURI)
+
+/** Chromium keeps the user name of a link, and `fetch` refuses it. */
+const withoutUserName = (url: string): string => url.replace(/^(https?:\/\/)[^/]*@/, '$1')

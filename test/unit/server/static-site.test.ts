@@ -1,4 +1,4 @@
-// Compression and caching of the files that the relay serves.
+// Compression, caching and routing of the files that the relay serves.
 
 import { once } from 'node:events'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -13,12 +13,12 @@ import { startRelay } from '../../../src/server/server.ts'
 const text = Array.from({ length: 50_000 }, (_, line) => `console.log(${line})\n`).join('')
 const gzip = { 'accept-encoding': 'gzip, deflate' }
 
-async function serve(name: string, content = text) {
+async function serve(name: string, content = text, isSinglePageApp = false) {
   const pagesFolder = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
   const file = join(pagesFolder, name)
   await mkdir(dirname(file), { recursive: true })
   await writeFile(file, content)
-  const relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder })
+  const relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder, isSinglePageApp })
   onTestFinished(async () => {
     await relay.stop()
     await rm(pagesFolder, { recursive: true })
@@ -28,7 +28,7 @@ async function serve(name: string, content = text) {
     const [response] = (await once(sent, 'response')) as [IncomingMessage]
     return { status: response.statusCode, headers: response.headers, body: await buffer(response) }
   }
-  return { file, get }
+  return { file, get, origin: `http://127.0.0.1:${relay.port}` }
 }
 
 it.each(['index.html', 'app.js', 'app.mjs', 'app.css', 'lock.json', 'logo.svg', 'python.wasm'])(
@@ -88,4 +88,29 @@ it.each([
   ['.well-known/security.txt', 200],
 ])('answers a request for %s with %i', async (name, status) => {
   expect((await (await serve(name)).get()).status).toBe(status)
+})
+
+it('redirects a folder to its index page, and keeps the query', async () => {
+  const { origin } = await serve('docs/guide/index.html')
+  const { url, status } = await fetch(`${origin}/docs/guide?lang=es`)
+  expect([url, status]).toEqual([`${origin}/docs/guide/?lang=es`, 200])
+})
+
+const navigation = { headers: { accept: 'text/html' } }
+
+it.each(['/lots', '/lots/42', '/lots/42/', '/lots/a%2Fb', '/relay/"><script>'])(
+  'serves a single-page app at %s, with the address of the relay',
+  async route => {
+    const { origin } = await serve('index.html', '<p>App', true)
+    const page = await (await fetch(origin + route, navigation)).text()
+    expect(page).toMatch(/^(<meta [^<>]*>)+<p>App$/)
+    const [, relay] = /name="tabswarm-relay" content="(.*?)"/.exec(page)!
+    expect(new URL(relay!, `${origin}/prefix${route}`).pathname).toBe('/prefix/relay')
+  },
+)
+
+it('reports a single-page app’s missing scripts, and any other site’s missing pages', async () => {
+  const [app, site] = [await serve('index.html', '<p>App', true), await serve('index.html')]
+  expect((await fetch(`${app.origin}/assets/old.js`)).status).toBe(404)
+  expect((await fetch(`${site.origin}/lots/42`, navigation)).status).toBe(404)
 })
