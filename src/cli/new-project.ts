@@ -12,7 +12,7 @@ export function projectFiles(protocolTemplate: TemplateFiles): TemplateFiles {
     ...Object.fromEntries(sources.map(([file, text]) => [`src/${file}`, text])),
   }
   const texts = Object.entries(files).map(([path, text]) => [path, path.endsWith('.ts') ? importPackage(text) : text])
-  return { ...Object.fromEntries(texts), 'package.json': projectManifest() }
+  return { ...Object.fromEntries(texts), 'package.json': projectManifest(), '.gitignore': 'node_modules\ndist\n' }
 }
 
 /** Until the package is on the registry, a project depends on a copy of the installed package in its own folder. */

@@ -80,7 +80,7 @@ export interface ReplicatedState<State, Command, Result = undefined> {
   /** Other peers pass this to `joinReplicatedState`, so put it in your app's link. */
   readonly id: string
   /** The latest committed state that this peer knows, which may be stale. It is deeply frozen, and stays the same object until it changes. */
-  readonly state: State
+  readonly state: Readonly<State>
   /** It stays the same object until it changes. */
   readonly status: ReplicatedStateStatus
   /**

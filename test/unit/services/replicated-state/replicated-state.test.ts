@@ -143,6 +143,7 @@ describe('commands', () => {
     const [ann] = await peers.start('ann')
     await settled(ann.dispatch({ list: [2, 1] }))
     expect(() => (ann.state[0] as { list: number[] }).list.sort()).toThrow(TypeError)
+    // @ts-expect-error The type is read-only too.
     expect(() => ann.state.pop()).toThrow(TypeError)
     expect(await settled(ann.read())).toEqual([{ list: [2, 1] }])
   })
