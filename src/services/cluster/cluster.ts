@@ -178,6 +178,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return this.#follower.hasYielded
   }
 
+  /** Whether this peer was in the current run before, and has loaded it from its disk. @internal */
+  get hasResumed(): boolean {
+    return this.#follower.hasResumed
+  }
+
   /** The members, with the peer that runs each. */
   get nodes(): readonly ClusterNode[] {
     const { manifest, nodes, members } = this.#run

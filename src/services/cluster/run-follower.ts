@@ -56,6 +56,8 @@ export class RunFollower<V extends ProtocolSchema, Node> {
   run: Run<V, Node> | null = null
   /** Whether this peer gave up an unrelated run for the current one. */
   hasYielded = false
+  /** Whether this peer was in the current run before, and has loaded it from its disk. */
+  hasResumed = false
   readonly #options: RunFollowerOptions<V, Node>
   readonly #store: RunStore
   readonly #conditions
@@ -167,6 +169,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     const { room, channel, isReachable, onEvent, warn, initialFaults, latencyMs } = this.#options
     const protocol = this.directory.protocolOf(manifest)
     const store = this.#store
+    this.hasResumed = saved !== undefined
     this.run = new Run(
       {
         self: room.self,

@@ -1,23 +1,25 @@
-// Remembers the names of a room's members, so that a view can still name a member that has left, even after a reload.
+// Remembers the names of a room's members, so that a view can still name a member that has left, even after a reload or
+// in a tab that was opened later.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { list, peer, record, textOf } from '../../engine/core/schema.ts'
+import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import type { Room } from '../../network/room/room.ts'
 import { load, save } from './web-storage.ts'
 
 export const nameLengthMax = 24
 const savedNamesMax = 128
 const savedNames = list(record({ peer, name: textOf(4 * nameLengthMax) }), savedNamesMax)
+const key = 'tabswarm known names'
+
+const loadNames = () => new Map(load('localStorage', key, savedNames)?.map(({ peer, name }) => [peer, name]))
 
 export class KnownNames {
   readonly #room: Room
-  readonly #key: string
-  readonly #known = new Map<PeerId, string>()
+  readonly #known = loadNames()
 
   constructor(room: Room) {
     this.#room = room
-    this.#key = `tabswarm names seen by ${room.self}`
-    for (const { peer, name } of load('sessionStorage', this.#key, savedNames) ?? []) this.#known.set(peer, name)
   }
 
   nameOf(peer: PeerId): string | undefined {
@@ -31,8 +33,13 @@ export class KnownNames {
     const name = current?.trim().slice(0, nameLengthMax)
     if (name && name !== this.#known.get(peer)) {
       this.#known.set(peer, name)
-      const latest = [...this.#known].slice(-savedNamesMax).map(([peer, name]) => ({ peer, name }))
-      save('sessionStorage', this.#key, latest)
+      const saved = loadNames() // Other tabs add to it as well.
+      setAsLatest(saved, peer, name, savedNamesMax)
+      save(
+        'localStorage',
+        key,
+        [...saved].map(([peer, name]) => ({ peer, name })),
+      )
     }
   }
 }

@@ -31,6 +31,11 @@ function loadOwnRoom(key: string): { readonly room: string; readonly reach: Reac
   }
 }
 
+function isReloadOrHistory(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  return navigation?.type === 'reload' || navigation?.type === 'back_forward'
+}
+
 /** A closing tab may say goodbye just before it releases its lock. */
 const takeOverMs = 1000
 
@@ -233,11 +238,14 @@ export class PageRoom {
     addEventListener('pagehide', () => this.#dropLock(), { signal })
     addEventListener('pageshow', () => void this.#claimLock(0), { signal })
     const isFirstTab = await this.#claimLock(0)
-    this.isNewVisit = isFirstTab && load('sessionStorage', `${this.key} visit`, bool) !== true
+    const isLab = this.#settings.purpose.startsWith('lab ')
+    // A page cannot tell whether it is being left or reloaded, so its visit is still on record when a link leads back to it.
+    const wasOpen = load('sessionStorage', `${this.key} visit`, bool) === true && (!isLab || isReloadOrHistory())
+    this.isNewVisit = isFirstTab && !wasOpen
     save('sessionStorage', `${this.key} visit`, true)
     const saved = loadOwnRoom(this.key)
     // A lab must not resume a run whose tabs are long gone, whereas the activities keep what they have saved.
-    const needsNewSecret = saved === null || (this.isNewVisit && this.#settings.purpose.startsWith('lab '))
+    const needsNewSecret = saved === null || (this.isNewVisit && isLab)
     this.#name ||= needsNewSecret ? randomId() + randomId() : saved.room
     return this.isNewVisit || saved === null ? null : saved.reach
   }

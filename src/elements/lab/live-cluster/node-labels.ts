@@ -8,8 +8,9 @@ import type { LiveLabSession } from '../../../services/live-lab/live-lab-session
 export const nodeLabel = ({ id, isBot }: Pick<RoomCluster['nodes'][number], 'id' | 'isBot'>, t: Translator): string =>
   isBot ? t('{node} (bot)', { node: id }) : id
 
-/** Explains why the current run replaced the one that this page was showing. Null if the user asked for it here. */
+/** Explains why this page shows a run that the user did not start here, if it has resumed one or replaced another. */
 export function restartText(live: LiveLabSession, nameOf: (peer: PeerId) => string, t: Translator): string | null {
+  if (live.cluster.hasResumed) return t('This tab rejoined its earlier run, so the nodes still have their data.')
   const { author, generation } = live.cluster.manifest
   const isOwn = author === live.cluster.self
   if (live.previous === null || (isOwn && !live.isAutomaticRun)) return null

@@ -160,12 +160,16 @@ export class SwarmLiveCluster extends LitElement {
     this.requestUpdate()
   }
 
-  /** Why the live run was replaced, for the lab to show above its diagram. @internal */
-  get latestRestart(): { readonly text: string; readonly showPrevious: () => void } | null {
+  /** Why the live run was replaced or resumed, for the lab to show above its diagram. @internal */
+  get latestRestart(): { readonly text: string; readonly actionLabel: string; readonly act: () => void } | null {
     if (this.#joined === null) return null
     const { live, names } = this.#joined
-    const text = restartText(live, peer => names.nameOf(peer), this.#language.t)
-    return text === null ? null : { text, showPrevious: () => this.#show(live.previous!) }
+    const { t } = this.#language
+    const text = restartText(live, peer => names.nameOf(peer), t)
+    if (text === null) return null
+    return live.cluster.hasResumed
+      ? { text, actionLabel: t('Start a new run'), act: () => void this.requestRestart(() => {}) }
+      : { text, actionLabel: t('Review the previous run'), act: () => this.#show(live.previous!) }
   }
 
   /**

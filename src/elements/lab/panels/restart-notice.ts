@@ -1,5 +1,5 @@
-// Tells the reader, above the diagram, that their live run has been replaced. The notice stays until it is dismissed,
-// because the restart usually happens while this tab is in the background.
+// Tells the reader, above the diagram, that their live run has been replaced or resumed. The notice stays until it is
+// dismissed, because the restart usually happens while this tab is in the background.
 
 import { css, html, type LitElement, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
@@ -57,7 +57,7 @@ export class RestartNotice {
     const notice =
       restart &&
       html`<p><span>${restart.text}</span>
-        <button type="button" class="quiet-button" @click=${close(restart.showPrevious)}>${t('Review the previous run')}</button>
+        <button type="button" class="quiet-button" @click=${close(restart.act)}>${restart.actionLabel}</button>
         <button type="button" class="quiet-button" @click=${close(() => this.#dismissed.add(session))}>${t('Dismiss')}</button></p>`
     return html`<div class="restart-notice" role="status">${notice ? keyed(session, notice) : nothing}</div>`
   }

@@ -81,6 +81,16 @@ test('each new tab takes over some of gossip’s bots, and every restart is expl
   expect(restartText(bob, nameOf, english)).toBe('The lab switched to a run that ANN started.')
 })
 
+test('a tab that returns to its run says so, until the next run', async () => {
+  await openTab('ann', gossip)
+  const bob = await openTab('bob', gossip)
+  await settle(bob.close().then(() => bob.room.leave()))
+  const returned = await openTab('bob', gossip, { storage: bob.room.storage })
+  expect(restartText(returned, nameOf, english)).toMatch(/^This tab rejoined its earlier run/)
+  await settle(returned.restart())
+  expect(restartText(returned, nameOf, english)).toBeNull()
+})
+
 test('another device joins gossip as a new node, without a restart', async () => {
   const ann = await openTab('ann', gossip, { isPrivate: false })
   await openTab('bob', gossip, { isPrivate: false })
@@ -149,16 +159,16 @@ test.each([
   expect(stateOf(ann.session)).toEqual(undecided)
 })
 
-test('a reload keeps the name of a tab that closed meanwhile', async () => {
+test('a new tab knows the name of a tab that has left', async () => {
   const stored = new Map<string, string>()
-  vi.stubGlobal('sessionStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) })
+  vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) })
   const [ann, bob] = [pages.join('ann'), pages.join('bob')]
   const before = new KnownNames(ann)
   bob.setName('Bobby')
   await wait(1000)
   expect(before.nameOf(bob.self)).toBe('Bobby')
   await settle(Promise.all([ann.leave(), bob.leave()]))
-  const after = new KnownNames(pages.join('ann'))
+  const after = new KnownNames(pages.join('cyd'))
   expect(after.nameOf(bob.self)).toBe('Bobby')
 })
 
