@@ -41,6 +41,7 @@ interface LiveRecording<V extends ProtocolSchema> {
   readonly firstGapIndex: number | null
   /** Defaults to true. */
   readonly isCaughtUp?: boolean
+  isDeparture?(fault: Fault): boolean
   watch(listener: (event: TraceEvent<V>) => void): () => void
   on(name: 'slide', listener: () => void): () => void
 }
@@ -152,8 +153,9 @@ export class LiveRun<V extends ProtocolSchema = any, Node = any> implements Run<
     if (event.type !== 'fault') return
     const { fault } = event
     const own = this.#ownFaults.findIndex(injected => deepEqual(injected, fault))
+    const isDeparture = this.#options.recording.isDeparture?.(fault) ?? false
     if (own >= 0) this.#ownFaults.splice(own, 1)
-    else if (fault.type !== 'join') this.faultsOfOthers.push({ fault, position: this.history.length })
+    else if (fault.type !== 'join') this.faultsOfOthers.push({ fault, position: this.history.length, isDeparture })
     if (this.faultsOfOthers.length > runMomentsMax) this.faultsOfOthers.shift()
   }
 

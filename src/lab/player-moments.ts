@@ -25,7 +25,7 @@ export type RunMoment = {
    */
   | { readonly type: 'action'; readonly actions: readonly ManualAction<any>[]; readonly start: number }
   /** `overruled` is a scripted fault that would have undone an action. `fault` came from another participant. */
-  | { readonly type: 'overruled' | 'fault'; readonly fault: Fault }
+  | { readonly type: 'overruled' | 'fault'; readonly fault: Fault; readonly isDeparture?: boolean }
   /** A reachability property was satisfied. */
   | { readonly type: 'reached'; readonly property: string }
   | { readonly type: 'violation'; readonly property: string; readonly evidence: Text }

@@ -29,6 +29,8 @@ export interface RecordedFault {
   readonly fault: Fault
   /** The number of events up to and including the fault. */
   readonly position: number
+  /** In a live run, the node's participant left or went silent. Otherwise somebody injected the fault. */
+  readonly isDeparture?: boolean
 }
 
 export interface RunOutcome {

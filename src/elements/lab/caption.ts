@@ -49,7 +49,7 @@ export interface RunCaptions {
   summary(session: LabSession): string
   /** The label on the line between two partitions. Undefined if the user may not heal the network. */
   reconnect(session: LabSession): string | undefined
-  /** In a live run, a crash or a pause may mean that a participant has left. */
+  /** Pass `hostOf` if a crash or a pause means that a participant has left. */
   ofFault(fault: Fault, hostOf?: LabSession['hostOf']): string
   /** Warns that the diagram is not up to date yet. `progress` is between 0 and 1. */
   ofCatchUp(progress: number): string
@@ -126,7 +126,7 @@ export function textsOfMoment(
       const text =
         (moment.type === 'action'
           ? runCaptions?.ofActions(moment.actions)
-          : runCaptions?.ofFault(moment.fault, hostOf)) ?? ''
+          : runCaptions?.ofFault(moment.fault, moment.isDeparture ? hostOf : undefined)) ?? ''
       return { title: text.replace(/[{}]|\.$/g, ''), text }
     }
     case 'overruled':

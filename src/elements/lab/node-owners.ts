@@ -5,7 +5,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession, NodeOwner } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
 
-/** The label of each node at the session's position: "You", "Bob", "Bot" or "Bob's tab closed". */
+/** The label of each node at the session's position: "You", "Bob", "Bot" or "Bob's tab left". */
 export function ownerLabelsOf(session: LabSession, t: Translator): ReadonlyMap<string, string> {
   const labels = new Map<string, string>()
   if (session.run.backend === 'simulated') {
@@ -78,7 +78,7 @@ export function absenceText(host: Pick<NodeOwner, 'name' | 'presence'>, t: Trans
   if (host.presence === 'present') return null
   const name = hostName(host, t)
   if (host.presence === 'reconnecting') return t('{name} is reconnecting', { name })
-  return host.presence === 'closed' ? t('{name}’s tab closed', { name }) : t('{name} is unreachable', { name })
+  return host.presence === 'closed' ? t('{name}’s tab left', { name }) : t('{name} is unreachable', { name })
 }
 
 /** Explains why a node cannot be restarted from this page. Returns null while its host is present. */

@@ -78,7 +78,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
       members: () => this.members,
       roundTripMs: () => slowestRoundTripMs(options.room),
       onEvent: event => {
-        this.log.append(encodeEvent(event))
+        this.log.append(encodeEvent(event, this.isClosed))
         options.onEvent(event)
       },
       isSendable: (from, message) => this.#isSendable(from, message),

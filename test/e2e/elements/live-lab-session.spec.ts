@@ -85,7 +85,7 @@ test('tabs become nodes, share injected faults, and continue their recording in 
   await runOn(ann, 'Simulator')
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
   await expect(ann).not.toHaveURL(/room=/)
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann’s tab closed n1 n3* n5*'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann’s tab left n1 n3* n5*'])
   await expect(noticeOf(bob)).toContainText('The run has lost its quorum: 2 of 5 nodes are reachable.')
   await bob.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n1 n2* n3* n4* n5*'])
@@ -100,7 +100,7 @@ test('closing a tab crashes its node', async ({ context }) => {
     session!.history.nodeAt(session!.members[1]!, session!.history.length).node !== undefined
   await expect.poll(() => ann.locator('swarm-lab').evaluate(hasStarted)).toBe(true)
   await bob.close({ runBeforeUnload: true })
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob’s tab closed n2'])
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob’s tab left n2'])
   await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
 })
 

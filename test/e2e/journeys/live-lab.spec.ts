@@ -48,7 +48,7 @@ test('run Raft in three tabs, close the leader’s tab and see a new leader', as
   await tabs.get(host)!.close({ runBeforeUnload: true })
 
   await survivor.bringToFront()
-  await expect(survivor.locator('swarm-diagram').getByText(`${host}’s tab closed`).first()).toBeVisible()
+  await expect(survivor.locator('swarm-diagram').getByText(`${host}’s tab left`).first()).toBeVisible()
   await expect.poll(async () => [null, ...hostedNodes].includes(await leaderOn(survivor))).toBe(false)
   await expect(survivor.locator('.verdict.violated')).toHaveCount(0)
 })

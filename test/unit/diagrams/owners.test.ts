@@ -15,7 +15,7 @@ function markupOf(value: unknown): string {
   return strings?.map((text, index) => text + markupOf(values![index])).join('') ?? ''
 }
 
-const owners = new Map(Object.entries({ n1: 'You', n2: 'Bob’s tab closed', n3: 'Bot', n4: 'Bot' }))
+const owners = new Map(Object.entries({ n1: 'You', n2: 'Bob’s tab left', n3: 'Bot', n4: 'Bot' }))
 const nodes = [...owners.keys()].map(id => ({ id }))
 
 function labelsOf(diagram: Diagram, labels = { owners }) {
@@ -47,7 +47,7 @@ test.each<Diagram>([
   { type: 'tree', nodes },
   { type: 'ring', size: 4, nodes: nodes.map((node, position) => ({ ...node, position, isVirtual: true })) },
 ])('a $type part with no room for labels gets a legend', diagram => {
-  expect(labelsOf(diagram)).toEqual({ inline: [], legend: ['You n1', 'Bob’s tab closed n2', 'Bot n3, n4'] })
+  expect(labelsOf(diagram)).toEqual({ inline: [], legend: ['You n1', 'Bob’s tab left n2', 'Bot n3, n4'] })
 })
 
 test('the legend lists only the nodes that no part has labeled', () => {
@@ -57,7 +57,7 @@ test('the legend lists only the nodes that no part has labeled', () => {
   ]
   expect(labelsOf({ type: 'column', parts })).toEqual({
     inline: ['You'],
-    legend: ['Bob’s tab closed n2', 'Bot n3, n4'],
+    legend: ['Bob’s tab left n2', 'Bot n3, n4'],
   })
 })
 

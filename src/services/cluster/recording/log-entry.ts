@@ -23,8 +23,11 @@ export interface LogEntry {
   readonly [field: string]: unknown
 }
 
-export const encodeEvent = (event: TraceEvent): string =>
-  JSON.stringify(toJson(event.type === 'step' ? { ...event, effects: digest(event.effects) } : event))
+/** `isDeparture` marks the crashes with which a peer leaves the run. */
+export function encodeEvent(event: TraceEvent, isDeparture = false): string {
+  const entry = event.type === 'step' ? { ...event, effects: digest(event.effects) } : event
+  return JSON.stringify(toJson(isDeparture ? { ...entry, isDeparture } : entry))
+}
 
 /** `index` is the ID of the peer's latest event. */
 export const encodeConditions = (conditions: RunConditions, index: number, atMs: number): string =>

@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { ProtocolSchema } from '../../../engine/core/protocol.ts'
+import type { Fault } from '../../../engine/faults/fault.ts'
 import { largestConnectedGroup } from '../../../engine/faults/network-conditions.ts'
 import type { ClusterView } from '../../../engine/trace/cluster-interface.ts'
 import type { TraceEvent } from '../../../engine/trace/event.ts'
@@ -117,6 +118,11 @@ export class Recording<V extends ProtocolSchema = any, Node = any> implements Cl
 
   isHonest(id: PeerId): boolean {
     return this.#trace.window.replayerOf(id).isHonest
+  }
+
+  /** Whether a recorded fault stands for a peer that left or went silent, as opposed to being injected. @internal */
+  isDeparture(fault: Fault): boolean {
+    return this.#trace.departures.has(fault)
   }
 
   /** Reports each event as it is appended, until the returned function is called. */

@@ -19,6 +19,8 @@ import { TraceWindow } from './trace-window.ts'
 export class TraceBuilder<V extends ProtocolSchema, Node> {
   readonly window: TraceWindow<V, Node>
   firstGapIndex: number | null = null
+  /** The crashes and pauses that nobody injected: their peer left, reloaded or went silent. */
+  readonly departures = new WeakSet<Fault>()
   readonly #run: Run<V, Node>
   readonly #appended: (event: TraceEvent<V>) => void
   /** By event ID: the index plus the window's offset. */
@@ -68,15 +70,15 @@ export class TraceBuilder<V extends ProtocolSchema, Node> {
     if (change === 'away') {
       // Silence could be a crash or a partition. Only a pause can be undone if the peer returns with its state.
       if (this.#has(node, 'down') || this.#has(node, 'paused')) return
-      if (!this.#isUp(node)) return this.#addFault({ type: 'crash', node, disk: 'synced' })
+      if (!this.#isUp(node)) return this.#addDeparture({ type: 'crash', node, disk: 'synced' })
       this.#awayNodes.add(node)
-      return this.#addFault({ type: 'pause', node })
+      return this.#addDeparture({ type: 'pause', node })
     }
     if (this.#awayNodes.delete(node) && change === 'back') this.#addFault({ type: 'resume', node })
     if (change === 'reset' && this.#has(node, 'byzantine')) this.#addFault({ type: 'byzantine', node, actions: [] })
   }
 
-  #addEntry(peer: PeerId, entry: LogEntry): void {
+  #addEntry(peer: PeerId, { isDeparture, ...entry }: LogEntry): void {
     if (entry.type === 'conditions') return this.#addConditions(entry.conditions)
     const { window } = this
     const event = this.#validate(entry.type === 'step' ? { ...entry, effects: [] } : entry)
@@ -91,6 +93,7 @@ export class TraceBuilder<V extends ProtocolSchema, Node> {
     const cause = stableCause === undefined ? null : stableCause - window.offset
     const merged = event.type === 'step' ? this.#replay(event, cause, entry.effects) : { ...event, cause }
     if (merged === null) return
+    if (merged.type === 'fault' && isDeparture === true) this.departures.add(merged.fault)
     if (entry.index > 0) this.#stableIndexes.set(entry.index, window.offset + window.events.length)
     this.#append(merged)
   }
@@ -126,7 +129,7 @@ export class TraceBuilder<V extends ProtocolSchema, Node> {
 
   /** A node that starts without a `restart` fault is starting either for the first time or after a reload. */
   #addReload(node: PeerId): void {
-    if (this.#isUp(node)) this.#addFault({ type: 'crash', node, disk: 'synced' })
+    if (this.#isUp(node)) this.#addDeparture({ type: 'crash', node, disk: 'synced' })
     if (this.#has(node, 'down')) this.#addFault({ type: 'restart', node })
   }
 
@@ -136,6 +139,11 @@ export class TraceBuilder<V extends ProtocolSchema, Node> {
 
   #has(node: PeerId, type: ActiveFault['type']): boolean {
     return findActiveFault(this.window.faultState, node, type) !== undefined
+  }
+
+  #addDeparture(fault: Fault): void {
+    this.departures.add(fault)
+    this.#addFault(fault)
   }
 
   #addFault(fault: Fault): void {

@@ -68,7 +68,7 @@ it('names the students in the instructor’s diagram, even after they have left'
   }
   expect(await labelsLater()).toEqual(['ann', 'bob', 'Bot', 'Bot'])
   await ofBob.close()
-  expect(await labelsLater()).toEqual(['ann', 'bob’s tab closed', 'Bot', 'Bot'])
+  expect(await labelsLater()).toEqual(['ann', 'bob’s tab left', 'Bot', 'Bot'])
 })
 
 it('does not report a host ready before it has met the other hosts, whose messages would be lost', async () => {

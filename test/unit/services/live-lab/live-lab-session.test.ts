@@ -3,7 +3,7 @@
 // @module-tag ci
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { captionOf } from '../../../../src/elements/lab/caption.ts'
+import { captionOf, textsOfMoment } from '../../../../src/elements/lab/caption.ts'
 import { hostedNodesText, restartText } from '../../../../src/elements/lab/live-cluster/node-labels.ts'
 import { ownerLabelsOf, ownNodeOf } from '../../../../src/elements/lab/node-owners.ts'
 import { createRunCaptions } from '../../../../src/elements/lab/panels/run-captions.ts'
@@ -13,7 +13,7 @@ import type { Lab } from '../../../../src/lab/define-lab.ts'
 import { mainActionsOf, performMainAction } from '../../../../src/lab/interactive/perform-main-action.ts'
 import { currentQuestion, submitAnswer, turnsOf } from '../../../../src/lab/interactive/play-the-node.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
-import { violationsOf } from '../../../../src/lab/player-moments.ts'
+import { momentsOf, violationsOf } from '../../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import { englishLabTexts } from '../../../../src/lab/texts.ts'
 import { english } from '../../../../src/locales/translator.ts'
@@ -104,9 +104,22 @@ test('gossip needs no quorum, and a closed tab is named once rather than on each
   await wait(3000)
   expect(bob.cluster.nodes.filter(node => node.isReachable)).toHaveLength(4)
   expect(bob.cluster.hasQuorum).toBe(true)
-  expect([...ownerLabelsOf(atEnd(bob), english).values()]).toEqual(['ANN’s tab closed', 'You', ...Array(6).fill('Bot')])
+  expect([...ownerLabelsOf(atEnd(bob), english).values()]).toEqual(['ANN’s tab left', 'You', ...Array(6).fill('Bot')])
   const crashed = drawSession(bob.session).nodes.filter(({ badge }) => badge === 'crashed')
   expect(crashed.map(({ caption }) => caption)).toEqual([undefined, 'crashed', 'crashed', 'crashed'])
+})
+
+test('a tab that leaves is not blamed for an earlier crash of its node', async () => {
+  const lab = await requireLab('two-phase-commit')
+  const [ann, bob] = [await openTab('ann', lab), await openTab('bob', lab)]
+  bob.cluster.injectFault({ type: 'crash', node: peerId('n2'), disk: 'synced' })
+  await wait(1000)
+  await bob.close()
+  await wait(3000)
+  const runCaptions = createRunCaptions({ language: { t: english }, lab: { isFollowing: false } })
+  const texts = { labTexts: englishLabTexts(lab), t: english, runCaptions }
+  const titles = momentsOf(ann.session.run).map(moment => textsOfMoment(moment, ann.session, texts).title)
+  expect(titles).toEqual(['n2 crashes. Its saved state remains', 'BOB’s tab left, so n4 is down'])
 })
 
 test('a recording that starts late shows a notice until it has caught up', async () => {
