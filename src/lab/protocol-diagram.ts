@@ -25,6 +25,8 @@ export interface ClusterMoment<V extends ProtocolSchema = any, Node = any, Memor
   /** The names that the current caption puts in braces. */
   readonly mentioned: ReadonlySet<string>
   readonly selected: PeerId | null
+  /** The node labeled "You", if the reader runs or plays one. */
+  readonly ownNode?: PeerId | undefined
   /** Returns the translated name of a message, role, field or phrase, with its placeholders filled in. */
   text(name: string, fields?: Readonly<Record<string, unknown>>): string
   /** Translates scenario data, such as an item in a cart, if it has a display name. */

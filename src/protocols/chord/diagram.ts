@@ -1,4 +1,5 @@
-// Draws the ring with the path of the latest lookup, next to the finger table of its origin or the selected node.
+// Draws the ring with the path of the latest lookup, next to the finger table of the selected node, the lookup's origin
+// or the reader's own node.
 
 import type { CellsPart, DiagramMessage, DiagramNode, DisplayNames, PeerId, ProtocolDiagram } from '../../protocol.ts'
 import { idMax, idOf } from '../shared/distributed-hash-tables/hashed-id.ts'
@@ -44,11 +45,11 @@ export const diagram: ProtocolDiagram<Chord, ChordNode, Search> = {
     }
   },
 
-  draw({ nodes, memory: { key, way }, selected, text }) {
+  draw({ nodes, memory: { key, way }, selected, ownNode, text }) {
     const peers = nodes.map(({ id }) => id).toSorted((left, right) => idOf(left) - idOf(right))
     const reachable = nodes.filter(({ status }) => status === 'up').map(({ id }) => id)
     const holder = key === null || reachable.length === 0 ? null : successorOf(idOf(key), reachable)
-    const centre = selected ?? way[0] ?? peers[0]
+    const centre = selected ?? way[0] ?? ownNode ?? peers[0]
     const state = nodes.find(({ id }) => id === centre)?.state
     const known = new Set(state === undefined ? [] : [...state.successors, ...state.fingers])
     const steps = way.slice(1).map((to, index): DiagramMessage => ({ from: way[index]!, to }))

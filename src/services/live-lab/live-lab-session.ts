@@ -93,6 +93,11 @@ export class LiveLabSession extends LabCluster {
     return nodeCountFor(this.config, hostCount + 1) > hostCount
   }
 
+  /** This page is starting the next run, and is waiting for the other participants to get ready. */
+  get isRestarting(): boolean {
+    return this.#isRestarting
+  }
+
   /** Another run is replacing this one, or is about to because a tab is joining. */
   get isRunEnding(): boolean {
     return !this.closed.aborted && (this.#isRestarting || this.cluster.isBetweenRuns || this.#isTabJoining)

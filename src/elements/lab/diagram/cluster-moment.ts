@@ -12,7 +12,7 @@ import { declaredName, displayName, type LabTexts } from '../../../lab/texts.ts'
 import { connectedGroupsOf, partitionGroupsOf } from '../network/state/active-partitions.ts'
 import type { MessageArrivalTimes } from '../network/state/message-arrival-times.ts'
 import { networkTrafficAt } from '../network/state/network-traffic.ts'
-import { nodeStatusOf } from '../node-owners.ts'
+import { nodeStatusOf, ownNodeOf } from '../node-owners.ts'
 import { genericDiagram } from './draw-moment.ts'
 
 /** In a larger cluster, finding each crashed node's last state and each cut link would take too long. */
@@ -42,6 +42,7 @@ export function clusterMomentOf({
     messages: messagesAt(session, arrivalTimes),
     partitions,
     cutLinks: members.length > searchedNodesMax ? [] : cutLinksInside(partitions, conditions, members),
+    ownNode: ownNodeOf(session),
     atMs,
     endMs: run.endMs ?? run.nowMs,
     options: protocolOptionsOf(session.lab, run.header),

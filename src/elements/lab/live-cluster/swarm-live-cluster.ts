@@ -446,6 +446,8 @@ export class SwarmLiveCluster extends LitElement {
       html`<p class="row notice">${text}
         <button type="button" class="primary" @click=${startNextRun}>${action}</button></p>`
     if (!cluster.hasQuorum) return notice(lostQuorumText(cluster, t), t('Restart with those who are here'))
+    if (live.needsNextRun && live.isRestarting)
+      return html`<p class="notice">${t('Restarting the run to give this tab a node…')}</p>`
     if (live.needsNextRun)
       return notice(t('This run started without you, so you are a client.'), t('Start the next run with everyone'))
     return nothing

@@ -231,6 +231,13 @@ test('a tab lists the nodes that would crash if it closed, and highlights only i
   expect(hostedNodesText(bob.cluster, english)).toBe('This tab runs n2, so closing it crashes that node.')
 })
 
+test('Chord shows a new tab the finger table of its own node', async () => {
+  const lab = await requireLab('chord')
+  await openTab('ann', lab)
+  const bob = await openTab('bob', lab)
+  expect(diagramOf(bob)).toContain('Finger table of n9')
+})
+
 test('Chord counts replicas after a store', async () => {
   const ann = await openTab('ann', await requireLab('chord'))
   await wait(15_000)
