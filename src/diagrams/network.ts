@@ -36,6 +36,10 @@ function partitionHeights(nodes: readonly PlacedNode[], partitions: NetworkPart[
   })
 }
 
+/** The distance to the nearest node in the same row, in percent. A caption wraps before it reaches that node's caption. */
+const spacingOf = (node: PlacedNode, nodes: readonly PlacedNode[]): number =>
+  Math.min(100, ...nodes.filter(other => other !== node && other.y === node.y).map(({ x }) => Math.abs(x - node.x)))
+
 const percent = (value: number | undefined, otherwise: number): number =>
   value !== undefined && Number.isFinite(value) ? Math.min(100, Math.max(0, value)) : otherwise
 
@@ -50,7 +54,7 @@ export function renderNetwork(part: NetworkPart, context: RenderContext): Templa
     ${part.icons?.map(context.renderPlacedIcon)}
     <ul>${nodes.map(
       node =>
-        html`<li ${styled({ '--x': `${node.x}%`, '--y': `${node.y}%` })}>${renderNode(node, context)}${renderCaption(node, context)}</li>`,
+        html`<li ${styled({ '--x': `${node.x}%`, '--y': `${node.y}%`, '--spacing': `${spacingOf(node, nodes) / 100}` })}>${renderNode(node, context)}${renderCaption(node, context)}</li>`,
     )}</ul>
   </div>`
 }
@@ -74,7 +78,8 @@ export const networkStyles = css`
     --half: min(var(--usual), var(--height) / var(--nodes)); /* Keeps nodes apart in a short diagram. */
     position: relative;
     aspect-ratio: var(--ratio);
-    max-inline-size: min(max(32rem * var(--scale), 1.1 * var(--height)), var(--height) * var(--ratio));
+    --width-max: min(max(32rem * var(--scale), 1.1 * var(--height)), var(--height) * var(--ratio));
+    max-inline-size: var(--width-max);
     margin-inline: auto;
   }
   .network.dense { --node: 3.25; --node-text: min(var(--text), 0.72 * var(--half)); }
@@ -94,10 +99,11 @@ export const networkStyles = css`
     display: flex;
     justify-content: center;
     inline-size: max-content;
-    max-inline-size: 11rem;
+    max-inline-size: clamp(5.5rem, var(--spacing) * min(100cqi, var(--width-max)) - var(--space-2), 11rem);
     font-size: var(--small);
     line-height: 1.2;
     text-align: center;
+    text-wrap: balance;
     pointer-events: none;
   }
   .network .caption.above { inset-block: auto calc(100% + var(--space-2)); }

@@ -3,6 +3,7 @@
 
 import type { TemplateResult } from 'lit'
 import type { DiagramNode } from '../../diagrams/model/marks.ts'
+import { ellipsize } from '../../engine/core/ellipsize.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import type { ManualAction } from '../../engine/trace/manual-actions.ts'
@@ -22,6 +23,8 @@ import type { Translator } from '../../locales/translator.ts'
 import type { OverviewOptions } from './diagram-and-player.ts'
 import { hostName } from './node-owners.ts'
 import { setupPositionOf } from './playback/steps.ts'
+
+const textLengthMax = 60
 
 export interface Caption {
   /** Node IDs and other names are marked with braces. */
@@ -243,7 +246,7 @@ function textOfEvent(
     return isDetail ? null : (runCaptions?.[isScenarioChanged ? 'ofScenarioFault' : 'ofFault'](fault) ?? null)
   }
   if (event.type !== 'step') return null
-  const textOf = (value: unknown) => declaredName(labTexts, `${value}`) ?? formatValue(value)
+  const textOf = (value: unknown) => declaredName(labTexts, `${value}`) ?? inSentence(value)
   for (const effect of event.effects)
     if (effect.type === 'emit' && labTexts.events[effect.event.type] !== undefined)
       return withParticipants(
@@ -252,6 +255,12 @@ function textOfEvent(
       )
   return null
 }
+
+/** Text stays unquoted, because it is often a name and the sentence has its own quotation marks. Braces would be markup. */
+const inSentence = (value: unknown): string =>
+  typeof value === 'string' && value !== ''
+    ? ellipsize(value, textLengthMax).replace(/{/g, '(').replace(/}/g, ')')
+    : formatValue(value)
 
 export const mentionedIn = ({ text, isCurrent, isPlain }: Caption): ReadonlySet<string> =>
   new Set(isCurrent && !isPlain ? Array.from(text.matchAll(/\{([^{}]+)\}/g), ([, name]) => name!) : [])

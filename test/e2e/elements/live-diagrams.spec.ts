@@ -2,9 +2,20 @@
 
 // @module-tag full
 
-import { expect } from '@playwright/test'
+import { expect, type Locator } from '@playwright/test'
 import { test } from '../journeys/visitor.ts'
 import { enterName, runOn } from './lab-sections.ts'
+
+const overlapsIn = (network: Locator) =>
+  network.locator('.node, .caption').evaluateAll(elements =>
+    elements.flatMap((one, index) =>
+      elements.slice(index + 1).flatMap(other => {
+        const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()]
+        const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+        return overlaps ? [`${one.textContent.trim()} and ${other.textContent.trim()}`] : []
+      }),
+    ),
+  )
 
 test('keeps ping’s nodes and captions apart in three tabs', async ({ newTab, context }) => {
   const page = await newTab('Labs')
@@ -25,17 +36,24 @@ test('keeps ping’s nodes and captions apart in three tabs', async ({ newTab, c
     { width: 375, height: 667 },
   ]) {
     await page.setViewportSize(viewport)
-    const overlapping = () =>
-      network.locator('.node, .caption').evaluateAll(elements =>
-        elements.flatMap((one, index) =>
-          elements.slice(index + 1).flatMap(other => {
-            const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()]
-            const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
-            return overlaps ? [`${one.textContent.trim()} and ${other.textContent.trim()}`] : []
-          }),
-        ),
-      )
     // Nodes slide to their new places when a tab joins or the window is resized.
-    await expect.poll(overlapping, `at a width of ${viewport.width}`).toEqual([])
+    await expect.poll(() => overlapsIn(network), `at a width of ${viewport.width}`).toEqual([])
   }
+})
+
+test('two-phase commit keeps long names apart, and says whose outcome it shows', async ({ newTab, context }) => {
+  const page = await newTab('Labs')
+  await page.locator('.card[data-lab="two-phase-commit"]').getByRole('link').click()
+  await runOn(page, 'Browser tabs')
+  await enterName(page, 'Alexandra Lee')
+  const opening = context.waitForEvent('page')
+  await page.getByRole('button', { name: 'Open another tab' }).click()
+  const other = await opening
+  await expect(page.locator('.restart-notice')).toContainText('tab joined')
+  await page.getByRole('button', { name: 'Start a transaction' }).click()
+  const network = page.locator('swarm-diagram .network')
+  await expect(network.getByText('booked for Alexandra Lee')).toHaveCount(3)
+  await expect.poll(() => overlapsIn(network)).toEqual([])
+  await other.getByRole('button', { name: 'Start a transaction' }).click()
+  await expect(page.locator('.action-outcome')).toContainText('You: Start a transaction. Committed')
 })

@@ -31,6 +31,8 @@ export class MainActionButtons {
   /** The node that the latest action could not restart, because its tab is gone. */
   #strandedNode: PeerId | undefined
   #pressCount = 0
+  /** The label of the latest action's button. */
+  #pressedLabel = ''
 
   constructor(playback: PlaybackController, cluster: () => SwarmLiveCluster | null) {
     this.#playback = playback
@@ -52,7 +54,13 @@ export class MainActionButtons {
       if (undoing === null) return formatter.t(action.label)
       return undoingLabel(undoing.type, 'node' in undoing ? (formatter.node(undoing.node) as PeerId) : null, t)
     }
-    const button = (label: string, press: () => void) => html`<button type="button" @click=${press}>${label}</button>`
+    const button = (label: string, perform: () => void) => {
+      const press = () => {
+        this.#pressedLabel = label
+        perform()
+      }
+      return html`<button type="button" @click=${press}>${label}</button>`
+    }
     const again = () => {
       runAgain(this.#contextOf(session))
       this.#show({ session, result: true })
@@ -76,7 +84,10 @@ export class MainActionButtons {
       ? restartHint(session, this.#strandedNode, t)
       : t('No node can do that right now.')
     const text = result === false ? refusal : [...new Set(sentences)].join(' ')
-    return html`<p class="action-outcome" ?data-unavailable=${result === false} role="status">${text}</p>
+    // Next to other participants' actions, an outcome has to say whose it is.
+    const isAmbiguous = text !== '' && session.isLive && Boolean(this.#cluster()?.actionsOfOthers().length)
+    const subject = isAmbiguous ? html`<b>${t('You')}:</b> ${this.#pressedLabel}. ` : nothing
+    return html`<p class="action-outcome" ?data-unavailable=${result === false} role="status">${subject}${text}</p>
       ${renderActionsOfOthers(this.#cluster(), context)}`
   }
 

@@ -201,6 +201,15 @@ async function performFirstAction(tab: LiveLabSession): Promise<void> {
   await wait(15_000)
 }
 
+test('a caption does not quote a name that contains a space', async () => {
+  const lab = await requireLab('two-phase-commit')
+  const ann = await openTab('ann', lab)
+  await settle(ann.cluster.request(peerId('n1'), { type: 'book', traveler: 'Ann Lee' }))
+  await wait(1000)
+  const { text } = captionOf(atEnd(ann), { labTexts: englishLabTexts(lab), t: english, runCaptions: null })
+  expect(text).toContain('commits Ann Lee’s transaction.')
+})
+
 const diagramOf = (tab: LiveLabSession) => JSON.stringify(drawSession(atEnd(tab)).diagram)
 
 test.each([
