@@ -132,6 +132,7 @@ const layoutStyles = css`
     .cells-part:has(> .message-layer) { padding-inline-start: var(--space-3); }
     .nodes { --node: 2.5; gap: var(--space-2); }
     .row > :not(.metric-part) { grid-column: 1 / -1; }
+    .row > .network-part:has(.caption small):not(:last-child) { padding-block-end: var(--space-3); } /* The lowest caption overhangs. */
     .row > * { --height: calc(var(--diagram-height, 32rem * var(--scale)) * 0.8); --plot: 4.5rem; }
   }
   .metric-part { container-type: normal; } /* Half a row on a phone must not trigger the card styles. */

@@ -209,5 +209,14 @@ export const labStyles = css`
     .player-track ol:has(:nth-child(5)) .now:nth-child(2) span { max-inline-size: 30cqi; }
     .player-track ol:has(:nth-child(5)) .now.start > button { place-content: start; }
     .player-track ol:has(:nth-child(5)) .now:last-child > button { place-content: start end; }
+    /* The stage is taller than a phone's screen, so the next action sticks to the bottom: Next, or a live run's buttons. */
+    @media screen and (height >= 30rem) {
+      :host(:not([compact], [slide], :fullscreen)) .lab:not(:has(.opened)) {
+        & .player:has(.back) { display: contents; }
+        & .controls:has(.back) { margin-block: calc(-1 * var(--space-1)); padding-block: var(--space-1); background: var(--ground); }
+        & .controls:has(.back), &:has(swarm-live-cluster):not(:has(.back)) .try-it { position: sticky; inset-block-end: 0; z-index: 2; }
+        & .stage :is(.caption *, .player-track *, swarm-diagram) { scroll-margin-block-end: 9rem; }
+      }
+    }
   }
 `

@@ -43,6 +43,16 @@ test('a node is selected by its number, its menu opens with Enter, and Escape cl
   await expect(sign).toBeFocused()
 })
 
+test('on a phone, the first screen has the next action, in the simulator and in a live run', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 700 })
+  await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  await expect(button('Increase Servers')).toBeVisible()
+  for (const name of ['Next', 'Play']) await expect(button(name)).toBeInViewport({ ratio: 0.99 })
+  await button('Browser tabs').click()
+  for (const name of ['Sell a seat', 'Open another tab']) await expect(button(name)).toBeInViewport({ ratio: 0.99 })
+})
+
 test('on a phone, More faults scrolls to its panel, and a fault scrolls back to the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 })
   await page.goto(`${pages.origin}demo/lab.html?protocol=proof-of-work`)

@@ -64,6 +64,16 @@ for (const width of [360, 700, 1400])
     expect(await beyond(page.locator('swarm-timeline .sheet'), await boxesOf(emitted))).toEqual([])
   })
 
+test('on a phone, the captions of Raft’s nodes stay clear of the vote counts', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 700 })
+  await page.goto(`${pages.origin}demo/lab.html?protocol=raft&scenario=split-vote`)
+  await page.getByRole('button', { name: 'Next', exact: true }).click()
+  await expect(page.locator('swarm-diagram .quorum')).toBeVisible()
+  await expect
+    .poll(async () => overlaps(await boxesOf(page.locator('swarm-diagram :is(.caption, .quorum)'))))
+    .toEqual([])
+})
+
 test('twelve nodes still form a labeled ring on a phone', async ({ page }) => {
   await openLab(page, 360, 'protocol=raft&scenario=calm&nodes=12')
   const name = page.locator('swarm-network .node .name')

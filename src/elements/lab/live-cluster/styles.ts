@@ -16,6 +16,7 @@ export const liveClusterStyles = css`
   .row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-2); }
   .row input:not([type='checkbox']) { flex: 1; inline-size: 6rem; min-block-size: 2.25rem; padding-inline: var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-cell); background: var(--ground); }
   .row button { padding-inline: var(--space-2); }
+  .another-tab { display: var(--another-tab-display, contents); }
   label.row { min-block-size: 1.5rem; }
   .notice { padding-inline-start: var(--space-2); border-inline-start: 4px solid var(--ink); }
   .confirmation { padding: var(--space-3); border-radius: var(--radius-cell); background: var(--raised); }

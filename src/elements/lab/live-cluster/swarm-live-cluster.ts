@@ -185,6 +185,12 @@ export class SwarmLiveCluster extends LitElement {
     this.renderRoot.querySelector<HTMLElement>('.confirmation')?.focus()
   }
 
+  /** A button that adds a tab to the run. It is empty until the room is joined. @internal */
+  renderAnotherTab(): TemplateResult | typeof nothing {
+    const pageRoom = this.#joined?.pageRoom
+    return pageRoom === undefined ? nothing : renderAnotherTab(() => pageRoom.tabLink, this.#language.t)
+  }
+
   /** The name that the other participants see. It is empty until the room is joined. */
   get userName(): string {
     return this.#joined?.live.room.name ?? ''
@@ -404,7 +410,7 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   #renderLive(joined: Joined, t: Translator): TemplateResult {
-    const { live, pageRoom } = joined
+    const { live } = joined
     const { cluster, current, previous } = live
     const everyone = [cluster.self, ...cluster.otherParticipants]
     const onRename = ({ target }: Event) => {
@@ -416,7 +422,7 @@ export class SwarmLiveCluster extends LitElement {
       <div role="status">${this.#renderNotice(joined, t)}</div>
       ${this.#renderWorkloadSwitch(live, t)} ${this.#renderInvitation(joined, t)}
       <p class="row">
-        ${renderAnotherTab(() => pageRoom.tabLink, t)}
+        <span class="another-tab">${this.renderAnotherTab()}</span>
         <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
           @click=${() => this.#toggleConfirmation()}>${t('Restart for everyone…')}</button></p>
       ${

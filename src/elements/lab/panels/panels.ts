@@ -210,13 +210,14 @@ export class LabPanels {
   }
 
   /** The bar at the foot of the stage. */
-  renderTryIt({ session }: ShownLab): TemplateResult {
+  renderTryIt({ session, place }: ShownLab): TemplateResult {
     const { t } = this.#language
     const context = { session, t, formatter: this.#formatter.formatter }
     return html`<div class="bar">
         <b>${t('Try it')}</b> ${this.#mainActions.render(context)}
         ${renderFaultSwitch(session, t, change => this.changeAttributes(session, change, null))}
         ${this.#sidePanel.renderButton('faults', t)} ${this.#renderPlayButton(session, t)}
+        ${place === 'tabs' && session.isLive ? html`<span class="another-tab">${this.#liveCluster?.renderAnotherTab()}</span>` : nothing}
       </div>
       ${this.#mainActions.renderOutcome(context)}`
   }

@@ -42,6 +42,19 @@ export const panelsStyles = css`
   .try-it button { padding-inline: calc(1.25 * var(--space-2)); }
   .try-it [aria-expanded='true'], .try-it [aria-expanded='true']:hover:not(:disabled) { background: var(--ink); color: var(--ground); }
   .try-it .start-playing { margin-inline-start: auto; border-color: var(--accent); box-shadow: inset 0 0 0 1px var(--accent); }
+  /* On a phone, the participants are two screens down, so their main button moves up here. */
+  .another-tab { display: none; }
+  @container (inline-size < 32rem) {
+    .another-tab { display: contents; }
+    .lab:has(.another-tab) { --another-tab-display: none; }
+    /* A live run's buttons stick to the bottom of the screen, so they must take few rows. */
+    .lab:has(swarm-live-cluster) .try-it {
+      box-shadow: 0 0 0 var(--space-1) var(--ground);
+      & .bar { gap: var(--space-1); }
+      & .bar > b { display: none; }
+      & button { flex: auto; margin: 0; padding-inline: var(--space-1); font-size: var(--small); }
+    }
+  }
   .main-actions { display: contents; }
   .action-outcome, .actions-of-others { font-size: var(--small); overflow-wrap: anywhere; }
   footer ul { display: flex; flex-wrap: wrap; gap: 0 var(--space-2); }
