@@ -32,8 +32,15 @@ function patternOf(names: NodeNames): RegExp {
 export function withShortName(label: string, names: NodeNames | undefined): string {
   const name = withNames(label, names)
   if (name === label) return label
-  const letters = Array.from(name.split(' ')[0]!)
-  return letters.slice(0, letters.length > 4 ? 3 : 4).join('')
+  const short = abbreviateName(name, 5)
+  return Array.from(short).length > 4 ? abbreviateName(short, 3) : short
+}
+
+/** The beginning of a name's first word. A number such as the one in "Owl42" is kept whole or dropped. */
+export function abbreviateName(name: string, lengthMax: number): string {
+  const word = name.split(' ')[0]!
+  const letters = Array.from(Array.from(word).length > lengthMax ? word.replace(/(?<=\D)\d+$/, '') : word)
+  return letters.slice(0, lengthMax).join('')
 }
 
 /** The fields of a diagram that are displayed. The others identify nodes, and must keep their IDs. */

@@ -146,7 +146,7 @@ export const avatarTextOf = ({ name, clientId }: Collaborator): string =>
   name === '' ? `${clientId}`.slice(-2) : initialsOf(name)
 
 export function initialsOf(name: string): string {
-  // The number in a generated name, such as "Owl 42", is not an initial.
+  // A number is not an initial. Older documents have authors with generated names such as "Owl 42".
   const words = name.split(/[\s._-]+/u).filter((word, index) => word !== '' && (index === 0 || !/^\d+$/.test(word)))
   const first = (word: string | undefined) => [...(word ?? '')].slice(0, 1).join('')
   return `${first(words[0])}${words.length > 1 ? first(words.at(-1)) : ''}`.toUpperCase() || '?'

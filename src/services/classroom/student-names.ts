@@ -28,7 +28,7 @@ export function imposedNameOf({ assignedNames, generatedNameStems: stems }: Nami
 
 export function generatedNameOf(stems: readonly string[], student: PeerId): string {
   const hash = [...student].reduce((sum, letter) => (sum * 131 + letter.charCodeAt(0)) % 1_000_000_007, 0)
-  return `${stems[hash % stems.length]} ${100 + (Math.floor(hash / stems.length) % 900)}`
+  return `${stems[hash % stems.length]}${100 + (Math.floor(hash / stems.length) % 900)}`
 }
 
 /** What a student goes by while the name that they chose is taken or reserved. Otherwise null. */

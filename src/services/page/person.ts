@@ -1,13 +1,19 @@
 // The user's name and color, which are the same in every room. If a browser has several peers in one room, the first is the
-// person, and the others get distinct generated names. Without storage, all of this lasts as long as the page.
+// person, and the others get distinct generated names. A tab keeps its name from one demo or lab to the next. Without storage,
+// all of this lasts as long as the page.
 
 import { type Infer, record, textOf, uint } from '../../engine/core/schema.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
+import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
 import { randomElement, randomId, randomInteger } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { load, loadText, save, saveText } from './web-storage.ts'
 
 export const colorCount = 8
+/** The lower indexes belong to the person and to the peers that a new swarm runs on its first page. */
+const firstTabNameIndex = 4
+/** How long a page waits for its predecessor in the tab to release the name. */
+const takeOverMs = 500
 
 export interface Profile {
   readonly name: string
@@ -18,6 +24,7 @@ export interface Profile {
 /** The name that the user has chosen is plain text, as earlier releases saved it. */
 const chosenNameKey = 'tabswarm name'
 const tabNameKey = 'tabswarm tab name'
+const tabNameIndexKey = 'tabswarm tab name index'
 const generatedKey = 'tabswarm person'
 const idKey = 'tabswarm person id'
 const generated = record({ name: textOf(64), number: uint })
@@ -30,6 +37,9 @@ const unsaved: {
   tabName?: string | undefined
 } = {}
 let clientAlias: string | null = null
+/** This tab's index for `generatedProfile`, or 0 for the person. A lock keeps the browser's other tabs from using it too. */
+let heldName: { readonly index: number; release(): void } | null = null
+let claimingName = Promise.resolve()
 
 const personName = (): string => unsaved.name ?? loadText('localStorage', chosenNameKey)
 const tabName = (): string => unsaved.tabName ?? loadText('sessionStorage', tabNameKey)
@@ -37,12 +47,12 @@ const tabName = (): string => unsaved.tabName ?? loadText('sessionStorage', tabN
 /** The name that the user has typed for this tab or for themselves. Otherwise empty. */
 export const chosenName = (): string => tabName() || personName()
 
-/** A name such as "Owl 42" saves the user from typing one before they join. */
+/** A name such as "Owl42" saves the user from typing one. It has no space, or its number would read as an amount. */
 function generatedPerson(animals: readonly string[]): Infer<typeof generated> {
   const saved = load('localStorage', generatedKey, generated) ?? unsaved.person
-  if (saved !== undefined) return saved
+  if (saved !== undefined) return { ...saved, name: saved.name.replace(/ (?=\d+$)/, '') } // Earlier releases saved one.
   const number = 10 + (randomInteger(16) % 90)
-  const person = { name: `${randomElement(animals)} ${number}`, number }
+  const person = { name: `${randomElement(animals)}${number}`, number }
   if (!save('localStorage', generatedKey, person)) unsaved.person = person
   return person
 }
@@ -53,14 +63,14 @@ function generatedPerson(animals: readonly string[]): Infer<typeof generated> {
  */
 export function generatedProfile(index: number, animals: readonly string[], { isShort = false } = {}): Profile {
   const { name, number } = generatedPerson(animals)
-  const taken = [name, personName()].map(own => own.split(' ')[0])
+  const taken = [name, personName()].map(own => own.split(/[ \d]/)[0])
   const free = animals.filter(animal => !taken.includes(animal))
   const round = Math.floor(Math.max(0, index - 1) / free.length)
-  const suffix = !isShort ? ` ${number + round}` : round > 0 ? ` ${round + 1}` : ''
+  const suffix = !isShort ? number + round : round > 0 ? round + 1 : ''
   return { name: `${free.at((index - 1) % free.length)}${suffix}`, color: (number + index) % colorCount }
 }
 
-/** The profile of this tab in a room. An additional tab gets `fallback`, by default a generated profile. */
+/** The profile that belongs to a tab's identity in a room. An additional tab gets `fallback`, by default a generated profile. */
 export function profileIn(
   { tabIndex }: Pick<Room, 'tabIndex'>,
   animals: readonly string[],
@@ -70,9 +80,53 @@ export function profileIn(
   const { name, color } =
     tabIndex === 0
       ? { name: personName() || person.name, color: person.number % colorCount }
-      : (fallback ?? generatedProfile(tabIndex, animals))
+      : (fallback ?? generatedProfile(firstTabNameIndex + tabIndex - 1, animals))
   return { name: tabName() || name, color }
 }
+
+export const tabNameIndex = (): number => heldName?.index ?? load('sessionStorage', tabNameIndexKey, uint) ?? 0
+
+/** The name of this tab in a lab, once it has claimed one. A name that the person has chosen goes to the room's first tab. */
+export function nameOfTabIn(
+  { tabIndex }: Pick<Room, 'tabIndex'>,
+  animals: readonly string[],
+  isShort: boolean,
+): string {
+  const index = tabNameIndex()
+  const generated = index === 0 ? generatedPerson(animals) : generatedProfile(index, animals, { isShort })
+  return (tabIndex === 0 ? chosenName() : tabName()) || generated.name
+}
+
+/** Reserves a generated name for this tab: the one that it prefers or had last, unless another tab has that. */
+export function claimTabName(preferredIndex?: number): Promise<void> {
+  claimingName = claimingName.then(async () => {
+    const wanted = preferredIndex ?? heldName?.index ?? load('sessionStorage', tabNameIndexKey, uint)
+    if (wanted === heldName?.index) return
+    releaseTabName()
+    await lockTabName(wanted ?? 0, wanted === null ? 0 : takeOverMs)
+    for (let index = firstTabNameIndex; heldName === null; index++) await lockTabName(index, 0)
+    save('sessionStorage', tabNameIndexKey, heldName.index)
+    notify()
+  })
+  return claimingName
+}
+
+async function lockTabName(index: number, waitMs: number): Promise<void> {
+  const release = await browserLocks()
+    .acquire(`tabswarm tab name ${index}`, waitMs)
+    .catch(() => () => {}) // Browsers that block storage refuse locks as well.
+  if (release === null) return
+  heldName = { index, release }
+  globalThis.addEventListener?.('pagehide', releaseTabName)
+  globalThis.addEventListener?.('pageshow', reclaimTabName)
+}
+
+function releaseTabName(): void {
+  heldName?.release()
+  heldName = null
+}
+
+const reclaimTabName = (): void => void claimTabName()
 
 /**
  * Who writes a document in this tab. Authorship outlasts a tab, so every tab counts as the person, unless it has a name of its own.

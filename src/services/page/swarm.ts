@@ -10,7 +10,15 @@ import type { Records } from '../../network/records/records.ts'
 import type { RoomWithServices } from '../join-room.ts'
 import { KnownNames } from './known-names.ts'
 import type { PageRoom } from './page-room.ts'
-import { generatedProfile, onProfileChange, type Profile, profileIn, showNameIn } from './person.ts'
+import {
+  claimTabName,
+  generatedProfile,
+  onProfileChange,
+  type Profile,
+  profileIn,
+  showNameIn,
+  tabNameIndex,
+} from './person.ts'
 import { type CountedReference, ReferenceCountedMap } from './reference-counted.ts'
 import { SameBrowserPeers } from './same-browser-peers.ts'
 import {
@@ -34,6 +42,8 @@ type SavedPeer = Infer<typeof savedPeer>
 const savedPeers = list(savedPeer, localPeersMax)
 /** The visitor's peer in each of the browser's tabs, by `tabIndex`. */
 const savedTabs = list(record({ tabIndex: uint, peer: savedPeer }), 256)
+
+const usedIndexes = list(uint, 1024)
 
 const swarms = new ReferenceCountedMap<PageSwarm>(swarm => swarm.close())
 
@@ -69,7 +79,7 @@ export class PageSwarm {
   readonly #stopFollowingName = onProfileChange(() => this.#scheduleRefresh())
   #names: KnownNames | null = null
   #saved: readonly SavedPeer[] = []
-  #peerCount = 0
+  #usedIndexes: readonly number[] = []
   #isClosed = false
   #isRefreshScheduled = false
 
@@ -83,12 +93,12 @@ export class PageSwarm {
     const saved = load('sessionStorage', this.#savedPeersKey, savedPeers) ?? []
     const isNew = pageRoom.isNewVisit && saved.length === 0
     if (isNew) {
-      save('localStorage', `${pageRoom.key} count`, 0)
+      save('localStorage', `${pageRoom.key} indexes`, [])
       save('localStorage', `${pageRoom.key} tabs`, [])
     }
-    this.#remember(
-      saved.length > 0 ? saved : Array.from({ length: isNew ? initialPeerCount : 1 }, () => this.#newPeer()),
-    )
+    if (saved.length > 0) this.#remember(saved)
+    else if (isNew) this.#remember(Array.from({ length: initialPeerCount }, () => this.#newPeer()))
+    else this.#remember([this.#newPeer(tabNameIndex())])
     for (const peer of this.#saved) void this.#join(peer)
   }
 
@@ -174,11 +184,14 @@ export class PageSwarm {
     this.#refresh()
   }
 
-  /** The tabs of a browser share a counter, so their peers never get the same name. */
-  #newPeer(): SavedPeer {
+  /** The tabs of a browser share the list of the names' indexes, so their peers never get the same name. */
+  #newPeer(preferredIndex = 0): SavedPeer {
     const { isOwn, key } = this.pageRoom!
-    const index = load('localStorage', `${key} count`, uint) ?? this.#peerCount++
-    save('localStorage', `${key} count`, index + 1)
+    const used = load('localStorage', `${key} indexes`, usedIndexes) ?? this.#usedIndexes
+    let index = used.includes(preferredIndex) ? 0 : preferredIndex
+    while (used.includes(index)) index++
+    this.#usedIndexes = [...used, index]
+    save('localStorage', `${key} indexes`, this.#usedIndexes)
     const number = isOwn ? index : 1000 + randomInteger(24) // Guests come after the host's peers.
     return { number, ...generatedProfile(index, this.#animals, { isShort: isOwn }) }
   }
@@ -212,6 +225,7 @@ export class PageSwarm {
       const room = await this.pageRoom!.join({ identity: isVisitor ? 'swarm' : `swarm ${saved.number}` })
       if (this.#isClosed) return await room.leave()
       const own = isVisitor ? this.#peerOfTab(room.tabIndex, saved) : saved
+      if (isVisitor && this.pageRoom!.isOwn) void claimTabName(room.tabIndex === 0 ? 0 : own.number)
       const profile = () => (isVisitor ? profileIn(room, this.#animals, own) : own)
       showNameIn(room, () => profile().name)
       this.#addPeer(room, own.number, profile(), isVisitor)

@@ -39,11 +39,11 @@ test('the instructor renames and removes a student, projects, resumes and ends t
   const [seatName, ownName] = [instructor.locator('.seat .name').first(), eve.getByLabel('Your name')]
   await submit(eve, 'Your name', 'Instructor')
   await expect(eve.getByText('That name is taken')).toBeVisible()
-  await expect(seatName).toHaveText(/^[A-Z][a-z]+ \d{3}$/)
+  await expect(seatName).toHaveText(/^[A-Z][a-z]+\d{3}$/)
   await submit(eve, 'Your name', 'THIS IS BORING')
   await expect(seatName).toHaveText('THIS IS BORING')
   await instructor.getByLabel('Use generated names only').check()
-  await expect(seatName).toHaveText(/^[A-Z][a-z]+ \d{3}$/)
+  await expect(seatName).toHaveText(/^[A-Z][a-z]+\d{3}$/)
   await expect(ownName).toHaveValue((await seatName.textContent())!)
   await instructor.getByLabel('Use generated names only').uncheck()
   await instructor.locator('.seat').press('Enter')

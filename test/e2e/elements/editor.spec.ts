@@ -82,7 +82,7 @@ test("a user's name applies to every document on the page, and reaches other pee
   const [ann, bob] = [await openAs(context, ''), await openAs(context, 'Bob')]
   await scrollToBoard(ann, '.badge')
   await editorIn(ann)
-    .getByRole('button', { name: /^\w+ \d+ \(you\)$/ })
+    .getByRole('button', { name: /^\w+\d+ \(you\)$/ })
     .click()
   await ann.getByLabel('Your name').fill('Ann')
   await ann.keyboard.press('Enter')

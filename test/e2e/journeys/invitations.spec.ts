@@ -10,8 +10,10 @@ import { enterName, runOn } from '../elements/lab-sections.ts'
 import { startClass } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { openRoomsExample } from './rooms-example.ts'
-import { cardOn, expectFullMesh, inviteDevice, openActivity, overviewOn, runExperiment } from './swarm.ts'
+import { cardOn, expectFullMesh, expectPeers, inviteDevice, openActivity, overviewOn, runExperiment } from './swarm.ts'
 import { test, type Visit } from './visitor.ts'
+
+const participantsOn = (page: Page) => page.getByRole('list', { name: 'Nodes by participant' }).getByRole('listitem')
 
 function recordSockets(page: Page): string[] {
   const sockets: string[] = []
@@ -82,7 +84,6 @@ test('an invited device joins both chains without restarting them', async ({ new
 })
 
 test('a live lab keeps its run when it goes from tabs to devices', async ({ newTab, newDevice }) => {
-  const participantsOn = (page: Page) => page.getByRole('list', { name: 'Nodes by participant' }).getByRole('listitem')
   const shownRunOn = (page: Page) =>
     page.locator('swarm-lab').evaluateHandle((lab: any) => ({ lab, session: lab.session }))
   const [ann, bob] = [await openLab(newTab, 'raft'), await openLab(newTab, 'raft')]
@@ -131,6 +132,22 @@ test('a person has one name and one color on every page, and another tab has its
   await otherTab.locator('.card[data-lab="ping"]').getByRole('link').click()
   await runOn(otherTab, 'Browser tabs')
   await expect(otherTab.getByLabel('Your name')).toHaveValue('Ann')
+})
+
+test('tabs keep their names from the home page in a lab, whichever of them opens it first', async ({ newTab }) => {
+  const runPingIn = async (tab: Page) => {
+    await tab.getByRole('banner').getByRole('link', { name: 'Labs' }).click()
+    await tab.locator('.card[data-lab="ping"]').getByRole('link').click()
+    await runOn(tab, 'Browser tabs')
+  }
+  const first = await newTab()
+  await expectPeers(first, 4)
+  const second = await newTab()
+  await expect(second).toHaveTitle('Bee · Tabswarm')
+  await runPingIn(second)
+  await expect(participantsOn(second)).toHaveText([/^Bee\s*\(you\)/])
+  await runPingIn(first)
+  await expect(participantsOn(first).filter({ hasText: /^Elk\s*\(you\)/ })).toBeVisible()
 })
 
 const linkOf: Record<string, (visit: Visit) => Promise<string>> = {

@@ -1,7 +1,13 @@
 // Views in a class replace node IDs with the students' names.
 
 import { expect, it } from 'vitest'
-import { clientNameOf, withNamedTexts, withNames, withShortName } from '../../../src/diagrams/model/node-names.ts'
+import {
+  abbreviateName,
+  clientNameOf,
+  withNamedTexts,
+  withNames,
+  withShortName,
+} from '../../../src/diagrams/model/node-names.ts'
 
 const names = new Map(Object.entries({ n1: 'Alexandra', n2: 'Ben (n2)', n3: '$& *', n4: 'n4 (bot)' }))
 
@@ -27,4 +33,8 @@ it('names the text of a diagram, and keeps the IDs that its messages refer to', 
     messages: [{ from: 'n1', to: 'n2', text: name }],
   })
   expect(withNamedTexts(diagramWith('n1'), names)).toEqual(diagramWith('Alexandra'))
+})
+
+it('never abbreviates a name to a part of its number', () => {
+  expect([6, 5, 3].map(lengthMax => abbreviateName('Lynx42', lengthMax))).toEqual(['Lynx42', 'Lynx', 'Lyn'])
 })

@@ -1,6 +1,7 @@
 // The parts that all overviews are drawn from. An overview is laid out for its real size, so text is never scaled down.
 
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
+import { abbreviateName } from '../../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { stepDurationMs } from './replay.ts'
 import type { PeerDirectory, Size } from './scene.ts'
@@ -71,7 +72,7 @@ export function renderPeer(peers: PeerDirectory, id: PeerId, options: PeerOption
   const member = peers.get(id)
   const label = peers.labelOf(id)
   const room = Math.floor((2 * radius - 2) / characterWidth)
-  const inside = label.length <= room ? label : [...label.split(' ')[0]!].slice(0, room).join('')
+  const inside = label.length <= room ? label : abbreviateName(label, room)
   const notes = [peers.noteOf(id), ...(options.notes ?? [])].filter(note => note !== '')
   const firstY = notesAt === 'above' ? -radius - 7 - (notes.length - 1) * 15 : radius + 16
   const lines = notesAt === 'none' ? [] : notes

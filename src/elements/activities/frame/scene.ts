@@ -1,6 +1,7 @@
 // What cards, overviews and captions are drawn from. None of it refers to an element, so a class can supply it too.
 
 import type { nothing, TemplateResult } from 'lit'
+import { abbreviateName } from '../../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { SwarmMember } from '../../../services/page/swarm-members.ts'
@@ -11,7 +12,7 @@ export type Content = TemplateResult | string | typeof nothing
 export const namedPeersMax = 12
 /** A longer list of names would not fit a caption. */
 const listedNamesMax = 3
-/** Keeps “Puma’s tab” about as short as “another tab”. */
+/** Keeps “Puma42’s tab” about as short as “another tab”. */
 const hostLengthMax = 6
 
 /** The peers that take part in an activity, and what to call them. */
@@ -66,7 +67,7 @@ export class PeerDirectory {
     if (place === 'you' || place === 'page') return isOnline ? '' : t('offline')
     // A page that is offline itself cannot tell whether the others are.
     if (!isOnline) return this.members.some(other => other.isOnline) ? t('offline') : t('unreachable')
-    const host = member.host.split(' ')[0]!.slice(0, hostLengthMax)
+    const host = abbreviateName(member.host, hostLengthMax)
     if (place === 'tab') return host === '' ? t('another tab') : t('{host}’s tab', { host })
     return place === 'device' ? t('another device') : ''
   }

@@ -15,12 +15,13 @@ import { liveNodesMax, TooManyNodesError } from '../../../services/live-lab/too-
 import { KnownNames, nameLengthMax } from '../../../services/page/known-names.ts'
 import { onPageLinkChange, pageLinkFields } from '../../../services/page/page-link.ts'
 import type { PageRoom } from '../../../services/page/page-room.ts'
-import { onProfileChange, rename } from '../../../services/page/person.ts'
+import { claimTabName, nameOfTabIn, onProfileChange, rename, showNameIn } from '../../../services/page/person.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { ConnectionNotice } from '../../room/connection-notice.ts'
 import { renderAnotherTab, renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
 import { joinErrorText, RoomSettingError } from '../../room/join-error.ts'
-import { openPageRoom, showUserIn } from '../../room/room-from-attributes.ts'
+import { openPageRoom } from '../../room/room-from-attributes.ts'
+import { animalsIn } from '../../shared/animal-names.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { LiveLinkEvent, LiveSessionOpenedEvent } from '../events.ts'
@@ -294,6 +295,7 @@ export class SwarmLiveCluster extends LitElement {
     const [lab, { LiveLabSession }] = await Promise.all([
       requireLab(this.protocol),
       import('../../../services/live-lab/live-lab-session.ts'),
+      claimTabName(),
     ])
     await this.#leaving
     signal.throwIfAborted()
@@ -305,7 +307,7 @@ export class SwarmLiveCluster extends LitElement {
     signal.addEventListener('abort', () => {
       this.#leaving = Promise.allSettled([live?.close()]).then(() => room.leave())
     })
-    showUserIn(room, this, this.#language.t)
+    showNameIn(room, () => this.name || nameOfTabIn(room, animalsIn(this.#language.t), pageRoom.isOwn))
     const known = new KnownNames(room)
     const names = { nameOf: (peer: PeerId) => known.nameOf(peer) ?? `${this.#language.t('Guest')} ${peer.slice(-4)}` }
     live = await LiveLabSession.open({

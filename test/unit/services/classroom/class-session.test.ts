@@ -84,7 +84,7 @@ it('overrides the name that a student chose, on every page, until the instructor
     return new Set([instructor, eve, ann].map(({ lesson }) => studentNameOf(lesson, eve.self, 'BORING')))
   }
   instructor.change({ generatedNameStems: ['Owl', 'Fox'] })
-  expect([...(await namesOfEve())]).toEqual([expect.stringMatching(/^(Owl|Fox) \d{3}$/)])
+  expect([...(await namesOfEve())]).toEqual([expect.stringMatching(/^(Owl|Fox)\d{3}$/)])
   expect(studentNameOf(ann.lesson, ann.self)).not.toBe(studentNameOf(ann.lesson, eve.self))
   instructor.rename(eve.self, ` ${'é'.repeat(40)}`)
   instructor.change({ generatedNameStems: [] })

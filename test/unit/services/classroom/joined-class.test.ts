@@ -34,7 +34,7 @@ test('replaces the name of a student who has chosen a classmate’s name', async
   const { joined: instructor } = await join('instructor')
   await join('ann', 'Ann')
   const { joined: eve } = await join('eve', 'Ann')
-  const generated = expect.stringMatching(/^Elk \d+$/)
+  const generated = expect.stringMatching(/^Elk\d+$/)
   expect(instructor.records.attendance.present.map(({ name }) => name)).toEqual(['Ann', generated])
   expect(eve.session.lesson.replacedNames).toEqual([{ student: 'eve', name: generated }])
 })

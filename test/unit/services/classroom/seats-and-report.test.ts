@@ -176,7 +176,7 @@ test('predictions from before a recovery are exported without names', () => {
 
 test('a name belongs to the student who chose it first, and nobody can pose as the instructor', () => {
   let [attendance, lesson] = [new Attendance(), emptyLesson]
-  const generated = expect.stringMatching(/^[A-Z][a-z]+ \d{3}$/)
+  const generated = expect.stringMatching(/^[A-Z][a-z]+\d{3}$/)
   const seatsAfter = (names: Record<string, string>) => {
     const peers = new Map(Object.entries(names).map(([id, name]) => [peerId(id), peerOf(id, name)]))
     attendance.update(peers, lesson, 0)

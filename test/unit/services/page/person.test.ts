@@ -29,6 +29,12 @@ it('generates a profile once, and keeps it in another language', () => {
   expect(profileIn(firstTab, ['Alce', 'Zorro'])).toEqual(profile)
 })
 
+it('shows a generated name that an earlier release saved as one word', () => {
+  localStorage.setItem('tabswarm person', JSON.stringify({ name: 'Fox 40', number: 40 }))
+  expect(profileIn(firstTab, animals).name).toBe('Fox40')
+  expect([1, 2, 3].map(index => generatedProfile(index, animals).name)).toEqual(['Elk40', 'Owl40', 'Elk41'])
+})
+
 it('renames the person in every tab, and keeps their color', () => {
   const { color } = profileIn(firstTab, animals)
   rename(firstTab, 'Ann')
