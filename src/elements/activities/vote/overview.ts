@@ -280,7 +280,9 @@ function renderVerdict({ scene: { t, peers }, summary, playing }: Picture): Temp
               '{count, plural, =0 {No honest replica took part.} one {The only honest replica has a result.} other {All # honest replicas have the same result.}}',
               { count: verdict.count },
             )
-          : t('The same result reached {count} of {all} honest replicas.', { count: verdict.count, all: honest.length })
+          : t('Signed by a quorum of {quorum}. Some replicas are away.', {
+              quorum: vote.quorum,
+            })
       return banner('holds', `✓ ${t('Agreement holds')}`, reason)
     }
     case 'stalled': {

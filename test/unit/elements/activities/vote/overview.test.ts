@@ -59,6 +59,17 @@ it('names all of 12 peers, and gives each replica a lane and a result', () => {
   expect(drawn).toContain('All 7 honest replicas have the same result.')
 })
 
+it('bases the verdict on the quorum’s signatures once replicas have left with their reports', () => {
+  const { t, peers, reports } = classOf(7)
+  const drawn = draw({
+    t,
+    peers: new PeerDirectory(peers.members.slice(0, 1), t, id => id),
+    reports: new Map([...reports].slice(0, 1)),
+  })
+  expect(drawn).toContain('Agreement holds')
+  expect(drawn).toContain('Signed by a quorum of 5. Some replicas are away.')
+})
+
 it('counts the other voters and the watchers among 40 peers', () => {
   const drawn = draw(classOf(40))
   expect(drawn).toContain('Other voters: 23')
