@@ -119,8 +119,11 @@ export const proofOfStake = defineProtocol({
 
   onTimer: {
     startSlot(node, _timer, ctx) {
+      const wasStarted = node.isStarted
       node.isStarted = true
       if (node.slot < latestSlot(node, ctx)) beginSlot(node, node.slot + 1, ctx)
+      // We caught up with a stalled chain without voting, and its next slot may be waiting for our vote.
+      else if (!wasStarted) beginSlot(node, node.slot, ctx)
       else ctx.setTimer({ type: 'startSlot' }, ctx.options.slotMs)
       if (ctx.peers.length === 0) return
       const peer = ctx.random.pick(ctx.peers)

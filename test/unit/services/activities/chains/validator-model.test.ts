@@ -140,6 +140,24 @@ test('finality needs two thirds of the stake, and resumes when they are back', l
   await expectFinalityToAdvance(...models.slice(0, 3))
 })
 
+test('a validator that returns to a stalled chain attests to its last slot', longSimulation, async () => {
+  const others = ['bob', 'cat', 'dan']
+  const [ann] = await peers.open('ann', ...others)
+  // The proposers are random. Stall the chain until its last slot has a block, which takes Bob straight to that slot.
+  for (;;) {
+    await expectFinalityToAdvance(ann)
+    await peers.close(...others)
+    await vi.advanceTimersByTimeAsync(20_000)
+    if (stateOf(ann.node!).slot === ann.node!.slot) break
+    await peers.open(...others)
+  }
+  const { slot } = chainOf(ann)
+  const [bob] = await peers.open('bob')
+  // Together they have the third of the stake that lets the slots advance.
+  await until(() => chainOf(ann).slot > slot && accountOf(ann, bob).attestedSlot! > slot, 20_000)
+  expect(accountOf(ann, bob).status).toBe('active')
+})
+
 test('a restart revives a chain whose validators have left', async () => {
   await peers.open('ann', 'bob')
   const [cat] = await peers.open('cat')
