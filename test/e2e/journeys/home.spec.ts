@@ -4,7 +4,7 @@
 
 import { expect, type Page } from '@playwright/test'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
-import { activityOn, cardOn, expectPeers, openActivity, overviewOn } from './swarm.ts'
+import { activityOn, cardOn, expectPeers, nextButtonOn, openActivity, overviewOn } from './swarm.ts'
 import { test } from './visitor.ts'
 
 const titleOn = (page: Page) => activityOn(page).getByRole('heading', { level: 2 }).first()
@@ -29,6 +29,20 @@ test('a phone shows the overview and the main action at once, and switches with 
   await page.reload()
   await expect(page.getByRole('combobox', { name: 'Live demos' })).toHaveValue('document')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+})
+
+test('a phone’s first screen has the button for the next experiment @ci', async ({ newTab }) => {
+  const page = await newTab()
+  await page.setViewportSize({ width: 375, height: 700 })
+  for (const title of ['DHT lookup', 'Proof of stake']) {
+    await openActivity(page, title)
+    await expect(
+      cardOn(page)
+        .getByRole('button', { name: /^(Store|Pay)$/ })
+        .first(),
+    ).toBeVisible()
+    await expect(nextButtonOn(page)).toBeInViewport({ ratio: 1 })
+  }
 })
 
 test('pictures and labs load only when the visitor scrolls to them', async ({ newTab }) => {

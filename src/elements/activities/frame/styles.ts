@@ -139,9 +139,9 @@ export const frameStyles = css`
     .details { grid-area: details; padding-block: var(--space-1); }
     .presence { grid-area: presence; padding-block: 0; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
     .wide-only { display: none; }
-    .caption-bar { flex-direction: column; gap: var(--space-1); align-items: stretch; padding: var(--space-2) 0.75em; border: 0; }
-    .caption { min-block-size: 0; }
-    .next { max-inline-size: none; }
+    /* Below the caption, the button would miss a phone's first screen. */
+    .caption-bar { gap: var(--space-2); align-items: start; padding: var(--space-2) 0.75em; border: 0; }
+    .next { inline-size: 8em; padding-inline: var(--space-1); }
     .panel { grid-area: overview / 1 / caption / 1; }
     .has-panel :is(.chips, .main, .caption-bar) { visibility: hidden; }
     /* Smaller text makes iOS zoom in on a focused field. */
