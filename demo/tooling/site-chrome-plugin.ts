@@ -49,11 +49,19 @@ const headerAndFooterPlugin: Plugin = {
   },
 }
 
+/** The example apps follow the theme switch while they are part of this site. Their sources, which readers copy, know nothing of it. */
+const exampleThemeStyle =
+  '<style>:root[data-theme="light"] { color-scheme: light } :root[data-theme="dark"] { color-scheme: dark }</style>'
+
 const themePlugin: Plugin = {
   name: 'site-chrome:theme',
   transformIndexHtml: {
     order: 'post',
-    handler: (html, { path }) => (hasHeader(html) ? withThemeScript(html, path) : html),
+    handler(html, { path }) {
+      if (hasHeader(html)) return withThemeScript(html, path)
+      if (!path.startsWith('/demo/examples/')) return html
+      return withThemeScript(html, path).replace('</head>', `${exampleThemeStyle}</head>`)
+    },
   },
   configureServer({ middlewares }) {
     middlewares.use((request, response, next) => {

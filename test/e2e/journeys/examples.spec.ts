@@ -30,6 +30,13 @@ async function expectAccessibleOnPhone(page: Page): Promise<void> {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360)
 }
 
+test('an example follows the site’s theme switch', async ({ newTab }) => {
+  const page = await newTab()
+  await button(page, 'Dark theme').click()
+  await openExample(page, 'Shared cursors')
+  await expect(page.getByLabel('Your name')).toHaveCSS('color-scheme', 'dark')
+})
+
 test('cursors: two tabs on a static host see each other, and public servers need consent', async ({ newTab }) => {
   const site = await serveSite()
   try {
