@@ -1,7 +1,16 @@
 // Journeys through the home page's swarm that do not depend on any one activity.
 
 import { expect } from '@playwright/test'
-import { activityOn, captionOn, expectFullMesh, expectPeers, inviteDevice, selectPeer, setOnline } from './swarm.ts'
+import {
+  activityOn,
+  captionOn,
+  expectFullMesh,
+  expectPeers,
+  inviteDevice,
+  openActivity,
+  selectPeer,
+  setOnline,
+} from './swarm.ts'
 import { test } from './visitor.ts'
 
 test('a second tab joins by itself, and peers can be added, disconnected and closed', async ({ newTab }) => {
@@ -56,6 +65,9 @@ test('a tab that replaces a closed one keeps its name, and learns when the first
   await expect(captionOn(second)).toContainText('Elk’s page has left the swarm')
   await activityOn(second).getByRole('button', { name: 'Spread', exact: true }).click()
   await expect(captionOn(second)).not.toContainText('has left', { timeout: 5000 })
+  await openActivity(second, 'Shared document')
+  await expect(captionOn(second)).toHaveText(/\w/)
+  expect(await captionOn(second).textContent()).not.toContain('has left')
 })
 
 test('the swarm stays private until the visitor invites a device @ci', async ({ newTab, newDevice }) => {

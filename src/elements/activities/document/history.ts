@@ -99,7 +99,13 @@ function line(online: readonly Witness[]): Line {
   const editCountOf = ({ report }: Witness) => report.current.editCount
   const newest = online.reduce((best, next) => (editCountOf(next) > editCountOf(best) ? next : best))
   const upToDate = online.filter(({ report }) => report.current.digest === newest.report.current.digest)
-  const edits = upToDate.flatMap(({ report }) => report.edit ?? []).sort((a, b) => b.bytes - a.bytes)
+  // A replica credits the sender of the last update that it applied, which may only have released a later edit that had
+  // arrived early. So the author's own report decides.
+  const editor = upToDate.find(({ id, report }) => report.edit?.author === id)
+  const edits = upToDate
+    .flatMap(({ report }) => report.edit ?? [])
+    .filter(({ author }) => editor === undefined || author === editor.id)
+    .sort((a, b) => b.bytes - a.bytes)
   const author = online.find(({ id }) => id === edits[0]?.author)
   const witness = author ?? upToDate[0]!
   return {

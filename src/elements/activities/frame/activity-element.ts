@@ -16,7 +16,7 @@ import type { ActivityModel, ModelOptions } from '../../../services/activities/a
 import { PageActivity } from '../../../services/activities/page-activity.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
-import type { LocalPeer } from '../../../services/page/swarm-members.ts'
+import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { openEmbedDialog } from '../../embed/embed-button.ts'
 import { withTerms } from '../../lab/glossary/with-terms.ts'
@@ -43,6 +43,8 @@ const wideFrameMin = 600
 
 /** The elements that have a swarm, whether they run their activity or wait for a copy of it to stop. */
 const attached = new Set<ActivityElement<any, any>>()
+/** A departure is news only once, so the first activity that shows it is the only one. */
+const departureReporters = new WeakMap<SwarmMember, ActivityElement<any, any>>()
 
 export abstract class ActivityElement<Model extends ActivityModel<Report>, Report> extends LitElement {
   static override readonly styles: CSSResultGroup = [baseStyles, invitationStyles, frameStyles]
@@ -114,10 +116,14 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
 
   /** Each replaces the caption for a while, or until the visitor's next click. */
   protected notices(): Notice[] {
-    return this.swarm!.departedHosts.map(({ id, name }) => ({
-      key: id,
-      text: this.t('{name}’s page has left the swarm, along with all the peers that ran on it.', { name }),
-    }))
+    const { departedHosts } = this.swarm!
+    for (const host of departedHosts) if (!departureReporters.has(host)) departureReporters.set(host, this)
+    return departedHosts
+      .filter(host => departureReporters.get(host) === this)
+      .map(({ id, name }) => ({
+        key: id,
+        text: this.t('{name}’s page has left the swarm, along with all the peers that ran on it.', { name }),
+      }))
   }
 
   /** What the Embed dialog publishes, apart from the number of peers. */

@@ -55,6 +55,16 @@ it('keeps both branches in the picture after a merge, until the next edit', asyn
   expect(describeHistory(trio)).toMatchObject({ phase: 'line', groups: ['cleo: pizza sushi', 'ann,ben: pizza sushi'] })
 })
 
+it('credits the latest edit to its author, even if another peer’s update released it at a replica', async () => {
+  const trio = await openTrio()
+  const [ann, ben, cleo] = trio
+  ann.insertWord('taco')
+  await expectTexts(trio, ann.text)
+  const reports = new Map(trio.map(({ self, report }) => [self, report]))
+  reports.set(cleo.self, { ...cleo.report, edit: { author: ben.self, bytes: 1000 } })
+  expect(historyOf(sceneOf(reports))).toMatchObject({ source: { ids: ['ann'] }, edit: ben.report.edit })
+})
+
 it('notices that both sides replaced the same word', async () => {
   const trio = await openTrio()
   const [ann, ben, cleo] = trio
