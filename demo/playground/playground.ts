@@ -54,6 +54,8 @@ export class Playground extends LitElement {
   #discarded: Files | null = null
   /** Incremented whenever the work in progress becomes obsolete. Asynchronous steps check it before they continue. */
   #generation = 0
+  /** The latest task. A search that is requested during a run waits for it, so that the lab appears either way. */
+  #task: Task['type'] | 'run, then search' = 'run'
   #hasRaftEdits = false
   #urlTimer: ReturnType<typeof setTimeout> | undefined
 
@@ -218,6 +220,9 @@ export class Playground extends LitElement {
 
   async #start(type: Task['type']): Promise<void> {
     if (this.#opened === null) return
+    const waitsForRun = type === 'search' && this.#isBusy && this.#task !== 'search'
+    this.#task = waitsForRun ? 'run, then search' : type
+    if (waitsForRun) return
     const { entry, catalog } = this.#opened.project
     const generation = this.#interrupt({ type: 'compiling' })
     this.#editor.markProblem(null)
@@ -250,6 +255,7 @@ export class Playground extends LitElement {
       this.#reportMissing(`scenario=${this.#linkedScenario}`)
     this.#linkedScenario = null
     this.#linkedSettings = {}
+    if (this.#task === 'run, then search') void this.#start('search')
   }
 
   async #receiveProblem(problem: Problem): Promise<void> {

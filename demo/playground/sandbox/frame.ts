@@ -74,6 +74,7 @@ function adaptToSandbox({ alternatives: _, hasMiners: __, ...lab }: Lab, { langu
 }
 
 onPageCommand<SandboxCommand>(command => {
+  if (command.type === 'theme') return document.documentElement.style.setProperty('color-scheme', command.colorScheme)
   stopTask()
   if (command.type === 'cancel') return
   document.documentElement.lang = command.language

@@ -28,7 +28,10 @@ export interface Task {
   readonly catalog: Catalog
 }
 
-export type SandboxCommand = Task | { readonly type: 'cancel' }
+export type SandboxCommand =
+  | Task
+  | { readonly type: 'cancel' }
+  | { readonly type: 'theme'; readonly colorScheme: string }
 
 /** For `error` and `invalidModule`, the problem's `detail` is the message to show. The page has its own text for the others. */
 const reason = enumOf('error', 'invalidModule', 'infiniteLoop', 'tooManySteps', 'largeState', 'noAnswer', 'noLab')

@@ -18,9 +18,10 @@ export class Sandbox {
 
   constructor(onReport: (report: TaskReport) => void) {
     this.#onReport = onReport
+    new MutationObserver(() => this.#sendTheme()).observe(document.documentElement, { attributeFilter: ['data-theme'] })
   }
 
-  send(command: SandboxCommand): void {
+  send(command: Exclude<SandboxCommand, { readonly type: 'theme' }>): void {
     this.#frame.send(command)
     this.#stopTimer()
     if (command.type !== 'cancel') this.#expectReport()
@@ -38,11 +39,17 @@ export class Sandbox {
       this.element.style.blockSize = `${Math.min(report.height, heightMax)}px`
       return
     }
+    if (report.type === 'ready') this.#sendTheme()
     const isWorking = report.type === 'ready' || report.type === 'progress' || report.type === 'heartbeat'
     if (isWorking && this.#timer === undefined) return // No task is running, so no further report will come.
     this.#stopTimer()
     if (isWorking) this.#expectReport()
     if (report.type !== 'ready' && report.type !== 'heartbeat') this.#onReport(report)
+  }
+
+  /** Not every browser passes a page's color scheme on to its iframes. */
+  #sendTheme(): void {
+    this.#frame.send({ type: 'theme', colorScheme: getComputedStyle(this.element).colorScheme })
   }
 
   #stopTimer(): void {

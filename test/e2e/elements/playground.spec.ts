@@ -47,6 +47,20 @@ test('a PBFT that ignores every PREPARE is reported to make no progress @full', 
   await expect(labOf(page).locator('p.verdict')).toContainText('No progress')
 })
 
+test('a search that is requested during the first run follows it, in the site’s theme @full', async ({ page }) => {
+  let loadSandbox = () => {}
+  const mayLoad = new Promise<void>(resolve => (loadSandbox = resolve))
+  await page.route('**/playground-sandbox.html', route => mayLoad.then(() => route.continue()))
+  await page.goto(`${pages.origin}demo/playground.html`, { waitUntil: 'commit' })
+  await expect(page.locator('.run-verdict')).toHaveText('Running…', compiling)
+  await page.getByRole('button', { name: 'Find a counterexample' }).click()
+  loadSandbox()
+  await expect(statusOf(page)).toContainText('No counterexample found', compiling)
+  await expect(labOf(page)).toBeVisible()
+  await page.getByRole('button', { name: 'Dark theme' }).click()
+  await expect(labOf(page)).toHaveCSS('color-scheme', 'dark')
+})
+
 test('a reader writes a protocol, breaks it and shares it by link @full', async ({ page, browser }) => {
   await page.goto(`${pages.origin}demo/playground.html`)
   await expect(statusOf(page)).toContainText('The protocol is running', compiling)
