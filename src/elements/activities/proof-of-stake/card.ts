@@ -13,6 +13,7 @@ export const usualStake = 100
 export const cardStyles = css`
   .payment { min-block-size: 1lh; }
   .stake { min-block-size: 2lh; }
+  button.add-staker { min-block-size: 2em; padding: 0; }
   .refusal:empty { position: absolute; }
 `
 
