@@ -29,7 +29,7 @@ it('handover keeps three large values in flight, and sends the next when one is 
 
 it('a silent member does not hold up the copies for the others, and gets its own once it answers', async () => {
   let silent = members[1]
-  const page = await startPage(peer => peer !== silent)
+  const page = await startPage({ confirmsAtOnce: true, isSilent: peer => peer === silent })
   for (let key = 0; key < 100; key++) page.store(`${key}`, large)
   for (const peer of [members[0]!, ...members.slice(3)]) page.leave(peer)
   await vi.advanceTimersByTimeAsync(60_000)
@@ -50,7 +50,7 @@ it('republishing after five to ten minutes stays within the rate limit', async (
 })
 
 it('republished copies go to the closest members, even if those joined last', async () => {
-  const page = await startPage(() => true)
+  const page = await startPage({ confirmsAtOnce: true })
   const keys = await page.distantKeys(20)
   for (const key of keys) page.store(key, 'AA')
   await vi.advanceTimersByTimeAsync(10 * 60_000)
@@ -62,13 +62,14 @@ it('republished copies go to the closest members, even if those joined last', as
 
 const members = memberIds(20)
 
-async function startPage(confirmsAtOnce = (_: PeerId) => false) {
+async function startPage({ confirmsAtOnce = false, isSilent = (_: PeerId): boolean => false } = {}) {
   const copies: (StoreMessage & { readonly to: PeerId })[] = []
   const send = (to: PeerId, bytes: Uint8Array) => {
     const message = decode(messageSchema, bytes, 'message')
     if (message.type === 'store') copies.push({ ...message, to })
-    if (message.type === 'store' && confirmsAtOnce(to)) setTimeout(() => confirm({ ...message, to }), 10)
-    if (message.type === 'ping' && confirmsAtOnce(to))
+    if (isSilent(to)) return
+    if (message.type === 'store' && confirmsAtOnce) setTimeout(() => confirm({ ...message, to }), 10)
+    if (message.type === 'ping' && confirmsAtOnce)
       setTimeout(
         () =>
           node.receive(to, encode(messageSchema, { type: 'pingReply', callId: message.callId, response: undefined })),
