@@ -16,6 +16,7 @@ export class Records<Value, Input = Value> {
   readonly #topic: string
   readonly #schema: Validator<Value, Input>
   readonly #decoded = new WeakMap<StoredRecord, { readonly value: Value } | null>()
+  #all: ReadonlyMap<PeerId, Value> = new Map()
 
   /** @internal */
   constructor(store: RecordStore, author: PeerId, topic: string, schema: Validator<Value, Input>) {
@@ -40,18 +41,21 @@ export class Records<Value, Input = Value> {
     return this.#decoded.get(stored)?.value
   }
 
-  /** Every author's value, including this peer's. */
+  /** Every author's value, including this peer's. The map keeps its identity until a record changes. */
   get all(): ReadonlyMap<PeerId, Value> {
     const values = new Map<PeerId, Value>()
     for (const { author, topic } of this.#store.all()) {
       const value = topic === this.#topic ? this.get(author) : undefined
       if (value !== undefined) values.set(author, value)
     }
-    return values
+    const isUnchanged =
+      values.size === this.#all.size && [...values].every(([author, value]) => Object.is(this.#all.get(author), value))
+    if (!isUnchanged) this.#all = values
+    return this.#all
   }
 
   /** Calls the listener whenever a record changes, including this peer's own. Returns a function that unsubscribes. */
-  subscribe(listener: (author: PeerId) => void): () => void {
+  readonly subscribe = (listener: (author: PeerId) => void): (() => void) => {
     return this.#store.subscribe(({ author, topic }) => {
       if (topic === this.#topic) listener(author)
     })

@@ -57,7 +57,7 @@ export class OwnerRecord<Value, Input = Value> {
   }
 
   /** Calls the listener whenever the value changes. Returns a function that unsubscribes. */
-  subscribe(listener: () => void): () => void {
+  readonly subscribe = (listener: () => void): (() => void) => {
     return this.#records.subscribe(author => {
       if (author === ownerAuthor) listener()
     })

@@ -109,7 +109,7 @@ export class Roster {
   }
 
   /** Calls the listener whenever the roster or this peer's standing may have changed. Returns a function that unsubscribes. */
-  subscribe(listener: () => void): () => void {
+  readonly subscribe = (listener: () => void): (() => void) => {
     return this.#gate.events.on('change', listener)
   }
 

@@ -74,7 +74,7 @@ export class RoomFiles {
   }
 
   /** Calls the listener with the room's files, now and after each change. Returns a function that stops watching. */
-  subscribe(listener: (files: readonly RoomFile[]) => void): () => void {
+  readonly subscribe = (listener: (files: readonly RoomFile[]) => void): (() => void) => {
     const own: typeof listener = files => listener(files) // the same function can be registered twice
     this.#watchers.add(own)
     own(this.#latest)

@@ -61,7 +61,7 @@ export class RoomMedia {
    * Calls the listener with each stream that another member shares. Returns a function that unsubscribes. The incoming
    * streams end when the last listener does so.
    */
-  subscribe(listener: (media: IncomingMedia) => void): () => void {
+  readonly subscribe = (listener: (media: IncomingMedia) => void): (() => void) => {
     const unsubscribe = this.#events.on('stream', listener)
     return () => {
       unsubscribe()

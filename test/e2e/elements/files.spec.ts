@@ -67,10 +67,12 @@ async function expectForgerNamed(ann: Page, eve: Page): Promise<void> {
     const { files, peers } = element.joinedRoom!
     const file = { id: 'a', name: 'a', type: '', size: 1, bytes: 1, copies: 1, seeders: [], forgers: [...peers.keys()] }
     let watcher: (listed: readonly RoomFile[]) => void
-    files.subscribe = added => {
-      watcher = added
-      return () => {}
-    }
+    Object.assign(files, {
+      subscribe(added: typeof watcher) {
+        watcher = added
+        return () => {}
+      },
+    })
     element.requestUpdate('joinedRoom')
     return (isListed: boolean) => watcher(isListed ? [{ ...file, status: 'complete' }] : [])
   })

@@ -39,6 +39,16 @@ it('pushes a change to everyone and tells subscribers', async () => {
   expect(authors).toEqual([ann])
 })
 
+it('works as an external store, with an unbound subscribe and a stable snapshot', () => {
+  const { records } = motto(ann)
+  const { subscribe } = records
+  const snapshots = [records.all]
+  subscribe(() => snapshots.push(records.all))
+  records.publish('hello')
+  expect(snapshots.map(snapshot => [...snapshot.values()])).toEqual([[], ['hello']])
+  expect(records.all).toBe(snapshots[1])
+})
+
 it('reaches a newcomer after its author has left, through a member that never opened the topic', async () => {
   const author = motto(ann)
   join(network, bob)
