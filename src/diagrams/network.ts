@@ -127,12 +127,12 @@ export const networkStyles = css`
     .network { --half: min(clamp(var(--usual), 0.1 * var(--height), 1.25 * var(--usual)), var(--height) / var(--nodes)); }
   }
   @container part (inline-size < 32.5em) {
-    .network:has(.thing, .cut) { --node: 3.25; }
+    .network:has(.thing, .cut, .owner) { --node: 3.25; }
     .network.dense { --node: 2.25; }
     .network.crowded { --node: 1.8125; }
   }
   @container part (inline-size < 12em) {
-    .network, .network.dense, .network:has(.thing, .cut) { --node: 1.5; }
+    .network, .network.dense, .network:has(.thing, .cut, .owner) { --node: 1.5; }
     .network .caption { display: none; }
   }
 `

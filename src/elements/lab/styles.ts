@@ -216,6 +216,8 @@ export const labStyles = css`
         & .controls:has(.back) { margin-block: calc(-1 * var(--space-1)); padding-block: var(--space-1); background: var(--ground); }
         & .controls:has(.back), &:has(swarm-live-cluster):not(:has(.back)) .try-it { position: sticky; inset-block-end: 0; z-index: 2; }
         & .stage :is(.caption *, .player-track *, swarm-diagram) { scroll-margin-block-end: 9rem; }
+        /* Any more, and scrolling to the caption would move Next away from under the reader's finger. */
+        & .stage > .caption { scroll-margin-block-end: 3.25rem; }
       }
     }
   }

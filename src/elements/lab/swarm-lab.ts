@@ -34,6 +34,7 @@ import { renderBackendBadge, renderScenarioChoice } from './scenario-choice.ts'
 import { openFromAttributes } from './session/open-from-attributes.ts'
 import type { Opening } from './session/opening-position.ts'
 import { renderBreadcrumb } from './site-links.ts'
+import { revealAboveBar } from './sticky-bar.ts'
 import { labStyles } from './styles.ts'
 import { type LabLink, UrlHashController } from './url-hash-controller.ts'
 import { selectionOf } from './view/selection.ts'
@@ -178,6 +179,8 @@ export class SwarmLab extends LitElement {
   #openedState: string | null = null
   /** Hides the simulation until the live run appears, or the reader would mistake it for their cluster. */
   #isAwaitingLiveRun = false
+  /** Only a live run that the reader has asked for may scroll the page. */
+  #revealsLiveRun = false
   #unsubscribe: () => void = () => {}
   #connection = new AbortController()
 
@@ -292,6 +295,7 @@ export class SwarmLab extends LitElement {
 
   #runOn(place: LivePlace | null): void {
     this.runOn = place
+    this.#revealsLiveRun = place !== null
     if (place === null) this.#returnToSimulation() // The lab may be showing a recording from a file.
   }
 
@@ -367,6 +371,9 @@ export class SwarmLab extends LitElement {
     await nextPaint()
     await Promise.all([this.#panels.load(), diagram?.loadLazyParts()])
     this.requestUpdate()
+    if (!this.#revealsLiveRun || !this.session?.isLive) return
+    this.#revealsLiveRun = false
+    await revealAboveBar(diagram, this.renderRoot.querySelector('.try-it'))
   }
 
   #changeAttributes(change: LabAttributes, challenge: Challenge | null, opening?: Opening): void {

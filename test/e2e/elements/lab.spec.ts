@@ -53,6 +53,27 @@ test('on a phone, the first screen has the next action, in the simulator and in 
   for (const name of ['Sell a seat', 'Open another tab']) await expect(button(name)).toBeInViewport({ ratio: 0.99 })
 })
 
+test('on a phone, Next scrolls to the caption, and a live run scrolls its nodes clear of the buttons', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 375, height: 700 })
+  await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const expectAbove = (content: string, bar: string) =>
+    expect(async () => {
+      const { y, height } = (await page.locator(content).boundingBox())!
+      expect(y + height).toBeLessThanOrEqual((await page.locator(bar).boundingBox())!.y + 1)
+    }).toPass({ timeout: 10_000 })
+  await expect(button('Increase Servers')).toBeVisible()
+  const before = (await button('Next').boundingBox())!
+  await page.mouse.click(before.x + 10, before.y + 10) // A locator's click might scroll by itself.
+  await expectAbove('.stage > .caption', '.controls')
+  expect(Math.abs((await button('Next').boundingBox())!.y - before.y)).toBeLessThan(2)
+  await button('Browser tabs').click()
+  await expect(button('Sell a seat')).toBeVisible()
+  await expectAbove('swarm-diagram .network', '.try-it')
+})
+
 test('on a phone, More faults scrolls to its panel, and a fault scrolls back to the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 })
   await page.goto(`${pages.origin}demo/lab.html?protocol=proof-of-work`)

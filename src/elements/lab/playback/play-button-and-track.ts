@@ -9,6 +9,7 @@ import type { LabSession } from '../../../lab/interactive/session.ts'
 import { isAtOutcome, momentsOf, type TrackMoment, trackMomentsOf } from '../../../lab/player-moments.ts'
 import { type CaptionTexts, textsOfMoment } from '../caption.ts'
 import { classNamesOf } from '../node-owners.ts'
+import { revealAboveBar } from '../sticky-bar.ts'
 import type { PlaybackController } from './controller.ts'
 import { secondsText, setupPositionOf, stepToMoment } from './steps.ts'
 import { fractionOf, seekToFraction } from './track-scale.ts'
@@ -46,7 +47,7 @@ export function renderPlayer(options: PlayerOptions): TemplateResult {
     seekToFraction(session, Number((event.target as HTMLInputElement).value))
   }
   return html`<div class="player" part="player" role="group" aria-label=${t('Playback')}>
-    <div class="controls">
+    <div class="controls" @click=${revealCaption}>
       ${session.isLive ? nothing : renderBackAndNext(options)}
       <button type="button" class="play" title=${t(commandMessages[command])}
         aria-label=${t(commandMessages[command])} @click=${() => playback.toggle()}>
@@ -60,6 +61,11 @@ export function renderPlayer(options: PlayerOptions): TemplateResult {
       <ol>${[null, ...moments].map((moment, index) => renderStep(moment, titles[index]!, index - current, options))}</ol>
     </div>
   </div>`
+}
+
+function revealCaption({ currentTarget }: Event): void {
+  const controls = currentTarget as HTMLElement
+  void revealAboveBar(controls.closest('.stage')?.querySelector('.caption') ?? null, controls)
 }
 
 /** A disabled button would lose the focus at either end of the run, so these use `aria-disabled`. */
