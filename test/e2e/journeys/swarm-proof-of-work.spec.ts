@@ -35,9 +35,15 @@ test('the suggested experiments fork the chain, and a reorganization unconfirms 
   const tabs = [first, second]
   await expect(drawn(first, 'Bee, another tab, height 1')).toBeVisible()
 
+  const labels = await nextButtonOn(first).evaluateHandle(button => {
+    const seen = new Set<string>()
+    new MutationObserver(() => seen.add(button.textContent)).observe(button, { subtree: true, characterData: true })
+    return seen
+  })
   await runExperiment(first, 'Pay 10 coins to Owl')
   await expect(drawn(second, 'Block 2, Fox, Elk → Owl 10')).toBeVisible()
   await runExperiment(first, 'Partition the network')
+  expect(await labels.evaluate(seen => [...seen])).not.toContain('Mine a block to confirm')
   await expect(captionOn(first)).toContainText('Elk (you) and Fox cannot reach Owl, Yak, and Bee')
 
   await runExperiment(first, 'Mine on both sides')

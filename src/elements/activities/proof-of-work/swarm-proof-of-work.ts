@@ -105,17 +105,18 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
     if (viewer.isPartitioned) return this.#duringPartition(tree)
 
     const confirmer = models.find(({ report }) => report.mempool.count > 0)
-    if (confirmer !== undefined) return { label: t('Mine a block to confirm'), run: () => confirmer.mineBlock() }
+    if (confirmer !== undefined)
+      return { label: t('Mine a block to confirm'), run: signal => this.#confirm(confirmer, signal) }
     const payer = models.find(({ balance }) => balance >= paidCoins)
     const isAlone = this.#secondSide.length === 0 && !swarm!.canAddPeer
     if (payer === undefined || tree.isForked || isAlone)
       return { label: t('Mine a block'), run: () => viewer.mineBlock() }
     const payee = this.#secondSide.find(id => payer.recipients.includes(id))
     if (payee !== undefined && tree.main.blocks.every(({ payments }) => payments.count === 0)) {
-      const run = async () => {
+      const run = async (signal: AbortSignal) => {
         await payer.pay(payee, paidCoins)
         await sleep(2 * stepDurationMs) // Time to see it in the mempool.
-        await (models.find(model => model !== payer && model.report.mempool.count > 0) ?? payer).mineBlock()
+        await this.#confirm(models.find(model => model !== payer && model.report.mempool.count > 0) ?? payer, signal)
       }
       return {
         label: t('Pay {coins} coins to {name}', { coins: paidCoins, name: this.scene.peers.nameOf(payee) }),
@@ -129,6 +130,12 @@ export class SwarmProofOfWork extends ChainActivity<MinerModel, MinerReport> {
       await this.waitFor(() => [...this.models.values()].every(model => model.isPartitioned), signal)
     }
     return { label: tree.rival === undefined ? t('Partition the network') : t('Partition it again'), run }
+  }
+
+  /** Until the block reaches the other peers, the payment is still in their mempools, and the button would offer to confirm it. */
+  async #confirm(miner: MinerModel, signal: AbortSignal): Promise<void> {
+    await miner.mineBlock()
+    await this.#untilInSync(signal)
   }
 
   #duringPartition({ isForked, main }: BlockTree): Experiment {
