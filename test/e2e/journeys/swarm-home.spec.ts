@@ -16,6 +16,7 @@ import { test } from './visitor.ts'
 test('a second tab joins by itself, and peers can be added, disconnected and closed', async ({ newTab }) => {
   const first = await newTab()
   await expectFullMesh(first, 4)
+  await expect(activityOn(first).getByText('all in this tab')).toBeVisible()
   await first.getByRole('button', { name: '4 peers over WebRTC' }).click()
   await expect(first.getByRole('region', { name: 'Connections' })).toContainText(/WebRTC, \d+ ms/)
   await first.keyboard.press('Escape')

@@ -25,7 +25,7 @@ export interface Payer {
 
 interface PayFormContext {
   readonly t: Translator
-  readonly peers: Pick<PeerDirectory, 'labelOf' | 'nameOf'> & { readonly members: readonly { readonly id: PeerId }[] }
+  readonly peers: Pick<PeerDirectory, 'nameOf'> & { readonly members: readonly { readonly id: PeerId }[] }
 }
 
 /** If the chosen recipient leaves, nobody is selected. The browser would silently select someone else. */
@@ -50,7 +50,7 @@ export function renderPayForm(payer: Payer, { t, peers }: PayFormContext): Templ
         ${repeat(
           present,
           id => id,
-          id => html`<option value=${id} .selected=${live(id === chosen)}>${peers.labelOf(id)}</option>`,
+          id => html`<option value=${id} .selected=${live(id === chosen)}>${peers.nameOf(id)}</option>`,
         )}
       </select>
       <button ?disabled=${present.length === 0}>${t('Pay')}</button>

@@ -4,12 +4,12 @@ import { fitText } from '../frame/drawing.ts'
 import type { CardContext } from '../frame/scene.ts'
 import type { Focus, Step, Story } from './story.ts'
 
-const keyWidthMax = 150
+const quotedWidthMax = 150
 
 export function captionOf(story: Story, isReplaying: boolean, context: CardContext): string {
   const { t, peers } = context
   const { focus, change, closest } = story
-  const key = fitText(story.key, keyWidthMax)
+  const key = fitText(story.key, quotedWidthMax)
   if (focus === null && closest.length === 0) return t('All peers are offline, so none of them can store a replica.')
   if (focus === null)
     return t(
@@ -58,32 +58,39 @@ function outcomeText(story: Story, { caller, operation }: Focus, key: string, { 
           '“{key}” was not found. The peers closest to its hash have no replica, so the lookup need not ask any others.',
           { key },
         )
+  // On a phone, the card’s result is below the first screen.
+  const value = fitText(operation.value ?? '', quotedWidthMax)
   if (story.missed.length > 0) {
     const holders = calls.filter(({ hasValue }) => hasValue).map(({ to }) => to)
     return t(
-      'Even without {away}, the lookup found “{key}” on {names}. A value survives as long as one replica does.',
+      'Even without {away}, the lookup found “{key}” = “{value}” on {names}. A value survives as long as one replica does.',
       {
         key,
+        value,
         away: peers.listOf(story.missed),
         names: peers.listOf(source.hops === 0 ? [caller, ...holders] : holders),
       },
     )
   }
-  const values = { key, name: peers.nameOf(source.peer), hops: source.hops }
-  if (source.hops === 0) return t('The lookup needed no hops, because {name} has its own replica of “{key}”.', values)
+  const values = { key, value, name: peers.nameOf(source.peer), hops: source.hops }
+  if (source.hops === 0)
+    return t('The lookup found “{key}” = “{value}” without any hops, because {name} has its own replica.', values)
   if (source.hops === 1)
-    return t('The lookup found “{key}” in one hop, because {name} has a replica and was already in a k-bucket.', values)
+    return t(
+      'The lookup found “{key}” = “{value}” in one hop, because {name} has a replica and was already in a k-bucket.',
+      values,
+    )
   const path = story.steps.flatMap(step => (step.type === 'hop' && step.call.tookMs !== null ? step.to : []))
   const distances = [caller, ...path].map(peer => story.ids.distance(peer, story.key))
   return distances.every((distance, index) => index === 0 || distance < distances[index - 1]!)
     ? t(
-        'The lookup found “{key}” on {name} in {hops} hops. Each hop got closer to the key by XOR distance: {distances}.',
+        'The lookup found “{key}” = “{value}” on {name} in {hops} hops. Each hop got closer to the key by XOR distance: {distances}.',
         {
           ...values,
           distances: distances.join(' → '),
         },
       )
-    : t('The lookup followed referrals, and found “{key}” on {name} in {hops} hops.', values)
+    : t('The lookup followed referrals, and found “{key}” = “{value}” on {name} in {hops} hops.', values)
 }
 
 function changeText({ change, closest, holders }: Story, key: string, { t, peers }: CardContext): string {

@@ -223,7 +223,12 @@ function renderHolders(
       ${dots.map(id => html`<i class="dot ${peers.hueOf(id)}"></i>`)}
     </div>`
   }
-  const noteOf = (id: PeerId) => (note === undefined ? peers.noteOf(id) : id === ids.at(-1) ? note : '')
+  const ownNoteOf = (id: PeerId) => note ?? peers.noteOf(id)
+  /** Neighbors with the same note share it, after the last of them. */
+  const noteOf = (id: PeerId) => {
+    const next = ids[ids.indexOf(id) + 1]
+    return next !== undefined && ownNoteOf(next) === ownNoteOf(id) ? '' : ownNoteOf(id)
+  }
   const nameWidthOf = (id: PeerId) => Math.min(9, peers.labelOf(id).length * nameWidth + 1.3) + 0.25
   const fits = (widths: readonly number[]) => rowCount(widths, space) <= rows
   const hasNotes = ids.length === 1 || fits(ids.flatMap(id => [nameWidthOf(id), noteOf(id).length * proseWidth]))
@@ -231,7 +236,7 @@ function renderHolders(
   while (named.length > 1 && !fits([...named.map(nameWidthOf), named === ids ? 0 : 2])) named = named.slice(0, -1)
   const unnamed = ids.slice(named.length)
   const renderHolder = (id: PeerId) =>
-    html`<span class="holder ${peers.hueOf(id)} ${peers.get(id)?.isOnline ? '' : 'offline'}" title=${noteOf(id) || nothing}>${peers.labelOf(id)}</span>
+    html`<span class="holder ${peers.hueOf(id)} ${peers.get(id)?.isOnline ? '' : 'offline'}" title=${ownNoteOf(id) || nothing}>${peers.labelOf(id)}</span>
       ${hasNotes && noteOf(id) !== '' ? html`<span class="note">${noteOf(id)}</span>` : nothing}`
   return html`<div class="holders" .style=${rows === 1 ? 'flex-wrap: nowrap' : ''}>
     ${named.map(renderHolder)}

@@ -27,6 +27,7 @@ export function renderChips({ t, swarm, peers, selected, select }: PeerControls)
   return html`<div class="chips" role="group" aria-label=${t('Peers on this page')}>
     ${swarm.peers.length > chipsMax ? renderList() : repeat(swarm.peers, peer => peer, renderChip)}
     ${swarm.pageRoom === null ? nothing : html`<button type="button" aria-label=${t('Add a peer')} title=${t('Add a peer')} ?disabled=${!swarm.canAddPeer} @click=${() => swarm.addPeer()}>+</button>`}
+    ${swarm.peers.length > 1 && swarm.peers.length <= chipsMax ? html`<span class="where quiet"><span>${t('all in this tab')}</span></span>` : nothing}
   </div>`
 }
 

@@ -100,6 +100,10 @@ export const frameStyles = css`
   .chips button.offline { border-style: dashed; text-decoration: line-through; }
   .chips button[aria-pressed='true'], .chips button[aria-pressed='true']:hover:not(:disabled) { background: var(--hue); color: var(--on-hue); font-weight: 700; }
   .chips select { flex: 1; }
+  /* This note takes what is left of the row, and never starts a new one. */
+  .where { container: where / inline-size; flex: 1 1 0; align-self: center; margin-inline-start: calc(-1 * var(--space-1)); white-space: nowrap; }
+  .where > span { padding-inline-start: var(--space-2); }
+  @container where (width < 8.5em) { .where > span { display: none; } }
   .presence { justify-content: space-between; font-size: var(--small); white-space: nowrap; }
   .presence > :first-child { flex: none; }
   .presence > :last-child { overflow: hidden; text-overflow: ellipsis; }

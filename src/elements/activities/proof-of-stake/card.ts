@@ -15,6 +15,11 @@ export const cardStyles = css`
   .stake { min-block-size: 2lh; }
   button.add-staker { min-block-size: 2em; padding: 0; }
   .refusal:empty { position: absolute; }
+  /* A phone has room for two rows of buttons. */
+  @container (width < 37.5em) {
+    .details:has(.add-staker) { grid-template-columns: auto auto; }
+    .details:has(.add-staker) > :is(p, .add-staker) { grid-column: 1 / -1; }
+  }
 `
 
 export function renderCard(model: ValidatorModel, context: CardContext): Card {
@@ -24,7 +29,7 @@ export function renderCard(model: ValidatorModel, context: CardContext): Card {
   return {
     main: html`<p class="big balance number">${t('{coins, plural, one {# coin} other {# coins}}', { coins: account.balance })}</p>
       ${renderPayForm(model, context)}`,
-    details: html`<p class="stake number">${stakeText(model, account, t)}</p>
+    details: html`<p class="stake number">${stakeText(model, account, context)}</p>
       ${renderStakeForm(model, account, t)}
       <p class="refusal small" role="status">${refusal === null ? nothing : `${t('Stake: {stake}', { stake: refusal.amount })}, ${refusalText(refusal.reason, refusal, t)}`}</p>
       <button type="button" aria-disabled=${!model.mayEquivocate} @click=${() => model.equivocate()}>${t('Cheat: vote twice')}</button>`,
@@ -47,7 +52,9 @@ function renderStakeForm(model: ValidatorModel, { status }: StakeAccount, t: Tra
   </form>`
 }
 
-function stakeText(model: ValidatorModel, account: StakeAccount, t: Translator): string {
+/** The card can operate any of the page's peers, and “You” is always the visitor. */
+function stakeText(model: ValidatorModel, account: StakeAccount, { t, peers }: CardContext): string {
+  const name = peers.nameOf(account.peer)
   const { balance, stake, slotsLeft: slots } = account
   if (model.isEquivocating) return t('Waiting for the next slot…')
   if (model.isChangingStake) return t('Waiting for a block to include the request…')
@@ -55,22 +62,28 @@ function stakeText(model: ValidatorModel, account: StakeAccount, t: Translator):
     case 'unstaked':
       return balance === 0 ? t('No coins to stake yet.') : t('Not a validator. Stake some coins to become one.')
     case 'activating':
-      return t('{stake} staked. You start to validate in {slots, plural, one {# slot} other {# slots}}.', {
+      return t('{stake} staked. {name} starts to validate in {slots, plural, one {# slot} other {# slots}}.', {
         stake,
+        name,
         slots,
       })
     case 'exiting':
-      return t('{stake} staked. You get it back in {slots, plural, one {# slot} other {# slots}}.', { stake, slots })
+      return t('{stake} staked. {name} gets it back in {slots, plural, one {# slot} other {# slots}}.', {
+        stake,
+        name,
+        slots,
+      })
     case 'caught':
-      return t('{stake} staked. You were caught voting twice.', { stake })
+      return t('{stake} staked. {name} was caught voting twice.', { stake, name })
     case 'slashed':
       return stake === 0
-        ? t('Slashed. You can no longer validate.')
+        ? t('Slashed. {name} can no longer validate.', { name })
         : t('Slashed. The remaining {stake} will be returned.', { stake })
     case 'active':
       if (!model.mayLeave) return t('{stake} staked. The last validator cannot unstake.', { stake })
-      return t('{stake} staked. You propose about {share} of the blocks.', {
+      return t('{stake} staked. {name} proposes about {share} of the blocks.', {
         stake,
+        name,
         share: percentText(account.share, t),
       })
   }

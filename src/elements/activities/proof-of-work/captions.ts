@@ -66,6 +66,12 @@ function chainCaption({ main, rival, mempool }: BlockTree, { t, peers }: CardCon
       { count: mempool.count },
     )
   const { height, miner, payments } = main.blocks[0]!
+  const away = peers.members.filter(({ place, isOnline }) => !isOnline && (place === 'you' || place === 'page'))
+  const absence = t('{names} {count, plural, one {is} other {are}} offline, and cannot send or receive blocks.', {
+    names: peers.listOf(away.map(({ id }) => id)),
+    count: away.length,
+  })
+  if (height === 0 && away.length > 0) return absence
   if (height === 0)
     return t('Nobody has any coins yet. To earn some, a miner tries nonces until its block’s hash is below the target.')
   const mined =
@@ -75,6 +81,7 @@ function chainCaption({ main, rival, mempool }: BlockTree, { t, peers }: CardCon
           height,
           name: miner === null ? t('Guest') : peers.nameOf(miner),
         })
+  if (away.length > 0) return `${mined} ${absence}`
   const { first, count } = payments
   const wasUndone = rival?.blocks.some(
     block => !includes(main.blocks, block) && first !== null && deepEqual(block.payments.first, first),

@@ -152,7 +152,7 @@ export class SwarmMiners extends LitElement {
     if (this.#payer?.cluster !== cluster || this.#payer.self !== self)
       this.#payer = new NodePayer(cluster, self, wallet, () => this.requestUpdate())
     const nameOf = (node: PeerId) => this.#nameOf(node)
-    const peers = { members: cluster.members.map(id => ({ id })), nameOf, labelOf: nameOf }
+    const peers = { members: cluster.members.map(id => ({ id })), nameOf }
     const { t } = this.#language
     const { accounts, recipients } = this.#payer
     const table = this.#renderAccounts(cluster.members, self, accounts)

@@ -83,6 +83,11 @@ it('names 12 peers', () => {
   expect(draw(12, 'line', sizes[2]!).querySelectorAll('.holder')).toHaveLength(12)
 })
 
+it('says only once where neighboring peers run', () => {
+  const notes = draw(6, 'line', sizes[0]!).querySelectorAll('.columns .note')
+  expect([...notes].map(({ textContent }) => textContent)).toEqual(['another device'])
+})
+
 it('counts the 39 connected replicas, and names the one that is offline', () => {
   const picture = draw(40, 'forked', sizes[1]!)
   expect(picture.querySelector('.trunk')!.textContent).toContain('39 replicas')

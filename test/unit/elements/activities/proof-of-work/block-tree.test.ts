@@ -5,6 +5,7 @@ import { blockTreeOf } from '../../../../../src/elements/activities/proof-of-wor
 import { captionOf } from '../../../../../src/elements/activities/proof-of-work/captions.ts'
 import { layOutTree } from '../../../../../src/elements/activities/proof-of-work/tree-layout.ts'
 import type { MinerReport } from '../../../../../src/services/activities/chains/miner-model.ts'
+import { sceneOf } from '../frame/scenes.ts'
 import { blocksOf, reportOf, sceneWith } from './reports.ts'
 
 const treeOf = (...reports: MinerReport[]) => blockTreeOf(sceneWith(reports))!
@@ -33,6 +34,12 @@ it('says that a partition has no fork while only one side has mined', () => {
   expect(captionFor(reportOf('a', { side: 0 }), reportOf('a b', { side: 1 }))).toContain(
     'Block 2 cannot cross the partition',
   )
+})
+
+it.for([0, 1])('says that a peer of this page is offline, at height %i', height => {
+  const report = reportOf('a', { blocks: blocksOf('a').slice(1 - height) })
+  const scene = sceneOf(sceneWith([report, report]).reports, id => ({ isOnline: id !== 'Capybara 31' }))
+  expect(captionOf(blockTreeOf(scene)!, scene)).toContain('Capybara 31 is offline, and cannot send or receive blocks.')
 })
 
 it('shows the branch that a reorganization abandoned', () => {
