@@ -43,7 +43,7 @@ const savedPeers = list(savedPeer, localPeersMax)
 /** The visitor's peer in each of the browser's tabs, by `tabIndex`. */
 const savedTabs = list(record({ tabIndex: uint, peer: savedPeer }), 256)
 
-const usedIndexes = list(uint, 1024)
+const savedIndexes = list(uint, 1024)
 
 const swarms = new ReferenceCountedMap<PageSwarm>(swarm => swarm.close())
 
@@ -187,7 +187,7 @@ export class PageSwarm {
   /** The tabs of a browser share the list of the names' indexes, so their peers never get the same name. */
   #newPeer(preferredIndex = 0): SavedPeer {
     const { isOwn, key } = this.pageRoom!
-    const used = load('localStorage', `${key} indexes`, usedIndexes) ?? this.#usedIndexes
+    const used = load('localStorage', `${key} indexes`, savedIndexes) ?? this.#usedIndexes
     let index = used.includes(preferredIndex) ? 0 : preferredIndex
     while (used.includes(index)) index++
     this.#usedIndexes = [...used, index]
