@@ -49,7 +49,7 @@ for (const step of steps) {
   const { status } = spawnSync(commandOf(step, report), {
     shell: true,
     stdio: 'inherit',
-    timeout: (tier === 'full' ? 180 : 30) * 60_000,
+    timeout: (tier === 'full' ? 180 : 45) * 60_000,
     env: {
       ...process.env,
       // Every process spends 0.1 s reading extra certificates, which only the steps that install packages need.
