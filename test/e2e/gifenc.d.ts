@@ -1,4 +1,4 @@
-// The part of gifenc that `record-swarm.ts` uses: the package has no types.
+// Declares the parts of gifenc that the README’s animation needs, because the package has no types.
 
 declare module 'gifenc' {
   type Palette = (readonly number[])[]
