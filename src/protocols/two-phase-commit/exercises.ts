@@ -1,4 +1,4 @@
-// In "Play the node", the student decides when the coordinator commits, or what an in-doubt participant does.
+// In "Play the node", the student decides when the coordinator commits, or how a participant votes and what it does in doubt.
 
 import { type Exercises, msg, peerId, received } from '../../protocol.ts'
 import type { TwoPhaseCommit, TwoPhaseCommitDecisions, TwoPhaseCommitNode, TwoPhaseCommitOptions } from './protocol.ts'
@@ -17,6 +17,22 @@ export default {
   ],
   liveOptions: { timeoutMs: 30_000, inDoubtMs: 15_000 },
   questions: {
+    canPrepare: ({ input }, isBooked, isLocked) => ({
+      state: isBooked
+        ? msg('You are a participant, and your resource is already booked.')
+        : isLocked
+          ? msg('You are a participant, and another transaction has locked your resource.')
+          : msg('You are a participant, and your resource is available.'),
+      prompt: msg('PREPARE from {from}. Vote yes or no?', { from: received(input, 'prepare')!.from }),
+      answers: [
+        { label: msg('Vote yes'), choice: { canPrepare: true } },
+        { label: msg('Vote no'), choice: { canPrepare: false } },
+      ],
+      explanation: msg(
+        'A yes vote is a promise to commit if asked, so it needs an available resource. A no vote is always safe, but it aborts the whole transaction.',
+      ),
+    }),
+
     canCommit: ({ input }, yesVotes, participants) => ({
       state: msg('You are the coordinator, and you sent PREPARE to {participants} participants.', { participants }),
       prompt: msg('{from} votes yes, which makes {yesVotes} of {participants}. Commit or wait?', {

@@ -53,6 +53,14 @@ const mutants: readonly Mutant<TwoPhaseCommitOptions, TwoPhaseCommitDecisions>[]
     decisions: { mustWait: () => false },
   },
   {
+    name: 'votesYesWhenBooked',
+    title: 'Yes vote for a booked resource',
+    description: 'A participant votes yes although its resource is already booked.',
+    breaks: 'durability',
+    scenario: 'car-taken',
+    decisions: { canPrepare: (_isBooked, isLocked) => !isLocked },
+  },
+  {
     name: 'losesLocks',
     title: 'No prepare record',
     description: 'A participant forgets its yes vote when it restarts.',

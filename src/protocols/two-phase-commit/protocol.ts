@@ -111,6 +111,9 @@ export type TwoPhaseCommitOptions = typeof options.defaultOptions
 type Outcome = Infer<TwoPhaseCommit['calls']['getOutcome']['response']>
 
 const twoPhaseCommitDecisions = {
+  /** A yes vote is a promise that we can commit, so the resource must be neither booked nor locked. */
+  canPrepare: (isBooked: boolean, isLocked: boolean): boolean => !isBooked && !isLocked,
+
   /** The vote must be unanimous, because a participant that has not prepared may be unable to commit. */
   canCommit: (yesVotes: number, participants: number): boolean => yesVotes === participants,
 
@@ -213,11 +216,11 @@ export const twoPhaseCommit = defineProtocol({
         prepare(node, { transaction, traveler }, caller, ctx) {
           const { saved } = node
           if (transaction > saved.latestVote) {
-            const isFree = saved.traveler === null && saved.prepared === null
-            const prepared = isFree ? { transaction, traveler } : saved.prepared
+            const isYes = ctx.decisions.canPrepare(saved.traveler !== null, saved.prepared !== null)
+            const prepared = isYes ? { transaction, traveler } : saved.prepared
             save(node, { latestVote: transaction, prepared }, ctx)
-            ctx.emit(isFree ? { type: 'prepared', transaction, traveler } : { type: 'aborted', transaction })
-            if (isFree) ctx.setTimer({ type: 'inDoubt' }, ctx.options.inDoubtMs)
+            ctx.emit(isYes ? { type: 'prepared', transaction, traveler } : { type: 'aborted', transaction })
+            if (isYes) ctx.setTimer({ type: 'inDoubt' }, ctx.options.inDoubtMs)
           }
           ctx.reply(caller, node.saved.prepared?.transaction === transaction)
         },

@@ -17,6 +17,8 @@ test('a wrong answer plays out until a property fails, and can be taken back', a
   await page.getByRole('button', { name: 'Play the node' }).press('Enter')
   const panel = page.getByRole('region', { name: 'Play the node' })
   const button = (name: string) => panel.getByRole('button', { name })
+  await button('Vote yes').press('Enter')
+  await button('Continue').press('Enter')
   const question = panel.getByRole('group', { name: 'What do you do?' })
   await expect(question).toBeFocused()
   await expect(button('Keep waiting')).toBeInViewport()
@@ -29,7 +31,7 @@ test('a wrong answer plays out until a property fails, and can be taken back', a
   await expect(panel).toContainText('Agreement violated')
 
   await button('Go back to my mistake').press('Enter')
-  for (const count of [1, 2, 3]) {
+  for (const count of [2, 3, 4]) {
     await button('Keep waiting').press('Enter')
     await expect(panel).toContainText(`${count} of ${count} correct`)
     await button('Continue').press('Enter')
@@ -56,6 +58,7 @@ test('two tabs play their own live nodes, with timers paced for people', async (
   const [ann, bob] = [await join('Ann'), await join('Bob')]
   await expect(ann.locator('.restart-notice')).toContainText('Bob’s tab joined')
   await click(ann, 'Play the node')
+  await expect(ann.locator('.confirmation')).toContainText('the run has to restart with longer timeouts')
   await click(ann, 'Restart for all 2 participants')
   for (const page of [ann, bob]) await expect(page.locator('.parameters')).toContainText('10,000')
   await click(bob, 'Play the node')

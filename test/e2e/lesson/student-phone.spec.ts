@@ -78,11 +78,13 @@ test('a student plays their node on a phone, and keeps it while the screen is lo
   const lookInside = () => ben.getByText('Inside your node').press('Enter')
   await lookInside()
 
-  await test.step('Ann coordinates a transaction by hand', async () => {
+  await test.step('Ann coordinates a transaction by hand, and Ben votes', async () => {
     await expect(ownNodeOn(ann).locator('.role')).toHaveText(/coordinator/i)
     await expect(ownNodeOn(ben).getByRole('button', { name: 'Start a transaction' })).toBeDisabled()
     await expect(ann.getByRole('button', { name: 'Start a transaction' })).toBeEnabled()
     await press(ann, 'Start a transaction')
+    await expect(ben.getByText('PREPARE from Ann. Vote yes or no?')).toBeInViewport()
+    await press(ben, 'Vote yes')
     await expect(ann.getByText('Ben votes yes, which makes 1 of 1. Commit or wait?')).toBeInViewport()
     await expect(ownNodeOn(ann).locator('.role')).toHaveText('waiting for you')
     await expect(seatOf(instructor, 'Ann')).toContainText('question waiting')
@@ -134,6 +136,8 @@ test('a student plays their node on a phone, and keeps it while the screen is lo
     // Ben may reconnect to the instructor before he reconnects to Ann, and the protocol does not resend PREPARE.
     for (const page of [ben, ann]) await expect.poll(() => reachabilityOn(page)).toEqual([true, true])
     await press(ann, 'Start a transaction')
+    await expect(ownNodeOn(ben)).toContainText('your resource is already booked')
+    await press(ben, 'Vote no')
     await expect(inbox).toContainText(/prepare from Ann/i)
     await expect(ownNodeOn(ann)).toContainText('Aborted: a participant was already booked')
   })

@@ -117,7 +117,8 @@ export class SwarmLiveCluster extends LitElement {
   #leaving: Promise<unknown> = Promise.resolve()
   /** Aborting it leaves the room, or cancels joining it. */
   #membership = new AbortController()
-  #onRestartCancelled: (() => void) | null = null
+  /** Null if the user asked for the restart with this element's own button. */
+  #restartRequest: { readonly onCancelled: () => void; readonly reason: string | undefined } | null = null
 
   constructor() {
     super()
@@ -174,12 +175,13 @@ export class SwarmLiveCluster extends LitElement {
 
   /**
    * Restarts the cluster with the current attributes, asking for confirmation first if there are other participants.
-   * Calls `onCancelled` if the user declines or the restart fails.
+   * Calls `onCancelled` if the user declines or the restart fails. The confirmation starts with `reason`.
    */
-  async requestRestart(onCancelled: () => void): Promise<void> {
-    this.#onRestartCancelled = onCancelled
+  async requestRestart(onCancelled: () => void, reason?: string): Promise<void> {
+    this.#restartRequest = { onCancelled, reason }
     if (this.#joined?.live.cluster.otherParticipants.length === 0) return await this.#restartCluster()
     this.isConfirmingRestart = true
+    this.requestUpdate() // The confirmation may be open already, for another reason.
     await this.updateComplete
     this.renderRoot.querySelector<HTMLElement>('.confirmation')?.focus()
   }
@@ -219,20 +221,20 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   async #restartCluster(): Promise<void> {
-    const onCancelled = this.#onRestartCancelled
-    this.#onRestartCancelled = null
+    const request = this.#restartRequest
+    this.#restartRequest = null
     this.isConfirmingRestart = false
     const hasRestarted = await this.#attempt(
       'restart',
       async () => await this.#joined?.live.restart(this.labAttributes),
     )
-    if (!hasRestarted) onCancelled?.()
+    if (!hasRestarted) request?.onCancelled()
   }
 
   #cancelRestart(): void {
     this.isConfirmingRestart = false
-    this.#onRestartCancelled?.()
-    this.#onRestartCancelled = null
+    this.#restartRequest?.onCancelled()
+    this.#restartRequest = null
   }
 
   #toggleConfirmation(): void {
@@ -427,7 +429,7 @@ export class SwarmLiveCluster extends LitElement {
           @click=${() => this.#toggleConfirmation()}>${t('Restart for everyone…')}</button></p>
       ${
         this.isConfirmingRestart
-          ? html`<p class="row confirmation" role="alert" tabindex="-1"><span>${t('All nodes restart with empty disks and this lab’s current settings. Every participant keeps the recording of the current run.')}</span>
+          ? html`<p class="row confirmation" role="alert" tabindex="-1"><span><b>${this.#restartRequest?.reason}</b> ${t('All nodes restart with empty disks and this lab’s current settings. Every participant keeps the recording of the current run.')}</span>
             <button type="button" class="primary" @click=${() => void this.#restartCluster()}>${t('{participants, plural, one {Restart} other {Restart for all {participants} participants}}', { participants: everyone.length })}</button>
             <button type="button" @click=${() => this.#toggleConfirmation()}>${t('Cancel')}</button></p>`
           : nothing

@@ -231,7 +231,9 @@ export class LabPanels {
       const panel = await this.#playTheNode.load()
       const paced = isLive ? await panel.startLive(session) : await panel.start(lab)
       await panel.focus()
-      if (paced) this.changeAttributes(session, { options: optionsWith(session, paced) }, null)
+      if (!paced || this.#liveCluster === null) return
+      const reason = t('Deciding by hand takes time, so the run has to restart with longer timeouts.')
+      await this.#pendingSetUp.propose({ options: optionsWith(session, paced) }, this.#liveCluster, reason)
     }
     return html`<button type="button" class="start-playing" @click=${start}>${t('Play the node')}</button>`
   }

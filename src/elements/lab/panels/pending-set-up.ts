@@ -24,11 +24,11 @@ export class PendingSetUp {
     return { ...attributes, ...this.#change }
   }
 
-  async propose(change: LabAttributes, cluster: SwarmLiveCluster): Promise<void> {
+  async propose(change: LabAttributes, cluster: SwarmLiveCluster, reason?: string): Promise<void> {
     this.#change = { ...this.#change, ...change }
     this.#host.requestUpdate()
     await this.#host.updateComplete // passes the change to the cluster element
-    await cluster.requestRestart(() => this.#discard())
+    await cluster.requestRestart(() => this.#discard(), reason)
   }
 
   #discard(): void {

@@ -140,6 +140,7 @@ export class PlayTheNodePanel {
     const question = currentQuestion(session, all)
     const idle = t('Your node has nothing to decide right now. The buttons below the diagram make things happen.')
     return html`<div aria-live="polite">${question === null ? html`<p class="quiet">${idle}</p>` : this.#renderQuestion(view, question)}</div>
+      ${question && this.#latestAnswer && html`<p class="quiet">${t('Your answer to the previous question:')}</p>`}
       <div class="result" role="status">${this.#latestAnswer && renderFeedback(this.#latestAnswer, labTexts, t)} ${renderViolation(view)}</div>`
   }
 

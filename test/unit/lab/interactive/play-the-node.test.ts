@@ -9,6 +9,7 @@ import { findDifference } from '../../../../src/engine/core/state-value.ts'
 import { traceEventValidator } from '../../../../src/engine/trace/event-validator.ts'
 import { fromJson, toJson } from '../../../../src/engine/trace/extended-json.ts'
 import type { Lab } from '../../../../src/lab/define-lab.ts'
+import { emittedBy } from '../../../../src/lab/event-patterns.ts'
 import type { Answer } from '../../../../src/lab/exercise.ts'
 import {
   currentQuestion,
@@ -109,6 +110,16 @@ describe.each(cases)('%s, exercise %i', (_name, index, lab, mistake, property) =
     play(correctly)
     expect(violated()).toEqual([])
   })
+})
+
+test('a participant in two-phase commit casts its own vote, and a no vote aborts the transaction', async () => {
+  const { all, session, play, violated } = await start(twoPhaseCommit, 0)
+  expect(english(currentQuestion(session, all)!.prompt)).toBe('PREPARE from n1. Vote yes or no?')
+  play(withMistake(/Vote no/))
+  const emitted = session.history.events.flatMap(emittedBy).map(({ type }) => type)
+  expect(emitted).toContain('aborted')
+  expect(emitted).not.toContain('committed')
+  expect(violated()).toEqual([])
 })
 
 test('time stands still until the question is answered', async () => {
