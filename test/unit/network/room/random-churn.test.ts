@@ -4,7 +4,7 @@
 
 // @module-tag ci
 
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
@@ -57,6 +57,9 @@ async function expectToRecover(meetingPoint: MeetingPoint, memberCount: number, 
   const classroom = new SimulatedClass(meetingPoint, random.chance(0.5) ? 'password' : undefined)
   const { clock } = classroom
   const churn = new RandomChurn(classroom, random, meetingPoint === 'relay')
+  onTestFinished(async () => {
+    await clock.advanceUntilSettled(Promise.all([...churn.documents.values()].map(document => document.close())))
+  })
   await churn.run(memberCount)
   await clock.advance(quietMs)
   const story = churn.events.join(', ')

@@ -57,6 +57,7 @@ export class SimulatedClass {
       await this.clock.advanceUntilSettled(Promise.all([...this.pages].map(({ room }) => room.leave())))
       vi.unstubAllGlobals()
       vi.restoreAllMocks()
+      vi.resetAllMocks() // Vitest keeps every spy, whose implementation and calls would keep this simulation alive.
     })
   }
 

@@ -104,9 +104,11 @@ export async function runChurn(seed: number, join: typeof joinCluster) {
     return { problems, story: churn.story.join(', ') }
   } finally {
     await churn.closeAll()
+    await clock.advance(1000) // A recording stops at its next poll. Until then, its timer keeps the run in memory.
     vi.unstubAllGlobals()
     await leaveRooms()
     vi.restoreAllMocks()
+    vi.resetAllMocks() // Vitest keeps every spy, whose implementation and calls would keep this simulation alive.
   }
 }
 
