@@ -214,7 +214,7 @@ test('the audience follows the instructor to a second tab and back @full', async
   await expect(second.getByText('Another tab or device is leading')).toBeVisible()
   await askClass(first, 'Still there?')
   await predict(student, 'Yes')
-  await expect(first.getByText('1 of 1 ')).toBeVisible()
+  await expect(first.getByText('1 of 1 have predicted.')).toBeVisible()
 })
 
 test('a share link from a class opens its run for someone outside the class', async ({ context }) => {
@@ -266,7 +266,7 @@ test("an instructor's tab keeps its class and records after visiting another cla
   await options.press('Enter')
   await expect(student.locator('.choices').getByRole('button')).toHaveText(['👍'.repeat(25), 'No'])
   await predict(student, 'No')
-  await expect(instructor.getByText('1 of 1 ')).toBeVisible()
+  await expect(instructor.getByText('1 of 1 have predicted.')).toBeVisible()
   await student.close() // or it could repeat its prediction
 
   for (const other of ['AAAAAAAA', 'B'.repeat(32)]) {
@@ -413,7 +413,7 @@ test('an instructor who reloads after everyone has left can save predictions, an
   const { instructor, student } = await meet(context, '?protocol=ping')
   await askClass(instructor, 'Yes, or no?')
   await predict(student, 'No')
-  await expect(instructor.getByText('1 of 1 ')).toBeVisible()
+  await expect(instructor.getByText('1 of 1 have predicted.')).toBeVisible()
   await runOnDevices(instructor)
   await expect(ownNodeOn(student)).toBeVisible()
   await student.close()

@@ -142,8 +142,8 @@ test('a resumed download counts toward the automatic download limit', async ({ c
     ]
     const downloaded: string[] = []
     Object.assign(element.joinedRoom!.files, {
-      watch(watcher: (listed: typeof files) => void) {
-        watcher(files)
+      subscribe(listener: (listed: typeof files) => void) {
+        listener(files)
         return () => {}
       },
       download: async (id: string) => downloaded.push(id),
