@@ -2,6 +2,7 @@
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
+import type { Fault } from '../../../src/engine/faults/fault.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer
@@ -29,6 +30,7 @@ const homesOf = ({ page }: Tab) => page.evaluate(() => window.homes())
 const leaderOf = ({ page }: Tab) => page.evaluate(() => window.leader())
 const judgedBy = ({ page }: Tab) => page.evaluate(() => window.judge())
 const answeredIn = ({ page }: Tab) => page.evaluate(() => window.answered())
+const networkFaultsIn = ({ page }: Tab) => page.evaluate(() => window.cluster.networkFaults.map(({ type }) => type))
 
 /** With lost messages, or on a busy machine, an election can be under way at any time. */
 async function electedLeaderOf({ page }: Tab) {
@@ -60,15 +62,17 @@ test('elects a leader, commits, survives the loss of the leader’s tab, and sta
   for (const { page } of tabs) await page.evaluate(() => window.startClients(2))
   await expect.poll(() => answeredIn(tabs[0])).toBeGreaterThan(20)
 
-  await tabs[1].page.evaluate(() => window.cluster.injectFault({ type: 'loss', perMille: 100, from: null, to: null }))
+  // Waits for every tab, because the last writer wins if two tabs change the network concurrently.
+  const inject = async ({ page }: Tab, fault: Fault, expected: readonly Fault['type'][]) => {
+    await page.evaluate(fault => window.cluster.injectFault(fault), fault)
+    for (const tab of tabs) await expect.poll(() => networkFaultsIn(tab)).toEqual(expected)
+  }
+  await inject(tabs[1], { type: 'loss', perMille: 100, from: null, to: null }, ['loss'])
   const leader = await electedLeaderOf(tabs[0])
   const others = ['n1', 'n2', 'n3', 'n4', 'n5'].filter(node => node !== leader.node).map(peerId)
-  await tabs[0].page.evaluate(
-    ([leader, others]) => window.cluster.injectFault({ type: 'partition', groups: [[leader], others] }),
-    [leader.node, others] as const,
-  )
+  await inject(tabs[0], { type: 'partition', groups: [[leader.node], others] }, ['loss', 'partition'])
   await expect.poll(async () => (await leaderOf(tabs[2]))?.node).not.toBe(leader.node)
-  await tabs[2].page.evaluate(() => window.cluster.injectFault({ type: 'heal' }))
+  await inject(tabs[2], { type: 'heal' }, [])
   const before = await answeredIn(tabs[0])
   await expect.poll(() => answeredIn(tabs[0])).toBeGreaterThan(before + 20)
 
