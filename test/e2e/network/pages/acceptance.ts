@@ -68,7 +68,7 @@ window.moveWhileTalking = async () => {
     left.send(right.self, number)
   }, 1)
   await isDirect
-  await new Promise(resolve => setTimeout(resolve, 500))
+  for (const target = said + 150; said < target; ) await new Promise(resolve => setTimeout(resolve, 10))
   clearInterval(talk)
   while (received.length < said) await new Promise(resolve => setTimeout(resolve, 10))
   await room.dispose()
