@@ -54,8 +54,11 @@ test('the suggested experiments find a value in two hops, and again without one 
   await expectToFit(second)
 
   await runExperiment(first, /^(Reconnect|Go back online)/)
+  // A peer that reconnects slowly hands the value to the peers that it meets first, which leaves more than one old copy.
+  const restored =
+    /back online.*belongs on \S+( \(you\))? and \S+( \(you\))? again.*(keeps an old copy|keep old copies)/
   for (const tab of tabs) {
-    await expect(captionOn(tab)).toContainText(/back online.*keeps an old copy/, { timeout: 30_000 })
+    await expect(captionOn(tab)).toContainText(restored, { timeout: 30_000 })
     await expect(nextButtonOn(tab)).toHaveText(/^(Store another value|Add a peer and store a value)$/)
   }
   await expectToFit(first)
