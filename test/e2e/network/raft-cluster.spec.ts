@@ -64,7 +64,7 @@ test('elects a leader, commits, survives the loss of the leader’s tab, and sta
 
   // Waits for every tab, because the last writer wins if two tabs change the network concurrently.
   const inject = async ({ page }: Tab, fault: Fault, expected: readonly Fault['type'][]) => {
-    await page.evaluate(fault => window.cluster.injectFault(fault), fault)
+    await page.evaluate<void, unknown>(fault => window.cluster.injectFault(fault as Fault), fault)
     for (const tab of tabs) await expect.poll(() => networkFaultsIn(tab)).toEqual(expected)
   }
   await inject(tabs[1], { type: 'loss', perMille: 100, from: null, to: null }, ['loss'])
