@@ -54,7 +54,7 @@ test('the suggested experiments find a value in two hops, and again without one 
   await expectToFit(second)
 
   await runExperiment(first, /^(Reconnect|Go back online)/)
-  // A peer that reconnects slowly hands the value to the peers that it meets first, which leaves more than one old copy.
+  // A peer that reconnects slowly may hand the value to the first peers that it meets, so there can be several old copies.
   const restored =
     /back online.*belongs on \S+( \(you\))? and \S+( \(you\))? again.*(keeps an old copy|keep old copies)/
   for (const tab of tabs) {
