@@ -283,15 +283,22 @@ const firstSectionIn = (scroller: Locator) =>
 /** Scrolls as a reader does, until the section's heading is at the top. */
 async function scrollToSection(scroller: Locator, section: number): Promise<void> {
   await scroller.dispatchEvent('wheel')
-  await scroller.evaluate(async (element, title) => {
+  await scroller.evaluate(async (element, section) => {
     const { top } = element.getBoundingClientRect()
+    const sectionsFrom = (heading: Element) => section - Number(/\d+/.exec(heading.textContent)?.[0])
     for (let settledFrames = 0; settledFrames < 3; await new Promise(requestAnimationFrame)) {
-      const heading = [...element.querySelectorAll('h3, .md-2')].find(one => one.textContent.endsWith(title))
-      const distance = heading === undefined ? element.clientHeight : heading.getBoundingClientRect().top - top
+      // The editor renders only the lines near its viewport, and marks them as headings only once it has parsed them.
+      const headings = [...element.querySelectorAll('h3, .md-2')]
+      if (headings[0] === undefined) continue
+      const target = headings.find(heading => sectionsFrom(heading) === 0)
+      const distance =
+        target === undefined
+          ? Math.sign(sectionsFrom(headings[0])) * element.clientHeight
+          : target.getBoundingClientRect().top - top
       settledFrames = Math.abs(distance) < 2 ? settledFrames + 1 : 0
       element.scrollTop += distance
     }
-  }, `Section ${section}`)
+  }, section)
 }
 
 test.describe('scrolling', () => {
