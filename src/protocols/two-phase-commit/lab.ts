@@ -129,7 +129,7 @@ export default defineLab({
       describeResponse: (isCommitted: boolean) =>
         isCommitted
           ? { sentence: msg('Committed: every participant voted yes.') }
-          : { sentence: msg('Aborted: a participant was already booked, or did not vote in time.'), isNegative: true },
+          : { sentence: msg('Aborted: a participant voted no, or did not vote in time.'), isNegative: true },
     },
     {
       label: msg('Cancel all bookings'),

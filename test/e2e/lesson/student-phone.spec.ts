@@ -139,7 +139,7 @@ test('a student plays their node on a phone, and keeps it while the screen is lo
     await expect(ownNodeOn(ben)).toContainText('your resource is already booked')
     await press(ben, 'Vote no')
     await expect(inbox).toContainText(/prepare from Ann/i)
-    await expect(ownNodeOn(ann)).toContainText('Aborted: a participant was already booked')
+    await expect(ownNodeOn(ann)).toContainText('Aborted: a participant voted no')
   })
 
   expect(await ann.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
