@@ -19,7 +19,8 @@ export function testGroundTruth<Case>(
 ): void {
   describe(name, { timeout: 120_000 }, () => {
     const files = existsSync(folder) ? filesOf(folder).filter(path => topic.files.test(path)) : []
-    if (files.length === 0) test('external facts', context => context.skip('absent: ../shared/ground-truth'))
+    // The reason is in the title, because Vitest's JSON report omits skip notes.
+    if (files.length === 0) test.skip('(needs the conformance data in ../shared/ground-truth)', () => {})
     for (const path of files) {
       test(path, { tags: longChecks.test(path) ? ['full'] : [] }, async () => {
         const report = await checkFile({ ...topic, check: cases => topic.check(sample(cases)) }, folder, path)
