@@ -319,6 +319,18 @@ test.describe('scrolling', () => {
     }
   })
 
+  test('the editor keeps following the preview when its own scroll events are late', async ({ note }) => {
+    await scrollerIn(note).evaluate(scroller => {
+      const stall = () => {
+        for (const endMs = performance.now() + 400; performance.now() < endMs; );
+      }
+      scroller.parentElement!.addEventListener('scroll', stall, { capture: true })
+    })
+    await scrollToSection(previewIn(note), 45)
+    await expect.poll(() => firstSectionIn(scrollerIn(note))).toBe(45)
+    expect(await firstSectionIn(previewIn(note))).toBe(45)
+  })
+
   test('the preview shows what is typed at the end of the text', async ({ note }) => {
     await textIn(note).press('ControlOrMeta+End')
     await note.keyboard.type('The end')

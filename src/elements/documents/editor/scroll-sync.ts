@@ -20,12 +20,12 @@ export class ScrollSync {
   readonly #signal: AbortSignal
   readonly #resizes = new ResizeObserver(() => {
     this.align()
-    this.#movedAtMs = performance.now()
+    this.#expectEcho()
   })
   #leader: Pane | null = null
   /** The reader's line, and how far down the pane it is, from 0 to 1. */
   #place = { line: 0, depth: 0 }
-  #movedAtMs = Number.NEGATIVE_INFINITY
+  #pendingEchoes = 0
 
   constructor(signal: AbortSignal) {
     this.#signal = signal
@@ -60,12 +60,18 @@ export class ScrollSync {
     for (const pane of this.#panes.filter(pane => pane !== this.#leader && isShown(pane))) {
       const before = pane.scroller.scrollTop
       pane.scroller.scrollTop = line > 0 ? pane.offsetOf(line) - depth * pane.scroller.clientHeight : 0
-      if (pane.scroller.scrollTop !== before) this.#movedAtMs = performance.now()
+      if (pane.scroller.scrollTop !== before) this.#expectEcho()
     }
   }
 
+  /** Scroll events arrive with the next frame, which can take longer than `echoMs` on a slow device. */
+  #expectEcho(): void {
+    this.#pendingEchoes++
+    requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(() => this.#pendingEchoes--, echoMs)))
+  }
+
   #offerLead(pane: Pane, isByReader: boolean): void {
-    if (isByReader || performance.now() - this.#movedAtMs > echoMs) this.#leader = pane
+    if (isByReader || this.#pendingEchoes === 0) this.#leader = pane
   }
 
   #onScroll(pane: Pane): void {
