@@ -12,6 +12,7 @@ import {
   Channel,
   type ChannelOptions,
   type ChannelTransport,
+  type MessageDelivery,
   type PeerMessageListener,
   type PeerRequestHandler,
 } from './typed-channel.ts'
@@ -19,7 +20,12 @@ import {
 export interface ChannelRegistryOptions {
   readonly charge: ChannelTransport['charge']
   readonly request: (to: PeerId, channel: string, question: Uint8Array, options: RequestOptions) => Promise<Uint8Array>
-  readonly send: (to: PeerId, channel: string, message: Uint8Array, isTransient: boolean) => Promise<void> | undefined
+  readonly send: (
+    to: PeerId,
+    channel: string,
+    message: Uint8Array,
+    delivery: MessageDelivery,
+  ) => Promise<void> | undefined
   readonly broadcast: (channel: string, message: Uint8Array, isTransient: boolean) => Promise<void>
 }
 
@@ -45,7 +51,7 @@ export class ChannelRegistry {
         charge,
         request: (to, question, options) => request(to, name, question, options),
         setRequestHandler: handler => this.#setRequestHandler(name, handler),
-        send: (to, message, isTransient) => send(to, name, message, isTransient),
+        send: (to, message, delivery) => send(to, name, message, delivery),
         broadcast: (message, isTransient) => broadcast(name, message, isTransient),
         addMessageListener: listener => this.#messageListeners.on(name, received => listener(...received)),
       },
@@ -55,6 +61,7 @@ export class ChannelRegistry {
         message: options.message ?? untypedMessage,
         mayBeBroadcast: options.mayBeBroadcast ?? (() => true),
         isTransient: options.isTransient ?? (() => false),
+        isBackground: options.isBackground ?? (() => false),
       },
     )
   }

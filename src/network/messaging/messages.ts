@@ -35,7 +35,6 @@ export const memberEntriesPerMessage = 128
 /** The channel for the signaling and tunnels that members forward for each other. */
 export const introductionsChannelName = 'tabswarm introductions'
 
-/** Record replication uses the links that are open anyway: its messages neither open a connection nor keep one open. */
 export const recordsChannelName = 'tabswarm records'
 
 const payload = bytesOf(payloadBytesMax)
@@ -45,7 +44,7 @@ const payloadView: typeof payload = { ...payload, read: from => from.view(payloa
 const presence = textOf(presenceBytesMax)
 const uint32 = intBetween(0, 2 ** 32 - 1)
 /** Identifies one page load. It has only 32 bits, because a broadcast may list the session of every member. */
-const session = uint32
+export const session = uint32
 /** Numbers a member's broadcasts within its session. */
 const sequenceNumber = { session, number: uint }
 /**
@@ -107,6 +106,8 @@ export const roomMessage = variantOf({
   reset: { stream: uint, isSender: bool, reason: textOf(reasonBytesMax) },
   /** Answers `finish`: the whole stream has arrived. */
   finished: { stream: uint },
+  /** A channel's message that uses a link only if it is open anyway. It neither opens a connection nor keeps one open. */
+  background: { channel: textOf(nameBytesMax), bytes: payloadView },
 })
 export type RoomMessage = Infer<typeof roomMessage>
 

@@ -5,12 +5,17 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { decodeValue, encodeValue, type Validator } from '../encoding/validator.ts'
 import { RequestError, type RequestOptions } from './request-response.ts'
 
+export interface MessageDelivery {
+  readonly isTransient: boolean
+  readonly isBackground: boolean
+}
+
 /** What a channel needs from its room. */
 export interface ChannelTransport {
   charge<Result>(member: PeerId, work: () => Result): Promise<Result>
   request(to: PeerId, question: Uint8Array, options: RequestOptions): Promise<Uint8Array>
   setRequestHandler(handler: PeerRequestHandler): () => void
-  send(to: PeerId, message: Uint8Array, isTransient: boolean): Promise<void> | undefined
+  send(to: PeerId, message: Uint8Array, delivery: MessageDelivery): Promise<void> | undefined
   broadcast(message: Uint8Array, isTransient: boolean): Promise<void>
   addMessageListener(listener: PeerMessageListener): () => void
 }
@@ -43,6 +48,8 @@ export interface ChannelOptions<
    * that the next one supersedes, or that your protocol retries by itself.
    */
   readonly isTransient?: (message: MessageInput) => boolean
+  /** Decides which messages are dropped unless a link is open anyway, and do not keep it open. @internal */
+  readonly isBackground?: (message: MessageInput) => boolean
 }
 
 export type PeerRequestHandler = (from: PeerId, question: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>
@@ -125,9 +132,10 @@ export class Channel<
   send(to: PeerId, message: MessageInput): Promise<void> {
     // Not `async`, because each call suspended on a stalled member would take far more memory than a small message.
     try {
-      return Promise.resolve(
-        this.#transport.send(to, this.#encode('message', message), this.#options.isTransient(message)),
-      )
+      const bytes = this.#encode('message', message)
+      const { isTransient, isBackground } = this.#options
+      const delivery = { isTransient: isTransient(message), isBackground: isBackground(message) }
+      return Promise.resolve(this.#transport.send(to, bytes, delivery))
     } catch (error) {
       return Promise.reject(error)
     }

@@ -58,13 +58,19 @@ class Link {
   isSending = false
 }
 
+/** A version of a record that we have asked for. */
+interface Fetch {
+  deadlineMs: number
+  /** The neighbors that have announced it, to whom we need not announce it in turn. */
+  readonly holders: Set<PeerId>
+}
+
 export class RecordReplication {
   readonly #room: Room
   readonly #store: RecordStore
   readonly #channel: Channel<never, never, RecordsMessage>
   readonly #links = new Map<PeerId, Link>()
-  /** Until when we wait for each version that we have asked for. */
-  readonly #deadlinesMs = new Map<string, number>()
+  readonly #fetches = new Map<string, Fetch>()
   /** Cancels each pending `#refetchFromAuthor`. */
   readonly #refetches = new Map<string, () => void>()
   readonly #stopReconciling = startInterval(reconcileIntervalMs, () => this.#reconcile())
@@ -78,6 +84,7 @@ export class RecordReplication {
     this.#channel = room.channel(recordsChannelName, {
       message: recordsMessage,
       mayBeBroadcast: () => false,
+      isBackground: () => true,
       isTransient: ({ type }) => type === 'digest' || type === 'differs',
     })
     this.#channel.onMessage((from, message) => this.#receive(from, message))
@@ -101,7 +108,7 @@ export class RecordReplication {
         .filter(({ author }) => author === this.#room.self || author === ownerAuthor)
         .map(async stored => {
           const bytes = encodeWithSchema(recordsMessage, { type: 'record', record: await this.#store.sign(stored) })
-          return { to, message: { type: 'message', channel: recordsChannelName, bytes } as const }
+          return { to, message: { type: 'background', channel: recordsChannelName, bytes } as const }
         }),
     )
     this.#links.clear()
@@ -156,14 +163,21 @@ export class RecordReplication {
     const deadlineMs = nowMs + refetchMsMin + 2 * (this.#room.peers.get(from)?.roundTripMs ?? 0)
     const names: RecordName[] = []
     for (const header of headers) {
-      const key = `${keyOf(header)} ${header.version}`
-      if (!this.#store.wants(header)) continue
-      const waitMs = (this.#deadlinesMs.get(key) ?? nowMs) - nowMs
+      const key = versionKeyOf(header)
+      if (!this.#store.wants(header)) {
+        const held = this.#store.get(header)
+        if (held !== undefined && versionKeyOf(held) === key) this.#links.get(from)?.toAnnounce.delete(keyOf(header))
+        continue
+      }
+      const fetch = this.#fetches.get(key) ?? { deadlineMs: nowMs, holders: new Set() }
+      fetch.holders.add(from)
+      const waitMs = fetch.deadlineMs - nowMs
       if (waitMs > 0) {
         if (from === header.author) this.#refetchFromAuthor(key, header, waitMs)
         continue
       }
-      if (this.#deadlinesMs.size < headersPerMessage) this.#deadlinesMs.set(key, deadlineMs)
+      fetch.deadlineMs = deadlineMs
+      if (this.#fetches.size < headersPerMessage) this.#fetches.set(key, fetch)
       names.push({ author: header.author, topic: header.topic })
     }
     if (names.length > 0) void this.#channel.send(from, { type: 'want', names })
@@ -181,9 +195,11 @@ export class RecordReplication {
 
   #spread({ cause, ...name }: RecordChange): void {
     if (cause === 'evicted' || this.#links.size === 0) return
+    const stored = this.#store.get(name)
+    const holders = stored && this.#fetches.get(versionKeyOf(stored))?.holders
     for (const [peer, link] of this.#links)
       if (cause === 'published') link.toPush.set(keyOf(name), name)
-      else if (peer !== name.author) link.toAnnounce.set(keyOf(name), name)
+      else if (peer !== name.author && !holders?.has(peer)) link.toAnnounce.set(keyOf(name), name)
     // An announcement always waits, so that it rarely overtakes the author's own push.
     const delayMs = cause === 'published' ? this.#flushedMs + coalesceMs - performance.now() : coalesceMs
     this.#cancelFlush ??= startTimeout(Math.max(0, delayMs), () => this.#flush())
@@ -225,8 +241,7 @@ export class RecordReplication {
   }
 
   #reconcile(): void {
-    for (const [key, deadlineMs] of this.#deadlinesMs)
-      if (deadlineMs <= performance.now()) this.#deadlinesMs.delete(key)
+    for (const [key, { deadlineMs }] of this.#fetches) if (deadlineMs <= performance.now()) this.#fetches.delete(key)
     if (++this.#intervalCount % audienceReconcileIntervals !== 0 && this.#room.roster?.standing === 'audience') return
     const { peers } = this.#room
     const peer = randomElement([...this.#links.keys()].filter(id => peers.get(id)?.isReachable))
@@ -236,11 +251,13 @@ export class RecordReplication {
 
   #digest(peer: PeerId): string {
     const shared = this.#store.all().filter(stored => this.#store.mayExchange(peer, stored))
-    const lines = shared.map(stored => `${keyOf(stored)} ${stored.version} ${stored.hash}`)
+    const lines = shared.map(versionKeyOf)
     return hashOf(utf8Encode(lines.sort().join('\n')))
   }
 }
 
 const keyOf = ({ author, topic }: RecordName): string => JSON.stringify([author, topic])
+
+const versionKeyOf = (header: RecordHeader): string => `${keyOf(header)} ${header.version} ${header.hash}`
 
 const headerOf = ({ author, topic, version, hash }: StoredRecord): RecordHeader => ({ author, topic, version, hash })

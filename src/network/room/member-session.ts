@@ -9,7 +9,7 @@ import type { SequenceNumber } from '../gossip/author-sessions.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import type { Account } from '../limits/budget.ts'
 import { ByteStreams, type IncomingStream } from '../messaging/byte-streams.ts'
-import { type RoomMessage, recordsChannelName, roomMessage } from '../messaging/messages.ts'
+import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import { Outbox } from '../messaging/outbox.ts'
 import { type RequestHandler, RequestResponse } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
@@ -95,11 +95,12 @@ export class MemberSession {
 
   /** Sends a message to this member, or queues it until a connection opens. */
   send(message: RoomMessage, delivery: Delivery = {}): Promise<void> | undefined {
-    if (!isBackground(message)) this.#options.keepConnected()
+    const isBackground = message.type === 'background'
+    if (!isBackground) this.#options.keepConnected()
     const bytes = encodeWithSchema(roomMessage, message)
-    const isOpen = isBackground(message) ? this.isConnected : this.hasReceivedHello
+    const isOpen = isBackground ? this.isConnected : this.hasReceivedHello
     if (isOpen && !this.#options.status()?.isClosing) return this.#options.send(bytes, delivery)
-    return isBackground(message) ? undefined : this.#outbox.enqueue(bytes, delivery, this.peer?.isReachable ?? true)
+    return isBackground ? undefined : this.#outbox.enqueue(bytes, delivery, this.peer?.isReachable ?? true)
   }
 
   connected(): void {
@@ -151,7 +152,7 @@ export class MemberSession {
   }
 
   receive(message: RoomMessage): void {
-    if (isBackground(message)) return
+    if (message.type === 'background') return
     this.#options.keepConnected() // Traffic keeps the connection open.
     this.requests.receive(message)
     this.streams.receive(message)
@@ -182,9 +183,6 @@ export class MemberSession {
     )
   }
 }
-
-export const isBackground = (message: RoomMessage): boolean =>
-  message.type === 'message' && message.channel === recordsChannelName
 
 function parsePresence(text: string, schema: Validator<unknown>): unknown {
   try {

@@ -17,7 +17,7 @@ import { adapterPeersMax, roomMembersMax } from '../network-adapters/network-ada
 import type { SessionEnd, SessionEndReason } from '../sessions/peer-session.ts'
 import type { Delivery } from '../sessions/resend-buffer.ts'
 import type { RoomLimits } from './limits.ts'
-import { isBackground, MemberSession } from './member-session.ts'
+import { MemberSession } from './member-session.ts'
 import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
 /** How long a member that has left stays listed while its last broadcasts are verified. */
@@ -47,7 +47,10 @@ export interface RoomMembershipOptions {
   readonly undelivered: (peer: PeerId, messages: readonly Uint8Array[], reason: string) => void
   readonly limitExceeded: (peer: PeerId, reason: string) => void
   readonly failed: (subject: string, reason: string) => void
-  readonly received: (from: PeerId, message: BroadcastMessage | Extract<RoomMessage, { type: 'message' }>) => void
+  readonly received: (
+    from: PeerId,
+    message: BroadcastMessage | Extract<RoomMessage, { type: 'message' | 'background' }>,
+  ) => void
   readonly requestHandlerOf: (peer: PeerId, channel: string) => RequestHandler | undefined
   readonly streamOpened: (from: PeerId, stream: IncomingStream) => void
 }
@@ -120,6 +123,10 @@ export class RoomMembership {
   member(id: PeerId): MemberSession | undefined {
     const member = this.#members.get(id)
     return member?.peer ? member : undefined
+  }
+
+  get session(): number {
+    return this.#broadcaster.sequenceNumber.session
   }
 
   get profile(): MemberProfile {
@@ -294,7 +301,7 @@ export class RoomMembership {
     if (isBroadcastMessage(message)) this.#broadcaster.receiveBroadcast(from, message)
     else if (message.type === 'gossip' || message.type === 'membership') this.#broadcaster.receiveGossip(from, message)
     else member.receive(message)
-    if (message.type === 'message') this.#options.received(from, message)
+    if (message.type === 'message' || message.type === 'background') this.#options.received(from, message)
   }
 
   #handleHello(from: PeerId, member: MemberSession, hello: Extract<RoomMessage, { type: 'hello' }>): void {
@@ -356,10 +363,7 @@ export class RoomMembership {
 /** Whether the message was meant for one member, which no other neighbor would give it. */
 function isDirect(bytes: Uint8Array): boolean {
   const message = decodeOrNull(roomMessage, bytes, 'room')
-  return (
-    message !== null &&
-    ('call' in message || 'stream' in message || (message.type === 'message' && !isBackground(message)))
-  )
+  return message !== null && ('call' in message || 'stream' in message || message.type === 'message')
 }
 
 /** Gossip and introductions carry the traffic of other members. */

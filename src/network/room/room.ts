@@ -168,8 +168,11 @@ export class Room<Presence = unknown> {
     this.#channels = new ChannelRegistry({
       charge: (member, work) => this.charge(member, work),
       request: (to, channel, question, options) => this.#request(to, channel, question, options),
-      send: (to, channel, bytes, isTransient) =>
-        this.#member(to)?.send({ type: 'message', channel, bytes: assertPayloadFits(bytes) }, { isTransient }),
+      send: (to, channel, bytes, { isTransient, isBackground }) =>
+        this.#member(to)?.send(
+          { type: isBackground ? 'background' : 'message', channel, bytes: assertPayloadFits(bytes) },
+          { isTransient },
+        ),
       broadcast: async (channel, bytes, isTransient) =>
         await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes), isTransient }),
     })
@@ -233,6 +236,11 @@ export class Room<Presence = unknown> {
     return () => {
       for (const stop of stops) stop()
     }
+  }
+
+  /** The random number that identifies the current page load of a member, or of this peer. @internal */
+  sessionOf(member: PeerId): number | null {
+    return member === this.self ? this.#membership.session : (this.#member(member)?.session ?? null)
   }
 
   /** This peer's display name. */
@@ -498,7 +506,7 @@ export class Room<Presence = unknown> {
     if (!('channel' in message)) return
     const { type, channel, bytes } = message
     this.#channels.deliver(from, channel, bytes, type === 'broadcast')
-    if (channel !== defaultChannelName || !this.#events.has(type)) return
+    if (channel !== defaultChannelName || type === 'background' || !this.#events.has(type)) return
     const decoded = decodeIfValid(untypedMessage, bytes, type)
     if (decoded !== null) this.#events.emit(type, { from, message: decoded.value })
   }

@@ -220,7 +220,7 @@ describe('with simulated time', () => {
       const { send } = await connect(eve)
       const record = { author: bob, topic: 'forged', version: 1, value: new Uint8Array(), signature: new Uint8Array() }
       const bytes = encodeWithSchema(recordsMessage, { type: 'record', record })
-      await send(...times(20, (): RoomMessage => ({ type: 'message', channel: recordsChannelName, bytes })))
+      await send(...times(20, (): RoomMessage => ({ type: 'background', channel: recordsChannelName, bytes })))
       expect(verify).toHaveBeenCalledTimes(20)
       await send(message())
       expect(pauses.at(-1)).toEqual({ peer: eve, ms: expect.closeTo(1000, -2) })
@@ -257,7 +257,7 @@ describe('with simulated time', () => {
     const { send } = await connect(eve)
     const bytes = encodeWithSchema(recordsMessage, { type: 'want', names: [{ author: ann.self, topic: 'large' }] })
     const fetchRecord = async () => {
-      await send({ type: 'message', channel: recordsChannelName, bytes })
+      await send({ type: 'background', channel: recordsChannelName, bytes })
       await send({ type: 'cancel', call: 1 })
     }
     await fetchRecord()

@@ -3,8 +3,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { bytesOf, int, text } from '../../../../src/engine/core/schema.ts'
+import { decodeOrNull } from '../../../../src/network/encoding/schema-codec.ts'
+import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import { reconcileIntervalMs } from '../../../../src/network/records/replication.ts'
+import { reconcileIntervalMs, recordsMessage } from '../../../../src/network/records/replication.ts'
 import { absentBytesMax, RecordStore, recordBytesMax } from '../../../../src/network/records/store.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { delayed } from '../network-adapters/delayed-adapter.ts'
@@ -91,6 +93,24 @@ it('spreads hop by hop along a chain of links', async () => {
   await settle()
   expect(peers[3]!.room.peers.has(ann)).toBe(false)
   expect(peers[3]!.records.get(ann)).toBe('hello')
+})
+
+it('does not announce a record to the neighbors that announced it', async () => {
+  motto(ann).records.publish('hello')
+  motto(bob)
+  await settle()
+  const inner = network.adapter(cleo)
+  const sent: string[] = []
+  const newcomer = motto(cleo, {
+    ...inner,
+    send(to, bytes) {
+      const frame = decodeOrNull(roomMessage, bytes, 'room')
+      if (frame?.type === 'background') sent.push(decodeOrNull(recordsMessage, frame.bytes, 'records')!.type)
+      return inner.send(to, bytes)
+    },
+  })
+  await settle()
+  expect([newcomer.records.get(ann), sent]).toEqual(['hello', ['want']])
 })
 
 it('coalesces a burst of changes', async () => {
