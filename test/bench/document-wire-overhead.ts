@@ -12,7 +12,7 @@ import type { NetworkAdapter } from '../../src/network/network-adapters/network-
 import { Room } from '../../src/network/room/room.ts'
 import { compactUpdatesChannelName } from '../../src/services/documents/network/messages.ts'
 import { openDocument } from '../../src/services/documents/open-document.ts'
-import { batchIntervalMs } from '../../src/services/documents/sync/update-batcher.ts'
+import { batchIntervalMs } from '../../src/services/documents/sync/overlay.ts'
 
 const path = join(import.meta.dirname, '../../../shared/ground-truth/editing-traces/automerge-paper.json.gz')
 /** Sampled across the whole trace, because clocks get longer as the document grows. */

@@ -10,6 +10,7 @@ const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   mining: async () => (await import('./mining.ts')).miningBench(),
   lab: async () => (await import('./lab.ts')).labBench(),
   documents: async () => (await import('./documents.ts')).documentsBench(),
+  'document-traffic': async () => (await import('./document-traffic.ts')).documentTrafficBench(process.argv.slice(3)),
   notes: async () => (await import('./notes.ts')).notesBench(process.argv.slice(3)),
   swarm: async () => (await import('./swarm.ts')).swarmBench(process.argv.slice(3)),
   network: async () => (await import('./network/main.ts')).networkBench(process.argv.slice(3)),

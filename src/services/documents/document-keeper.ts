@@ -5,7 +5,8 @@ import { toHex } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import type { Room } from '../../network/room/room.ts'
-import { documentMuxOf, openDocumentsPerPeerMax } from './network/document-mux.ts'
+import { openDocumentsPerPeerMax } from './limits.ts'
+import { documentMuxOf } from './network/document-mux.ts'
 import { openAlwaysOnDocument } from './open-document.ts'
 import type { SharedDocument } from './public-types.ts'
 import { type DocumentIdentity, documentIdOf, PermissionError, type WritePermit } from './write-permission.ts'
@@ -33,13 +34,14 @@ export class DocumentKeeper {
   readonly #open = new Map<string, KeptDocument>()
   /** Pairs of a member and a document. Asking each member separately keeps a silent one from blocking the document. */
   readonly #identifying = new Map<string, Promise<void>>()
-  readonly #stopSweeping = startInterval(idleDocumentTimeoutMs, () => this.#closeIdle())
+  readonly #stopSweeping = startInterval(idleDocumentTimeoutMs, () => this.#sweep())
   #isClosed = false
 
   constructor(room: Room, options: DocumentKeeperOptions) {
     this.#room = room
     this.#options = options
     documentMuxOf(room).onUnknownDocument = (from, id) => this.#identifyOnce(from, id)
+    documentMuxOf(room).listings.readAll()
   }
 
   /** Opens a document until `close` is called. */
@@ -108,8 +110,9 @@ export class DocumentKeeper {
       .sort(([, a], [, b]) => a.usedMs - b.usedMs)
   }
 
-  #closeIdle(): void {
+  #sweep(): void {
     this.#evict(this.#idle().filter(([, { usedMs }]) => performance.now() - usedMs >= idleDocumentTimeoutMs))
+    documentMuxOf(this.#room).listings.readAll() // Retries the documents that we could not identify or had no place for.
   }
 
   #evict(documents: readonly [string, KeptDocument][]): void {

@@ -1,6 +1,7 @@
 // Size limits and timing of shared documents.
 
 export const documentNameLengthMax = 256
+export const openDocumentsPerPeerMax = 128
 /** Enough for a book of a million words with its editing history. */
 export const documentBytesMax = 67_108_864
 /** An object takes about 250 bytes of memory in yjs. The same book has a third of this number. */
@@ -31,8 +32,6 @@ export const waitingUpdatesMax = 64
 /** After this long without edits, all peers should have the same state, so they compare digests. */
 export const quietPeriodMs = 1000
 export const documentHeartbeatIntervalMs = 30_000
-/** Gossip can lose a `closed` message, so in a large room, a peer that misses this many heartbeats has closed the document. */
-export const missedHeartbeatsMax = 3
 /**
  * How long a download from an unreachable writer may hold up a reachable one. When our own link fails or recovers, its peers
  * change within this time of each other, and switching would only discard what has arrived.

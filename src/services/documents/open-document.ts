@@ -113,8 +113,8 @@ class OpenDocument implements SharedDocument {
     const channel = this.#channel ?? offlineChannel
     this.#awarenessSync = new AwarenessSync({
       doc,
-      reply: (to, message) => channel.reply(to, message),
-      multicast: message => this.#synchronizer.multicast(message),
+      send: (to, bytes) => channel.send(to, { type: 'awareness', bytes }),
+      share: bytes => this.#synchronizer.shareAwareness(bytes),
       mayWrite: peer => this.#mayPeerWrite(peer),
       onMisbehavingPeer,
     })
@@ -248,6 +248,13 @@ class OpenDocument implements SharedDocument {
 
   #channelListener(): DocumentChannelListener {
     return {
+      listing: () =>
+        this.#synchronizer.isActive ? { ...this.#synchronizer.role, awareness: this.#awarenessSync.ownUpdate } : null,
+      onListed: (member, { awareness, ...role }) => {
+        if (!this.#synchronizer.isActive) return
+        this.#synchronizer.handleListed(member, role)
+        if (awareness.length > 0) this.#awarenessSync.handleUpdate(member, awareness)
+      },
       onPeerReachable: peer => this.#synchronizer.handlePeerReachable(peer),
       onPeerUnreachable: peer => this.#synchronizer.handlePeerUnreachable(peer),
       onPeerLeft: peer => {
@@ -303,10 +310,13 @@ class OpenDocument implements SharedDocument {
 const offlineChannel: DocumentSender = {
   isLinked: () => false,
   isReachable: () => false,
-  isReliable: () => false,
-  multicast() {},
+  isLargeRoom: false,
+  send() {},
+  sendCompactUpdate() {},
+  sendToLinked() {},
   broadcast() {},
-  reply() {},
+  updateListing() {},
+  readListings() {},
   request: async () => null,
   requestSave: async () => null,
   requestLastSaves: async () => {},

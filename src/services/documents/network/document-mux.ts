@@ -1,15 +1,15 @@
-// Shares a room's channels among its open documents, and picks the route of each message.
+// Shares a room's channels among its open documents, and tells them which members have a link to us.
 
 import { toHex } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
 import { randomInteger } from '../../../network/identity/random-id.ts'
 import type { RequestOptions } from '../../../network/messaging/request-response.ts'
 import type { Channel } from '../../../network/messaging/typed-channel.ts'
 import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
-import type { Room } from '../../../network/room/room.ts'
-import { canReach, reachablePeers, watchReachability, whileReachable } from '../../reachability.ts'
-import { drainTimeoutMs } from '../limits.ts'
+import type { Room, RoomPeer } from '../../../network/room/room.ts'
+import { canReach, whileReachable } from '../../reachability.ts'
+import { drainTimeoutMs, openDocumentsPerPeerMax } from '../limits.ts'
+import { Listings } from './listings.ts'
 import {
   type AlwaysOnRequest,
   type AlwaysOnResponse,
@@ -25,7 +25,9 @@ import {
   type DocumentResponse,
   documentResponse,
   documentsChannelName,
+  isBackground,
   isTransient,
+  type ListedDocument,
   type MuxedMessage,
   type MuxedRequest,
   muxedMessage,
@@ -34,12 +36,12 @@ import {
   type SaveResult,
 } from './messages.ts'
 
-export const openDocumentsPerPeerMax = 128
-/** Replies to peers that we have no link to are collected for this long, so that one broadcast answers them all. */
-const replyDelayMs = 100
-
 export interface DocumentChannelListener {
-  /** The peer joined the room or answers again, so it may not have our latest heartbeat. */
+  /** How to list this document for members that have no link to us. Null until it has loaded. */
+  listing(): Omit<ListedDocument, 'document'> | null
+  /** The member's listing includes this document. */
+  onListed(member: PeerId, listed: ListedDocument): void
+  /** The peer joined the room or answers again, or a link to it has opened or closed. */
   onPeerReachable(peer: PeerId): void
   onPeerUnreachable(peer: PeerId): void
   onPeerLeft(peer: PeerId): void
@@ -53,10 +55,13 @@ export type DocumentSender = Pick<
   DocumentChannel,
   | 'isLinked'
   | 'isReachable'
-  | 'isReliable'
-  | 'multicast'
+  | 'isLargeRoom'
+  | 'send'
+  | 'sendCompactUpdate'
+  | 'sendToLinked'
   | 'broadcast'
-  | 'reply'
+  | 'updateListing'
+  | 'readListings'
   | 'request'
   | 'requestSave'
   | 'requestLastSaves'
@@ -76,6 +81,9 @@ class DocumentMux {
   readonly messages: Channel<MuxedRequest, DocumentResponse, MuxedMessage>
   readonly updates: Channel<never, never, CompactUpdate>
   readonly alwaysOn: Channel<AlwaysOnRequest, AlwaysOnResponse, never>
+  readonly listings: Listings
+  /** The members as the documents last heard of them, so that a link is greeted before anything else is sent over it. */
+  readonly members: Map<PeerId, RoomPeer>
   readonly documents = new Map<string, DocumentChannel>()
   /** Documents that were opened again while they were still delivering their edits. */
   readonly replaced = new Set<DocumentChannel>()
@@ -89,10 +97,17 @@ class DocumentMux {
 
   constructor(room: Room) {
     this.room = room
+    this.members = new Map(room.peers)
+    this.listings = new Listings({
+      room,
+      ownDocuments: () => [...this.documents.values()].flatMap(channel => channel.listed ?? []),
+      onListing: (member, documents) => this.#handleListing(member, documents),
+    })
     this.messages = room.channel(documentsChannelName, {
       message: muxedMessage,
       request: muxedRequest,
       response: documentResponse,
+      isBackground,
       isTransient,
     })
     this.updates = room.channel(compactUpdatesChannelName, { message: compactUpdate })
@@ -111,13 +126,14 @@ class DocumentMux {
         const document = [...this.documents.values()].find(({ peerAliases }) => peerAliases.get(from) === alias)
         document?.listener.onMessage(from, { type: 'update', bytes })
       }),
+      room.on('peer-join', peer => this.#followMember(peer)),
+      room.on('peer-change', peer => this.#followMember(peer)),
       room.on('peer-leave', ({ id }) => {
+        this.members.delete(id)
         for (const { peerAliases } of this.documents.values()) peerAliases.delete(id)
         this.#notify(listener => listener.onPeerLeft(id))
       }),
-      watchReachability(room, (id, isReachable) =>
-        this.#notify(listener => (isReachable ? listener.onPeerReachable(id) : listener.onPeerUnreachable(id))),
-      ),
+      () => this.listings.close(),
     ]
     room.onLeave(() => {
       for (const stop of unsubscribes) stop()
@@ -155,10 +171,33 @@ class DocumentMux {
     channel?.listener.onMessage(from, message)
   }
 
+  #followMember(member: RoomPeer): void {
+    const { id, isReachable } = member
+    const before = this.members.get(id)
+    this.members.set(id, member)
+    if (before?.isReachable === isReachable && hasLink(before) === hasLink(member)) return
+    this.#notify(listener => (isReachable ? listener.onPeerReachable(id) : listener.onPeerUnreachable(id)))
+    if (before?.isReachable !== true) this.listings.read(id)
+    this.listings.update()
+  }
+
+  #handleListing(member: PeerId, documents: readonly ListedDocument[]): void {
+    const byKey = new Map(documents.map(listed => [toHex(listed.document), listed]))
+    for (const [key, { document }] of byKey)
+      if (!this.documents.has(key)) void this.onUnknownDocument?.(member, document)
+    for (const { key, listener } of [...this.documents.values()]) {
+      const listed = byKey.get(key)
+      if (listed === undefined) listener.onMessage(member, { type: 'closed' })
+      else listener.onListed(member, listed)
+    }
+  }
+
   #notify(notify: (listener: DocumentChannelListener) => void): void {
     for (const { listener } of [...this.documents.values()]) notify(listener)
   }
 }
+
+const hasLink = (member: RoomPeer | undefined): boolean => (member?.route ?? viaOtherPeers) !== viaOtherPeers
 
 /** One document's connection to the room. */
 export class DocumentChannel {
@@ -170,7 +209,6 @@ export class DocumentChannel {
   isClosing = false
   readonly #mux: DocumentMux
   readonly #address: { readonly document: Uint8Array; readonly alias: number }
-  readonly #delayedReplies = new Map<DocumentMessage['type'], DocumentMessage>()
 
   constructor(mux: DocumentMux, document: Uint8Array, alias: number, listener: DocumentChannelListener) {
     this.#mux = mux
@@ -179,50 +217,51 @@ export class DocumentChannel {
     this.listener = listener
   }
 
+  get listed(): ListedDocument | null {
+    const listing = this.listener.listing()
+    return listing && { document: this.#address.document, ...listing }
+  }
+
   /** Whether sending to this peer needs no new connection. */
-  isLinked(peer: PeerId, peers = this.#mux.room.peers): boolean {
-    return (peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
+  isLinked(peer: PeerId): boolean {
+    return hasLink(this.#mux.members.get(peer))
   }
 
   isReachable(peer: PeerId): boolean {
     return canReach(this.#mux.room, peer)
   }
 
-  /** Whether this peer's broadcasts reach us through its session, rather than by gossip. */
-  isReliable(peer: PeerId): boolean {
-    return this.#mux.room.peers.size <= fullMeshNeighborsMax && this.isLinked(peer)
+  /** Whether other members may lack a link to each other, even if we have one to all of them. */
+  get isLargeRoom(): boolean {
+    return this.#mux.members.size > fullMeshNeighborsMax
   }
 
-  /** Sends to these peers. If that takes a broadcast, everyone else receives the message too. */
-  multicast(to: readonly PeerId[], message: DocumentMessage): void {
-    const { room, messages, updates } = this.#mux
-    if (to.length === 0) return
-    const muxed = { ...this.#address, message }
-    const { peers } = room
-    // Even if we have links to many peers, sending over all of them would keep them open in a large room.
-    if (to.length > fullMeshNeighborsMax || !to.every(peer => this.isLinked(peer, peers)))
-      return void messages.broadcast(muxed)
-    for (const peer of to) {
-      if (message.type === 'update') void updates.send(peer, { alias: muxed.alias, bytes: message.bytes })
-      else void messages.send(peer, muxed)
-    }
+  /** Only a `link` message opens a link or keeps it open. The others are dropped if there is none. */
+  send(to: PeerId, message: DocumentMessage): void {
+    void this.#mux.messages.send(to, { ...this.#address, message })
   }
 
-  /** Sends to every member of the room, whether or not it has the document open. */
+  /** Keeps the link open. */
+  sendCompactUpdate(to: PeerId, bytes: Uint8Array): void {
+    void this.#mux.updates.send(to, { alias: this.#address.alias, bytes })
+  }
+
+  /** Sends to every member that has a link to us, whether or not it has the document open. */
+  sendToLinked(message: DocumentMessage): void {
+    for (const member of this.#linkedMembers()) this.send(member, message)
+  }
+
+  /** In a large room, every member verifies and forwards a broadcast, so this is the last resort. */
   broadcast(message: DocumentMessage): void {
-    this.#delayedReplies.delete(message.type) // It is out of date now.
-    this.multicast([...this.#mux.room.peers.keys()], message)
+    void this.#mux.messages.broadcast({ ...this.#address, message })
   }
 
-  /** Sends to one peer without opening a connection to it. */
-  reply(to: PeerId, message: DocumentMessage): void {
-    if (this.isLinked(to)) return this.multicast([to], message)
-    if (this.#delayedReplies.size === 0) {
-      startTimeout(replyDelayMs, () => {
-        for (const latest of [...this.#delayedReplies.values()]) this.broadcast(latest)
-      })
-    }
-    this.#delayedReplies.set(message.type, message)
+  updateListing(): void {
+    this.#mux.listings.update()
+  }
+
+  readListings(): void {
+    this.#mux.listings.readAll()
   }
 
   /** Opens a connection if there is none. Resolves to null if the request fails. */
@@ -241,7 +280,7 @@ export class DocumentChannel {
   /** Asks these peers, and optionally every linked one. Resolves once each has answered, timed out or become unreachable. */
   async requestLastSaves(peers: readonly PeerId[], includesLinked: boolean, request: SaveRequest): Promise<void> {
     const { room } = this.#mux
-    const linked = includesLinked ? reachablePeers(room).filter(peer => this.isLinked(peer)) : []
+    const linked = includesLinked ? this.#linkedMembers().filter(peer => this.isReachable(peer)) : []
     const ask = (peer: PeerId) =>
       whileReachable(room, peer, signal => this.requestSave(peer, request, { timeoutMs: drainTimeoutMs, signal }))
     await Promise.all([...new Set([...peers, ...linked])].map(ask))
@@ -258,7 +297,11 @@ export class DocumentChannel {
   closeNow(): void {
     if (this.#mux.documents.get(this.key) !== this) return
     this.#mux.documents.delete(this.key)
-    this.#delayedReplies.clear()
-    this.broadcast({ type: 'closed' })
+    this.sendToLinked({ type: 'closed' })
+    this.updateListing()
+  }
+
+  #linkedMembers(): PeerId[] {
+    return [...this.#mux.members.values()].filter(hasLink).map(({ id }) => id)
   }
 }

@@ -7,6 +7,7 @@ import {
   enumOf,
   type Infer,
   intBetween,
+  list,
   nullable,
   record,
   type Schema,
@@ -14,13 +15,14 @@ import {
   uint,
   variantOf,
 } from '../../../engine/core/schema.ts'
-import { payloadBytesMax } from '../../../network/messaging/messages.ts'
-import { diffPageBytesMax, documentNameLengthMax, stateVectorBytesMax } from '../limits.ts'
+import { payloadBytesMax, session } from '../../../network/messaging/messages.ts'
+import { diffPageBytesMax, documentNameLengthMax, openDocumentsPerPeerMax, stateVectorBytesMax } from '../limits.ts'
 
 /** Every keystroke carries one of these names, so they are one byte long. No application would choose them. */
 export const documentsChannelName = '\x01'
 export const compactUpdatesChannelName = '\x02'
 export const alwaysOnChannelName = '\x03'
+export const listingsTopic = '\x01'
 
 /** The largest update that fits in one message. Peers fetch a larger one. */
 export const updateBytesMax = payloadBytesMax - 1024
@@ -37,19 +39,23 @@ const writerProofSchema = record({
 })
 export type WriterProof = Infer<typeof writerProofSchema>
 
+/** In what capacity a peer has a document open. An always-on peer answers `save` requests. */
+const roleFields = { writerProof: nullable(writerProofSchema), isAlwaysOn: bool }
+export type DocumentRole = { readonly writerProof: WriterProof | null; readonly isAlwaysOn: boolean }
+
 const documentMessage = variantOf({
-  /** A yjs update. */
+  /** A yjs update that the sender has sent to every peer. */
   update: { bytes: bytesOf(updateBytesMax) },
+  /** A yjs update for writers to pass on. A merge holds edits that some peer had missed, rather than ones that were just made. */
+  flood: { bytes: bytesOf(updateBytesMax), isMerge: bool },
   /** An awareness update, as y-protocols encodes it. */
   awareness: { bytes: bytesOf(awarenessBytesMax) },
   /** The sender has the document open, in this state. */
-  heartbeat: {
-    stateDigest: bytesOf(stateDigestBytesMax),
-    expectsReply: bool,
-    writerProof: nullable(writerProofSchema),
-    /** The sender answers `save` requests. */
-    isAlwaysOn: bool,
-  },
+  heartbeat: { stateDigest: bytesOf(stateDigestBytesMax), expectsReply: bool, ...roleFields },
+  /** Broadcast for readers that get no heartbeats. It can arrive after `closed`, so it does not say that the document is open. */
+  digest: { stateDigest: bytesOf(stateDigestBytesMax) },
+  /** Opens a link or keeps it open. The receiver replies with a heartbeat. */
+  link: {},
   closed: {},
 })
 export type DocumentMessage = Infer<typeof documentMessage>
@@ -75,7 +81,21 @@ export type MuxedMessage = Infer<typeof muxedMessage>
 
 /** Peers exchange these again when they become reachable. A greeting is kept, because later edits need its writer proof. */
 export const isTransient = ({ message }: MuxedMessage): boolean =>
-  message.type === 'awareness' || (message.type === 'heartbeat' && !message.expectsReply)
+  message.type === 'heartbeat' ? !message.expectsReply : ['awareness', 'digest', 'link'].includes(message.type)
+
+/** If these kept their links open, a large room would never close any. */
+export const isBackground = ({ message }: MuxedMessage): boolean => message.type !== 'link'
+
+/** The documents that one page load has open. `awareness` is empty if it did not fit in the record. */
+export const listing = record({
+  session,
+  documents: list(
+    record({ document: documentId, ...roleFields, awareness: bytesOf(awarenessBytesMax) }),
+    openDocumentsPerPeerMax,
+  ),
+})
+export type Listing = Infer<typeof listing>
+export type ListedDocument = Listing['documents'][number]
 
 export const muxedRequest = record({ document: documentId, request: documentRequest })
 export type MuxedRequest = Infer<typeof muxedRequest>

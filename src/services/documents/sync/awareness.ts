@@ -1,31 +1,37 @@
 // Presence, using the awareness protocol from y-protocols. Unlike in y-protocols, a peer can report only its own state, and that state
-// is removed as soon as the peer leaves.
+// lasts exactly as long as the peer has the document open. It neither expires nor has to be renewed.
 
-import { Awareness, encodeAwarenessUpdate, outdatedTimeout, removeAwarenessStates } from 'y-protocols/awareness'
+import { Awareness, encodeAwarenessUpdate, removeAwarenessStates } from 'y-protocols/awareness'
 import type { Doc } from 'yjs'
 import { ByteReader } from '../../../engine/core/byte-reader-writer.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { callIsolated } from '../../../network/async/throw-later.ts'
-import { startInterval } from '../../../network/async/unthrottled-timers.ts'
 import { parseUntrustedJson } from '../../../network/encoding/untrusted-json.ts'
 import { Throttle } from '../../../network/limits/throttle.ts'
 import { nestingDepthMax } from '../limits.ts'
-import { awarenessBytesMax, type DocumentMessage } from '../network/messages.ts'
+import { awarenessBytesMax } from '../network/messages.ts'
 
 /** Every change makes editors redraw, so changes within this time are shown together. */
 const presenceIntervalMs = 50
 
 export interface AwarenessSyncOptions {
   readonly doc: Doc
-  readonly reply: (to: PeerId, message: DocumentMessage) => void
-  /** Sends a message to all peers that have the document open. */
-  readonly multicast: (message: DocumentMessage) => void
+  readonly send: (to: PeerId, update: Uint8Array) => void
+  /** Tells all peers that have the document open. */
+  readonly share: (update: Uint8Array) => void
   readonly mayWrite: (peer: PeerId) => boolean
   readonly onMisbehavingPeer: (peer: PeerId, reason: string) => void
 }
 
 type AwarenessChange = { readonly added: number[]; readonly updated: number[]; readonly removed: number[] }
 type AwarenessUpdate = { readonly client: number; readonly clock: number; readonly state: object | null }
+
+interface SharedState {
+  readonly state: ReturnType<Awareness['getLocalState']>
+  /** Identifies the client and its state, which the page may later mutate in place. */
+  readonly key: string
+  readonly update: Uint8Array
+}
 
 export class AwarenessSync {
   readonly awareness: Awareness
@@ -35,19 +41,18 @@ export class AwarenessSync {
   readonly #changes = new Throttle<PeerId, AwarenessUpdate>(presenceIntervalMs, (update, from) =>
     this.#applyRemoteState(from, update),
   )
-  readonly #stopRenewing: () => void
-  /** Restored if the page sets a state that is too large. */
-  #sentState: ReturnType<Awareness['getLocalState']> = {}
+  /** Its `state` is restored if the page sets one that is too large. */
+  #shared: SharedState
 
   constructor(options: AwarenessSyncOptions) {
     this.#options = options
     this.awareness = new Awareness(options.doc)
     this.awareness.on('update', (change: AwarenessChange, origin: unknown) => this.#onAwarenessUpdate(change, origin))
-    // Browsers throttle the timer in y-protocols to once a minute in hidden tabs, by which time peers have expired our state.
-    this.#stopRenewing = startInterval(outdatedTimeout / 2, () => {
-      const state = this.awareness.getLocalState()
-      if (state !== null) this.awareness.setLocalState(state)
-    })
+    this.#shared = this.#ownState()
+  }
+
+  get ownUpdate(): Uint8Array {
+    return this.#shared.update
   }
 
   /** The peer with this awareness client id. */
@@ -56,7 +61,7 @@ export class AwarenessSync {
   }
 
   sendOwnStateTo(peer: PeerId): void {
-    this.#options.reply(peer, this.#ownState())
+    this.#options.send(peer, this.ownUpdate)
   }
 
   handleUpdate(from: PeerId, bytes: Uint8Array): void {
@@ -80,7 +85,6 @@ export class AwarenessSync {
 
   close(): void {
     this.#changes.clear()
-    this.#stopRenewing()
     this.awareness.states.clear() // Otherwise a listener that throws on a peer's state would interrupt `destroy`.
     this.awareness.destroy()
   }
@@ -106,17 +110,20 @@ export class AwarenessSync {
     if (origin !== 'local') return
     const isOwn = [...added, ...updated, ...removed].includes(this.awareness.clientID)
     if (!isOwn) return
-    const message = this.#ownState()
-    if (message.bytes.length > awarenessBytesMax) {
-      this.awareness.setLocalState(this.#sentState)
-      throw new RangeError(`awareness: expected at most ${awarenessBytesMax} bytes, got ${message.bytes.length}`)
+    const own = this.#ownState()
+    if (own.key === this.#shared.key) return // y-protocols renews the state every 15 seconds.
+    if (own.update.length > awarenessBytesMax) {
+      this.awareness.setLocalState(this.#shared.state)
+      throw new RangeError(`awareness: expected at most ${awarenessBytesMax} bytes, got ${own.update.length}`)
     }
-    this.#sentState = this.awareness.getLocalState()
-    this.#options.multicast(message)
+    this.#shared = own
+    this.#options.share(own.update)
   }
 
-  #ownState(): Extract<DocumentMessage, { readonly type: 'awareness' }> {
-    return { type: 'awareness', bytes: encodeAwarenessUpdate(this.awareness, [this.awareness.clientID]) }
+  #ownState(): SharedState {
+    const { clientID } = this.awareness
+    const state = this.awareness.getLocalState()
+    return { state, key: JSON.stringify([clientID, state]), update: encodeAwarenessUpdate(this.awareness, [clientID]) }
   }
 }
 
@@ -124,9 +131,9 @@ export class AwarenessSync {
 function applyAwarenessUpdate(awareness: Awareness, { client, clock, state }: AwarenessUpdate, origin: PeerId): void {
   const { states, meta } = awareness
   const previous = states.get(client) ?? null
-  const knownClock = meta.get(client)?.clock ?? 0
+  const knownClock = meta.get(client)?.clock ?? -1
   if (clock < knownClock || (clock === knownClock && state !== null)) return
-  meta.set(client, { clock, lastUpdated: Date.now() })
+  meta.set(client, { clock, lastUpdated: Number.POSITIVE_INFINITY })
   if (state === null && previous === null) return
   if (state === null) states.delete(client)
   else states.set(client, state)

@@ -23,6 +23,7 @@ interface ReceivedUpdate {
   readonly from: PeerId
   readonly update: Uint8Array
   readonly summary: UpdateSummary
+  readonly kind: UpdateKind
 }
 
 export class IncomingUpdates {
@@ -43,7 +44,8 @@ export class IncomingUpdates {
     })
   }
 
-  receiveEdit(from: PeerId, update: Uint8Array): void {
+  /** `kind` is `diff` for a diff that the sender passes on. */
+  receiveEdit(from: PeerId, update: Uint8Array, kind: 'edit' | 'diff'): void {
     const { updates, onRejected, onMisbehavingPeer } = this.#options
     let summary: UpdateSummary
     try {
@@ -52,8 +54,8 @@ export class IncomingUpdates {
       const isHonest = error instanceof OversizedUpdate || error instanceof UnsupportedUpdate
       return isHonest ? onRejected(from, rejectionFor(error)) : onMisbehavingPeer(from, (error as Error).message)
     }
-    if (!updates.canApply(summary)) return this.#wait({ from, update, summary })
-    this.#applyEdit({ from, update, summary })
+    if (!updates.canApply(summary)) return this.#wait({ from, update, summary, kind })
+    this.#applyEdit({ from, update, summary, kind })
     this.#applyWaiting()
   }
 
@@ -67,7 +69,12 @@ export class IncomingUpdates {
       return rejectionFor(error)
     }
     if (!updates.canApply(summary)) return 'incompatible'
-    const result = this.#apply({ from, update, summary }, updates.doc.store.clients.size === 0 ? 'firstDiff' : 'diff')
+    const result = this.#apply({
+      from,
+      update,
+      summary,
+      kind: updates.doc.store.clients.size === 0 ? 'firstDiff' : 'diff',
+    })
     this.#applyWaiting()
     return result
   }
@@ -78,13 +85,13 @@ export class IncomingUpdates {
     this.#waiting.clear()
   }
 
-  #apply({ from, update, summary }: ReceivedUpdate, kind: UpdateKind): 'applied' | Rejection {
+  #apply({ from, update, summary, kind }: ReceivedUpdate): 'applied' | Rejection {
     if (!this.#size.fits(summary, kind)) return 'too-large'
     return this.#options.updates.applyRemote(update, from, kind !== 'edit') ? 'applied' : 'incompatible'
   }
 
   #applyEdit(edit: ReceivedUpdate): void {
-    const result = this.#apply(edit, 'edit')
+    const result = this.#apply(edit)
     if (result !== 'applied') this.#options.onRejected(edit.from, result)
   }
 

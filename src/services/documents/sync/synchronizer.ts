@@ -1,5 +1,5 @@
-// Keeps one document in sync with the peers that have it open. Each peer sends its own edits to the others. Heartbeats carry a digest
-// of the sender's state, and a peer that sees a different digest fetches the edits it lacks.
+// Keeps one document in sync with the peers that have it open. The overlay carries edits as they are made. Linked peers exchange
+// heartbeats with a digest of their state, and a peer that sees a different digest fetches the edits it lacks.
 
 import { diffUpdate, encodeStateVector } from 'yjs'
 import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
@@ -9,22 +9,16 @@ import { backoffMs } from '../../../network/async/backoff.ts'
 import { sleep, waitAtMost } from '../../../network/async/sleep.ts'
 import { startInterval, startTimeout } from '../../../network/async/unthrottled-timers.ts'
 import { randomElement } from '../../../network/identity/random-id.ts'
-import {
-  documentHeartbeatIntervalMs,
-  drainTimeoutMs,
-  failoverDelayMs,
-  missedHeartbeatsMax,
-  quietPeriodMs,
-} from '../limits.ts'
+import { documentHeartbeatIntervalMs, drainTimeoutMs, failoverDelayMs, quietPeriodMs } from '../limits.ts'
 import type { DocumentSender } from '../network/document-mux.ts'
-import {
-  type DocumentMessage,
-  type DocumentRequest,
-  type DocumentResponse,
-  type SaveRequest,
-  type SaveResult,
-  updateBytesMax,
-  type WriterProof,
+import type {
+  DocumentMessage,
+  DocumentRequest,
+  DocumentResponse,
+  DocumentRole,
+  SaveRequest,
+  SaveResult,
+  WriterProof,
 } from '../network/messages.ts'
 import type { DocumentEvents, DocumentStatus, DocumentWarning } from '../public-types.ts'
 import { AlwaysOnSaves } from './always-on-saves.ts'
@@ -32,7 +26,7 @@ import { DiffPages, downloadDiff, knownPartOf } from './diff-transfer.ts'
 import { isTooLargeToShare } from './document-size.ts'
 import { EncodedStateCache, emptyStateDigest } from './encoded-state-cache.ts'
 import { IncomingUpdates, type Rejection } from './incoming-updates.ts'
-import { UpdateBatcher } from './update-batcher.ts'
+import { Overlay } from './overlay.ts'
 import type { DocumentUpdates } from './update-origins.ts'
 
 const fetchBackoff = { firstMs: 1000, maxMs: 30_000 } as const
@@ -53,7 +47,7 @@ export interface DocumentSynchronizerOptions {
   readonly charge: <Result>(peer: PeerId, work: () => Result) => Promise<Result>
   /** `sync`, `progress`, `alwaysOn` or `peers` may have changed. */
   readonly onStatusChange: () => void
-  /** The peer has just opened the document, has just found us, or is reachable again. */
+  /** A linked peer has just opened the document, has just found us, or is reachable again. */
   readonly onPeerFound: (peer: PeerId) => void
   readonly onTransfer: (transfer: DocumentEvents['transfer']) => void
   readonly onWarning: (warning: DocumentWarning) => void
@@ -64,11 +58,12 @@ export interface DocumentSynchronizerOptions {
 class DocumentPeer {
   readonly id: PeerId
   isWriter = false
-  isReachable = true
-  lastHeardMs = 0
+  isReachable: boolean
+  /** False as long as we know it only from its listing. */
+  hasSentDigest = false
   /** From its latest heartbeat. Null if we have since learned that it has edits we lack. */
   digest: string | null = null
-  /** Its digest when we last fetched from it. There is nothing more to fetch until that changes. */
+  /** Its digest when we last had all of its edits. There is nothing more to fetch until that changes. */
   fetchedDigest: string | null = null
   /** Whether we have had all of its edits at least once. */
   hasSynced = false
@@ -76,6 +71,8 @@ class DocumentPeer {
   hasOurEdits = false
   /** Consecutive fetches or updates that we could not complete or apply. */
   failures = 0
+  /** Whether it relied on others to pass on its latest update. */
+  isFlooding = false
   hasWarned = false
   /** A fetch that is waiting for its turn. */
   queuedFetch: Promise<void> | null = null
@@ -83,8 +80,9 @@ class DocumentPeer {
   /** The number of `save` requests for which we are fetching its edits. */
   saveCount = 0
 
-  constructor(id: PeerId) {
+  constructor(id: PeerId, isReachable: boolean) {
     this.id = id
+    this.isReachable = isReachable
   }
 }
 
@@ -100,7 +98,7 @@ export class DocumentSynchronizer {
   readonly #options: DocumentSynchronizerOptions
   readonly #encoded: EncodedStateCache
   readonly #incoming: IncomingUpdates
-  readonly #batcher = new UpdateBatcher(update => this.#sendUpdate(update))
+  readonly #overlay: Overlay
   readonly #pages = new DiffPages()
   readonly #saves = new AlwaysOnSaves({
     requestSave: peer => this.#requestSave(peer),
@@ -116,6 +114,7 @@ export class DocumentSynchronizer {
   #currentDownload: Download | null = null
   #changedMs = Number.NEGATIVE_INFINITY
   #stopQuietTimer: (() => void) | null = null
+  #stopRecheckTimer: (() => void) | null = null
   /** The number of large edits that peers are still fetching. */
   #largeEditCount = 0
   /** What we serve while draining: edits made after closing, or after giving up the permit, must stay private. */
@@ -124,8 +123,16 @@ export class DocumentSynchronizer {
 
   constructor(options: DocumentSynchronizerOptions) {
     this.#options = options
-    const { updates } = options
+    const { self, updates, channel, canWrite } = options
     this.#encoded = new EncodedStateCache(updates.doc)
+    this.#overlay = new Overlay({
+      self,
+      channel,
+      peers: this.peers,
+      canWrite,
+      onSent: (to, update) => this.#reportSent(to, 'update', update),
+      onTooLarge: peers => void this.#askToCatchUp(peers),
+    })
     this.#incoming = new IncomingUpdates({
       updates,
       onMissing: peer => void this.#fetchMissing(peer),
@@ -135,7 +142,7 @@ export class DocumentSynchronizer {
     this.#unsubscribes = [
       updates.listen({
         onLocalUpdate: update => this.#onLocalUpdate(update),
-        onIncomingUpdate: update => this.#onChange(update),
+        onIncomingUpdate: (update, from, isDiff) => this.#onIncomingUpdate(update, from, isDiff),
         onUnreportedChange: () => {
           this.#onChange(null)
           this.#saves.handleEdit()
@@ -150,8 +157,10 @@ export class DocumentSynchronizer {
     if (this.progress !== null) return 'syncing'
     const writers = this.#writers()
     if (writers.some(({ failures }) => failures > 0)) return 'syncing'
-    const isCaughtUp = writers.some(({ hasSynced }) => hasSynced) || writers.every(({ fetchCount }) => fetchCount === 0)
-    return isCaughtUp ? 'synced' : 'syncing'
+    if (writers.length === 0 || writers.some(({ hasSynced }) => hasSynced)) return 'synced'
+    const isEmpty =
+      writers.some(({ hasSentDigest }) => hasSentDigest) && writers.every(({ fetchCount }) => fetchCount === 0)
+    return isEmpty ? 'synced' : 'syncing'
   }
 
   get progress(): DocumentStatus['progress'] {
@@ -170,6 +179,10 @@ export class DocumentSynchronizer {
     return this.#isStarted && !this.#closed.signal.aborted
   }
 
+  get role(): DocumentRole {
+    return { writerProof: this.#options.writerProof(), isAlwaysOn: this.#options.isAlwaysOn }
+  }
+
   /** Call this once the stored document is loaded, so that we fetch only what it lacks. */
   start(): void {
     if (this.#isStarted || this.#closed.signal.aborted) return
@@ -178,33 +191,37 @@ export class DocumentSynchronizer {
     // The stored copy may hold edits that were made offline.
     if (canWrite() && !isAlwaysOn && this.#encoded.digest !== emptyStateDigest) this.#saves.handleEdit()
     this.#unsubscribes.push(startInterval(documentHeartbeatIntervalMs, () => this.#onHeartbeatTimer()))
-    this.broadcastHeartbeat(true)
-  }
-
-  broadcastHeartbeat(expectsReply: boolean): void {
-    if (this.isActive) this.#options.channel.broadcast(this.#heartbeat(expectsReply))
+    this.#greetEveryone()
+    this.#options.channel.readListings()
   }
 
   handlePermitChange(): void {
     if (this.#options.canWrite()) this.#saves.handleEdit() // Our copy may hold edits that we could not share before.
-    this.broadcastHeartbeat(true)
+    if (!this.isActive) return
+    this.#greetEveryone()
+    this.#overlay.keepLinked()
   }
 
-  /** Sends to every peer that has the document open. */
-  multicast(message: DocumentMessage): void {
-    this.#options.channel.multicast([...this.peers.keys()], message)
+  /** Peers that have no link to us find the new state in our listing, and then so can the others. */
+  shareAwareness(bytes: Uint8Array): void {
+    const { channel } = this.#options
+    if (!this.#overlay.isFullyLinked) return channel.updateListing()
+    for (const peer of this.peers.keys()) channel.send(peer, { type: 'awareness', bytes })
   }
 
   handlePeerReachable(id: PeerId): void {
-    const { channel, onPeerFound, onStatusChange } = this.#options
-    if (this.isActive) channel.reply(id, this.#heartbeat(true))
+    const { channel, onPeerFound } = this.#options
+    const isLinked = channel.isLinked(id)
+    if (this.isActive && isLinked) channel.send(id, this.#heartbeat(true))
     const peer = this.peers.get(id)
-    if (peer === undefined || peer.isReachable) return
-    peer.isReachable = true
-    onPeerFound(id)
-    if (peer.isWriter && this.#mayHaveNews(peer)) void this.#fetch(peer)
-    this.#scheduleFailover()
-    onStatusChange()
+    if (peer === undefined) return
+    if (!peer.isReachable) {
+      peer.isReachable = true
+      if (isLinked) onPeerFound(id)
+      if (peer.hasSentDigest) this.#fetchIfNeeded(peer)
+      this.#scheduleFailover()
+    }
+    this.#onPeersChange()
   }
 
   /** We keep sending it our edits, which the room delivers if it returns. */
@@ -214,7 +231,7 @@ export class DocumentSynchronizer {
     peer.isReachable = false
     this.#saves.remove(id)
     this.#scheduleFailover()
-    this.#options.onStatusChange()
+    this.#onPeersChange()
   }
 
   handlePeerLeft(peer: PeerId): void {
@@ -222,12 +239,25 @@ export class DocumentSynchronizer {
     this.#removePeer(peer)
   }
 
+  handleListed(member: PeerId, role: DocumentRole): void {
+    this.#setRole(member, role)
+    this.#options.onStatusChange()
+  }
+
   handleMessage(from: PeerId, message: DocumentMessage): void {
-    if (message.type === 'heartbeat') this.#handleHeartbeat(from, message)
-    else if (message.type === 'closed') this.#removePeer(from)
-    else if (message.type !== 'update') return
-    else if (this.#provenWriters.has(from)) this.#receiveUpdate(from, message.bytes)
-    else this.#warnOnce({ type: 'reader', peer: from })
+    switch (message.type) {
+      case 'heartbeat':
+        return this.#handleHeartbeat(from, message)
+      case 'digest':
+        return this.#handleDigest(from, message.stateDigest, false)
+      case 'link':
+        return this.#options.channel.send(from, this.#heartbeat(false))
+      case 'closed':
+        return this.#removePeer(from)
+      case 'update':
+      case 'flood':
+        return this.#receiveUpdate(from, message)
+    }
   }
 
   handleRequest(from: PeerId, request: DocumentRequest): DocumentResponse | Promise<DocumentResponse> {
@@ -257,9 +287,13 @@ export class DocumentSynchronizer {
     return await fetched.finally(() => peer.saveCount--)
   }
 
-  #receiveUpdate(from: PeerId, update: Uint8Array): void {
-    this.#incoming.receiveEdit(from, update)
-    this.#reportReceived(from, 'update', update)
+  #receiveUpdate(from: PeerId, message: Extract<DocumentMessage, { type: 'update' | 'flood' }>): void {
+    if (!this.#provenWriters.has(from)) return this.#warnOnce({ type: 'reader', peer: from })
+    const peer = this.peers.get(from)
+    if (peer !== undefined) peer.isFlooding = message.type === 'flood'
+    const isMerge = message.type === 'flood' && message.isMerge
+    this.#incoming.receiveEdit(from, message.bytes, isMerge ? 'diff' : 'edit')
+    this.#reportReceived(from, isMerge ? 'diff' : 'update', message.bytes)
   }
 
   #reportSent(to: PeerId, kind: 'update' | 'diff', { length }: Uint8Array): void {
@@ -272,11 +306,11 @@ export class DocumentSynchronizer {
 
   /** Sends the remaining edits. If peers are still fetching a large one, waits until they have everything up to now. */
   async drain(): Promise<void> {
-    this.#batcher.flush()
+    this.#overlay.flush()
     if (this.#largeEditCount === 0) return
     const state = this.#encoded.diffFor(encodeStateVector(new Map()))
     this.#finalState = state
-    await waitAtMost(drainTimeoutMs, this.#askPeersToCatchUp())
+    await waitAtMost(drainTimeoutMs, this.#askToCatchUp(this.#overlay.linkedPeers))
     if (this.#finalState === state) this.#finalState = null
   }
 
@@ -287,7 +321,7 @@ export class DocumentSynchronizer {
   async deliverEdits(): Promise<void> {
     const { channel, canWrite } = this.#options
     if (!canWrite()) return await this.drain()
-    this.#batcher.flush()
+    this.#overlay.flush()
     const { hasEdits, unconfirmedPeers } = this.#saves
     if (!hasEdits && unconfirmedPeers.length === 0) return
     try {
@@ -295,7 +329,13 @@ export class DocumentSynchronizer {
     } catch (error) {
       return this.#reportDamage(error as Error)
     }
-    await channel.requestLastSaves(unconfirmedPeers, hasEdits, this.#saveRequest())
+    const { successor } = this.#overlay
+    const needsLink = hasEdits && successor !== null && !this.#writers().some(({ id }) => channel.isLinked(id))
+    await channel.requestLastSaves(
+      [...unconfirmedPeers, ...(needsLink ? [successor] : [])],
+      hasEdits,
+      this.#saveRequest(),
+    )
     this.#finalState = null
   }
 
@@ -304,7 +344,9 @@ export class DocumentSynchronizer {
     this.#currentDownload?.canceled.abort()
     for (const stop of this.#unsubscribes) stop()
     this.#stopQuietTimer?.()
+    this.#stopRecheckTimer?.()
     this.#incoming.close()
+    this.#overlay.close()
     for (const peer of this.peers.keys()) this.#saves.remove(peer)
     this.peers.clear()
     this.#options.onStatusChange()
@@ -319,29 +361,36 @@ export class DocumentSynchronizer {
     for (const peer of this.peers.values()) peer.hasOurEdits = false
     if (!canWrite()) return onWarning({ type: 'unshared' })
     if (isTooLargeToShare(update)) onWarning({ type: 'edit-too-large' })
-    this.#batcher.push(update)
+    this.#overlay.sendEdit(update)
   }
 
-  #sendUpdate(bytes: Uint8Array): void {
-    if (bytes.length <= updateBytesMax) {
-      this.multicast({ type: 'update', bytes })
-      for (const peer of this.peers.keys()) this.#reportSent(peer, 'update', bytes)
-    } else if (this.peers.size > 0) void this.#askPeersToCatchUp()
+  #onIncomingUpdate(update: Uint8Array, from: PeerId | null, isDiff: boolean): void {
+    // While people type, a diff mostly holds edits that were on their way anyway. Not everyone should save a version for that.
+    const isMerge = isDiff && !this.#isChanging
+    this.#onChange(update)
+    if (from === null) return
+    const source = this.peers.get(from)
+    const isFetched = isDiff && this.#currentDownload?.source.id === from
+    const mayBeMissed = isFetched ? this.#options.channel.isLargeRoom : source?.isFlooding
+    if (!mayBeMissed && this.#overlay.isFullyLinked) return
+    // A peer that agreed with the source has the diff already, and one that we have not heard from is about to compare digests.
+    const isCovered = ({ hasSentDigest, digest }: DocumentPeer) =>
+      !hasSentDigest || (digest !== null && digest === source?.digest)
+    const covered = isFetched ? [...this.peers.values()].filter(isCovered) : []
+    this.#overlay.forward(update, isMerge, [from, ...covered.map(({ id }) => id)])
   }
 
-  /** Peers that we have no link to notice the edit in the next heartbeat. */
-  async #askPeersToCatchUp(): Promise<void> {
+  async #askToCatchUp(peers: readonly PeerId[]): Promise<void> {
     const { channel } = this.#options
-    const linked = [...this.peers.keys()].filter(peer => channel.isLinked(peer))
     this.#largeEditCount++
-    await Promise.all(linked.map(peer => channel.request(peer, { type: 'catchUp' }, { timeoutMs: catchUpTimeoutMs })))
+    await Promise.all(peers.map(peer => channel.request(peer, { type: 'catchUp' }, { timeoutMs: catchUpTimeoutMs })))
     this.#largeEditCount--
   }
 
   async #requestSave(peer: PeerId): Promise<SaveResult | null> {
     const { channel, canWrite } = this.#options
     if (!canWrite()) return 'failed'
-    this.#batcher.flush() // If the edits arrive first, the digests match and the peer has nothing to fetch.
+    this.#overlay.flush() // If the edits arrive first, the digests match and the peer has nothing to fetch.
     const options = { timeoutMs: catchUpTimeoutMs, signal: this.#closed.signal }
     return await channel.requestSave(peer, this.#saveRequest(), options)
   }
@@ -372,9 +421,20 @@ export class DocumentSynchronizer {
   // Heartbeats
 
   #heartbeat(expectsReply: boolean): DocumentMessage {
-    const { isAlwaysOn } = this.#options
-    const writerProof = this.#options.writerProof()
-    return { type: 'heartbeat', stateDigest: fromHex(this.#encoded.digest), expectsReply, writerProof, isAlwaysOn }
+    return { type: 'heartbeat', stateDigest: fromHex(this.#encoded.digest), expectsReply, ...this.role }
+  }
+
+  #greetEveryone(): void {
+    const { channel } = this.#options
+    channel.sendToLinked(this.#heartbeat(true))
+    channel.updateListing()
+  }
+
+  #sendHeartbeats(): void {
+    const { channel } = this.#options
+    if (!this.isActive) return
+    channel.sendToLinked(this.#heartbeat(false))
+    if (this.#overlay.isBroadcaster) channel.broadcast({ type: 'digest', stateDigest: fromHex(this.#encoded.digest) })
   }
 
   #onChange(update: Uint8Array | null): void {
@@ -387,7 +447,13 @@ export class DocumentSynchronizer {
   #announceWhenQuiet(): void {
     const waitMs = this.#changedMs + quietPeriodMs - performance.now()
     this.#stopQuietTimer = waitMs > 0 ? startTimeout(waitMs, () => this.#announceWhenQuiet()) : null
-    if (waitMs <= 0 && this.#options.canWrite()) this.broadcastHeartbeat(false)
+    if (waitMs > 0) return
+    if (this.#options.canWrite()) this.#sendHeartbeats()
+    // A heartbeat that arrived among edits proved nothing. If its sender has not changed since, it will not send another soon.
+    this.#stopRecheckTimer?.()
+    this.#stopRecheckTimer = startTimeout(quietPeriodMs / 2, () => {
+      for (const peer of this.#writers()) if (peer.hasSentDigest && !this.#isChanging) this.#fetchIfNeeded(peer)
+    })
   }
 
   /** While edits are in transit, digests differ even though nothing was lost. */
@@ -396,42 +462,57 @@ export class DocumentSynchronizer {
   }
 
   #onHeartbeatTimer(): void {
-    this.broadcastHeartbeat(false)
-    const silentSinceMs = performance.now() - missedHeartbeatsMax * documentHeartbeatIntervalMs
-    for (const { id, lastHeardMs } of [...this.peers.values()])
-      if (lastHeardMs < silentSinceMs && !this.#options.channel.isReliable(id)) this.#removePeer(id)
+    this.#sendHeartbeats()
+    this.#overlay.keepLinked()
     // If edits never pause, we cannot compare digests, so we fall back on anti-entropy with a random writer.
-    const writer = this.#isChanging ? randomElement(this.#writers()) : undefined
+    const writer = this.#isChanging ? randomElement(this.#sources()) : undefined
     if (writer !== undefined) void this.#fetchMissing(writer.id)
   }
 
   #handleHeartbeat(from: PeerId, heartbeat: Extract<DocumentMessage, { type: 'heartbeat' }>): void {
-    const { stateDigest, expectsReply, writerProof, isAlwaysOn } = heartbeat
-    const { channel, canWrite, verifyWriter, onPeerFound, onStatusChange } = this.#options
-    const isGreeting = expectsReply || !this.peers.has(from)
-    const peer = this.peers.get(from) ?? new DocumentPeer(from)
-    if (!this.peers.has(from)) peer.isReachable = channel.isReachable(from)
-    this.peers.set(from, peer)
-    // Verifying a proof takes milliseconds, so we do it only once.
-    peer.isWriter = (writerProof !== null && this.#provenWriters.has(from)) || verifyWriter(from, writerProof)
-    if (peer.isWriter) this.#provenWriters.add(from)
+    const { channel, onPeerFound } = this.#options
+    const isNew = !this.peers.has(from)
+    const isGreeting = heartbeat.expectsReply || !this.peers.get(from)?.hasSentDigest
+    if (heartbeat.expectsReply) this.#saves.remove(from) // It may have restarted with another disk.
+    this.#setRole(from, heartbeat)
+    if (heartbeat.expectsReply || isNew) channel.send(from, this.#heartbeat(false))
+    if (isGreeting) onPeerFound(from)
+    this.#handleDigest(from, heartbeat.stateDigest, isGreeting)
+  }
+
+  #handleDigest(from: PeerId, stateDigest: Uint8Array, isGreeting: boolean): void {
+    const peer = this.peers.get(from)
+    if (peer === undefined) return
     peer.digest = toHex(stateDigest)
-    peer.lastHeardMs = performance.now()
-    // A peer that greets us may have restarted with another disk. One that may not write cannot serve what it saves.
-    if (isGreeting || !peer.isWriter) this.#saves.remove(from)
-    if (isAlwaysOn && peer.isWriter) this.#saves.add(from, canWrite())
-    if (isGreeting) {
-      channel.reply(from, this.#heartbeat(false))
-      onPeerFound(from)
-    }
-    if (peer.isWriter && (isGreeting || !this.#isChanging) && this.#mayHaveNews(peer)) void this.#fetch(peer)
-    onStatusChange()
+    peer.hasSentDigest = true
+    if (isGreeting || !this.#isChanging) this.#fetchIfNeeded(peer)
+    this.#options.onStatusChange()
+  }
+
+  /** Adds the peer if it is new. */
+  #setRole(id: PeerId, { writerProof, isAlwaysOn }: DocumentRole): void {
+    const { channel, canWrite, verifyWriter } = this.#options
+    const wasWriter = this.peers.get(id)?.isWriter
+    const peer = this.peers.get(id) ?? new DocumentPeer(id, channel.isReachable(id))
+    this.peers.set(id, peer)
+    // Verifying a proof takes milliseconds, so we do it only once.
+    peer.isWriter = (writerProof !== null && this.#provenWriters.has(id)) || verifyWriter(id, writerProof)
+    if (peer.isWriter) this.#provenWriters.add(id)
+    // A peer that may not write cannot serve what it saves.
+    if (!peer.isWriter) this.#saves.remove(id)
+    else if (isAlwaysOn && peer.isReachable) this.#saves.add(id, canWrite())
+    if (peer.isWriter !== wasWriter) this.#overlay.update()
   }
 
   #removePeer(peer: PeerId): void {
     this.#pages.forget(peer)
     this.#saves.remove(peer)
-    if (this.peers.delete(peer)) this.#options.onStatusChange()
+    if (this.peers.delete(peer)) this.#onPeersChange()
+  }
+
+  #onPeersChange(): void {
+    this.#overlay.update()
+    this.#options.onStatusChange()
   }
 
   #writers(): DocumentPeer[] {
@@ -440,12 +521,25 @@ export class DocumentSynchronizer {
 
   // Fetching
 
+  /** The writers to fetch from. We open a link for that only if we have none to any writer. */
+  #sources(): DocumentPeer[] {
+    const writers = this.#writers()
+    const linked = writers.filter(({ id }) => this.#options.channel.isLinked(id))
+    return linked.length > 0 ? linked : writers
+  }
+
+  #fetchIfNeeded(peer: DocumentPeer): void {
+    if (!peer.isWriter || !this.#mayHaveNews(peer)) return
+    if (this.#options.channel.isLinked(peer.id) || this.#sources().includes(peer)) void this.#fetch(peer)
+  }
+
   /** Also records when the peer turns out to have nothing that we lack. */
   #mayHaveNews(peer: DocumentPeer): boolean {
     if (peer.digest === null) return true
     peer.hasOurEdits ||= peer.digest === this.#encoded.digest
     if (peer.digest !== emptyStateDigest && peer.digest !== this.#encoded.digest)
       return peer.digest !== peer.fetchedDigest
+    peer.fetchedDigest = peer.digest
     peer.hasSynced ||= peer.digest !== emptyStateDigest
     peer.failures = 0
     return false
@@ -517,7 +611,6 @@ export class DocumentSynchronizer {
       stateVector: encodeStateVector(updates.doc),
       signal,
       onProgress(progress) {
-        peer.lastHeardMs = performance.now() // Its heartbeats are queued behind the diff.
         download.progress = progress
         onStatusChange()
       },

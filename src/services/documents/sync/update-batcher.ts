@@ -1,23 +1,21 @@
-// Merges local updates before they are sent. The first goes out at the end of its task, and later ones at most once per frame.
+// Collects updates before they are sent. The first goes out at the end of its task, and later ones at most once per interval.
 
 import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
-import { mergeManyUpdates } from './merge-updates.ts'
 
-/** One frame at 60 Hz. */
-export const batchIntervalMs = 16
-
-export class UpdateBatcher {
-  readonly #send: (update: Uint8Array) => void
-  readonly #updates: Uint8Array[] = []
+export class UpdateBatcher<Update> {
+  readonly #intervalMs: () => number
+  readonly #send: (updates: readonly Update[]) => void
+  readonly #updates: Update[] = []
   #sentMs = Number.NEGATIVE_INFINITY
 
-  constructor(send: (update: Uint8Array) => void) {
+  constructor(intervalMs: () => number, send: (updates: readonly Update[]) => void) {
+    this.#intervalMs = intervalMs
     this.#send = send
   }
 
-  push(update: Uint8Array): void {
+  push(update: Update): void {
     if (this.#updates.push(update) > 1) return
-    const waitMs = this.#sentMs + batchIntervalMs - performance.now()
+    const waitMs = this.#sentMs + this.#intervalMs() - performance.now()
     if (waitMs <= 0) queueMicrotask(() => this.flush())
     else startTimeout(waitMs, () => this.flush())
   }
@@ -25,6 +23,6 @@ export class UpdateBatcher {
   flush(): void {
     if (this.#updates.length === 0) return
     this.#sentMs = performance.now()
-    this.#send(mergeManyUpdates(this.#updates.splice(0)))
+    this.#send(this.#updates.splice(0))
   }
 }

@@ -40,6 +40,12 @@ export class PartialMeshNetwork {
     for (const { tell } of this.#adapters.values()) tell()
   }
 
+  /** Stands in for the idle timeout. */
+  closeOnDemandLinks(isIdle: (ends: readonly string[]) => boolean): void {
+    for (const link of this.onDemandLinks) if (isIdle(link.split(','))) this.onDemandLinks.delete(link)
+    for (const { tell } of this.#adapters.values()) tell()
+  }
+
   adapter(self: PeerId): RoomNetworkAdapter {
     const inner = this.#hub.adapter(self)
     let [neighbors, members] = [new Set<PeerId>() as ReadonlySet<PeerId>, '']

@@ -17,6 +17,8 @@ const reconnectMs = 1000
 
 export class SimulatedRelay {
   readonly network = new InMemoryNetwork()
+  /** The total size of the messages that clients have sent each other. */
+  carriedBytes = 0
   readonly #reconnectors = new Set<() => void>()
 
   /** Closes every socket, which loses what is in flight. */
@@ -46,7 +48,10 @@ export class SimulatedRelay {
             new SimulatedPipe(path.conditions, works),
           ]
           const closeInner = inner.open({
-            receive: (from, bytes) => carry(downlink, bytes.length, () => listener.receive(from, bytes)),
+            receive: (from, bytes) => {
+              this.carriedBytes += bytes.length
+              carry(downlink, bytes.length, () => listener.receive(from, bytes))
+            },
             peersChanged: changed => carry(downlink, 0, () => listener.peersChanged((peers = changed))),
           })
           const close = () => {

@@ -8,7 +8,7 @@ import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-mem
 import { Room } from '../../../../src/network/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
-import { batchIntervalMs } from '../../../../src/services/documents/sync/update-batcher.ts'
+import { batchIntervalMs } from '../../../../src/services/documents/sync/overlay.ts'
 
 export const typistCount = 30
 const keyEveryMs = 50

@@ -95,7 +95,7 @@ it(
 
 it('an open document does not keep a page connected to every member', async () => {
   vi.useFakeTimers()
-  const keepConnected = vi.fn(() => true)
+  const keepConnected = vi.fn((_: string) => true)
   const rooms = new InMemoryRooms(adapter => (adapter.self === 'n1' ? { ...adapter, keepConnected } : adapter))
   const [ann, ...others] = memberIds(14).map(id => rooms.join(id))
   await vi.advanceTimersByTimeAsync(5000)
@@ -103,5 +103,5 @@ it('an open document does not keep a page connected to every member', async () =
   insertText(ann!, 'hello')
   await vi.advanceTimersByTimeAsync(documentHeartbeatIntervalMs)
   expect(others.map(textOf)).toEqual(others.map(() => 'hello'))
-  expect(keepConnected).not.toHaveBeenCalled()
+  expect(new Set(keepConnected.mock.calls.flat()).size).toBe(2) // its neighbors on the ring of writers
 })

@@ -1,4 +1,4 @@
-// Presence: peers appear and disappear at once, are removed when their state expires, and appear again after a reconnection.
+// Presence: peers appear and disappear at once, stay without renewing their state, and appear again after a reconnection.
 
 import { expect, it, vi } from 'vitest'
 import { outdatedTimeout } from 'y-protocols/awareness'
@@ -53,32 +53,19 @@ it('a peer appears again after a reconnection, without a new state from its page
   expect([ann, bob].map(namesAt)).toEqual(Array(2).fill(['ann', 'bob']))
 })
 
-it('a peer renews its state by a timer that is not throttled in hidden tabs', async () => {
-  vi.useFakeTimers() // y-protocols reads the real clock, so that only our own timer renews the state
-  const rooms = new InMemoryRooms()
-  const [ann, bob] = [joinAs(rooms, 'ann'), joinAs(rooms, 'bob')]
-  await vi.advanceTimersByTimeAsync(100)
-  let renewals = 0
-  ann.document.awareness.on('update', ({ updated }: { readonly updated: readonly number[] }) => {
-    if (updated.includes(bob.document.awareness.clientID)) renewals++
-  })
-  await vi.advanceTimersByTimeAsync(4 * outdatedTimeout)
-  expect(renewals).toBe(8)
-})
-
-it('a peer whose state expired is removed, and appears again with its next state', async () => {
+it('a state is neither renewed nor expired', async () => {
   vi.useFakeTimers()
   const rooms = new InMemoryRooms()
   const [ann, bob] = [joinAs(rooms, 'ann'), joinAs(rooms, 'bob')]
   await vi.advanceTimersByTimeAsync(100)
+  const updates = vi.fn()
+  ann.document.awareness.on('update', (_: unknown, origin: unknown) => origin !== 'local' && updates())
+  // y-protocols reads the real clock, so we age what it has recorded instead.
+  for (const { document } of [ann, bob])
+    for (const meta of document.awareness.meta.values()) meta.lastUpdated -= outdatedTimeout
+  await vi.advanceTimersByTimeAsync(outdatedTimeout)
   expect(namesAt(ann)).toEqual(['ann', 'bob'])
-  ann.document.awareness.meta.get(bob.document.awareness.clientID)!.lastUpdated -= outdatedTimeout
-  await vi.advanceTimersByTimeAsync(outdatedTimeout / 10)
-  expect(namesAt(ann)).toEqual(['ann'])
-  expect(ann.room.peers.size).toBe(1)
-  bob.document.awareness.setLocalStateField('cursor', 3)
-  await vi.advanceTimersByTimeAsync(100)
-  expect(namesAt(ann)).toEqual(['ann', 'bob'])
+  expect(updates).not.toHaveBeenCalled()
 })
 
 it('a page that was reloaded before its disconnection was noticed appears once, and sees the others', async () => {

@@ -7,10 +7,8 @@ import { Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { ByteWriter } from '../../../../../src/engine/core/byte-reader-writer.ts'
 import { decodeOrNull } from '../../../../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
-import { fullMeshNeighborsMax, viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
 import type { RoomNetworkAdapter } from '../../../../../src/network/room/room-network-adapter.ts'
-import { documentHeartbeatIntervalMs, missedHeartbeatsMax } from '../../../../../src/services/documents/limits.ts'
-import { openDocumentsPerPeerMax } from '../../../../../src/services/documents/network/document-mux.ts'
+import { documentHeartbeatIntervalMs, openDocumentsPerPeerMax } from '../../../../../src/services/documents/limits.ts'
 import {
   compactUpdatesChannelName,
   documentResponse,
@@ -37,7 +35,7 @@ function documentMessageIn(bytes: Uint8Array): SeenMessage | null {
     const diff = decodeOrNull(documentResponse, frame.bytes, 'response')
     return diff && { type: 'diff', bytes: diff.bytes }
   }
-  if (frame?.type !== 'message' && frame?.type !== 'broadcast') return null
+  if (frame?.type !== 'message' && frame?.type !== 'background') return null
   if (frame.channel === compactUpdatesChannelName) return { type: 'update' }
   return frame.channel === documentsChannelName ? decodeOrNull(muxedMessage, frame.bytes, 'message')!.message : null
 }
@@ -75,7 +73,7 @@ describe('an edit', () => {
     await eventually(() => members.map(textOf)).toEqual(['hello', 'hello', 'hello'])
     expect(count(isUpdate)).toBe(2)
   })
-  it('goes to uninvolved peers only if a peer with the document open has no direct link', async () => {
+  it('does not go to members that do not have the document open', async () => {
     const { wrap, sent } = recordMessages()
     const rooms = new InMemoryRooms(wrap)
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
@@ -86,25 +84,6 @@ describe('an edit', () => {
     insertText(ann, 'a')
     await eventually(() => textOf(bob)).toBe('a')
     expect(receivers()).toEqual(['bob'])
-    const unlinked = new Map([...ann.room.peers].map(([id, peer]) => [id, { ...peer, route: viaOtherPeers }]))
-    Object.defineProperty(ann.room, 'peers', { value: unlinked })
-    insertText(ann, 'b')
-    await eventually(() => textOf(bob)).toBe('ba')
-    expect(receivers().sort()).toEqual(['bob', 'bob', 'eve'])
-  })
-  it('uses a new direct link to a peer that was first met through broadcasts', async () => {
-    const rooms = new InMemoryRooms()
-    const [annsRoom, bobsRoom] = [rooms.room('ann'), rooms.room('bob')]
-    await eventually(() => annsRoom.peers.size).toBe(1)
-    const peer = { route: viaOtherPeers as string, isReachable: true, roundTripMs: null }
-    Object.defineProperty(annsRoom, 'peers', { value: new Map([[bobsRoom.self, peer]]) })
-    const [ann, bob] = [rooms.open(annsRoom), rooms.open(bobsRoom)]
-    await allSynced(ann, bob).toEqual(['synced', 'synced'])
-    peer.route = 'direct'
-    vi.useFakeTimers()
-    insertText(ann, 'a')
-    await vi.advanceTimersByTimeAsync(100) // before the next heartbeat
-    expect(textOf(bob)).toBe('a')
   })
   it('is sent within the same task, and those that follow in the same frame are sent together', async () => {
     const { wrap, count } = recordMessages()
@@ -367,26 +346,6 @@ describe('a peer', () => {
     await eventually(() => textOf(again)).toBe('meanwhile')
     insertText(again, 'and ')
     await eventually(() => textOf(ann)).toBe('and meanwhile')
-  })
-  it.each([
-    ['stays in a full mesh', fullMeshNeighborsMax, 1],
-    ['is removed in a larger room', fullMeshNeighborsMax + 1, 0],
-  ])('that sends no heartbeats %s', async (_, otherCount, peerCount) => {
-    vi.useFakeTimers()
-    let isSilent = false
-    const { wrap } = recordMessages(from => isSilent && from === 'bob')
-    const rooms = new InMemoryRooms(wrap)
-    const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
-    await vi.advanceTimersByTimeAsync(100)
-    expect([ann, bob].map(({ document }) => document.status.peerCount)).toEqual([1, 1])
-    for (let number = 1; number < otherCount; number++) rooms.room(`bystander${number}`)
-    await vi.advanceTimersByTimeAsync(100)
-    isSilent = true
-    await vi.advanceTimersByTimeAsync(missedHeartbeatsMax * documentHeartbeatIntervalMs)
-    expect(ann.document.status.peerCount).toBe(1)
-    await vi.advanceTimersByTimeAsync(2 * documentHeartbeatIntervalMs)
-    expect([ann, bob].map(({ document }) => document.status.peerCount)).toEqual([peerCount, 1])
-    expect(ann.room.peers.size).toBe(otherCount)
   })
   it('that leaves the room reports it in its status, and can still edit the document', async () => {
     const rooms = new InMemoryRooms()
