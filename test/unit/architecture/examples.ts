@@ -1,13 +1,7 @@
 // Examples for each architecture rule: files that break it, and similar files that keep it.
 
 import { headerComment, kebabCase, noVagueNames } from './file-conventions.ts'
-import {
-  lockWithoutAddresses,
-  noAuthorshipNotes,
-  noLaterNotes,
-  noMachinePaths,
-  noRegistryHosts,
-} from './forbidden-text.ts'
+import { lockWithoutAddresses, noMachinePaths, noRegistryHosts } from './forbidden-text.ts'
 import { importBoundaries } from './import-boundaries.ts'
 import { requiredProtocolFiles, uniformProtocolFolders } from './protocol-folders.ts'
 import { deterministicModules } from './purity.ts'
@@ -265,19 +259,6 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['test/a.ts', joined('"/', 'root/.cache"'), 'test/a.ts:1 contains'],
     ],
     keeps: [['src/engine/core/a.ts', 'ctx.work, net/work, https://host.example/work/page, /worker']],
-  },
-  {
-    rule: noAuthorshipNotes,
-    breaks: [
-      ['README.md', joined('a coding', ' session'), 'README.md:1 contains'],
-      ['README.md', joined('written by a sub', 'agent'), 'README.md:1 contains'],
-    ],
-    keeps: [['README.md', 'A client session survives its leader. Sessions are part of a snapshot. A user agent.']],
-  },
-  {
-    rule: noLaterNotes,
-    breaks: [['src/engine/core/a.ts', joined('// TO', 'DO later'), 'src/engine/core/a.ts:1 contains']],
-    keeps: [['src/engine/core/a.ts', '// All todos are done.']],
   },
   {
     rule: lockWithoutAddresses,

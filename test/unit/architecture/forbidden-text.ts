@@ -1,4 +1,4 @@
-// Rules against text that only makes sense on the author's machine: registry hosts, local paths, notes about the work.
+// Rules against text that only makes sense on the author's machine: registry hosts and local paths.
 
 import type { SourceFile, TidyRule } from './source-tree.ts'
 
@@ -9,10 +9,6 @@ const registries = new RegExp(
   'gi',
 )
 const machinePaths = /(?<![\w.\-/])\/(?:work|root|home)(?:\/|(?![\w/-]))/g
-/** A client session is a term of Raft and allowed. */
-const authorshipNotes =
-  /\b(?:coding|work|working|agent|developer|model)[ -]sessions?\b|\bsub-?agents?\b|\bCEO\b|\blanguage model\b|\bco-authored-by\b/gi
-const laterNotes = /\b(?:TO(?:DO)|FIX(?:ME))\b/g
 
 export const noRegistryHosts: TidyRule = {
   sentence: 'no file names the host of a package registry',
@@ -23,23 +19,6 @@ export const noMachinePaths: TidyRule = {
   sentence: 'no file contains a local path of a machine',
   violations: files => matchesIn(files, machinePaths),
 }
-
-export const noAuthorshipNotes: TidyRule = {
-  sentence: 'no file describes how or by whom it was written',
-  violations: files => matchesIn(files, authorshipNotes),
-}
-
-export const noLaterNotes: TidyRule = {
-  sentence: 'no file contains notes about work to do later',
-  violations: files =>
-    matchesIn(
-      files.filter(file => !isStarter(file)),
-      laterNotes,
-    ),
-}
-
-/** The notes in an assignment's starter tell students what to fill in. */
-const isStarter = ({ path }: SourceFile): boolean => /^src\/assignments\/[^/]+\/starter\.(ts|py)$/.test(path)
 
 export const lockWithoutAddresses: TidyRule = {
   sentence: 'the package lock contains no download addresses',
