@@ -53,7 +53,9 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
     const lock = (waitMs: number) => locks.acquire(`tabswarm identity ${name}`, waitMs, () => lost.abort())
     let release = await lock(slot === remembered ? reloadTimeoutMs : 0)
     if (release === null) continue // held by another tab
-    tabStorage.setItem(storageKey, `${slot}`)
+    try {
+      tabStorage.setItem(storageKey, `${slot}`)
+    } catch {} // The storage is full, so a reload takes the first free slot.
     const seed = await loadOrCreateSeed(storage, name, { isRelaxed: true }).catch(error => {
       release?.()
       throw error
@@ -92,7 +94,8 @@ export async function loadOrCreateSeed(
   if (stored !== undefined) throw new StorageError('damaged', 'The saved identity is damaged (its key is too short).')
   const seed = newSeed()
   await storage.write('identities', [seedFormat.entry(slot, seed)], { isRelaxed }).catch(error => {
-    if (!isRelaxed || error.reason !== 'full') throw error
+    const isFull = error instanceof StorageError && error.code === 'full'
+    if (!isRelaxed || !isFull) throw error
   })
   return seed
 }

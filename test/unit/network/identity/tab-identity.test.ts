@@ -13,6 +13,8 @@ import { peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.t
 import { claimIdentity, type TabStorage } from '../../../../src/network/identity/tab-identity.ts'
 import { browserStorage } from '../../../../src/storage/indexeddb.ts'
 import { memoryStorage } from '../../../../src/storage/memory.ts'
+import { StorageError, type StorageErrorCode } from '../../../../src/storage/storage.ts'
+import { beforeWrites } from '../../storage/test-storage.ts'
 import { UnconnectedBroadcastChannel } from '../unconnected-broadcast-channel.ts'
 
 const newTab = (copied: Record<string, string> = {}): TabStorage & { kept: Record<string, string> } => {
@@ -31,6 +33,8 @@ async function claimAs(tab: TabStorage, scope: string, storage = sharedSeeds) {
 }
 
 const sharedSeeds = memoryStorage()
+const failingWrites = (code: StorageErrorCode) =>
+  beforeWrites(memoryStorage(), () => Promise.reject(new StorageError(code, 'cannot write')))
 
 describe('a tab identity', () => {
   it('survives a reload, and differs between two tabs', async () => {
@@ -90,6 +94,18 @@ describe('a tab identity', () => {
     await storage.write('identities', damaged)
     await expect(claimAs(newTab(), 'damaged', storage)).rejects.toMatchObject({ code: 'damaged' })
     expect(await storage.read('identities')).toEqual(damaged)
+  })
+  it('is claimed even if there is no space to save it', async () => {
+    const tab = newTab()
+    tab.setItem = () => {
+      throw new DOMException('no space', 'QuotaExceededError')
+    }
+    const identity = await claimAs(tab, 'full', failingWrites('full'))
+    identity.release()
+    expect(identity.slot).toBe(0)
+  })
+  it('is not claimed if saving it fails for another reason', async () => {
+    await expect(claimAs(newTab(), 'broken', failingWrites('failed'))).rejects.toMatchObject({ code: 'failed' })
   })
   it('is stored in IndexedDB', async () => {
     const first = await claimAs(newTab(), 'kept', await browserStorage())
