@@ -10,6 +10,7 @@ import { explainFailure } from '../../src/assignments/stage-lab.ts'
 import { baseStyles } from '../../src/elements/shared/base-styles.ts'
 import { downloadFile } from '../../src/elements/shared/download-file.ts'
 import { msg } from '../../src/engine/core/text.ts'
+import { toError } from '../../src/engine/core/to-error.ts'
 import type { Experiment } from '../../src/lab/experiment.ts'
 import { splitFragment } from '../../src/network/room/link.ts'
 import { isUnreadable } from '../../src/storage/saved-values.ts'
@@ -131,7 +132,7 @@ export class Workbench extends LitElement {
   #prepare(): void {
     const extension = this.#extension
     this.#grader.prepare(extension).catch(error => {
-      if (extension === this.#extension && error.name !== 'AbortError') this.status = { type: 'failed', error }
+      if (extension === this.#extension && toError(error).name !== 'AbortError') this.status = { type: 'failed', error }
     })
   }
 

@@ -1,5 +1,6 @@
 // The script of every course page. It shows each answer's outcome in the lab, checks the exercises and tracks progress.
 
+import { toError } from '../../src/engine/core/to-error.ts'
 import '../../src/elements/autoloader.ts'
 import { loadElement } from '../../src/elements/element-loaders.ts'
 import { nextPaint } from '../../src/elements/shared/lazy-loading.ts'
@@ -42,11 +43,11 @@ function report(source: Element, progress: Progress): void {
   reportProgress(source, progress, recordStore).catch(showReportError)
 }
 
-function showReportError({ message }: Error): void {
+function showReportError(error: unknown): void {
   const alert =
     document.querySelector('[role=alert]') ?? main.insertBefore(document.createElement('p'), main.firstChild)
   alert.setAttribute('role', 'alert')
-  alert.textContent = `${main.dataset.notReported} ${message}`
+  alert.textContent = `${main.dataset.notReported} ${toError(error).message}`
 }
 
 document.addEventListener('swarm-run', ({ target }) => (target as HTMLElement).classList.add('loaded'))

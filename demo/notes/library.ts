@@ -91,7 +91,7 @@ export class NoteLibrary {
         }
       }
       this.#notes = notes
-    }).catch(error => (this.loadError = error))
+    }).catch(error => (this.loadError = error as StorageError))
   }
 
   /** The user can write even if storage is full. The document then reports that, and the note is saved with its next summary. */

@@ -5,6 +5,7 @@ import { setImmediate } from 'node:timers/promises'
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { type PeerId, peerId } from '../engine/core/ids.ts'
+import { toError } from '../engine/core/to-error.ts'
 import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../network/encoding/length-prefix-framing.ts'
 import { decodeOrNull, encodeWithSchema } from '../network/encoding/schema-codec.ts'
 import { resumeStream } from '../network/libp2p/unpause-stream.ts'
@@ -132,7 +133,7 @@ export class ClientSession implements RoomMember {
   }
 
   #flush(): void {
-    if (!this.#isSending) this.#sendQueue().catch(error => this.disconnect(error.message))
+    if (!this.#isSending) this.#sendQueue().catch(error => this.disconnect(toError(error).message))
   }
 
   disconnect(reason: string): void {

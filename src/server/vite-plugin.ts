@@ -6,6 +6,7 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import { type Duplex, pipeline } from 'node:stream'
 import { type HtmlTagDescriptor, normalizePath, type Plugin, type ViteDevServer } from 'vite'
+import { toError } from '../engine/core/to-error.ts'
 import { sharedAddressMetaName } from '../network/room/shared-page-url.ts'
 import { relayMetaName, siteMetaName } from '../network/room/site.ts'
 import type { Relay, RelayOptions } from './server.ts'
@@ -52,7 +53,8 @@ function serveRelay(server: ViteDevServer, loadRelay: RelayLoader): void {
   const path = relayPathOf(server)
   const starting = loadRelay()
     .then(({ startRelay }) => startRelay({ host: '127.0.0.1', port: 0 }))
-    .catch(error => {
+    .catch(cause => {
+      const error = toError(cause)
       server.config.logger.error(`[tabswarm] The relay failed to start: ${error.message}`, { error })
       return null
     })

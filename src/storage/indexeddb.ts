@@ -105,7 +105,7 @@ function storageIn(database: IDBPDatabase<Stores>): IndexedDbStorage {
         store.delete([...unless]).catch(() => {})
       }
       for (const change of changes) {
-        const request =
+        const request: Promise<unknown> =
           'key' in change ? store.put(change.value, [table, change.key]) : store.delete(rangeOf(table, change.delete))
         request.catch(() => {})
       }
@@ -124,7 +124,7 @@ function storageIn(database: IDBPDatabase<Stores>): IndexedDbStorage {
     write: (table, changes, options = {}) => write(table, changes, options),
     writeOnce: (receipt, table, changes) =>
       write(table, changes, {}, receipt).catch(error => {
-        if (error.cause?.name !== 'ConstraintError') throw error
+        if (!(error instanceof StorageError && error.code === 'blocked')) throw error // The receipt exists.
       }),
     async tables(prefix) {
       const names: string[] = []

@@ -4,6 +4,7 @@
 import { compareBytes, fromHex, toHex } from '../engine/core/bytes.ts'
 import { type Schema, text } from '../engine/core/schema.ts'
 import { digest } from '../engine/core/state-digest.ts'
+import { toError } from '../engine/core/to-error.ts'
 import type { SavedFormat } from './format.ts'
 import { browserStorage } from './indexeddb.ts'
 import {
@@ -175,7 +176,8 @@ export class SavedValues<Value> {
     this.#queue = this.#queue.then(async () => {
       this[outcome] = await operation().then(
         () => null,
-        cause => (cause instanceof StorageError ? cause : new StorageError('failed', cause.message, { cause })),
+        cause =>
+          cause instanceof StorageError ? cause : new StorageError('failed', toError(cause).message, { cause }),
       )
       const error = this[outcome]
       if (isUnreadable(error) && this.#listeners.size === 0) console.warn(error!.message)

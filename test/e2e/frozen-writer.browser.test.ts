@@ -12,7 +12,8 @@ it.each(Object.entries(writers))(
     worker.postMessage(name)
     await new Promise(resolve => (worker.onmessage = resolve))
     let isSaved = false
-    void save()?.then(() => (isSaved = true))
+    const saving: Promise<unknown> | null = save()
+    void saving?.then(() => (isSaved = true))
     await expect.poll(() => isSaved, { timeout: 20_000 }).toBe(true)
   },
 )

@@ -8,6 +8,7 @@ import type { RecordedStep } from '../../../src/assignments/recording.ts'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { enumOf, record, textOf } from '../../../src/engine/core/schema.ts'
 import type { Text } from '../../../src/engine/core/text.ts'
+import { toError } from '../../../src/engine/core/to-error.ts'
 import { EventEmitter } from '../../../src/network/async/event-emitter.ts'
 import { Semaphore } from '../../../src/network/async/semaphore.ts'
 import { type Extension, extensions } from '../programming-languages.ts'
@@ -79,8 +80,10 @@ export class LiveSolution implements CodeRunner {
     const hasRestarted = inputs[0]?.type === 'start' && this.failures.delete(node)
     const steps = await this.#call({ type: 'step', node, inputs })
       .then(result => liveSteps.check(result, 'steps'))
-      .catch((error: Error) => [
-        failedStep(new ProgramError(error instanceof NoAnswerError ? 'endlessLoop' : 'exception', error.message, null)),
+      .catch(error => [
+        failedStep(
+          new ProgramError(error instanceof NoAnswerError ? 'endlessLoop' : 'exception', toError(error).message, null),
+        ),
       ])
     const printed = steps.flatMap(({ logs }) => logs.map(text => ({ node, text })))
     if (printed.length > 0) this.output = [...this.output, ...printed].slice(-outputLinesMax)

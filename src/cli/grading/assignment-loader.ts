@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { assignmentLoaders } from '../../assignments/catalog.ts'
 import type { Assignment } from '../../assignments/define-assignment.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { BadArgument } from '../arguments.ts'
 import { sourceFolder } from '../template-files.ts'
 import { extensions, type Language } from './languages.ts'
@@ -15,7 +16,8 @@ export async function loadAssignment(nameOrPath: string): Promise<Assignment> {
   if (isBuiltIn(nameOrPath)) return (await assignmentLoaders[nameOrPath]!()).default
   if (!existsSync(nameOrPath))
     throw new BadArgument('ASSIGNMENT', `expected one of ${builtInNames()} or a module's path, got '${nameOrPath}'`)
-  const module = await import(pathToFileURL(nameOrPath).href).catch((error: NodeJS.ErrnoException) => {
+  const module = await import(pathToFileURL(nameOrPath).href).catch(cause => {
+    const error: NodeJS.ErrnoException = toError(cause)
     const reason =
       error.code === 'ERR_UNKNOWN_FILE_EXTENSION'
         ? 'expected JavaScript, or TypeScript with Node.js 22.18 or later'

@@ -4,6 +4,7 @@ import type { Assignment, Stage } from '../../assignments/define-assignment.ts'
 import { gradeAssignment, type Runner } from '../../assignments/grade.ts'
 import { ProgramError } from '../../assignments/program.ts'
 import { explainFailure } from '../../assignments/stage-lab.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { english } from '../../locales/translator.ts'
 import { formatCompleteViolation, formatViolation } from './format-violation.ts'
 import { ProcessEnded, type ProcessSettings, SolutionProcess } from './solution-process.ts'
@@ -77,10 +78,10 @@ async function findFailure({ assignment, seed }: Submission, stage: Stage, runne
 }
 
 /** A forged reply can make the replay throw anything, and the student must still get a result. */
-function unjudged(error: Error): StageFailure {
+function unjudged(error: unknown): StageFailure {
   const failure = { property: null, line: null, counterexample: [] }
   if (error instanceof ProgramError)
     return { ...failure, explanation: english(explainFailure(error.failure)), line: error.failure.line }
   if (error instanceof ProcessEnded) return { ...failure, explanation: error.message }
-  return { ...failure, explanation: `The grader could not judge a run: ${error.message}` }
+  return { ...failure, explanation: `The grader could not judge a run: ${toError(error).message}` }
 }

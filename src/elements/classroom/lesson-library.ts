@@ -2,6 +2,7 @@
 
 import type { ReactiveControllerHost } from 'lit'
 import { msg } from '../../engine/core/text.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import type { Translator } from '../../locales/translator.ts'
 import {
   type LessonPlan,
@@ -54,7 +55,8 @@ export async function checkLesson(source: string): Promise<LessonPlan> {
   const plan = parseLessonPlan(source)
   const { checkSubject } = await import('./class-labs.ts')
   for (const [index, { title, subject }] of plan.steps.entries())
-    await checkSubject(subject).catch(({ message }: Error) => {
+    await checkSubject(subject).catch(error => {
+      const { message } = toError(error)
       throw new LessonPlanError(msg('This run could not be opened: {reason}', { reason: message }), { index, title })
     })
   return plan

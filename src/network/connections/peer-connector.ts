@@ -3,6 +3,7 @@
 
 import type { Connection, Stream } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { HandshakeAttempts } from '../async/handshake-deadline.ts'
 import { nextTask, sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
@@ -124,7 +125,7 @@ export class PeerConnector {
     this.#isConnecting = true
     while (this.#isBetterRouteAvailable()) {
       this.#backoff.startAttempt()
-      const error = await this.#dialWhenPermitted().catch((error: ConnectError) => error)
+      const error = await this.#dialWhenPermitted().catch(error => error as ConnectError)
       if (!this.#isBetterRouteAvailable()) break
       if (error && this.#stalledMs === null) this.#listener.failed(error)
       await this.#backoff.wait(
@@ -232,7 +233,7 @@ export class PeerConnector {
     const failures = results.filter(result => result.status === 'rejected')
     if (failures.length > 0 && this.#isBetterRouteAvailable())
       throw new ConnectError(
-        failures.map(({ reason }) => reason.message).join('; '),
+        failures.map(({ reason }) => toError(reason).message).join('; '),
         failures.map(({ reason }) => reason),
       )
   }

@@ -3,6 +3,7 @@
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
+import { toError } from '../../engine/core/to-error.ts'
 import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { DataChannelStream } from '../libp2p/data-channel-stream.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
@@ -79,7 +80,7 @@ export class PeerStream {
 
   /** The connection has no other stream, so this closes both. */
   closeConnection(): void {
-    this.connection.close().catch(error => this.abort(error.message))
+    this.connection.close().catch(error => this.abort(toError(error).message))
   }
 
   /** Unread messages are lost. */

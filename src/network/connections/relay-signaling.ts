@@ -1,6 +1,7 @@
 // Sets up a room's relays: the WebSocket transport, and one signaling adapter per relay.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import type { Semaphore } from '../async/semaphore.ts'
 import type { DialRelay, RelayTransport } from '../libp2p/node.ts'
 import { multiaddrFromUrl, type WebSocketFactory, webSocketTransport } from '../libp2p/web-socket-transport.ts'
@@ -69,7 +70,7 @@ function withBackup(primary: RelayAdapterOptions, connectToBackup: RelayAdapterO
   const connect = (signal: AbortSignal) =>
     primary.connect(signal).catch(error => {
       // A dial that was canceled, because the old connection answered after all, has not failed.
-      if (!signal.aborted || signal.reason.name === 'TimeoutError') wakeBackup()
+      if (!signal.aborted || toError(signal.reason).name === 'TimeoutError') wakeBackup()
       throw error
     })
   const whenNeeded = () => new Promise<void>(resolve => (wakeBackup = resolve))

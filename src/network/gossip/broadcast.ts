@@ -2,6 +2,7 @@
 // tracks the members to which we have no connection. It is loaded on first use, along with gossipsub.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { waitAtMost } from '../async/sleep.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -257,7 +258,7 @@ export class Broadcaster {
       },
     })
       .then(gossip => this.#gossipStarted(gossip))
-      .catch(error => failed(`gossip could not be loaded: ${error.message}`))
+      .catch(error => failed(`gossip could not be loaded: ${toError(error).message}`))
       .finally(() => {
         this.#isOpening = false
       })

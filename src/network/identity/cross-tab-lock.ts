@@ -1,6 +1,7 @@
 // Cross-tab locks: a name that only one tab of a browser can hold, by Web Locks or, on insecure origins, which have
 // none, by messages on a BroadcastChannel. A lock is released when its tab closes, however that happens.
 
+import { toError } from '../../engine/core/to-error.ts'
 import { randomId } from './random-id.ts'
 
 export interface CrossTabLocks {
@@ -27,7 +28,8 @@ function webLocks(locks: LockManager): CrossTabLocks {
         }
         const options = waitMs > 0 ? { signal: AbortSignal.timeout(waitMs) } : { ifAvailable: true }
         locks.request(name, options, onGranted).catch(error => {
-          if (error.name === 'TimeoutError' || error.name === 'AbortError') resolve(null)
+          const { name } = toError(error)
+          if (name === 'TimeoutError' || name === 'AbortError') resolve(null)
           else reject(error)
         })
       })

@@ -4,6 +4,7 @@ import type { PeerId, StreamMuxer, StreamMuxerFactory, UpgraderWithoutEncryption
 import { AbstractMultiaddrConnection, type AbstractMultiaddrConnectionInit, type SendResult } from '@libp2p/utils'
 import { yamux } from '@libp2p/yamux'
 import { Uint8ArrayList } from 'uint8arraylist'
+import { toError } from '../../engine/core/to-error.ts'
 import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
 import { streamCreditBytes } from '../messaging/byte-streams.ts'
 import { withFiniteIteration } from './internals/finite-iteration.ts'
@@ -54,7 +55,7 @@ export class MemberConnection extends AbstractMultiaddrConnection {
     const { remotePeer } = this.#options
     try {
       const result = await upgrade({ remotePeer, skipEncryption: true, skipProtection: true, muxerFactory, signal })
-      this.#read().catch(error => this.#fail(error))
+      this.#read().catch(error => this.#fail(toError(error)))
       return result
     } catch (error) {
       this.#fail(error as Error)

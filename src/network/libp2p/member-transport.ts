@@ -17,6 +17,7 @@ import {
 import { peerIdFromString } from '@libp2p/peer-id'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { raceWithSignal } from '../async/deadline.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
@@ -143,8 +144,8 @@ export class MemberTransport implements Transport {
     if (route === viaOtherPeers) this.#dialedNeighbors.delete(id)
     else if (room.self < id && !this.#dialedNeighbors.has(id)) {
       this.#dialedNeighbors.add(id)
-      this.#components.connectionManager.openConnection(addressOf(id)).catch((error: Error) => {
-        if (!error.message.endsWith(libp2pRefusal)) this.#dialedNeighbors.delete(id)
+      this.#components.connectionManager.openConnection(addressOf(id)).catch(error => {
+        if (!toError(error).message.endsWith(libp2pRefusal)) this.#dialedNeighbors.delete(id)
       })
     }
   }

@@ -6,6 +6,7 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import type { Libp2p } from 'libp2p'
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { type HandshakeSignal, handshakeMsMax } from '../async/handshake-deadline.ts'
 import { prefetch } from '../async/prefetch.ts'
 import { Semaphore } from '../async/semaphore.ts'
@@ -113,7 +114,7 @@ async function closeConnections(libp2p: Libp2p): Promise<void> {
           clearTimeout(timeout)
           resolve()
         })
-        connection.close().catch(error => connection.abort(error))
+        connection.close().catch(error => connection.abort(toError(error)))
       }),
   )
   await Promise.all(closed)

@@ -3,6 +3,7 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../async/handshake-deadline.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
@@ -221,7 +222,7 @@ export class Dialer {
       .run(() => negotiation.port)
       .then(
         port => (this.#listener === null ? port.close() : this.#listener.accepted(from, directRoute, port)),
-        error => this.#listener?.notReached(from, error),
+        error => this.#listener?.notReached(from, toError(error)),
       )
     void negotiation.receive(message)
     return true

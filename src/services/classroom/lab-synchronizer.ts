@@ -2,6 +2,7 @@
 // too. During a live run, students see a summary of their group's cluster instead, and join it only if they take part.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import type { Lab } from '../../lab/define-lab.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
@@ -510,8 +511,8 @@ function newGroup(lab: Lab, attributes: LiveRuns['attributes'], members: readonl
 /** An abort only means that the lesson has moved on. */
 const isAbort = (error: unknown): boolean => (error as Error).name === 'AbortError'
 
-function warnUnlessAborted(error: Error): void {
-  if (!isAbort(error)) console.warn(error.message.slice(0, errorLengthMax))
+function warnUnlessAborted(error: unknown): void {
+  if (!isAbort(error)) console.warn(toError(error).message.slice(0, errorLengthMax))
 }
 
 const isShownIn = (lab: ClassLab | null, { session }: ClassCluster): boolean =>

@@ -5,6 +5,7 @@ import type { Choice, Protocol, ProtocolSchema, Request } from '../../engine/cor
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import { bool, type Infer, list, nullable, peer, record } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { type Fault, fault as faultSchema } from '../../engine/faults/fault.ts'
 import type { HeldInput, Player } from '../../engine/host/host.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
@@ -91,7 +92,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   /** The conflicts and lost disks that a listener has heard of. They are often found before the caller can add one. */
   readonly #reportedProblems = new Set<string>()
   readonly #cleanups: (() => void)[]
-  #opening: { resolve(): void; reject(error: Error): void } | null = null
+  #opening: { resolve(): void; reject(error: unknown): void } | null = null
   #publishedStatus: Infer<typeof statusRecord> | null = null
   #reported: { readonly runId: string; readonly state: string } | null = null
 
@@ -120,7 +121,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       warn: (subject, reason) => this.#warn(subject, reason),
       changed: () => this.#reportChanges(),
       failed: error =>
-        void ((options.isThrowaway ? null : this.#opening)?.reject(error) ?? this.#warn('run', error.message)),
+        void ((options.isThrowaway ? null : this.#opening)?.reject(error) ?? this.#warn('run', toError(error).message)),
     })
     this.#cleanups = [
       stopAnswering,
@@ -305,7 +306,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       if (!this.#isReachable(peer)) throw new ClusterError(`${fault.node} is unreachable`)
       this.#channel
         .send(peer, { type: 'fault', runId: run.manifest.id, fault })
-        .catch(error => this.#warn('fault', error.message))
+        .catch(error => this.#warn('fault', toError(error).message))
     } catch (error) {
       this.#warn('fault', (error as Error).message)
     }

@@ -48,7 +48,7 @@ export interface RunFollowerOptions<V extends ProtocolSchema, Node>
   /** Called after this peer has switched to another run, and whenever its run may have changed. */
   readonly changed: () => void
   /** A run could not be followed, because it is not supported or the store failed. */
-  readonly failed: (error: Error) => void
+  readonly failed: (error: unknown) => void
 }
 
 export class RunFollower<V extends ProtocolSchema, Node> {

@@ -12,6 +12,7 @@ import {
 } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message, Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import { networkLatency } from '../../engine/faults/network-conditions.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
@@ -119,7 +120,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
       if (this.members.indexOf(node) < 0 || environment.hosts.has(node) || this.nodesKeptDown.has(node)) continue
       // As in the simulator, a node that left comes back as a new machine.
       if (formerlyRemoved.includes(node))
-        this.#saveDisk(node, undefined)?.catch(error => options.warn(node, error.message))
+        this.#saveDisk(node, undefined)?.catch(error => options.warn(node, toError(error).message))
       this.#startNode(node)
     }
   }

@@ -124,7 +124,7 @@ export class FileSharing {
     const file = this.#files.get(id)
     if (file === undefined) throw new FileError('no member shares this file')
     if (!file.isWanted) this.#start(file, new Map(), file.file.readers)
-    const orIfSharedSince = (error: Error) =>
+    const orIfSharedSince = (error: unknown) =>
       this.#files.get(id)?.isComplete ? this.#files.get(id)!.whole() : Promise.reject(error)
     return await raceWithSignal(signal, file.whole().catch(orIfSharedSince))
   }

@@ -1,6 +1,7 @@
 // A lab that the peers of a room run as equals: anyone can start the next run, and a new tab starts one by itself.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import type { Workload } from '../../engine/trace/workload.ts'
 import type { OpenedSession } from '../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
@@ -161,8 +162,8 @@ export class LiveLabSession extends LabCluster {
     if (!everyone.every(peer => peer === self || this.sameBrowserPeers.has(peer))) return
     if (!nodes.every(node => node.isReachable)) return // A closed tab is a crash to watch, not a reason to restart.
     this.#automaticRunCount++
-    this.restart(this.current.attributes, { isAutomatic: true }).catch((error: Error) => {
-      if (!this.closed.aborted) this.#options.onError(error.message)
+    this.restart(this.current.attributes, { isAutomatic: true }).catch(error => {
+      if (!this.closed.aborted) this.#options.onError(toError(error).message)
     })
   }
 

@@ -18,6 +18,7 @@ import type {
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import { deriveSeed, SeededRandom } from '../../engine/core/seeded-random.ts'
 import { step } from '../../engine/core/step.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import { FaultyNetwork } from '../../engine/faults/faulty-network.ts'
 import {
@@ -208,7 +209,7 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
     if (fault.type !== 'crash') return
     abandonJobs(host)
     const saved = this.#options.save(host.peer, host.disk.durable)
-    saved?.catch((error: Error) => this.#options.onFailure(host.peer, error))
+    saved?.catch(error => this.#options.onFailure(host.peer, toError(error)))
   }
 
   setAlarm(host: LiveHost<V, Node>, timer: ActiveTimer<V, CancelTimeout>): CancelTimeout {
@@ -247,7 +248,7 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
     }
     inWorkers.then(
       result => this.#crashNodeOnError(host, () => finish(result)),
-      error => this.#options.onFailure(host.peer, error),
+      error => this.#options.onFailure(host.peer, toError(error)),
     )
     return () => {} // The node's next search cancels this one.
   }
@@ -335,6 +336,6 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
   }
 }
 
-const throwError = (error: Error): never => {
+const throwError = (error: unknown): never => {
   throw error
 }

@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepFreeze } from '../../engine/core/state-value.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { raceWithSignal } from '../../network/async/deadline.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { callIsolated } from '../../network/async/throw-later.ts'
@@ -119,7 +120,7 @@ async function startReplica(
   const disk = await disks.open(members.mayVote(room.self)).catch(cause => {
     members.close()
     if (cause instanceof ReplicatedStateError) throw cause
-    const message = `The replica could not be loaded, and has been left as it is. ${cause?.message ?? cause}`
+    const message = `The replica could not be loaded, and has been left as it is. ${toError(cause).message}`
     throw new ReplicatedStateError('storage', message, { cause })
   })
   voter ??= disk.isPersistent && typeof location === 'undefined' ? 'preferred' : 'auto'

@@ -3,6 +3,7 @@
 import { readdir } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { bytesOf, type Infer, list, record, textOf, variantOf } from '../../engine/core/schema.ts'
+import { toError } from '../../engine/core/to-error.ts'
 import { SavedFormat } from '../format.ts'
 import { Table } from '../memory.ts'
 import { type KeyValueStorage, type StorageChange, StorageError } from '../storage.ts'
@@ -37,7 +38,8 @@ export function directoryStorage(path: string): DirectoryStorage {
     read: async (table, range) => (await fileOf(table).read()).read(range),
     write: async (table, changes) => await fileOf(table).write(changes),
     async tables(prefix) {
-      const paths = await readdir(path, { recursive: true }).catch((cause: NodeJS.ErrnoException) => {
+      const paths = await readdir(path, { recursive: true }).catch(error => {
+        const cause: NodeJS.ErrnoException = toError(error)
         if (cause.code === 'ENOENT') return []
         throw new StorageError('failed', `${path}: ${cause.message}`, { cause })
       })

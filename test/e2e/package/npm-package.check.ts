@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
+import { toError } from '../../../src/engine/core/to-error.ts'
 import { findBrokenLinks } from '../../support/broken-links.ts'
 import { closeBrowser, Project, withPage } from './project.ts'
 import { embeddingSnippet, typeScriptSnippets } from './snippets.ts'
@@ -167,8 +168,9 @@ describe('the TypeScript snippets in the docs', () => {
     ]
     project = await Project.create({ tarball, packages, files })
     compiled = project.run('npx', ['tsc']).catch(error => {
-      if (!/error TS\d/.test(error.message)) throw error
-      return error.message
+      const { message } = toError(error)
+      if (!/error TS\d/.test(message)) throw error
+      return message
     })
     await project.run('npx', ['vite', 'build'])
   })

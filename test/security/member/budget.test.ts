@@ -16,6 +16,7 @@ import {
   recordsChannelName,
   roomMessage,
 } from '../../../src/network/messaging/messages.ts'
+import type { RequestError } from '../../../src/network/messaging/request-response.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
 import { recordsMessage } from '../../../src/network/records/replication.ts'
 import { type RecordSigner, RecordStore } from '../../../src/network/records/store.ts'
@@ -306,7 +307,8 @@ describe('with simulated time', () => {
       const { ann, join } = await openRoom({ retainedBytesMax: 1_000_000 })
       ann.channel('slow').onRequest(() => new Promise(resolve => setTimeout(resolve, 1000, 'done')))
       const channel = (await join(eve)).channel('slow')
-      const ask = (length: number) => channel.request(ann.self, new Uint8Array(length)).catch(({ outcome }) => outcome)
+      const ask = (length: number) =>
+        channel.request(ann.self, new Uint8Array(length)).catch(error => (error as RequestError).outcome)
       for (let round = 0; round < 2; round++) {
         const outcomes = Promise.all([999_000, 100_000, 10_000].map(ask))
         await vi.advanceTimersByTimeAsync(1000)

@@ -6,6 +6,7 @@ import { importBoundaries } from './import-boundaries.ts'
 import { requiredProtocolFiles, uniformProtocolFolders } from './protocol-folders.ts'
 import { deterministicModules } from './purity.ts'
 import type { TidyRule } from './source-tree.ts'
+import { unknownRejections } from './unknown-rejections.ts'
 import { unpatchedProtocols } from './unpatched-protocols.ts'
 import { viewsOnly } from './views-only.ts'
 
@@ -259,6 +260,18 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['test/a.ts', joined('"/', 'root/.cache"'), 'test/a.ts:1 contains'],
     ],
     keeps: [['src/engine/core/a.ts', 'ctx.work, net/work, https://host.example/work/page, /worker']],
+  },
+  {
+    rule: unknownRejections,
+    breaks: [
+      ['src/a.ts', 'save().catch((error: any) => error.reason)', 'declares a rejection as any'],
+      ['demo/a.ts', 'save()?.catch(async ({ message }: Error) => message)', 'declares a rejection as Error'],
+      ['test/a.ts', 'save().then(show, (error: Error) => error)', 'declares a rejection as Error'],
+    ],
+    keeps: [
+      ['src/a.ts', 'save().catch(error => error).catch((error: unknown) => error).catch(() => {})'],
+      ['src/a.ts', 'save().then((count: number) => count)'],
+    ],
   },
   {
     rule: lockWithoutAddresses,

@@ -23,7 +23,7 @@ const run = async (source: string, input: NodeInput = start): Promise<NodeOutput
 const errorOf = (source: string): Promise<ProgramError> =>
   run(source).then(
     () => expect.unreachable('the solution did not fail'),
-    error => error,
+    error => error as ProgramError,
   )
 
 test('a correct solution earns every point, and one that does not save fails after a crash', async () => {

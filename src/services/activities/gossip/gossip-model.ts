@@ -5,6 +5,7 @@ import { encode, schemasOf } from '../../../engine/core/codec.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Durable, Message } from '../../../engine/core/protocol.ts'
 import { list, nullable, record, uint, uintMax } from '../../../engine/core/schema.ts'
+import { toError } from '../../../engine/core/to-error.ts'
 import { decodeOrNull } from '../../../network/encoding/schema-codec.ts'
 import { randomId } from '../../../network/identity/random-id.ts'
 import { truncateText } from '../../../network/messaging/messages.ts'
@@ -243,8 +244,8 @@ export class GossipModel implements ActivityModel<GossipReport> {
     this.#group.updateStatus(settings)
   }
 
-  readonly #fail = (error: Error): void => {
-    this.error = error.message
+  readonly #fail = (error: unknown): void => {
+    this.error = toError(error).message
     this.#setMesh([])
   }
 }

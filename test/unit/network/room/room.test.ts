@@ -3,6 +3,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { record, uint } from '../../../../src/engine/core/schema.ts'
+import { toError } from '../../../../src/engine/core/to-error.ts'
 import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
 import { float } from '../../../../src/network/encoding/value-schemas.ts'
 import { streamCreditBytes } from '../../../../src/network/messaging/byte-streams.ts'
@@ -313,7 +314,10 @@ describe('a hostile member', () => {
     const network = new InMemoryNetwork()
     const { room, bans } = guarded(network, {})
     const failures: string[] = []
-    room.on('stream', ({ readable }) => void readable.getReader().closed.catch(error => failures.push(error.message)))
+    room.on(
+      'stream',
+      ({ readable }) => void readable.getReader().closed.catch(error => failures.push(toError(error).message)),
+    )
     const send = openRawMember(network)
     send({ type: 'hello', epoch: 0, name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
     send({ type: 'open', stream: 1, name: 'flood', size: null })

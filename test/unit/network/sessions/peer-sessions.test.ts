@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { toError } from '../../../../src/engine/core/to-error.ts'
 import { unsentBytesMax } from '../../../../src/network/limits/unsent-bytes.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
@@ -119,7 +120,7 @@ describe('delivery', () => {
     await writer.write(new Uint8Array(1000))
     writer.close().then(
       () => settled('closed'),
-      error => settled(error.name),
+      error => settled(toError(error).name),
     )
     await advance(30_000)
     expect(settled).not.toHaveBeenCalled()

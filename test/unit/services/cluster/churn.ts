@@ -18,6 +18,7 @@ import { openDocument } from '../../../../src/services/documents/open-document.t
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
 import { createState, joinState } from '../../../../src/services/replicated-state/open-state.ts'
 import { searchMs } from '../../../../src/services/replicated-state/outage.ts'
+import { ReplicatedStateError } from '../../../../src/services/replicated-state/public-types.ts'
 import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
@@ -340,7 +341,8 @@ class Churn {
     joinState(tab.room, this.#registerId, options).then(
       register => (tab.register = register),
       error => {
-        const isExpected = peer.tab !== tab || (error.code === 'outdated' && !tab.isUpgraded && this.#isUpgraded)
+        const isOutdated = error instanceof ReplicatedStateError && error.code === 'outdated'
+        const isExpected = peer.tab !== tab || (isOutdated && !tab.isUpgraded && this.#isUpgraded)
         if (!isExpected) this.#problems.add(`${peer.id} cannot open the register: ${error}`)
       },
     )
