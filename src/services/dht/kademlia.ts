@@ -25,8 +25,6 @@ export const messageSchema = schemasOf(kademlia().schema).message
 export const dhtKeyBytesMax = 128
 export const dhtValueBytesMax = 32_768
 
-/** Allows for a wrong time zone. A version from further in the future could never be replaced. */
-const clockSkewMsMax = 24 * 3_600_000
 /** The handover skips members that do not answer, so only a very slow one can take this long. */
 const handOverMsMax = 30_000
 
@@ -111,8 +109,8 @@ export class RoomKademlia {
   }
 }
 
-const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
-  /^[\w-]*$/.test(value) && sequence <= Date.now() + clockSkewMsMax
+/** Any sequence number will do, whatever our clock says. They wrap around, so a later write can always replace it. */
+const isAcceptable = ({ value }: ValueVersion): boolean => /^[\w-]*$/.test(value)
 
 function checkedKey(key: string): string {
   const { length } = new TextEncoder().encode(key)

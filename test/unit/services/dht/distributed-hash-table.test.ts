@@ -216,17 +216,6 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     await keeper.dht.put('lesson', bytesOf('raft'))
     expect(await asker.dht.get('lesson', { timeoutMs: 1000 })).toEqual(bytesOf('raft'))
   })
-  it('rejects a version from the far future, which nobody could replace', async () => {
-    const table = new Table()
-    const victim = await table.seat()
-    const { send } = await table.seatLiar(knowsOnly())
-    const copy = { type: 'store', lifetimeMs: 60_000, callId: 1 } as const
-    const lies = { value: 'bGllcw', signature: null }
-    send(victim.self, { ...copy, key: 'replaceable', version: { ...lies, sequence: Date.now() } })
-    send(victim.self, { ...copy, key: 'lesson', version: { ...lies, sequence: uintMax } })
-    expect(await victim.dht.get('replaceable')).toEqual(bytesOf('lies'))
-    expect(await victim.dht.get('lesson')).toBeNull()
-  })
   it('stores a bounded number of values', async () => {
     const table = new Table()
     const victim = await table.seat()
@@ -240,14 +229,17 @@ describe.concurrent('a distributed hash table with hostile members', () => {
       send(victim.self, { type: 'store', version, lifetimeMs: 60_000, key: `${callId}`, callId })
     await eventually(() => stored).toEqual([...Array(valuesMax).fill(true), false])
   })
-  it('reads and replaces the value of a member whose clock is hours ahead', async () => {
-    const table = new Table()
-    const [keeper, writer] = [await table.seat(), await table.seat()]
-    const { send } = await table.seatLiar(knowsOnly())
-    const version = { value: 'cmFmdA', sequence: Date.now() + 12 * 3_600_000, signature: null }
-    send(keeper.self, { type: 'store', key: 'lesson', version, lifetimeMs: 60_000, callId: 1 })
-    expect(await keeper.dht.get('lesson')).toEqual(bytesOf('raft'))
-    await writer.dht.put('lesson', bytesOf('gossip'))
-    expect(await keeper.dht.get('lesson')).toEqual(bytesOf('gossip'))
-  })
+  it.each([0, 2 ** 52 - 2 ** 40, 2 ** 52, 2 ** 52 + 2 ** 41, uintMax])(
+    'replaces a value with the sequence number %d',
+    async sequence => {
+      const table = new Table()
+      const [keeper, writer] = [await table.seat(), await table.seat()]
+      const { send } = await table.seatLiar(knowsOnly())
+      const version = { value: 'cmFmdA', sequence, signature: null }
+      send(keeper.self, { type: 'store', key: 'lesson', version, lifetimeMs: 60_000, callId: 1 })
+      expect(await keeper.dht.get('lesson')).toEqual(bytesOf('raft'))
+      await writer.dht.put('lesson', bytesOf('gossip'))
+      expect(await keeper.dht.get('lesson')).toEqual(bytesOf('gossip'))
+    },
+  )
 })
