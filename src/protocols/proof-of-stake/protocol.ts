@@ -214,6 +214,7 @@ function receiveBlocks(node: ProofOfStakeNode, blocks: readonly Block[], from: P
     ctx,
   )
   followOthers(node, ctx)
+  const { tree } = node
   for (const block of blocks) {
     if (node.tree.has(hashOfBlock(block))) continue
     if (block.slot > latestSlot(node, ctx)) break
@@ -228,6 +229,8 @@ function receiveBlocks(node: ProofOfStakeNode, blocks: readonly Block[], from: P
     }
   }
   updateChain(node, ctx)
+  // A node without stake never proposes or votes, and may be the last one left that has these blocks.
+  if (node.tree !== tree) save(node, ctx)
   // The head's proposer has already reached a later slot, so catch up.
   if (stateOf(node).slot > node.slot) beginSlot(node, stateOf(node).slot, ctx)
 }
@@ -264,6 +267,7 @@ function considerCheckpoint(node: ProofOfStakeNode, state: ChainState, peer: Pee
   if (node.trusted !== peer && !isBelieved) return
   Object.assign(node, chainFrom(state))
   node.slot = Math.max(node.slot, state.slot)
+  save(node, ctx)
   requestBlocks(node, peer, ctx)
 }
 

@@ -86,6 +86,14 @@ describe('finality', () => {
     expect(node.state.tree).toEqual(tree)
   })
 
+  test('[finality] a node that has neither proposed nor voted keeps its chain after a crash', () => {
+    const node = nodeOf(n1)
+    receive(node, historyWith('Ana').blocks)
+    const { head, finalized } = node.state
+    node.restart()
+    expect(node.state).toMatchObject({ head, finalized })
+  })
+
   test('a block from the far future is not stored, since it would trigger inactivity penalties', () => {
     const node = nodeOf(n1)
     const chain = new TestChain(members, { leakAfterEpochs: 2_000 })
@@ -109,10 +117,12 @@ describe('weak subjectivity', () => {
     expect(tipAfter(node)).toBe(state.tip)
   })
 
-  test('a node accepts a checkpoint from a peer that its user trusts', () => {
+  test('a node accepts a checkpoint from a peer that its user trusts, and keeps it after a crash', () => {
     const node = nodeOf(n1)
     node.request({ type: 'trust', peer: n3 })
     node.respond(node.calls[0]!, checkpoint)
+    expect(tipAfter(node)).toBe(state.tip)
+    node.restart()
     expect(tipAfter(node)).toBe(state.tip)
   })
 
