@@ -6,7 +6,7 @@ import { enumOf, type Infer, record, type Schema, text, uint } from '../../engin
 import { SavedFormat } from '../../storage/format.ts'
 import { allKeys, type KeyValueStorage, onlyKey, type StorageEntry } from '../../storage/storage.ts'
 
-/** For each kind, across all rooms of a storage. Beyond this, the oldest is evicted. */
+/** For each kind, across all rooms of a storage. Beyond this, the oldest is evicted, with the tables of all its peers. */
 export const storedClustersMax = 16
 
 /** Clusters evict only their own kind, so labs and classes cannot push out an application's data. */
@@ -84,9 +84,14 @@ export class SavedDisks {
       if (header === undefined) await this.#storage.write(table, [{ delete: allKeys }])
       else if (header?.kind === this.#kind) others.push({ table, createdMs: header.createdMs })
     }
-    for (const { table } of others.sort((left, right) => right.createdMs - left.createdMs).slice(storedClustersMax - 1))
-      await this.#storage.write(table, [{ delete: allKeys }])
+    const newestFirst = others.sort((left, right) => right.createdMs - left.createdMs).map(({ table }) => table)
+    const kept = [...new Set([this.#table, ...newestFirst].map(clusterOf))].slice(0, storedClustersMax)
+    for (const table of newestFirst)
+      if (!kept.includes(clusterOf(table))) await this.#storage.write(table, [{ delete: allKeys }])
   }
 }
+
+/** A table's name without its peer. */
+const clusterOf = (table: string): string => table.split('/').toSpliced(2, 1).join('/')
 
 const keyOf = (runId: string, name: string): string => `${JSON.stringify(runId)} ${name}`

@@ -1,10 +1,12 @@
 // Guarantee: one run cannot corrupt another. A class's runs neither evict what other rooms have stored nor fill the disk.
 
+import { setImmediate } from 'node:timers/promises'
 import { afterEach, expect, it } from 'vitest'
-import { peerId } from '../../../src/engine/core/ids.ts'
+import { memberIds, peerId } from '../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
 import { createCluster } from '../../../src/services/cluster/open-cluster.ts'
 import { SavedDisks, storedClustersMax } from '../../../src/services/cluster/saved-disks.ts'
+import { localPeersMax } from '../../../src/services/page/swarm-members.ts'
 import type { KeyValueStorage } from '../../../src/storage/storage.ts'
 import { effectsProtocol } from '../../unit/engine/host/effects-on-request-protocol.ts'
 import { eventually } from '../../unit/network/eventually.ts'
@@ -32,6 +34,16 @@ it("a class's runs evict other classes' runs, but never votes or other clusters"
   expect(await loadDisks()).toEqual([disk, disk, disk])
   await startRuns(storage, 2)
   await eventually(loadDisks).toEqual([undefined, disk, disk])
+})
+
+it('the peers of one page do not evict each other’s disks for the same cluster', async () => {
+  const storage = memoryDisk()
+  const storesOf = (name: string) =>
+    memberIds(localPeersMax).map(self => new SavedDisks(storage, { id: 'room', self }, name, 'lab'))
+  const stores = ['proof-of-stake', 'proof-of-work'].flatMap(storesOf)
+  for (const store of stores) await store.reset('run', [{ key: 'n1', value: disk }])
+  await setImmediate() // Eviction continues in the background, but needs only microtasks on this disk.
+  expect(await storage.tables('')).toHaveLength(stores.length)
 })
 
 it('a disk that is saved after the eviction of its cluster is deleted when the next one starts', async () => {
