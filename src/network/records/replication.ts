@@ -15,6 +15,7 @@ import type { LastMessage } from '../room/membership.ts'
 import type { Room } from '../room/room.ts'
 import {
   absentBytesMax,
+  ageOf,
   costOf,
   hashOf,
   ownerAuthor,
@@ -24,9 +25,9 @@ import {
   type RecordStore,
   recordHeader,
   recordName,
-  type SignedRecord,
+  type SentRecord,
   type StoredRecord,
-  signedRecord,
+  sentRecord,
 } from './store.ts'
 
 export const reconcileIntervalMs = 5000
@@ -39,7 +40,7 @@ const refetchMsMin = 1000
 const headersPerMessage = 512
 
 export const recordsMessage = variantOf({
-  record: { record: signedRecord },
+  record: sentRecord,
   have: { headers: list(recordHeader, headersPerMessage) },
   want: { names: list(recordName, headersPerMessage) },
   digest: { digest: textOf(32) },
@@ -52,7 +53,7 @@ type RecordsMessage = Infer<typeof recordsMessage>
 class Link {
   readonly toPush = new Map<string, RecordName>()
   readonly toAnnounce = new Map<string, RecordName>()
-  readonly toVerify: SignedRecord[] = []
+  readonly toVerify: SentRecord[] = []
   /** The record that has left its queue and is being signed or sent. */
   pushing: StoredRecord | null = null
   isSending = false
@@ -107,7 +108,8 @@ export class RecordReplication {
       [...(pushing ? [pushing] : []), ...this.#take(to, toPush, Infinity)]
         .filter(({ author }) => author === this.#room.self || author === ownerAuthor)
         .map(async stored => {
-          const bytes = encodeWithSchema(recordsMessage, { type: 'record', record: await this.#store.sign(stored) })
+          const record = await this.#store.sign(stored)
+          const bytes = encodeWithSchema(recordsMessage, { type: 'record', record, ageMs: ageOf(stored) })
           return { to, message: { type: 'background', channel: recordsChannelName, bytes } as const }
         }),
     )
@@ -134,7 +136,7 @@ export class RecordReplication {
     if (link === null) return
     switch (message.type) {
       case 'record':
-        if (this.#store.mayExchange(from, message.record)) void this.#verify(from, link, message.record)
+        if (this.#store.mayExchange(from, message.record)) void this.#verify(from, link, message)
         return
       case 'have':
         return this.#fetchMissing(
@@ -153,9 +155,10 @@ export class RecordReplication {
   }
 
   /** Verifies one record per link at a time. Anti-entropy fetches again whatever overflows the queue. */
-  async #verify(from: PeerId, { toVerify }: Link, record: SignedRecord): Promise<void> {
-    if (costOf(toVerify) > absentBytesMax / 4 || toVerify.push(record) > 1) return
-    for (; toVerify.length > 0; toVerify.shift()) await this.#room.charge(from, () => this.#store.receive(toVerify[0]!))
+  async #verify(from: PeerId, { toVerify }: Link, sent: SentRecord): Promise<void> {
+    if (costOf(toVerify.map(({ record }) => record)) > absentBytesMax / 4 || toVerify.push(sent) > 1) return
+    for (; toVerify.length > 0; toVerify.shift())
+      await this.#room.charge(from, () => this.#store.receive(toVerify[0]!.record, toVerify[0]!.ageMs))
   }
 
   #fetchMissing(from: PeerId, headers: readonly RecordHeader[]): void {
@@ -224,7 +227,7 @@ export class RecordReplication {
         link.pushing = stored
         const record = await this.#store.sign(stored)
         // A peer can ask for the same records again and again, so they count as replies to it.
-        await this.#room.charge(peer, () => this.#channel.send(peer, { type: 'record', record }))
+        await this.#room.charge(peer, () => this.#channel.send(peer, { type: 'record', record, ageMs: ageOf(stored) }))
         link.pushing = null
       }
       const headers = this.#take(peer, link.toAnnounce, headersPerMessage).map(headerOf)

@@ -3,7 +3,17 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { toHex } from '../../engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
-import { bytesOf, type Infer, peer, record, text, textOf, uint } from '../../engine/core/schema.ts'
+import {
+  bytesOf,
+  type Infer,
+  peer,
+  type RecordOf,
+  record,
+  text,
+  textOf,
+  uint,
+  uintMax,
+} from '../../engine/core/schema.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import { signedFormat } from '../identity/signed-format.ts'
 import { nameBytesMax } from '../messaging/messages.ts'
@@ -34,6 +44,10 @@ export const signedRecord = record({
 })
 export type SignedRecord = Infer<typeof signedRecord>
 
+/** `ageMs` is a lower bound on the time since the value was published. Each holder adds to it, so it is not signed. */
+export const sentRecord = { record: signedRecord, ageMs: uint }
+export type SentRecord = RecordOf<typeof sentRecord>
+
 const encodeStatement = signedFormat('record', record({ room: text, header: recordHeader }))
 
 export interface RecordSigner {
@@ -48,6 +62,10 @@ export interface StoredRecord extends RecordHeader {
   readonly value: Uint8Array
   /** Our own records are signed when they are first sent, so a burst of changes costs one signature. */
   signature: Uint8Array | Promise<Uint8Array> | null
+  /** The latest time at which the value can have been published, according to `performance.now()`. */
+  readonly sinceMs: number
+  /** When this peer published the value, according to its wall clock. Absent if it received, restored or merged it. */
+  readonly publishedAtMs?: number
 }
 
 export interface RecordChange extends RecordName {
@@ -70,7 +88,6 @@ export class RecordStore {
   mayExchange: (peer: PeerId, name: RecordName) => boolean = () => true
   readonly #options: RecordStoreOptions
   readonly #authors = new Map<PeerId, Map<string, StoredRecord>>()
-  readonly #publishedTopics = new Set<string>()
   readonly #events = new EventEmitter<{ change: RecordChange }>()
 
   constructor(options: RecordStoreOptions) {
@@ -89,17 +106,20 @@ export class RecordStore {
     return this.#events.on('change', listener)
   }
 
-  /** Versions follow the clock, so an author that reloads usually starts above its earlier ones without having seen them. */
-  publish(name: RecordName, value: Uint8Array, versionMin = Date.now()): void {
+  /**
+   * Versions follow the clock, so an author that reloads usually starts above its earlier ones without having seen them.
+   * A value that is given a `versionMin` instead yields to any higher version, however old.
+   */
+  publish(name: RecordName, value: Uint8Array, versionMin?: number): void {
     if (value.length > recordBytesMax)
       throw new RangeError(
         `record: expected at most ${recordBytesMax} bytes, got ${value.length}; share a file instead`,
       )
     if (!this.#fitsAuthor(name, value))
       throw new RangeError(`record: one peer's records may take at most ${authorBytesMax} bytes; reuse a topic`)
-    if (name.author === this.#options.self) this.#publishedTopics.add(name.topic)
-    const version = Math.max(versionMin, (this.get(name)?.version ?? 0) + 1)
-    this.#set({ ...name, version, value, hash: hashOf(value), signature: null }, 'published')
+    const version = Math.max(versionMin ?? Date.now(), (this.get(name)?.version ?? 0) + 1)
+    const times = { sinceMs: performance.now(), ...(versionMin === undefined && { publishedAtMs: Date.now() }) }
+    this.#set({ ...name, ...times, version, value, hash: hashOf(value), signature: null }, 'published')
   }
 
   async sign(stored: StoredRecord): Promise<SignedRecord> {
@@ -115,8 +135,8 @@ export class RecordStore {
   }
 
   /** Keeps the record if it is authentic and newer than ours. */
-  async receive(signed: SignedRecord): Promise<void> {
-    const received = { ...signed, hash: hashOf(signed.value) }
+  async receive(signed: SignedRecord, ageMs = 0): Promise<void> {
+    const received = toStored(signed, ageMs)
     if (this.wants(received) && (await this.isAuthentic(received))) this.keep(received)
   }
 
@@ -126,11 +146,10 @@ export class RecordStore {
 
   /** Keeps a record that has passed `isAuthentic`, if it is newer than ours. */
   keep(received: StoredRecord): void {
-    const { author, topic, value, version } = received
-    if (!this.wants(received) || !this.#fitsAuthor(received, value)) return
-    // We signed it before a reload, with a clock that was ahead. What we have published since then must win.
-    if (author === this.#options.self && this.#publishedTopics.has(topic))
-      this.publish({ author, topic }, this.get(received)!.value, version + 1)
+    if (!this.wants(received) || !this.#fitsAuthor(received, received.value)) return
+    const held = this.get(received)
+    if (held !== undefined && this.#wasPublishedAfter(held, received))
+      this.#set({ ...held, version: received.version + 1, signature: null }, 'published')
     else this.#set(received, 'received')
   }
 
@@ -159,6 +178,16 @@ export class RecordStore {
     if (this.#isAbsent(author)) this.evict()
   }
 
+  /** Whether we published our value later, and the other one has a higher version only because its clock was ahead of ours. */
+  #wasPublishedAfter(held: StoredRecord, received: StoredRecord): boolean {
+    if (held.publishedAtMs === undefined) return false
+    if (held.author === this.#options.self) return true // We signed the other one before a reload.
+    // The owner's other device may still be publishing, so we compare ages. A member can lie about an age, so we consult
+    // it only if the version shows that the clocks disagree. The monotonic clock can stop while a device sleeps.
+    const heldAgeMs = Math.max(ageOf(held), Date.now() - held.publishedAtMs)
+    return received.version > Date.now() && ageOf(received) > heldAgeMs
+  }
+
   #fitsAuthor({ author, topic }: RecordName, value: Uint8Array): boolean {
     const others = [...(this.#authors.get(author)?.values() ?? [])].filter(other => other.topic !== topic)
     return costOf([...others, { value }]) <= authorBytesMax
@@ -185,6 +214,16 @@ export class RecordStore {
 /** Positive if the first copy of a record is newer. The hash breaks ties. */
 export const compareVersions = (one: RecordHeader, other: RecordHeader): number =>
   one.version - other.version || Number(one.hash > other.hash) - Number(one.hash < other.hash)
+
+export const toStored = (signed: SignedRecord, ageMs = 0): SignedRecord & StoredRecord => ({
+  ...signed,
+  hash: hashOf(signed.value),
+  sinceMs: performance.now() - ageMs,
+})
+
+/** Always fits in a message, even if a member has reported the largest possible age. */
+export const ageOf = ({ sinceMs }: StoredRecord): number =>
+  Math.max(0, Math.min(uintMax, Math.floor(performance.now() - sinceMs)))
 
 export const hashOf = (bytes: Uint8Array): string => toHex(sha256(bytes).subarray(0, 16))
 

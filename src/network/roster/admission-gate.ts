@@ -10,7 +10,14 @@ import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { nameBytesMax, roomMessage } from '../messaging/messages.ts'
 import type { DialRule } from '../network-adapters/network-adapter.ts'
-import { ownerAuthor, type RecordName, type RecordStore, type StoredRecord, signedRecord } from '../records/store.ts'
+import {
+  ageOf,
+  ownerAuthor,
+  type RecordName,
+  type RecordStore,
+  type StoredRecord,
+  sentRecord,
+} from '../records/store.ts'
 import type { RoomAdapterListener, RoomNetworkAdapter } from '../room/room-network-adapter.ts'
 import { OwnerRecord } from './owner-record.ts'
 import { type BackupCipher, backupHoldersMax, type RosterBackup, rosterBackup } from './roster-backup.ts'
@@ -46,7 +53,7 @@ type Greeting = Infer<typeof greeting>
 export const gateMessage = variantOf({
   /** Sent when a link opens, which is when `isFirst` is set, and again whenever its content changes. */
   greeting: { isFirst: bool, greeting },
-  record: { record: signedRecord },
+  record: sentRecord,
   /** From the owner to a member of the audience, and back to the owner's next tab. */
   backup: { backup: rosterBackup },
 })
@@ -287,7 +294,7 @@ export class AdmissionGate {
     if (delayMs > 0) this.#inner.pauseReading?.(from, delayMs)
     const message = bytes[0] === gateTag ? decodeOrNull(gateMessage, bytes.subarray(1), 'admission') : null
     if (message?.type === 'record' && this.#takesRecord(from, message.record))
-      void (message.record.topic === rosterTopic ? this.list : this.#store).receive(message.record)
+      void (message.record.topic === rosterTopic ? this.list : this.#store).receive(message.record, message.ageMs)
     if (message?.type === 'backup') this.#receiveBackup(from, message.backup)
     if (message?.type !== 'greeting') return
     // A peer's first message can precede the adapter's notification, and it may have reconnected without one.
@@ -383,7 +390,7 @@ export class AdmissionGate {
     const send = (topic: string, records: readonly StoredRecord[]) => {
       if (!link.markSent(topic, records.map(({ version, hash }) => `${version} ${hash}`).join())) return
       for (const stored of records)
-        void this.#store.sign(stored).then(record => this.#send(id, { type: 'record', record }))
+        void this.#store.sign(stored).then(record => this.#send(id, { type: 'record', record, ageMs: ageOf(stored) }))
     }
     const claim = this.#store.get({ author: ownerAuthor, topic: ownerTabTopic })
     const rosters = this.list.copies

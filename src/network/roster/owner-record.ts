@@ -40,9 +40,9 @@ export class OwnerRecord<Value, Input = Value> {
     return this.#store.get(this.#name)?.version ?? 0
   }
 
-  /** Replaces the value. Versions are timestamps, so this also replaces values that the owner published on other devices. */
+  /** Replaces the value, including one that the owner published earlier on another device and that has not arrived yet. */
   publish(value: Input): void {
-    this.#write(value, Date.now())
+    this.#write(value)
   }
 
   /** Publishes an initial or saved value under the given version. Any newer version takes precedence, even if it arrives later. @internal */
@@ -50,7 +50,7 @@ export class OwnerRecord<Value, Input = Value> {
     if (version > this.version) this.#write(value, version)
   }
 
-  #write(value: Input, versionMin: number): void {
+  #write(value: Input, versionMin?: number): void {
     if (!this.#isOwner) throw new NotOwnerError()
     const bytes = encodeValue(this.#schema, value, this.#name.topic)
     this.#store.publish(this.#name, bytes, versionMin)

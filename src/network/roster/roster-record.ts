@@ -6,11 +6,11 @@ import { deepEqual } from '../../engine/core/state-value.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import {
   compareVersions,
-  hashOf,
   ownerAuthor,
   type RecordStore,
   type SignedRecord,
   type StoredRecord,
+  toStored,
 } from '../records/store.ts'
 import { mergeRosters } from './merge-rosters.ts'
 import { NotOwnerError } from './owner-record.ts'
@@ -61,7 +61,7 @@ export class RosterRecord {
   /** Merges an authentic roster, whatever its version. */
   async receive(signed: SignedRecord): Promise<void> {
     if (signed.author !== name.author || signed.topic !== name.topic) return
-    const received = { ...signed, hash: hashOf(signed.value) }
+    const received = toStored(signed)
     if (this.#has(received) || !(await this.#store.isAuthentic(received))) return
     if (this.#store.wants(received)) this.#store.keep(received)
     else if (!this.#has(received)) this.#add(received)

@@ -220,7 +220,7 @@ describe('with simulated time', () => {
       const { connect, pauses } = await openRoom(limits, { sign: () => new Uint8Array(), verify })
       const { send } = await connect(eve)
       const record = { author: bob, topic: 'forged', version: 1, value: new Uint8Array(), signature: new Uint8Array() }
-      const bytes = encodeWithSchema(recordsMessage, { type: 'record', record })
+      const bytes = encodeWithSchema(recordsMessage, { type: 'record', record, ageMs: 0 })
       await send(...times(20, (): RoomMessage => ({ type: 'background', channel: recordsChannelName, bytes })))
       expect(verify).toHaveBeenCalledTimes(20)
       await send(message())

@@ -7,7 +7,7 @@ import { decodeOrNull } from '../../../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { reconcileIntervalMs, recordsMessage } from '../../../../src/network/records/replication.ts'
-import { absentBytesMax, RecordStore, recordBytesMax } from '../../../../src/network/records/store.ts'
+import { absentBytesMax, ownerAuthor, RecordStore, recordBytesMax } from '../../../../src/network/records/store.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { delayed } from '../network-adapters/delayed-adapter.ts'
 import { join, leaveRooms } from '../room/in-memory-rooms.ts'
@@ -196,6 +196,16 @@ it('continues above earlier versions after a reload, even if the clock went back
   after.records.publish('after')
   await settle()
   expect([after.records.get(ann), other.records.get(ann)]).toEqual(['after', 'after'])
+})
+
+it("accepts an update that the owner's fast device published while this one was asleep", async () => {
+  const name = { author: ownerAuthor, topic: 'agenda' }
+  const signature = new Uint8Array()
+  const store = new RecordStore({ self: ann, roomId: '', signer: { sign: () => signature, verify: () => true } })
+  store.publish(name, Uint8Array.of(1))
+  vi.setSystemTime(Date.now() + 3_600_000) // The monotonic clock stands still.
+  await store.receive({ ...name, version: Date.now() + 60_000, value: Uint8Array.of(2), signature }, 30_000)
+  expect(store.get(name)!.value).toEqual(Uint8Array.of(2))
 })
 
 it('breaks a tie between equal versions the same way in any order', async () => {
