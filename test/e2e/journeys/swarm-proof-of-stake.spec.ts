@@ -96,6 +96,47 @@ test('a second tab stakes coins from the faucet and cheats, and can restart afte
   await expect(nextButtonOn(second)).toHaveText('Add 3 new peers')
 })
 
+test('a tab that never watched the validators sees that they have left, and keeps its coins across a reload @full', async ({
+  newTab,
+}) => {
+  test.slow()
+  const first = await newTab()
+  await openActivity(first, 'Proof of stake')
+  await expect(cardOn(first)).toContainText('100 staked')
+  await openActivity(first, 'Gossip')
+  const second = await newTab()
+  await expect(second.locator('#panel-proof-of-stake')).toBeAttached()
+  await openActivity(first, 'Proof of stake')
+  await expect(captionOn(first)).toContainText('Bee joined the running chain')
+  const grantSlot = (await finalizedSlotOn(first)) + 2
+  await expect.poll(() => finalizedSlotOn(first)).toBeGreaterThanOrEqual(grantSlot)
+  await first.close()
+
+  const expectStoppedChain = async () => {
+    await expect(captionOn(second)).toContainText('Validators with 100% of the stake are gone')
+    await expect(overviewOn(second).getByRole('img', { name: /left, stake 100, has not attested/ })).toHaveCount(4)
+    await expect(overviewOn(second).locator('.tally')).toHaveText('0%')
+    await expect(verdictOn(second)).toContainText('Finality has stalled')
+    await expect(cardOn(second).locator('.balance')).toHaveText('200 coins')
+    await expect(cardOn(second)).toContainText('Too few validators are reachable')
+    await expect(cardOn(second).getByRole('button', { name: 'Stake', exact: true })).toBeDisabled()
+    await expect(nextButtonOn(second)).toHaveText('Restart the chain')
+    await expectToFit(second)
+  }
+  await openActivity(second, 'Proof of stake')
+  await expectStoppedChain()
+  const finalizedSlot = await finalizedSlotOn(second)
+  await second.reload()
+  await expectStoppedChain()
+  expect(await finalizedSlotOn(second)).toBe(finalizedSlot)
+
+  await second.setViewportSize({ width: 375, height: 700 })
+  await expect(overviewOn(second).locator('.band.bad > text')).toHaveText('Stalled')
+  await expectToFit(second)
+  await nextButtonOn(second).press('Enter')
+  await expect(verdictOn(second)).toContainText(/Finalized up to slot [1-9]/)
+})
+
 test('a visitor who is already a validator stakes as a new peer', async ({ newTab }) => {
   test.slow()
   const page = await newTab()

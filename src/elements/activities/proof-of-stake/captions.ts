@@ -2,8 +2,9 @@
 // mentions anything that changes with every slot.
 
 import type { Transfer, Voter } from '../../../services/activities/chains/stake-report.ts'
+import { stakeOf } from '../../../services/activities/chains/voter-stakes.ts'
 import type { CardContext } from '../frame/scene.ts'
-import { type Consensus, percentText, stakeOf } from './consensus.ts'
+import { type Consensus, percentText } from './consensus.ts'
 import type { ChainHistory } from './history.ts'
 
 export function stakeCaption(consensus: Consensus, history: ChainHistory, context: CardContext): string {
@@ -15,6 +16,7 @@ export function stakeCaption(consensus: Consensus, history: ChainHistory, contex
     return t(
       'The validators were apart for so long that each side finalized its own blocks. No protocol rule can reunite the two chains.',
     )
+  if (consensus.isHalted && !consensus.isResuming) return haltText(consensus, context)
   if (caught.length > 0)
     return t(
       'Two conflicting votes signed by {names} have been detected. The next block will include them as evidence.',
@@ -45,6 +47,20 @@ function absenceOf({ voters, absent }: Consensus, context: CardContext): { names
     names: namesOf(absent, context),
     share: percentText(1 - stakeOf(absent) / (stakeOf(voters) || 1), context.t),
   }
+}
+
+/** It names nobody, because a peer that arrived later does not know the names. */
+function haltText({ voters, absent, canRecover }: Consensus, { t }: CardContext): string {
+  const share = percentText(stakeOf(absent) / (stakeOf(voters) || 1), t)
+  return canRecover
+    ? t(
+        'Validators with {share} of the stake are offline, so the chain has stopped. No block can be added or finalized until they are back.',
+        { share },
+      )
+    : t(
+        'Validators with {share} of the stake are gone, so no block can be added or finalized. Unless they return, the chain has to be restarted.',
+        { share },
+      )
 }
 
 function stallText(consensus: Consensus, history: ChainHistory, context: CardContext): string {

@@ -25,7 +25,8 @@ export const cardStyles = css`
 export function renderCard(model: ValidatorModel, context: CardContext): Card {
   const { t } = context
   const { account, refusal } = model
-  if (account === null) return { main: html`<p class="quiet">${t('Joining the chain…')}</p>`, details: nothing }
+  if (account === null || model.report.chain === null)
+    return { main: html`<p class="quiet">${t('Joining the chain…')}</p>`, details: nothing }
   return {
     main: html`<p class="big balance number">${t('{coins, plural, one {# coin} other {# coins}}', { coins: account.balance })}</p>
       ${renderPayForm(model, context)}`,
@@ -39,9 +40,10 @@ export function renderCard(model: ValidatorModel, context: CardContext): Card {
 /** The button is never `disabled`, which would drop the keyboard's focus right after it is pressed. */
 function renderStakeForm(model: ValidatorModel, { status }: StakeAccount, t: Translator): TemplateResult {
   const isUnstaked = status === 'unstaked'
-  const maySubmit = isUnstaked ? !model.isChangingStake : model.mayLeave
+  const maySubmit = isUnstaked ? !model.isChangingStake && !model.isHalted : model.mayLeave
   const submit = (event: SubmitEvent) => {
     event.preventDefault()
+    if (!maySubmit) return
     const form = event.target as HTMLFormElement
     form.querySelector('button')!.focus() // The amount field is about to disappear.
     void (isUnstaked ? model.stake(form.querySelector('input')!.valueAsNumber) : model.unstake())
@@ -56,6 +58,7 @@ function renderStakeForm(model: ValidatorModel, { status }: StakeAccount, t: Tra
 function stakeText(model: ValidatorModel, account: StakeAccount, { t, peers }: CardContext): string {
   const name = peers.nameOf(account.peer)
   const { balance, stake, slotsLeft: slots } = account
+  if (model.isHalted) return t('Too few validators are reachable. Payments and staking are on hold.')
   if (model.isEquivocating) return t('Waiting for the next slot…')
   if (model.isChangingStake) return t('Waiting for a block to include the request…')
   switch (account.status) {

@@ -3,6 +3,7 @@
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { ChainView, StakeReport, Voter } from '../../../services/activities/chains/stake-report.ts'
+import { canAdvanceSlots, stakeOf } from '../../../services/activities/chains/voter-stakes.ts'
 import type { Scene } from '../frame/scene.ts'
 
 /** A report that is further behind than this comes from a peer that is still catching up. */
@@ -15,6 +16,8 @@ export interface Consensus extends ChainView {
   readonly absent: readonly Voter[]
   /** The other voters hold less than two thirds of the stake. */
   readonly isStalled: boolean
+  /** They hold less than one third, so no blocks are added either. */
+  readonly isHalted: boolean
   /** Enough voters are connected to finalize blocks, even if some are still catching up. */
   readonly isResuming: boolean
   /** Enough voters are left to finalize blocks, once those that are offline have returned. */
@@ -22,8 +25,6 @@ export interface Consensus extends ChainView {
   /** Two peers have finalized different blocks, which the inactivity leak allows after a long partition. */
   readonly isSplit: boolean
 }
-
-export const stakeOf = (voters: readonly Voter[]): number => voters.reduce((sum, { stake }) => sum + stake, 0)
 
 export const isSupermajority = (some: readonly Voter[], all: readonly Voter[]): boolean =>
   stakeOf(some) > 0 && 3 * stakeOf(some) >= 2 * stakeOf(all)
@@ -50,18 +51,21 @@ export function consensusOf({ peers, reports }: Scene<StakeReport>): Consensus |
   const ranks = new Map(peers.members.map(({ id }, index) => [id, index]))
   const rankOf = ({ peer }: Voter) => ranks.get(peer) ?? ranks.size
   const voters = chain.voters.toSorted((left, right) => rankOf(left) - rankOf(right))
-  // A voter that has never reported may just not have announced itself yet.
-  const isAway = ({ peer }: Voter) => !(peers.get(peer)?.isOnline ?? !reports.has(peer))
+  // A voter that is unknown to this page but still attests has just not announced itself yet.
+  const isAway = ({ peer, isSilent }: Voter) => !(peers.get(peer)?.isOnline ?? !(isSilent || reports.has(peer)))
   const absent = voters.filter(voter => voter.isSilent || isAway(voter))
   const present = voters.filter(voter => !absent.includes(voter))
-  const returning = absent.filter(({ peer }) => peers.get(peer) !== undefined && reports.get(peer)?.chain?.isVoter)
-  const catchingUp = returning.filter(voter => !isAway(voter))
+  // A peer that has lost its disk is no longer a voter. Without a report, that is unknown.
+  const isStillVoter = ({ peer }: Voter) => reports.get(peer)?.chain?.isVoter
+  const returning = absent.filter(voter => peers.get(voter.peer) !== undefined && isStillVoter(voter) !== false)
+  const catchingUp = returning.filter(voter => !isAway(voter) && isStillVoter(voter))
   return {
     ...chain,
     voters,
     awayCount: voters.filter(isAway).length,
     absent,
     isStalled: !isSupermajority(present, voters),
+    isHalted: !canAdvanceSlots(present, voters),
     isResuming: isSupermajority([...present, ...catchingUp], voters),
     canRecover: isSupermajority([...present, ...returning], voters),
     isSplit: related.some(other => conflicts(chain, other)),

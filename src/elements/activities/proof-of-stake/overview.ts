@@ -3,9 +3,10 @@
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { SlotEntry, Voter } from '../../../services/activities/chains/stake-report.ts'
+import { stakeOf } from '../../../services/activities/chains/voter-stakes.ts'
 import { fitText, renderDrawing } from '../frame/drawing.ts'
 import { type CardContext, namedPeersMax, type Size } from '../frame/scene.ts'
-import { type Consensus, isSupermajority, percentText, stakeOf } from './consensus.ts'
+import { type Consensus, isSupermajority, percentText } from './consensus.ts'
 
 export const overviewStyles = css`
   .slot rect { fill: var(--ground); stroke: var(--hue, var(--field)); stroke-width: 2; }
@@ -70,8 +71,8 @@ export function renderOverview(
   const bar = { x, y: barY, width, height: barHeight }
   const keyY = barY + barHeight + (isCompact ? 38 : 47)
   // A validator that has just left may have voted in this slot, but a full bar would contradict the news of a stall.
-  const isShown = ({ peer, hasAttested }: Voter) =>
-    hasAttested && shownVotes.includes(peer) && (!consensus.isStalled || peers.get(peer)?.isOnline)
+  const isShown = (voter: Voter) =>
+    voter.hasAttested && shownVotes.includes(voter.peer) && !(consensus.isStalled && consensus.absent.includes(voter))
   const attested = voters.filter(isShown).sort((a, b) => shownVotes.indexOf(a.peer) - shownVotes.indexOf(b.peer))
   const body = [
     renderSlots({ x, y: stripY, width, height: stripHeight }, context),
@@ -84,7 +85,7 @@ export function renderOverview(
 /** The most recent slots. The finalized and the justified one stay in view however long ago they were. */
 function renderSlots(area: Box, context: Context): SVGTemplateResult {
   const { t, consensus, isCompact } = context
-  const { slots, finalizedSlot, justifiedSlot, isStalled } = consensus
+  const { slots, finalizedSlot, justifiedSlot, isStalled, isHalted } = consensus
   const count = Math.max(4, Math.min(6, Math.floor(area.width / 128)))
   const pinned = slots.filter(({ slot }) => slot === finalizedSlot || slot === justifiedSlot)
   const recent = slots.filter(entry => !pinned.includes(entry)).slice(pinned.length - count)
@@ -98,14 +99,14 @@ function renderSlots(area: Box, context: Context): SVGTemplateResult {
     width: columnWidth - 2 * inset,
     height: area.height - top - bottom,
   })
-  const renderBand = (style: string, label: string, from: number, to: number) => {
+  const renderBand = (style: string, labels: readonly string[], from: number, to: number) => {
     const isInside = ({ slot }: SlotEntry) => from < slot && slot <= to
     const [first, length] = [shown.findIndex(isInside), shown.filter(isInside).length]
     if (length === 0) return nothing
     const [x, width] = [area.x + first * columnWidth + 2, length * columnWidth - 4]
     return svg`<g class="band ${style}">
       <rect class=${style} x=${x} y=${area.y} width=${width} height=${area.height} rx="10"></rect>
-      <text class=${isCompact || columnWidth < 120 ? 'strong' : 'heading'} x=${x + width / 2} y=${area.y + (isCompact ? 16 : 25)}>${label}</text>
+      <text class=${isCompact || columnWidth < 120 ? 'strong' : 'heading'} x=${x + width / 2} y=${area.y + (isCompact ? 16 : 25)}>${labels.find(label => fits(label, width)) ?? labels.at(-1)}</text>
       ${shown.map((entry, column) => (isInside(entry) ? renderColumn(entry, column) : nothing))}
     </g>`
   }
@@ -116,10 +117,10 @@ function renderSlots(area: Box, context: Context): SVGTemplateResult {
     const link = svg`<line class="parent ${skips ? 'skips' : ''}" x1=${box.x - 2 * inset + 1} x2=${box.x} y1=${y} y2=${y}></line>`
     return [column === 0 ? nothing : link, renderSlot(entry, box, context)]
   }
-  const isShort = isStalled && consensus.slot > justifiedSlot + 1
-  return svg`${renderBand('good', t('Finalized'), -1, finalizedSlot)}
-    ${renderBand('info', t('Justified'), finalizedSlot, justifiedSlot)}
-    ${renderBand(isShort ? 'bad' : 'voting', isShort ? t('Not justified') : t('Voting'), justifiedSlot, Infinity)}`
+  const isShort = isHalted || (isStalled && consensus.slot > justifiedSlot + 1)
+  return svg`${renderBand('good', [t('Finalized')], -1, finalizedSlot)}
+    ${renderBand('info', [t('Justified')], finalizedSlot, justifiedSlot)}
+    ${renderBand(isShort ? 'bad' : 'voting', isShort ? [t('Not justified'), t('Stalled')] : [t('Voting')], justifiedSlot, Infinity)}`
 }
 
 function renderSlot(entry: SlotEntry, { x, y, width, height }: Box, context: Context): SVGTemplateResult {

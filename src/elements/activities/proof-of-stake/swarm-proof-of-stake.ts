@@ -72,7 +72,8 @@ export class SwarmProofOfStake extends ChainActivity<ValidatorModel, StakeReport
 
   protected renderCard(model: ValidatorModel, context: CardContext): Card {
     const { main, details } = renderCard(model, context)
-    if (model.account?.status !== 'active' || !this.swarm!.canAddPeer) return { main, details }
+    const isRunning = model.report.chain !== null && !model.isHalted
+    if (!isRunning || model.account?.status !== 'active' || !this.swarm!.canAddPeer) return { main, details }
     const offer = html`<button type="button" class="add-staker" @click=${this.#addStaker}>${this.t('Stake as a new peer')}</button>`
     return { main, details: html`${details}${offer}` }
   }

@@ -50,7 +50,7 @@ const voter = record({
   stake: amount,
   /** In the current slot. */
   hasAttested: bool,
-  /** It has missed several slots in a row. */
+  /** It cannot be reached, or has missed several slots in a row. */
   isSilent: bool,
   /** The evidence against it is known, but not yet in a block. */
   isCaught: bool,
@@ -76,7 +76,7 @@ const chainView = record({
   isVoter: bool,
 })
 
-/** The chain is null until the peer's node has started. */
+/** The chain is null until the peer's node has started, and has had time to connect to the validators. */
 export const stakeReport = record({ chain: nullable(chainView), balance: amount })
 
 export type StakeReport = Infer<typeof stakeReport>
@@ -89,11 +89,12 @@ export type Slashing = Infer<typeof slashing>
 interface ViewContext extends Pick<ChainView, 'id' | 'slashings'> {
   readonly self: string
   readonly parameters: ConsensusParameters
+  readonly reachableNodes: ReadonlySet<string>
   peerOf(node: string): PeerId
 }
 
 export function viewOfChain(node: ProofOfStakeNode, context: ViewContext): ChainView {
-  const { id, self, parameters, peerOf } = context
+  const { id, self, parameters, reachableNodes, peerOf } = context
   const branch = branchTo(node.tree, node.head)
   const [root, head] = [branch[0]!.state, branch.at(-1)!.state]
   // A slot appears with its block or its first vote, so that it does not look empty while the block is on its way.
@@ -125,7 +126,8 @@ export function viewOfChain(node: ProofOfStakeNode, context: ViewContext): Chain
       peer: peerOf(name),
       stake,
       hasAttested: votes.some(vote => vote.slot === slot),
-      isSilent: slot - lastSlot > missedVotesMax,
+      // If every validator leaves, the slot stands still, and none of them ever misses a vote.
+      isSilent: !reachableNodes.has(name) || slot - lastSlot > missedVotesMax,
       isCaught: node.votes.evidence.has(name),
     }
   }

@@ -17,8 +17,9 @@ import type { ProofOfStake } from '../../../protocols/proof-of-stake/schemas.ts'
 import { wallet } from '../../../protocols/proof-of-stake/wallet.ts'
 import type { RoomCluster } from '../../cluster/cluster.ts'
 import { validatorOptions } from '../../node/protocol-options.ts'
-import { ChainModel, type ChainOptions, openChainCluster, type Spending } from './chain-model.ts'
+import { ChainModel, type ChainOptions, openChainCluster, type Spending, type Step } from './chain-model.ts'
 import { type Slashing, type StakeReport, stakeReport, viewOfChain } from './stake-report.ts'
+import { canAdvanceSlots } from './voter-stakes.ts'
 
 const protocol = proofOfStake(validatorOptions)
 const { parameters } = protocol.options as { readonly parameters: ConsensusParameters }
@@ -27,6 +28,8 @@ const { parameters } = protocol.options as { readonly parameters: ConsensusParam
 const conflictingHead = 'f'.repeat(64)
 /** Stands for the owner of a node that left before this peer arrived. */
 const unknownPeer = peerId('unknown')
+/** How long a node that has just started waits for its connections before it reports validators as absent. */
+const connectingMs = 5000
 
 export interface StakeAccount {
   readonly peer: PeerId
@@ -56,6 +59,8 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
   /** The parts of the node that were shown last. The protocol replaces them rather than changing them. */
   #shown: readonly unknown[] = []
   #report: StakeReport | null = null
+  /** Null once that time has passed, or every validator has been reachable. */
+  #connectingUntilMs: number | null = performance.now() + connectingMs
 
   static async open(options: ChainOptions): Promise<ValidatorModel> {
     return new ValidatorModel(await openChainCluster(protocol, options), options)
@@ -67,22 +72,29 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
       this.isEquivocating = false
       this.refusal = this.#statusBeforeRequest = this.#report = null
       this.#slashings.clear()
+      this.#connectingUntilMs = performance.now() + connectingMs
     })
-    cluster.on('change', () => (this.#report = null))
+    cluster.on('change', () => {
+      this.#report = null
+      this.#checkConnections()
+    })
     cluster.watch(event => {
       if (event.type !== 'step' || this.node === undefined) return
       if (this.isEquivocating && this.node.votes.evidence.has(event.node)) this.#setEquivocating(false)
-      if (event.input.type === 'timer') this.#trustCheckpointIfBehind(event.node, this.node)
+      this.#checkConnections()
+      this.#trustCheckpointIfBehind(event, this.node)
     })
+    this.#checkConnections()
   }
 
   get report(): StakeReport {
     const { node, cluster } = this
-    if (node === undefined) return { chain: null, balance: 0 }
+    if (node === undefined || this.#connectingUntilMs !== null) return { chain: null, balance: this.balance }
     if (this.#report !== null) return this.#report
     const peerOf = (name: string) => this.peerOf(name) ?? unknownPeer
     const slashings = [...this.#slashings].map(([name, slashing]) => ({ ...slashing, peer: peerOf(name) }))
-    const context = { id: cluster.manifest.id, self: cluster.ownNode!, parameters, peerOf, slashings }
+    const reachableNodes = this.#reachableNodes
+    const context = { id: cluster.manifest.id, self: cluster.ownNode!, parameters, reachableNodes, peerOf, slashings }
     return (this.#report = { chain: viewOfChain(node, context), balance: this.balance })
   }
 
@@ -98,6 +110,14 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     return [...stateOf(node).accounts.keys()].filter(name => name !== faucet).map(name => this.#accountOf(node, name))
   }
 
+  /** Whether this peer hears from too few validators to get any new block. */
+  get isHalted(): boolean {
+    const { chain } = this.report
+    if (chain === null) return false
+    const present = chain.voters.filter(({ isSilent }) => !isSilent)
+    return !canAdvanceSlots(present, chain.voters)
+  }
+
   /** Whether a request to stake or unstake is waiting for a block. */
   get isChangingStake(): boolean {
     return this.#statusBeforeRequest === this.account?.status
@@ -106,14 +126,14 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
   /** The last validator can neither unstake nor get itself slashed, because nobody could propose another block. */
   get mayLeave(): boolean {
     const { node, isChangingStake, isEquivocating } = this
-    if (this.account?.status !== 'active' || isChangingStake || isEquivocating) return false
+    if (this.account?.status !== 'active' || isChangingStake || isEquivocating || this.isHalted) return false
     const others = [...stateOf(node!).validators.keys()].filter(name => name !== this.cluster.ownNode)
     return others.some(name => this.#accountOf(node!, name).status === 'active')
   }
 
   /** A double vote has no effect unless another node sees it. */
   get mayEquivocate(): boolean {
-    return this.mayLeave && this.cluster.nodes.filter(({ isReachable }) => isReachable).length > 1
+    return this.mayLeave && this.#reachableNodes.size > 1
   }
 
   /** Resolves once the deposit is final or has failed. */
@@ -141,6 +161,20 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     this.#report = null
     this.#rememberSlashings(node)
     return true
+  }
+
+  get #reachableNodes(): ReadonlySet<string> {
+    return new Set(this.cluster.nodes.filter(({ isReachable }) => isReachable).map(({ id }) => id))
+  }
+
+  #checkConnections(): void {
+    const { node } = this
+    if (node === undefined || this.#connectingUntilMs === null) return
+    const reachable = this.#reachableNodes
+    const isConnected = activeStakes(stateOf(node), parameters).every(([name]) => reachable.has(name))
+    if (!isConnected && performance.now() < this.#connectingUntilMs) return
+    this.#connectingUntilMs = null
+    this.options.onChange()
   }
 
   #rememberSlashings(node: ProofOfStakeNode): void {
@@ -203,9 +237,12 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
    * After a long absence, the other nodes have pruned every block that this node knows, and can only offer it a
    * checkpoint. Which one to trust is the user's decision (weak subjectivity). A demo trusts any peer that is ahead.
    */
-  #trustCheckpointIfBehind(self: PeerId, { checkpoints, votes, justified }: ProofOfStakeNode): void {
-    const isAhead = (peer: PeerId) => (newestVote(votes.votes.get(peer) ?? [])?.source.epoch ?? 0) > justified.epoch + 1
-    const peer = this.cluster.nodes.find(({ id, isReachable }) => isReachable && checkpoints.has(id) && isAhead(id))?.id
-    if (peer !== undefined) void this.cluster.request(self, { type: 'trust', peer })
+  #trustCheckpointIfBehind({ node: self, input }: Step<ProofOfStake>, node: ProofOfStakeNode): void {
+    if (input.type !== 'message' || input.message.type !== 'getBlocksReply') return
+    const { response } = input.message
+    if (response.type !== 'checkpoint' || node.tree.has(response.state.tip)) return
+    const isWaiting = node.trusted !== null && this.#reachableNodes.has(node.trusted)
+    if (!isWaiting && response.state.slot > node.finalized.epoch)
+      void this.cluster.request(self, { type: 'trust', peer: input.from })
   }
 }

@@ -180,6 +180,18 @@ describe('groups', () => {
     await settled(payer!.pay(late.room.self, 10))
     await until(() => payee!.balance === balance + 10)
   })
+
+  it('tells the projector and the remaining students that a chain has stopped without its validators', async () => {
+    const hall = await start(4, 'activity: proof-of-stake')
+    const chainOf = (student: JoinedClass) => modelOf<ValidatorModel>(student).report.chain
+    await until(() => hall.students.every(student => modelOf<ValidatorModel>(student).balance > 0), 60_000)
+    const others = hall.students.filter(student => !chainOf(student)?.isVoter)
+    for (const student of hall.students.filter(student => !others.includes(student))) await hall.leave(student)
+    await wait(5000)
+    const voters = [{ isSilent: true }, { isSilent: true }]
+    expect(idsOf(others).map(id => hall.director.reports.get(id))).toMatchObject(Array(2).fill({ chain: { voters } }))
+    expect(others.map(student => modelOf<ValidatorModel>(student).isHalted)).toEqual([true, true])
+  })
 })
 
 describe('promotion', () => {

@@ -4,9 +4,12 @@
 
 import { describe, expect, test, vi } from 'vitest'
 import { refusalText } from '../../../../../src/elements/activities/chains/pay-form.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
 import { english } from '../../../../../src/locales/translator.ts'
 import { stateOf } from '../../../../../src/protocols/proof-of-stake/local-chain.ts'
 import { ValidatorModel } from '../../../../../src/services/activities/chains/validator-model.ts'
+import { historySeeds, isEndurance } from '../../../../support/tiers.ts'
 import { advanceTimeUntilSettled, longSimulation } from '../../../network/simulated-time.ts'
 import { balanceOf, chainPeers, pay, until } from './chain-peers.ts'
 
@@ -158,6 +161,18 @@ test('a validator that returns to a stalled chain attests to its last slot', lon
   expect(accountOf(ann, bob).status).toBe('active')
 })
 
+test('a newcomer gets the finalized chain from peers that are not validators', longSimulation, async () => {
+  const founders = ['ann', 'bob', 'cat', 'dan']
+  await peers.open(...founders)
+  const [eve] = await peers.open('eve', 'gus')
+  await until(() => eve.node!.finalized.epoch > 20) // The genesis block has been pruned.
+  await peers.close(...founders)
+  const [fay] = await peers.open('fay')
+  await until(() => fay.node!.head === eve.node!.head, 20_000)
+  await vi.advanceTimersByTimeAsync(4000)
+  expect([fay.node!.finalized, balanceOf(fay, 'eve')]).toEqual([eve.node!.finalized, 200])
+})
+
 test('a restart revives a chain whose validators have left', async () => {
   await peers.open('ann', 'bob')
   const [cat] = await peers.open('cat')
@@ -194,3 +209,45 @@ test('a reload keeps the balances, slashes nobody, and earns no second grant', a
     'unstaked 0',
   ])
 })
+
+test.for(historySeeds(isEndurance ? 40 : 2))(
+  'a reload loses no block and no finality, even if no other peer can help (seed %i)',
+  longSimulation,
+  async seed => {
+    const random = new SeededRandom(seed)
+    const names = ['ann', 'bob', 'cat', 'dan', 'eve']
+    const models = [...(await peers.open('ann', 'bob', 'cat')), ...(await peers.open('dan', 'eve'))]
+    const running = new Map(models.map(model => [model.cluster.self as string, model]))
+    const stateOfPeer = ({ cluster, node }: ValidatorModel) => ({
+      runId: cluster.manifest.id,
+      ownNode: cluster.ownNode,
+      finalized: node!.finalized,
+      blocks: [...node!.tree.keys()],
+    })
+    const closed = new Map<string, ReturnType<typeof stateOfPeer>>()
+    const close = async (name: string, model: ValidatorModel) => {
+      closed.set(name, stateOfPeer(model))
+      running.delete(name)
+      await peers.close(name)
+    }
+    const reopen = async (name: string) => {
+      peers.cut(name)
+      const [model] = await peers.open(name)
+      expect(stateOfPeer(model), name).toEqual(closed.get(name))
+      running.set(name, model)
+      peers.cut()
+    }
+    for (let step = 0; step < 20; step++) {
+      await vi.advanceTimersByTimeAsync(random.between(0, 10_000))
+      const name = random.pick(names)
+      const model = running.get(name)
+      const action = random.pick(['reload', 'reload', 'close', 'pay', 'stake'])
+      if (model === undefined) await reopen(name)
+      else if (action === 'pay') void model.pay(peerId(random.pick(names)), 10)
+      else if (action === 'stake') void model.stake(50)
+      else await close(name, model).then(() => (action === 'reload' ? reopen(name) : undefined))
+    }
+    for (const [name, model] of [...running]) await close(name, model)
+    for (const name of names) await reopen(name)
+  },
+)
