@@ -1,6 +1,6 @@
 // Replicates records over a room's open links. An author pushes its changes. Peers announce what they receive and fetch
 // what they lack, which spreads a record across a room that is not a full mesh. Anti-entropy repairs the rest: peers
-// exchange headers when a link opens, and compare digests at a slow interval.
+// exchange headers or a digest when a link opens, and compare digests at a slow interval.
 
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -38,6 +38,8 @@ const coalesceMs = 20
 /** Several neighbors usually announce the same record. We ask a second one only after this time plus two round trips. */
 const refetchMsMin = 1000
 const headersPerMessage = 512
+/** Every join or leave replaces links of a large room, mostly between peers that hold the same records. */
+const headersOnNewLinkMax = 16
 
 export const recordsMessage = variantOf({
   record: sentRecord,
@@ -127,7 +129,8 @@ export class RecordReplication {
     if (known !== undefined) return known
     const link = new Link()
     this.#links.set(peer, link)
-    this.#announceAll(peer, link)
+    if (this.#sharedWith(peer).length <= headersOnNewLinkMax) this.#announceAll(peer, link)
+    else this.#sendDigest(peer)
     return link
   }
 
@@ -248,14 +251,19 @@ export class RecordReplication {
     if (++this.#intervalCount % audienceReconcileIntervals !== 0 && this.#room.roster?.standing === 'audience') return
     const { peers } = this.#room
     const peer = randomElement([...this.#links.keys()].filter(id => peers.get(id)?.isReachable))
-    if (peer !== undefined && this.#store.all().length > 0)
-      void this.#channel.send(peer, { type: 'digest', digest: this.#digest(peer) })
+    if (peer !== undefined && this.#store.all().length > 0) this.#sendDigest(peer)
+  }
+
+  #sendDigest(peer: PeerId): void {
+    void this.#channel.send(peer, { type: 'digest', digest: this.#digest(peer) })
   }
 
   #digest(peer: PeerId): string {
-    const shared = this.#store.all().filter(stored => this.#store.mayExchange(peer, stored))
-    const lines = shared.map(versionKeyOf)
-    return hashOf(utf8Encode(lines.sort().join('\n')))
+    return hashOf(utf8Encode(this.#sharedWith(peer).map(versionKeyOf).sort().join('\n')))
+  }
+
+  #sharedWith(peer: PeerId): StoredRecord[] {
+    return this.#store.all().filter(stored => this.#store.mayExchange(peer, stored))
   }
 }
 
