@@ -1,13 +1,12 @@
 // Migrates a browser's old data. It takes no lock against other tabs, since plain HTTP has none and a frozen tab would keep it.
 
+import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { IndexedDbStorage } from '../indexeddb.ts'
 import { onlyKey } from '../storage.ts'
 import { type Copy, changesFor, moveAll, verify } from './move.ts'
 import { fingerprintOf, moveDatabase } from './old-databases.ts'
 import { oldItems } from './old-local-storage.ts'
-import type { Failure, Source } from './pending.ts'
-
-const receipts = 'migrated'
+import { type Failure, receiptsTable, type Source } from './pending.ts'
 
 export async function migrateArea(storage: IndexedDbStorage, area: string, source: Source): Promise<Failure[]> {
   const save = (copy: Copy) => saveOnce(storage, copy)
@@ -19,15 +18,15 @@ export async function migrateArea(storage: IndexedDbStorage, area: string, sourc
 async function saveOnce(storage: IndexedDbStorage, copy: Copy): Promise<void> {
   const id = fingerprintOf(copy)
   const [copied, verified] = [`${id} copied`, `${id} verified`]
-  const isVerified = async () => (await storage.read(receipts, onlyKey(verified))).length > 0
+  const isVerified = async () => (await storage.read(receiptsTable, onlyKey(verified))).length > 0
   if (await isVerified()) return
-  await storage.writeOnce([receipts, copied], copy.table, await changesFor(storage, copy))
+  await storage.writeOnce([receiptsTable, copied], copy.table, await changesFor(storage, copy))
   try {
     await verify(storage, copy)
   } catch (error) {
     if (await isVerified()) return
-    await storage.write(receipts, [{ delete: onlyKey(copied) }])
+    await storage.write(receiptsTable, [{ delete: onlyKey(copied) }])
     throw error
   }
-  await storage.write(receipts, [{ key: verified, value: new Uint8Array() }])
+  await storage.write(receiptsTable, [{ key: verified, value: utf8Encode(copy.table) }])
 }

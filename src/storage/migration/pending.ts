@@ -11,6 +11,9 @@ export interface Failure {
   readonly error: StorageError
 }
 
+/** The receipt of a verified copy holds the name of its table. Up to commit a4aae48c, it was empty. */
+export const receiptsTable = 'migrated'
+
 /** An old IndexedDB database, or the localStorage keys that start with a prefix. */
 export type Source = { readonly database: string } | { readonly keyPrefix: string }
 
@@ -28,17 +31,20 @@ const sources: { readonly [area: string]: Source } = {
   playground: { keyPrefix: 'tabswarm-playground' },
 }
 
+/** Each document had its own database, whose name continued with the room's ID and the document's. */
+const documentDatabasePrefix = 'tabswarm document '
+
 export function afterMigration(
   storage: KeyValueStorage,
-  failuresOf: (table: string) => Promise<readonly Failure[]>,
-  onRefused = (_table: string) => {},
+  failuresOf: (table: string, isPrefix: boolean) => Promise<readonly Failure[]>,
+  onRefused = (_failure: Failure) => {},
 ): KeyValueStorage {
   async function whenMigrated<Result>(table: string, isPrefix: boolean, use: () => Promise<Result>): Promise<Result> {
-    const failures = await failuresOf(table)
-    const failure = failures.find(({ prefix }) => table.startsWith(prefix) || (isPrefix && prefix.startsWith(table)))
-    if (failure === undefined) return await use()
-    onRefused(table)
-    throw failure.error
+    const isAffected = ({ prefix }: Failure) => table.startsWith(prefix) || (isPrefix && prefix.startsWith(table))
+    const failures = (await failuresOf(table, isPrefix)).filter(isAffected)
+    if (failures[0] === undefined) return await use()
+    failures.forEach(onRefused)
+    throw failures[0].error
   }
   return {
     isPersistent: storage.isPersistent,
@@ -48,7 +54,7 @@ export function afterMigration(
   }
 }
 
-/** Moves old data when its table is first used, so that a page waits only for what it needs. A failure is retried on the next use. */
+/** Moves old data when its table is first used or listed, so that a page waits only for what it needs. A failure is retried on the next use. */
 export async function withBrowserMigration(opening: Promise<IndexedDbStorage>): Promise<KeyValueStorage> {
   const databases = indexedDB.databases?.().catch(() => undefined) // Firefox before 126 cannot list them.
   const storage = await opening
@@ -57,7 +63,7 @@ export async function withBrowserMigration(opening: Promise<IndexedDbStorage>): 
 
   async function migrate(area: string): Promise<readonly Failure[]> {
     const [name = '', roomId, id] = area.split('/')
-    const source = id === undefined ? sources[name] : { database: `tabswarm document ${roomId} ${id}` }
+    const source = id === undefined ? sources[name] : { database: `${documentDatabasePrefix}${roomId} ${id}` }
     if (source === undefined) return []
     const isListed = (database: string) => databases?.then(all => all?.some(({ name }) => name === database))
     const hasData =
@@ -74,7 +80,26 @@ export async function withBrowserMigration(opening: Promise<IndexedDbStorage>): 
     return migrations.get(area)!
   }
 
-  return afterMigration(storage, failuresOf, table => migrations.delete(areaOf(table)))
+  async function failuresUnder(prefix: string): Promise<readonly Failure[]> {
+    const documents = 'documents/'.startsWith(prefix) || prefix.startsWith('documents/') ? await documentAreas() : []
+    const areas = [...Object.keys(sources), ...documents].filter(area => area.startsWith(prefix))
+    return (await Promise.all([prefix, ...areas].map(failuresOf))).flat()
+  }
+
+  return afterMigration(
+    storage,
+    (table, isPrefix) => (isPrefix ? failuresUnder(table) : failuresOf(table)),
+    ({ prefix }) => migrations.delete(areaOf(prefix)),
+  )
+}
+
+async function documentAreas(): Promise<string[]> {
+  const databases = await indexedDB.databases?.().catch(cause => Promise.reject(migrationError(cause)))
+  return (databases ?? []).flatMap(({ name }) =>
+    name?.startsWith(documentDatabasePrefix)
+      ? name.replace(documentDatabasePrefix, 'documents/').replace(' ', '/')
+      : [],
+  )
 }
 
 export function migrationError(cause: unknown): StorageError {

@@ -26,6 +26,19 @@ export function migrationAcceptance(holdLock: (name: string) => Promise<() => vo
     expect(await remainingOldData()).toEqual([])
   })
 
+  // Lookups by name come last, so they cannot move anything for the listing.
+  it.each(['', 'c', 'documents', 'documents/', 'documents//', `documents/${oldBrowser.roomId}/`, 'files/'])(
+    'lists the tables that start with "%s" before any of them has been used',
+    async prefix => {
+      await restoreOldBrowser()
+      const listed = await (await openTab()).tables(prefix)
+      const all = new Set((await contentsOf(await openTab())).map(([table]) => table))
+      const expected = [...all].filter(table => table.startsWith(prefix)).sort()
+      expect(expected).not.toEqual([])
+      expect(listed.filter(table => table !== 'migrated')).toEqual(expected)
+    },
+  )
+
   it('never lets a slow tab write its copy over what a faster one has saved since', async () => {
     await restoreOldBrowser()
     const [fast, edit] = [await openTab(), { key: 'code', value: Uint8Array.of(1, 0) }]
@@ -105,11 +118,11 @@ export function migrationAcceptance(holdLock: (name: string) => Promise<() => vo
         isFull ? Promise.reject(new StorageError('full', 'No space.')) : storage.writeOnce(...all),
     }))
     const error = { code: 'full', message: expect.stringMatching(/earlier version .* has been kept\. No space\.$/) }
-    for (const area of areas) await expect(tab.tables(area)).rejects.toMatchObject(error)
+    for (const prefix of [...areas, 'documents/', '']) await expect(tab.tables(prefix)).rejects.toMatchObject(error)
     await expect(tab.write(codeTable, [])).rejects.toMatchObject(error)
     expect(await remainingOldData()).toEqual(allOldData)
     isFull = false
-    await contentsOf(tab)
+    await tab.tables('')
     expect(await remainingOldData()).toEqual([])
   })
 

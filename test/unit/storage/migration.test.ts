@@ -61,6 +61,16 @@ describe('in a browser', () => {
     }
   })
 
+  it('rejects a listing if the old databases cannot be listed, and tries again', async () => {
+    await restoreOldBrowser()
+    const databases = vi.spyOn(indexedDB, 'databases').mockRejectedValue(new Error('Internal error.'))
+    const tab = await openTab()
+    await expect(tab.tables('documents/')).rejects.toMatchObject({ code: 'failed' })
+    expect(await tab.tables('files/')).not.toEqual([])
+    databases.mockRestore()
+    expect(await tab.tables('documents/')).not.toEqual([])
+  })
+
   it('gives up on an old database that never opens', async () => {
     await restoreOldBrowser()
     const tab = await openTab()

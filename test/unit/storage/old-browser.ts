@@ -1,33 +1,15 @@
 // Restores what the last release before `src/storage` saved. That release wrote the fixtures, so never regenerate them.
 
 import { openDB } from 'idb'
-import { fromHex } from '../../../src/engine/core/bytes.ts'
 import { connectToIndexedDb, type IndexedDbStorage } from '../../../src/storage/indexeddb.ts'
 import { withBrowserMigration } from '../../../src/storage/migration/pending.ts'
 import type { KeyValueStorage } from '../../../src/storage/storage.ts'
+import { restoreProfile } from './browser-profile.ts'
 import browser from './fixtures/first-browser.json' with { type: 'json' }
 
 export const oldBrowser = browser.expected
 
-const revive = (data: unknown) =>
-  JSON.parse(JSON.stringify(data), (_, value) =>
-    value?.$bytes !== undefined ? fromHex(value.$bytes) : value?.$blob !== undefined ? new Blob([value.$blob]) : value,
-  )
-
-export async function restoreOldBrowser(): Promise<void> {
-  for (const [key, value] of Object.entries(browser.localStorage)) localStorage.setItem(key, value)
-  for (const { name, version, stores } of browser.databases) {
-    const database = await openDB(name, version, {
-      upgrade(database) {
-        for (const { name, keyPath, autoIncrement, records } of stores) {
-          const store = database.createObjectStore(name, { keyPath, autoIncrement })
-          for (const [key, value] of revive(records)) void store.put(value, keyPath === null ? key : undefined)
-        }
-      },
-    })
-    database.close()
-  }
-}
+export const restoreOldBrowser = (): Promise<void> => restoreProfile(browser)
 
 /** The names of the old databases and localStorage keys that still hold saved data. */
 export async function remainingOldData(): Promise<string[]> {
