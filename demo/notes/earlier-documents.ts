@@ -3,16 +3,18 @@
 
 import { sha256Hex } from '../../src/algorithms/crypto/hash.ts'
 import { cardsMapName } from '../../src/elements/documents/board/document-reader.ts'
-import { toHex, utf8Encode } from '../../src/engine/core/bytes.ts'
+import { toHex, utf8Decode, utf8Encode } from '../../src/engine/core/bytes.ts'
 import { deriveRoomKeys } from '../../src/network/room/keys.ts'
 import { yjsTextName } from '../../src/services/documents/plain-text.ts'
 import { DocumentStore, tableOfStorageKey } from '../../src/services/documents/storage/document-store.ts'
 import { documentIdOf } from '../../src/services/documents/write-permission.ts'
+import { receiptsTable } from '../../src/storage/migration/pending.ts'
 import { onlyKey } from '../../src/storage/storage.ts'
 import { isSameNote, type NoteAccess } from './access.ts'
 import { titleOf } from './content.ts'
 import { type NoteLibrary, notesTable, readSaved, storageKeyOf } from './library.ts'
 
+/** Builds up to commit a4aae48c left its value empty, and missed the documents that had not been migrated yet. */
 const doneKey = 'copied-earlier-documents'
 /** That page's sample text and cards were written under one of these client IDs. */
 const sampleClientMax = 3
@@ -20,8 +22,12 @@ const sampleClientMax = 3
 /** Adds each saved document as a private note, on the first visit only. */
 export async function copyEarlierDocuments(library: NoteLibrary): Promise<void> {
   const { storage } = library
-  if ((await storage.read(notesTable, onlyKey(doneKey))).length > 0) return
-  for (const table of await storage.tables('documents/')) {
+  const [done] = await storage.read(notesTable, onlyKey(doneKey))
+  if (done !== undefined && (done.value as Uint8Array).length > 0) return
+  const tables = await storage.tables('documents/') // This also migrates them.
+  // A second pass takes only what has been migrated since the first, so that deleted notes do not come back.
+  const missed = (await storage.read(receiptsTable)).map(({ value }) => utf8Decode(value as Uint8Array))
+  for (const table of tables.filter(table => done === undefined || missed.includes(table))) {
     const id = sha256Hex(utf8Encode(table)).slice(0, 16)
     if (!/^documents\/[0-9a-f]*\/[0-9a-f]+$/.test(table) || library.isTaken(id)) continue
     const store = new DocumentStore(storage, table)
@@ -43,7 +49,7 @@ export async function copyEarlierDocuments(library: NoteLibrary): Promise<void> 
     } as const
     await library.add(note, () => copyTables(library, table, id))
   }
-  await storage.write(notesTable, [{ key: doneKey, value: new Uint8Array() }]).catch(() => {}) // If this fails, the next visit finds nothing new.
+  await storage.write(notesTable, [{ key: doneKey, value: Uint8Array.of(1) }]).catch(() => {}) // If this fails, the next visit finds nothing new.
 }
 
 /** A room of that page had a text and a board. Both continue from what this browser had saved in that very room. */

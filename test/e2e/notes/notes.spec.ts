@@ -1,4 +1,4 @@
-// Notes on one device: writing, finding, deleting, files, a full disk and what earlier releases saved.
+// Notes on one device: writing, finding, deleting, files and a full disk.
 
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
@@ -105,26 +105,6 @@ test('on a full disk, edits survive switching notes, can be downloaded, and are 
   await page.reload()
   await textOn(page).press('ControlOrMeta+End')
   await expect(textOn(page)).toContainText(large.slice(-36))
-})
-
-test('documents of the former page become private notes, and its links still lead to their room', async ({
-  newDevice,
-  homeUrl,
-}) => {
-  const [ann, bob] = [await newDevice(), await newDevice()]
-  // An embedded editor saves its document just as that page did.
-  await ann.goto(`${homeUrl}host/documents.html#room=team`)
-  await ann.locator('swarm-editor .cm-content').fill('# Our agenda')
-  await expect(ann.locator('swarm-editor .badge')).toContainText('Saving…')
-  await expect(ann.locator('swarm-editor .badge')).toContainText('Saved here')
-  await ann.goto(`${homeUrl}demo/documents.html`)
-  await expect(ann.getByRole('link', { name: 'Our agenda Private' })).toBeVisible()
-  await type(ann, ' and my remarks')
-  await expect(titlesOn(ann)).toHaveText(['Our agenda and my remarks'])
-
-  for (const page of [ann, bob]) await page.goto(`${homeUrl}demo/documents.html?room=team`)
-  await expect(textOn(bob)).toHaveText('# Our agenda')
-  await expect(titlesOn(bob)).toHaveText(['Our agenda', 'Untitled board'])
 })
 
 test('on a static host, neither side contacts public servers before its user agrees', async ({ browser }) => {

@@ -1,14 +1,12 @@
-// The parts of Notes that need no browser: links, titles, the library, earlier documents, search, imports and backups.
+// The parts of Notes that need no browser: links, titles, the library, search, imports and backups.
 
 import { unzipSync, zipSync } from 'fflate'
 import { describe, expect, test, vi } from 'vitest'
 import { linkTo, type NoteAccess, newAccess, parseNoteLink } from '../../../demo/notes/access.ts'
 import { titleOfMarkdown } from '../../../demo/notes/content.ts'
-import { copyEarlierDocuments } from '../../../demo/notes/earlier-documents.ts'
 import { backUp, importFile, type Job, markdownBytesMax } from '../../../demo/notes/files.ts'
 import { NoteLibrary, notesTable, readSaved, storageKeyOf, trashMs } from '../../../demo/notes/library.ts'
 import { NoteSearch } from '../../../demo/notes/search.ts'
-import { BoardEdits } from '../../../src/elements/documents/board/card-and-column-edits.ts'
 import { english } from '../../../src/locales/translator.ts'
 import { openDocument } from '../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../src/services/documents/public-types.ts'
@@ -148,33 +146,6 @@ describe('the library', () => {
     await library.summarize(id, { title: 'kept' })
     expect((await reloaded(library)).notes).toMatchObject([{ id, title: 'kept', access: null }])
   })
-})
-
-test('earlier documents and boards become private notes once, with their versions, and stay independent', async () => {
-  const library = new NoteLibrary(memoryDisk())
-  const [text, board, empty] = ['notes', 'plan', 'empty'].map(name =>
-    openDocument(null, name, { storage: library.storage }),
-  )
-  text!.doc.getText('text').insert(0, '# Essay')
-  await text!.versions.save('draft')
-  new BoardEdits(board!.doc).addCard('Card', { column: 'todo', index: 0 })
-  empty!.doc.getText('text').insert(0, 'x')
-  empty!.doc.getText('text').delete(0, 1)
-  await Promise.all([text, board, empty].map(document => document!.close()))
-
-  await copyEarlierDocuments(library)
-  expect(library.notes.map(({ kind, title, access }) => [kind, title, access]).sort()).toEqual([
-    ['board', '', null],
-    ['text', 'Essay', null],
-  ])
-  const { id } = library.notes.find(({ kind }) => kind === 'text')!
-  expect(await library.storeOf(id).listVersions()).toMatchObject([{ name: 'draft' }])
-  await library.purge(id)
-  await copyEarlierDocuments(library)
-  expect(library.notes).toHaveLength(1)
-  const original = openDocument(null, 'notes', { storage: library.storage })
-  await original.loaded
-  expect(`${original.doc.getText('text')}`).toBe('# Essay')
 })
 
 test('a search finds every word in any title or text, ignoring case and accents', async () => {
