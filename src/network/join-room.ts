@@ -341,7 +341,11 @@ function leaveOnPageHide(room: Room, adapter: PeerSessionAdapter, identity: TabI
   }
   listenWhileJoined(room, 'pagehide', hide)
   listenWhileJoined(room, 'pageshow', show)
-  identity.lost.addEventListener('abort', () => room.signal.aborted || globalThis.location?.reload())
+  identity.lost.addEventListener('abort', () => {
+    if (room.signal.aborted) return
+    adapter.suspend() // Otherwise this page could reclaim the identity at a relay before it unloads.
+    globalThis.location?.reload()
+  })
 }
 
 /** Skips retry delays when the network returns or changes. */

@@ -15,10 +15,10 @@ import { pieceBytesMax } from '../network/message-ports/message-port.ts'
 import { roomMembersMax } from '../network/network-adapters/network-adapter.ts'
 import {
   type RelayServerMessage,
+  reclaimFlag,
   relayClientMessage,
   relayMessageBytesMax,
   relayServerMessage,
-  roomFullError,
 } from '../network/network-adapters/relay-protocol.ts'
 import { decodeGreeting, encodeGreeting, type Greeting, greetingBytesMax } from '../network/versions/greeting.ts'
 import { networkOf } from './client-address.ts'
@@ -54,12 +54,13 @@ export class ClientSession implements RoomMember {
   readonly peer: PeerId
   readonly network: string
   otherVersion: number | undefined
+  isReclaiming = false
   #state: 'greeting' | 'joined' | 'closing' = 'greeting'
   readonly #roomId: string
   readonly #options: ClientSessionOptions
   readonly #decoder = new LengthPrefixDecoder(relayMessageBytesMax)
   readonly #readRate: TokenBucket
-  readonly #unsent: FairQueue
+  #unsent: FairQueue
   #pauseTimeout: ReturnType<typeof setTimeout> | undefined
   /** Disconnects a client that does not greet, or that has been refused. */
   #closeTimeout: ReturnType<typeof setTimeout> | undefined
@@ -98,8 +99,16 @@ export class ClientSession implements RoomMember {
       onIncompatible(this.peer, version)
     }
     this.#state = 'joined'
-    if (!rooms.join(this.#roomId, this)) this.#refuse()
-    else if (this.otherVersion === undefined) metrics.increment('joins_total')
+    if (!rooms.join(this.#roomId, this)) {
+      metrics.increment('joins_refused_total')
+      this.#refuse({ type: 'full' })
+    } else if (this.otherVersion === undefined) metrics.increment('joins_total')
+  }
+
+  replace(isReclaim: boolean): void {
+    // The memory limit covers only members, and the notice must not wait behind a backlog.
+    this.#unsent = new FairQueue(this.#options.limits.queuedBytesPerMemberMax)
+    this.#refuse({ type: 'replaced', isReclaim })
   }
 
   #greet(): void {
@@ -108,12 +117,11 @@ export class ClientSession implements RoomMember {
   }
 
   /** Disconnecting right away would discard the answer. Nothing that the client sends in the meantime is read. */
-  #refuse(): void {
-    this.#options.metrics.increment('joins_refused_total')
+  #refuse(answer: RelayServerMessage): void {
     this.#options.stream.removeEventListener('message', this.#receive)
     this.#state = 'closing'
-    this.send({ type: 'full' }, this)
-    this.#closeTimeout = setTimeout(() => this.disconnect(roomFullError), refusalMs)
+    this.send(answer, this)
+    this.#closeTimeout = setTimeout(() => this.disconnect('it has no place in the room'), refusalMs)
   }
 
   get bufferedBytes(): number {
@@ -207,6 +215,7 @@ export class ClientSession implements RoomMember {
     if (this.#state === 'greeting') {
       const greeting = decodeGreeting(bytes)
       if (greeting === null) throw new Error('malformed greeting')
+      this.isReclaiming = greeting.rest[0] === reclaimFlag
       return this.#join(greeting)
     }
     if (this.otherVersion !== undefined) return this.#pong()

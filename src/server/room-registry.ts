@@ -8,11 +8,15 @@ import type { RelayLimits } from './limits.ts'
 export interface RoomMember extends Sender {
   /** The member's wire version, if it is not the relay's. Such a member is only reported to the others. */
   readonly otherVersion?: number | undefined
+  /** Whether it has joined in order to take its identity back. */
+  readonly isReclaiming?: boolean
   /** The memory that disconnecting this member would free. */
   readonly bufferedBytes: number
   /** `from` is the member that sent the message or, for a notice, the member that it is about. */
   send(message: RelayServerMessage, from: Sender): void
   disconnect(reason: string): void
+  /** Tells the member that its identity has joined again, and then disconnects it. */
+  replace(isReclaim: boolean): void
 }
 
 export class RoomRegistry {
@@ -35,12 +39,14 @@ export class RoomRegistry {
     return this.#rooms.get(roomId)?.get(peer) ?? null
   }
 
-  /** Returns false if the room is full. A peer that reconnects replaces its previous connection. */
+  /** Returns false if there is no place for the member. A peer that reconnects replaces its previous connection. */
   join(roomId: string, member: RoomMember): boolean {
     const previous = this.memberOf(roomId, member.peer)
     if (previous !== null) {
+      // A client of another version cannot be told to yield, so it would evict the member again and again.
+      if (isCompatible(previous) && !isCompatible(member)) return false
       this.leave(roomId, previous)
-      previous.disconnect('it joined again on another connection')
+      previous.replace(member.isReclaiming === true)
     }
     const members = this.#rooms.get(roomId) ?? new Map<PeerId, RoomMember>()
     if (members.size >= this.#limits.membersPerRoomMax) return false

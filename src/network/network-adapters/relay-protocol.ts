@@ -2,12 +2,19 @@
 // only libp2p stream, and joins with a `hello` greeting. The relay's first message is a `here` greeting. Up to that point,
 // nothing may ever change. If the versions differ, the two stay connected but exchange only further greetings.
 
-import { bytesOf, type Infer, list, peer, uint, variantOf } from '../../engine/core/schema.ts'
+import { bool, bytesOf, type Infer, list, peer, uint, variantOf } from '../../engine/core/schema.ts'
 import { adapterMessageBytesMax, roomMembersMax } from './network-adapter.ts'
 
 export const relayProtocol = '/tabswarm/relay'
 /** The `error` of a room's `relay-change` event when the relay has answered `full`. */
 export const roomFullError = 'the room is full'
+/** The `error` of that event when two running peers have one identity. The one that joined first stays in the room. */
+export const duplicateIdentityErrors = {
+  replaced: 'another peer has joined with this identity, so this one is reconnecting',
+  yielded: 'another peer was already using this identity, so this one will not reconnect',
+} as const
+/** Follows the `hello` of a client that has just been `replaced`. It proves that the replaced connection was not stale. */
+export const reclaimFlag = 1
 /** Either end gives up on a connection after this much silence. It outlasts a blackout of 30 seconds. */
 export const relaySilenceMsMax = 45_000
 /** Leaves room for a peer ID next to the largest adapter message. */
@@ -62,6 +69,8 @@ export const relayServerMessage = variantOf({
   departed: { peer },
   /** Sent instead of `joined` for a client of another version. It cannot be reached, and later leaves like a member. */
   incompatible: { peer, version: uint },
+  /** The last message on a connection whose identity has joined again. The client reconnects, unless that join had the `reclaimFlag`. */
+  replaced: { isReclaim: bool },
 })
 
 export type RelayClientMessage = Infer<typeof relayClientMessage>

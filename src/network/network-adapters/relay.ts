@@ -1,6 +1,7 @@
 // A network adapter that reaches peers through a relay, and reconnects whenever the connection drops.
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
+import { concatBytes } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { backoffMs } from '../async/backoff.ts'
 import { Semaphore } from '../async/semaphore.ts'
@@ -21,7 +22,9 @@ import {
 } from './network-adapter.ts'
 import { type ConnectToRelay, RelayDialer, RelayLiveness } from './relay-liveness.ts'
 import {
+  duplicateIdentityErrors,
   type RelayClientMessage,
+  reclaimFlag,
   relayClientMessage,
   relayMessageBytesMax,
   relayServerMessage,
@@ -36,6 +39,14 @@ const reconnectJitter = 0.25
 const knownPeersMax = 8 * roomMembersMax
 /** Any message ends this delay, so a busy peer such as the room's owner learns of newcomers at once. */
 const joinReportDelayMsPerPeer = 5
+
+/** The relay has said why it is closing the connection. */
+class RefusalError extends Error {}
+
+interface SessionEnd {
+  hasJoined: boolean
+  refusal?: string
+}
 
 export interface RelayAdapterOptions {
   readonly self: PeerId
@@ -77,6 +88,8 @@ class RelaySession {
   /** A connection that has opened while the current one was silent, and is about to take over. */
   #replacement: Connection | null = null
   #reconnectDelay = new AbortController()
+  /** Set while another running peer has this identity's place at the relay. */
+  #conflict: keyof typeof duplicateIdentityErrors | null = null
 
   constructor(options: RelayAdapterOptions, listener: NetworkAdapterListener) {
     this.#options = options
@@ -117,7 +130,8 @@ class RelaySession {
 
   #greet(stream: Stream): void {
     const greeting = encodeGreeting({ type: 'hello', version: this.#versions.own, from: this.#options.self })
-    void sendWithBackpressure(stream, withLengthPrefix(greeting))
+    const flags = Uint8Array.from(this.#conflict === 'replaced' ? [reclaimFlag] : [])
+    void sendWithBackpressure(stream, withLengthPrefix(concatBytes(greeting, flags)))
   }
 
   /** Why the relay is of no use, even though it answers. */
@@ -131,13 +145,14 @@ class RelaySession {
       if (this.#options.whenNeeded !== undefined && this.#replacement === null) await this.#options.whenNeeded()
       if (this.#closed.signal.aborted) return
       try {
-        if (await this.#joinOnce()) failures = 1
+        const { hasJoined, refusal } = await this.#joinOnce()
+        if (hasJoined) failures = 1
         if (this.#replacement !== null) continue
-        this.#options.onStatus?.('the relay closed the connection')
+        this.#options.onStatus?.(refusal ?? 'the relay closed the connection')
       } catch (error) {
         if (!this.#closed.signal.aborted) this.#options.onStatus?.((error as Error).message)
       }
-      if (this.#closed.signal.aborted) return
+      if (this.#closed.signal.aborted || this.#conflict === 'yielded') return
       this.#reconnectDelay = new AbortController()
       const baseMs = backoffMs(failures, reconnectBackoff)
       await sleep(baseMs * (1 + reconnectJitter * Math.random()), this.#reconnectDelay.signal)
@@ -145,10 +160,10 @@ class RelaySession {
   }
 
   /**
-   * Runs one connection until it ends, and returns whether it joined the room. URLs that lead to the same relay take
+   * Runs one connection until it ends. URLs that lead to the same relay take
    * turns, because their sessions would otherwise keep replacing each other.
    */
-  async #joinOnce(): Promise<boolean> {
+  async #joinOnce(): Promise<SessionEnd> {
     const { relayLocks } = this.#options
     let connection = this.#replacement ?? (await this.#dialer.dial(this.#closed.signal))
     this.#replacement = null
@@ -171,12 +186,11 @@ class RelaySession {
     }
   }
 
-  async #runSession(connection: Connection, lock: Semaphore): Promise<boolean> {
+  async #runSession(connection: Connection, lock: Semaphore): Promise<SessionEnd> {
     const stream = await this.#dialer.openStream(connection, this.#closed.signal)
-    if (this.#closed.signal.aborted) return false
-    if (stream.status !== 'open') return false // It has already closed, and will fire no event.
-    let hasJoined = false
-    let isFull = false
+    const result: SessionEnd = { hasJoined: false }
+    if (this.#closed.signal.aborted) return result
+    if (stream.status !== 'open') return result // It has already closed, and will fire no event.
     const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
     const ended = new Promise<void>(resolve => {
       const end = () => resolve()
@@ -186,10 +200,10 @@ class RelaySession {
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => {
       this.#liveness?.heard()
       try {
-        for (const message of decoder.push(data)) if (this.#handleMessage(stream, message)) hasJoined = true
+        for (const message of decoder.push(data)) if (this.#handleMessage(stream, message)) result.hasJoined = true
         this.#reportPeersSoon()
       } catch (error) {
-        isFull = (error as Error).message === roomFullError
+        if (error instanceof RefusalError) result.refusal = error.message
         stream.abort(error as Error)
       }
     })
@@ -200,12 +214,11 @@ class RelaySession {
     await ended
     this.#liveness.stop()
     this.#liveness = null
-    if (this.#closed.signal.aborted) return hasJoined
+    if (this.#closed.signal.aborted) return result
     this.#stream = null
     this.#forgetPeers()
     this.#listener.peersChanged([])
-    if (isFull) throw new Error(roomFullError)
-    return hasJoined
+    return result
   }
 
   #watch(stream: Stream, lock: Semaphore): RelayLiveness {
@@ -243,7 +256,11 @@ class RelaySession {
   #handleRelayMessage(bytes: Uint8Array): boolean {
     const message = decodeOrNull(relayServerMessage, bytes, 'relay')
     if (message === null) throw new Error('malformed message from the relay')
-    if (message.type === 'full') throw new Error(roomFullError)
+    if (message.type === 'full') throw new RefusalError(roomFullError)
+    if (message.type === 'replaced') {
+      this.#conflict = message.isReclaim ? 'yielded' : 'replaced'
+      throw new RefusalError(duplicateIdentityErrors[this.#conflict])
+    }
     if (message.type === 'pong') return false
     if (message.type === 'incompatible') {
       this.#addIncompatible({ kind: 'peer', id: message.peer, version: message.version })
@@ -262,6 +279,7 @@ class RelaySession {
     else this.#peers.delete(message.peer)
     this.#unreported = message.type === 'departed' ? 'left' : message.type
     if (message.type !== 'members') return false
+    this.#conflict = null
     this.#reportPeers()
     this.#options.onStatus?.(null)
     return true

@@ -21,6 +21,7 @@ function member(peer: PeerId, bufferedBytes = 0) {
     network: '192.0.2.1',
     bufferedBytes,
     disconnect: reason => told.push(reason),
+    replace: () => told.push('replaced'),
   }
   return { taken, told }
 }
@@ -46,9 +47,17 @@ it("rejoining replaces a member's old connection, which can no longer remove the
   rooms.join('a', former.taken)
   rooms.join('a', present.taken)
   rooms.leave('a', former.taken)
-  expect(former.told).toEqual(['here ann', 'it joined again on another connection'])
+  expect(former.told).toEqual(['here ann', 'replaced'])
   expect(watcher.told).toEqual(['here ', 'joined bob', 'left bob', 'joined bob'])
   expect(rooms.memberOf('a', bob)).toBe(present.taken)
+})
+
+it('does not let a client of another version, which cannot be told to yield, replace a member', () => {
+  const rooms = new RoomRegistry(relayLimits)
+  const current = member(bob)
+  rooms.join('a', current.taken)
+  expect(rooms.join('a', { ...member(bob).taken, otherVersion: 0 })).toBe(false)
+  expect(rooms.memberOf('a', bob)).toBe(current.taken)
 })
 
 it('refuses newcomers to a full room but not returning members, and removes empty rooms', () => {
