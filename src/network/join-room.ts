@@ -4,7 +4,7 @@
 import { assert } from '../engine/core/assert.ts'
 import type { PeerId } from '../engine/core/ids.ts'
 import { openStorage, type StorageOption } from '../storage/open-storage.ts'
-import type { KeyValueStorage } from '../storage/storage.ts'
+import type { KeyValueStorage, StorageError } from '../storage/storage.ts'
 import { listenForPageClose } from './async/page-close.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
 import { RoomServers, relayUrlsOf } from './connections/room-servers.ts'
@@ -268,9 +268,15 @@ async function openRoom<Presence>({
   })
   const adapter = peerSessions(links)
   const signer = { sign: (statement: Uint8Array) => privateKey.sign(statement), verify: isSignedBy }
-  const onStorageError = (error: unknown) => room?.reportStorageError(error)
+  const left = new AbortController()
+  const saving = {
+    storage,
+    signal: left.signal,
+    onStorageError: (error: unknown) => room?.reportStorageError(error),
+    onFullStorage: (error: StorageError | null) => room?.reportFullStorage('the roster', error),
+  }
   const opened = new Room({
-    ...((await ownership?.open({ adapter, roomId, signer, storage, onStorageError })) ?? {
+    ...((await ownership?.open({ adapter, roomId, signer, ...saving })) ?? {
       adapter,
       recordStore: new RecordStore({ self, roomId, signer }),
     }),
@@ -293,6 +299,7 @@ async function openRoom<Presence>({
     ...(limits && { limits }),
   })
   room = opened
+  opened.signal.addEventListener('abort', () => left.abort())
   servers.start(opened)
   leaveOnPageHide(opened, adapter, identity)
   reconnectWhenOnline(opened, links)

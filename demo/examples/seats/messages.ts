@@ -35,6 +35,7 @@ export const text = translate({
       `Unavailable: no majority. Voters reachable: ${up} of ${all}. Booking resumes when enough of them return.`,
     connecting: 'Looking for a leader…',
     disconnected: 'This tab is offline. Booking resumes when it reconnects.',
+    storageFull: 'Unavailable: this device or a voter has no storage space left. Booking resumes when there is space.',
     stopped: 'This replica has stopped. Reload the page to join again.',
     incompatible: 'Some peers run another version of this app. Reload the page on every device.',
     archived: 'This tab had a seat map with bookings that are missing from the current one.',
@@ -90,6 +91,8 @@ export const text = translate({
       `No disponible: no hay mayoría. Votantes accesibles: ${up} de ${all}. Las reservas se reanudan cuando vuelvan suficientes.`,
     connecting: 'Buscando un líder…',
     disconnected: 'Esta pestaña está sin conexión. Las reservas se reanudan cuando vuelva a conectarse.',
+    storageFull:
+      'No disponible: este dispositivo o un votante se quedó sin espacio de almacenamiento. Las reservas se reanudan cuando haya espacio.',
     stopped: 'Esta réplica se detuvo. Recarga la página para volver a unirte.',
     incompatible:
       'Algunos pares ejecutan otra versión de esta aplicación. Recarga la página en todos los dispositivos.',
@@ -148,6 +151,8 @@ export const text = translate({
       `Indisponível: não há maioria. Votantes acessíveis: ${up} de ${all}. As reservas continuam quando votantes suficientes voltarem.`,
     connecting: 'Procurando um líder…',
     disconnected: 'Esta aba está sem conexão. As reservas continuam quando ela se reconectar.',
+    storageFull:
+      'Indisponível: este dispositivo ou um votante ficou sem espaço de armazenamento. As reservas continuam quando houver espaço.',
     stopped: 'Esta réplica parou. Recarregue a página para entrar de novo.',
     incompatible: 'Alguns pares executam outra versão deste aplicativo. Recarregue a página em todos os dispositivos.',
     archived: 'Esta aba tinha um mapa de assentos com reservas que faltam no atual.',

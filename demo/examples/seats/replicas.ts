@@ -24,6 +24,7 @@ export function showReplicas(room: Room, seats: ReplicatedState<Seats, Command, 
       connecting: ['warning', text.connecting],
       upgrading: ['warning', text.connecting],
       offline: ['warning', text.disconnected],
+      'storage-full': ['bad', text.storageFull],
       incompatible: ['bad', text.incompatible],
       'no-majority': ['bad', text.noMajority(voters.length, voterCount)],
     }

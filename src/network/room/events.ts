@@ -34,8 +34,10 @@ export interface RoomEvents<Presence = unknown> {
   'incompatibility-change': readonly Incompatibility[]
   /** The browser went online or offline. When it goes online, pending retries start at once. */
   'network-change': { readonly isOnline: boolean }
-  /** The roster, a shared file or a vote could not be loaded or saved. Without a listener, the error is logged to the console. */
+  /** The roster, a shared file, a vote or a replica could not be loaded or saved. Without a listener, the error is logged to the console. */
   'storage-error': StorageError
+  /** The roster or a replica is saved again, after a `storage-error` with the code `full`. */
+  'storage-recovery': { readonly message: string }
   /** A connection attempt failed. `code` identifies the cause, and `message` describes it for developers. */
   warning: { readonly subject: string; readonly message: string; readonly code: DirectConnectionFailure | null }
 }

@@ -460,6 +460,13 @@ export class Room<Presence = unknown> {
     if (!this.#events.emit('storage-error', error) && !this.signal.aborted) console.warn(error.message)
   }
 
+  /** Reports that a save is waiting for space or, with null, that it has succeeded. @internal */
+  reportFullStorage(subject: string, cause: StorageError | null): void {
+    if (cause === null) return void this.#events.emit('storage-recovery', { message: `Saving ${subject} works again.` })
+    const message = `Cannot save ${subject}, and will keep trying. ${cause.message}`
+    this.reportStorageError(new StorageError('full', message, { cause }))
+  }
+
   /** @internal */
   networkChanged(isOnline: boolean): void {
     this.#events.emit('network-change', { isOnline })

@@ -2,7 +2,8 @@
 
 import { list as listOf } from '../../engine/core/schema.ts'
 import { SavedFormat } from '../../storage/format.ts'
-import { type KeyValueStorage, keysWithPrefix, onlyKey } from '../../storage/storage.ts'
+import { type KeyValueStorage, keysWithPrefix, onlyKey, type StorageError } from '../../storage/storage.ts'
+import { SaveRetrier } from '../async/save-retrier.ts'
 import { randomId } from '../identity/random-id.ts'
 import {
   ownerAuthor,
@@ -31,6 +32,10 @@ interface OwnershipOptions {
   /** Keeps the owner's signed records across reloads. Without it, a removed peer could hand a reloaded member an older one. */
   readonly storage?: KeyValueStorage
   readonly onStorageError?: (error: unknown) => void
+  /** Called when a save starts to wait for space, and with null once it has succeeded. */
+  readonly onFullStorage?: (error: StorageError | null) => void
+  /** Ends that wait. */
+  readonly signal?: AbortSignal
 }
 
 export interface Ownership {
@@ -50,12 +55,13 @@ export function parseOwner(owner: OwnerKey | string): Ownership {
   return {
     id,
     shortId: shortIdOf(id),
-    async open({ adapter, roomId, signer, storage, onStorageError = () => {} }) {
+    async open({ adapter, roomId, signer, storage, onStorageError = () => {}, onFullStorage = () => {}, signal }) {
       const signers = { signer, ownerSigner: ownerSigner(id, key?.recoveryCode ?? null) }
       const recordStore = new RecordStore({ self: adapter.self, roomId, ...signers })
       const list = new RosterRecord(recordStore, key !== null)
       if (storage?.isPersistent) {
-        const place = { storage, table: `rosters/${roomId}`, onError: onStorageError }
+        const retrier = new SaveRetrier(signal ?? new AbortController().signal, onFullStorage)
+        const place = { storage, table: `rosters/${roomId}`, retrier, onError: onStorageError }
         await persist(recordStore, list, 'roster', place)
         await persist(recordStore, ownerTabIn(recordStore), 'owner', place)
       }
@@ -82,6 +88,13 @@ const ownerTabIn = (store: RecordStore): SavedRecord => ({
     }),
 })
 
+interface Place {
+  readonly storage: KeyValueStorage
+  readonly table: string
+  readonly retrier: SaveRetrier
+  onError(error: unknown): void
+}
+
 /**
  * Each save adds an entry, and deletes only those that it has merged. Tabs share the storage, and another one may have saved a
  * removal that this one has missed.
@@ -90,12 +103,12 @@ async function persist(
   store: RecordStore,
   record: SavedRecord,
   name: string,
-  { storage, table, onError }: { storage: KeyValueStorage; table: string; onError: (error: unknown) => void },
+  { storage, table, retrier, onError }: Place,
 ): Promise<void> {
   const entries = await storage.read(table, keysWithPrefix(`${name} `))
   await Promise.all(entries.flatMap(({ value }) => rosterFormat.decode(value)).map(signed => record.receive(signed)))
   const mergedKeys = entries.map(({ key }) => key)
-  record.subscribe(async () => {
+  const save = async () => {
     const [replaced, key] = [mergedKeys.splice(0), `${name} ${randomId()}`]
     try {
       const copies = await Promise.all(record.copies.map(stored => store.sign(stored)))
@@ -103,7 +116,13 @@ async function persist(
       mergedKeys.push(key)
     } catch (error) {
       mergedKeys.push(...replaced)
-      onError(error) // The roster still binds this page until it is closed.
+      throw error
     }
-  })
+  }
+  // An unsaved roster still binds this page until it is closed.
+  record.subscribe(() =>
+    save()
+      .catch((error: unknown) => retrier.retry(error, save))
+      .catch(onError),
+  )
 }

@@ -39,6 +39,8 @@ const beacon = {
   /** Higher priorities become voters first, and zero never does. */
   priority: intBetween(0, 3),
   isLeaving: bool,
+  /** The replica is waiting for space. Its node takes no steps, but has lost nothing. */
+  isStorageFull: bool,
   /** Null until the replica has a state from this epoch. */
   history: nullable(history),
   /** The versions of the replica's reducer and of its state. */

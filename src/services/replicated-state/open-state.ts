@@ -80,7 +80,7 @@ async function open<State, Command, Result>(
   const ready = starting.then(async ({ replica, closed }) => {
     state = new OpenState(id, replica, closed)
     if (initial !== null && !signal.aborted) replica.startGroup(initial)
-    await state.catchUp(signal)
+    await state.catchUp(signal, initial !== null)
     return state
   })
   try {
@@ -125,7 +125,7 @@ async function startReplica(
   })
   voter ??= disk.isPersistent && typeof location === 'undefined' ? 'preferred' : 'auto'
   const priority = priorities[voter === 'auto' ? (disk.isPersistent ? 'persistent' : 'inMemory') : voter]
-  const options = { room, members, slot: 0, application, disk, priority }
+  const options = { room, id, members, slot: 0, application, disk, priority }
   const replica = new Replica(options)
   const closed = runStandIns(replica, options, disks).then(() => members.close())
   const stop = () => replica.stop('left', 'This peer has left the room.')
@@ -260,9 +260,15 @@ class OpenState<State, Command, Result> implements ReplicatedState<State, Comman
   }
 
   /** Resolves once there is a state to show, and it is either current or cannot become so for now. */
-  catchUp(signal: AbortSignal): Promise<void> {
-    const isStranded = () => this.#replica.known !== null && this.#replica.isStranded
-    return this.#retry(signal, async () => isStranded() || (await this.#isCurrent()))
+  catchUp(signal: AbortSignal, isNew: boolean): Promise<void> {
+    return this.#retry(signal, async () => {
+      const { known, isStranded, isPreferred, fullStorageError: cause } = this.#replica
+      if (cause === null || (known !== null && !isNew))
+        return (known !== null && isStranded) || (await this.#isCurrent())
+      // A tab can tell its user, but an always-on peer has nobody to try again later.
+      if (isPreferred) return false
+      throw new ReplicatedStateError('storage-full', `The replica could not be saved: ${cause.message}`, { cause })
+    })
   }
 
   async #isCurrent(): Promise<boolean> {
@@ -314,7 +320,7 @@ const abortError = ({ reason }: AbortSignal) =>
   new ReplicatedStateError('aborted', 'The call was aborted.', { cause: reason })
 
 function recoveryRefusal({ reason, message }: ReplicatedStateStatus): ReplicatedStateError {
-  if (reason === 'offline' || reason === 'incompatible')
+  if (reason === 'offline' || reason === 'storage-full' || reason === 'incompatible')
     return new ReplicatedStateError(reason, `${message} It cannot recover, because the voters may still be running.`)
   const rule = `A peer that may vote can recover once it has been online for ${searchMs / 1000} seconds without finding a majority.`
   return new ReplicatedStateError('too-early', `${rule} Wait for status.canRecover.`)

@@ -105,7 +105,7 @@ export interface ReplicatedState<State, Command, Result = undefined> {
   /**
    * Continues without a majority that is permanently lost, from the most recent replica that is reachable. If the old voters
    * return, **the history with more commands wins**, and the other is archived. Does nothing if the state is available.
-   * Otherwise, unless `status.canRecover` is true, it rejects with the code `offline`, `incompatible` or `too-early`.
+   * Otherwise, unless `status.canRecover` is true, it rejects with the code `offline`, `storage-full`, `incompatible` or `too-early`.
    */
   recover(options?: DispatchOptions): Promise<void>
   /** Hands this peer's vote and leadership to others, then stops. It waits at most five seconds (longer on a slow network), or until the signal aborts. */
@@ -123,11 +123,20 @@ export interface ReplicatedStateStatus {
    * - `upgrading`: the state has an earlier `version`, which a voter still runs. Reads work, and commands wait.
    * - `offline`: this peer is disconnected or cannot reach any relay, so it cannot tell whether the voters are running.
    * - `no-majority`: this peer is online, but too few voters are reachable. It ends when they return, or with `recover()`.
+   * - `storage-full`: this peer, or a voter that the majority needs, has no space to save. It ends by itself once there is.
    * - `incompatible`: too few voters are reachable, and a peer or relay runs another release of Tabswarm.
    * - `outdated`: the state has a later `version`, so this replica has stopped. Ask the user to reload.
    * - `reducer-changed`, `diverged`, `storage`, `failed`, `left`: this replica has stopped. Join again to get a new one.
    */
-  readonly reason: 'connecting' | 'upgrading' | 'offline' | 'no-majority' | 'incompatible' | StopReason | null
+  readonly reason:
+    | 'connecting'
+    | 'upgrading'
+    | 'offline'
+    | 'no-majority'
+    | 'storage-full'
+    | 'incompatible'
+    | StopReason
+    | null
   /** The reason as an English sentence, or an empty string. */
   readonly message: string
   /** Whether this peer may vote and has been online for 20 seconds without finding a majority, which `recover()` requires. */

@@ -7,13 +7,15 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message, Request } from '../../engine/core/protocol.ts'
 import { answered, type Outcome, refused } from '../../engine/core/request-outcome.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
+import { SaveRetrier } from '../../network/async/save-retrier.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { randomInteger } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { configurationAt, isJoint, isSingleVoter, isVoter, votersOf } from '../../protocols/raft/configuration.ts'
 import type { RaftNode } from '../../protocols/raft/figure-2.ts'
-import { termAt } from '../../protocols/raft/log.ts'
+import { lastIndex, termAt } from '../../protocols/raft/log.ts'
 import { noSession, type Raft } from '../../protocols/raft/schemas.ts'
+import { StorageError } from '../../storage/storage.ts'
 import type { Application } from './application.ts'
 import { type Branch, emptyBranch, foundingBranch, historyOf, lastStateOf, withUnusedTerm } from './branch.ts'
 import { Branches } from './branches.ts'
@@ -36,6 +38,8 @@ const ticksPerBeacon = 4
 
 export interface ReplicaOptions {
   readonly room: Room
+  /** The state's ID. */
+  readonly id: string
   readonly members: Members
   readonly slot: number
   readonly application: Application
@@ -64,6 +68,8 @@ export class Replica {
   readonly #branches: Branches
   readonly #events = new EventEmitter<{ update: undefined }>()
   readonly #stopTicking: () => void
+  readonly #stopped = new AbortController()
+  readonly #retrier = new SaveRetrier(this.#stopped.signal, error => this.#handleFullStorage(error))
   #onClosed = () => {}
   #shown: Checkpoint | null = null
   #isSaved = true
@@ -131,9 +137,19 @@ export class Replica {
     return this.status.isAvailable || this.status.reason === 'upgrading'
   }
 
-  /** Whether most voters have been unreachable for longer than an election takes, whatever the cause. */
+  get isPreferred(): boolean {
+    return this.#options.priority === priorities.preferred
+  }
+
+  /** Null unless this replica is waiting for space. */
+  get fullStorageError(): StorageError | null {
+    return this.#retrier.error
+  }
+
+  /** Whether the state is waiting for space, or most voters have been unreachable for longer than an election takes. */
   get isStranded(): boolean {
-    const { voters, voterCount } = this.status
+    const { reason, voters, voterCount } = this.status
+    if (reason === 'storage-full') return true
     return !this.isLed && this.#epoch > 0 && this.#outage.stage !== 'brief' && voters.length <= voterCount / 2
   }
 
@@ -230,6 +246,7 @@ export class Replica {
     this.#members.remove(slot, this.node)
     this.#stopServer()
     this.#stopTicking()
+    this.#stopped.abort()
     // A diverged snapshot would diverge again, even with a corrected reducer. So we return as a new node.
     if (reason === 'diverged') this.#branches.forgetLog()
     // Raft's promises were saved before it made them, so this save may fail.
@@ -269,6 +286,9 @@ export class Replica {
     const { slot, application } = this.#options
     const divergence = new DivergenceDetector()
     this.#divergence = divergence
+    // On a full disk, not even the first step becomes durable. The others must still learn who the voters are.
+    if (raft !== null)
+      this.#setView({ ...noView, voters: configurationAt(raft.log, raft.snapshot, lastIndex(raft.log)).configuration })
     this.#server = new RaftServer({
       id,
       durable: raft && withUnusedTerm(raft, id),
@@ -310,18 +330,37 @@ export class Replica {
     })
   }
 
-  /** Stops the replica if the disk fails. */
+  /** Waits while the disk is full, and stops the replica if it fails in any other way. */
   async #save(): Promise<void> {
-    this.#isSaved = true
+    const { room, id, disk } = this.#options
+    const save = () => {
+      this.#isSaved = true
+      return disk.save(this.#branches.all)
+    }
     try {
-      await this.#options.disk.save(this.#branches.all)
-    } catch (error) {
-      this.stop('storage', `The replica could not be saved: ${(error as Error)?.message ?? error}`, error)
-      throw error
+      await save().catch((error: unknown) => this.#retrier.retry(error, save))
+    } catch (cause) {
+      if (this.error !== null) throw cause
+      const message = (cause as Error)?.message ?? cause
+      const code = cause instanceof StorageError ? cause.code : 'failed'
+      this.stop('storage', `The replica could not be saved: ${message}`, cause)
+      room.reportStorageError(new StorageError(code, `Cannot save replicated state ${id}. ${message}`, { cause }))
+      throw cause
     }
   }
 
+  #handleFullStorage(error: StorageError | null): void {
+    this.#announce()
+    this.#scheduleUpdate()
+    this.#options.room.reportFullStorage(`replicated state ${this.#options.id}`, error)
+  }
+
+  get #isStorageFull(): boolean {
+    return this.#retrier.error !== null
+  }
+
   #receive({ peer, node }: Member, message: Message<Raft>): void {
+    if (this.#isStorageFull) return // It would be long out of date by the time that the node handled it.
     const term = this.#server?.node?.term ?? 0
     if (this.#members.mayVote(peer) || isLearnerMessage(message, term)) this.#server?.receive(node, message)
   }
@@ -414,8 +453,9 @@ export class Replica {
       node: current.node,
       epoch: current.epoch,
       floor: current.floor,
-      priority: this.#mayVote ? this.#options.priority : priorities.never,
+      priority: this.#mayVote && !this.#isStorageFull ? this.#options.priority : priorities.never,
       isLeaving: this.#isLeaving,
+      isStorageFull: this.#isStorageFull,
       history: historyOf(current),
       version: this.version,
       stateVersion: current.known?.machine.version ?? 0,
@@ -478,6 +518,7 @@ export class Replica {
     switch (operation.type) {
       case 'openSession':
       case 'propose':
+        if (this.#isStorageFull) return refused('the storage is full')
         if (this.#forkedMembers.some(({ peer }) => this.#members.mayVote(peer)))
           return refused('the history has forked')
         return await this.#server!.request(operation.type === 'propose' ? this.#proposal(operation, from) : operation)
@@ -575,7 +616,7 @@ export class Replica {
   }
 
   async #takeLeaderStep(): Promise<void> {
-    if (this.#leadingNode === null || performance.now() < this.#nextLeaderStepMs) return
+    if (this.#leadingNode === null || this.#isStorageFull || performance.now() < this.#nextLeaderStepMs) return
     const step = this.#startLeaderStep()
     if (step === null) return
     this.#nextLeaderStepMs = Infinity
@@ -645,7 +686,7 @@ export class Replica {
     this.#show()
     if (this.error !== null) return
     this.status = this.#currentStatus()
-    this.#outage.record(this.isLed)
+    this.#outage.record(this.isLed || this.status.reason === 'storage-full')
     void this.#takeLeaderStep()
     this.#events.emit('update', undefined)
   }

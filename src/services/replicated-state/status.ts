@@ -47,13 +47,17 @@ export const mostRecentOf = ({ self, others, mayVote }: Situation): Member =>
 
 /** Calls do not wait for these to end. */
 export const failsAtOnce = (reason: ReplicatedStateStatus['reason']) =>
-  reason === 'no-majority' || reason === 'offline' || reason === 'incompatible'
+  reason === 'no-majority' || reason === 'offline' || reason === 'storage-full' || reason === 'incompatible'
 
 /** The voters that matter now, and those of them that are unreachable if that leaves no majority. */
-export function votersIn(situation: Situation): { voters: readonly PeerId[]; missing: PeerId[] } {
+export function votersIn(
+  situation: Situation,
+  isCounted = (_member: Member) => true,
+): { voters: readonly PeerId[]; missing: PeerId[] } {
   const { self, others, leader } = situation
+  const counted = [self, ...others].filter(isCounted)
   const missingFrom = (voters: readonly PeerId[]) => {
-    const missing = voters.filter(voter => voter !== self.node && !others.some(({ node }) => node === voter))
+    const missing = voters.filter(voter => !counted.some(({ node }) => node === voter))
     return { voters, missing: missing.length >= voters.length / 2 ? missing : [] }
   }
   // Without a leader, our own configuration may be long out of date.
@@ -68,19 +72,25 @@ export function statusOf(situation: Situation): ReplicatedStateStatus {
   const all = [self, ...others].sort((left, right) => (left.peer < right.peer ? -1 : 1))
   const { voters, missing } = votersIn(situation)
   const lacksMajority = missing.length > 0 || voters.length === 0
-  const leading = all.find(({ node }) => node === leader)
+  const lacksWorkingMajority = votersIn(situation, ({ isStorageFull }) => !isStorageFull).missing.length > 0
+  const leading = all.find(({ node, isStorageFull }) => node === leader && !isStorageFull)
   // A follower needs only the leader. A leader that has lost its majority does not step down at once.
-  const isLed = leading !== undefined && !(leading === self && lacksMajority)
+  const isLed =
+    !self.isStorageFull && leading !== undefined && !(leading === self && (lacksMajority || lacksWorkingMajority))
   const stranded = self.epoch > 0 ? reasons[outage] : 'connecting'
   // The missing voters may run another release, in which case they only seem to be gone.
   const isIncompatible = incompatibilities.length > 0 && outage !== 'brief'
-  const unled = !lacksMajority ? 'connecting' : isIncompatible ? 'incompatible' : stranded
+  // Voters without space will resume, and a recovery could lose commands that only they have.
+  const needsSpace = self.isStorageFull || (lacksWorkingMajority && !lacksMajority)
+  const blocked = !lacksMajority ? 'connecting' : isIncompatible ? 'incompatible' : stranded
+  const unled = needsSpace ? 'storage-full' : blocked
   const reason = !isLed ? unled : self.stateVersion < self.version ? 'upgrading' : null
   const reachable = all.filter(({ node }) => voters.includes(node))
   const messages = {
     connecting: 'Looking for a leader.',
     upgrading: `The state has version ${self.stateVersion}, and is waiting for its voters to run version ${self.version}.`,
     offline: 'This peer is not connected to the room.',
+    'storage-full': `${self.isStorageFull ? 'This peer' : 'A voter'} has no storage space left. The state resumes once there is space.`,
     incompatible: mustUpdate(incompatibilities),
     'no-majority': noMajority(reachable.length, voters.length),
   }

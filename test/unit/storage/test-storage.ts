@@ -3,7 +3,7 @@
 import * as fakeIndexedDb from 'fake-indexeddb'
 import { onTestFinished, vi } from 'vitest'
 import { memoryStorage } from '../../../src/storage/memory.ts'
-import type { KeyValueStorage, StorageChange } from '../../../src/storage/storage.ts'
+import { type KeyValueStorage, type StorageChange, StorageError } from '../../../src/storage/storage.ts'
 
 /** Memory that counts as a disk. A test simulates a reload by opening it again. */
 export const memoryDisk = (): KeyValueStorage => ({ ...memoryStorage(), isPersistent: true })
@@ -19,6 +19,14 @@ export const beforeWrites = (
     await storage.write(table, changes, options)
   },
 })
+
+/** Writes fail for as long as `isFull` is set. */
+export function fillable(inner: KeyValueStorage) {
+  const write: KeyValueStorage['write'] = (...all) =>
+    disk.isFull ? Promise.reject(new StorageError('full', 'There is no space.')) : inner.write(...all)
+  const disk = { isFull: false, storage: { ...inner, write } }
+  return disk
+}
 
 export const beforeReads = (storage: KeyValueStorage, before: () => unknown): KeyValueStorage => ({
   ...storage,

@@ -158,6 +158,18 @@ it('does not overwrite a removal that another tab has saved', async () => {
   expect(reloaded.roster.removed).toEqual([eve])
 })
 
+it('saves a removal that it could not save at first, once there is space', async () => {
+  room.withFullStorage.add(bob)
+  const [host, member] = await meet('host', bob)
+  removeEve(host.roster)
+  await vi.advanceTimersByTimeAsync(5000)
+  room.withFullStorage.clear()
+  await vi.advanceTimersByTimeAsync(1000)
+  await leave([host, member])
+  const [reloaded] = await meet(bob)
+  expect(reloaded.roster.removed).toEqual([eve])
+})
+
 // The fixture was written by the last release that used this format. Do not regenerate it.
 describe('a roster saved in the first format', () => {
   const migrated = (saved: Record<string, string>) =>

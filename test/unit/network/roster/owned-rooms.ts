@@ -7,7 +7,7 @@ import type { RoomOptions } from '../../../../src/network/room/room.ts'
 import { type OwnerKey, ownerKey } from '../../../../src/network/roster/owner-key.ts'
 import { parseOwner } from '../../../../src/network/roster/ownership.ts'
 import { Table } from '../../../../src/storage/memory.ts'
-import type { KeyValueStorage, StorageEntry } from '../../../../src/storage/storage.ts'
+import { type KeyValueStorage, type StorageEntry, StorageError } from '../../../../src/storage/storage.ts'
 import { join } from '../room/in-memory-rooms.ts'
 
 export const key = ownerKey('0123456789ABCDEFGHJK')
@@ -18,12 +18,14 @@ export class OwnedRoom {
   readonly network = new InMemoryNetwork()
   #isCreated = false
   readonly savedRosters = new Map<string, readonly StorageEntry[]>()
+  readonly withFullStorage = new Set<string>()
 
   async join(name: string, owner: OwnerKey | string = key.id, options: Partial<RoomOptions> = {}) {
     const storage: KeyValueStorage = {
       isPersistent: true,
       read: async (_, range) => this.#tableOf(name).read(range),
       write: async (_, changes) => {
+        if (this.withFullStorage.has(name)) throw new StorageError('full', 'There is no space.')
         const table = this.#tableOf(name)
         table.apply(changes)
         this.savedRosters.set(name, table.read())

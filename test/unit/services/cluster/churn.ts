@@ -1,4 +1,4 @@
-// A seeded history of joins, slow joins, reloads, closed tabs, sleep, partitions, removals, upgrades and recoveries,
+// A seeded history of joins, slow joins, reloads, closed tabs, sleep, full disks, partitions, removals, upgrades and recoveries,
 // for peers that run Raft, share a replicated state and edit a document in a room with an owner. It uses the real code on the in-memory network,
 // with fake timers.
 
@@ -23,7 +23,7 @@ import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
 import { SimulatedClock } from '../../network/simulated-clock.ts'
-import { memoryDisk } from '../../storage/test-storage.ts'
+import { fillable, memoryDisk } from '../../storage/test-storage.ts'
 import { slowStorage } from '../replicated-state/in-memory-peers.ts'
 import { initial, perform, type Register, reducer, secondVersion } from '../replicated-state/register.ts'
 import { RegisterHistory } from '../replicated-state/register-history.ts'
@@ -38,6 +38,7 @@ const actions = [
   'close',
   'reopen',
   'sleep',
+  'fill disk',
   'partition',
   'heal',
   'remove',
@@ -72,7 +73,7 @@ interface Peer {
   readonly id: PeerId
   readonly storage: ReturnType<typeof slowDisk>
   readonly database: KeyValueStorage
-  readonly replicaStorage: KeyValueStorage
+  readonly replicaDisk: ReturnType<typeof fillable>
   tab: Tab | null
   isRemoved: boolean
 }
@@ -150,9 +151,10 @@ class Churn {
     await this.#work(6)
   }
 
-  /** Heals the network, reopens the closed tabs, and lets everything settle first. */
+  /** Heals the network, frees the disks, reopens the closed tabs, and lets everything settle first. */
   async judge(): Promise<string[]> {
     this.#room.network.heal()
+    this.#freeDisks()
     for (const peer of this.#peers) if (peer.tab?.isUpgraded !== this.#isUpgraded) await this.#close(peer)
     for (const peer of this.#peers) if (peer.tab === null) await this.#open(peer, 0)
     for (const { tab } of this.#peers) this.#setAsleep(tab!, false)
@@ -241,12 +243,18 @@ class Churn {
       this.#setAsleep(tab, true)
       setTimeout(() => peer.tab === tab && this.#setAsleep(tab, false), random.pick([1000, 5000]))
     }
+    if (action === 'fill disk' && peer.tab?.register) peer.replicaDisk.isFull = true
+    if (action === 'heal') this.#freeDisks()
     if (action === 'partition')
       this.#room.network.partition(
         this.#peers.filter(other => other === peer || random.chance(0.3)).map(({ id }) => id),
       )
     if (action === 'heal') this.#room.network.heal()
     if (action === 'remove') this.#remove(peer)
+  }
+
+  #freeDisks(): void {
+    for (const { replicaDisk } of this.#peers) replicaDisk.isFull = false
   }
 
   /** Spares peers that run a node, so that Raft has a quorum when it is judged. */
@@ -289,8 +297,15 @@ class Churn {
   #newPeer(): Peer {
     const id = peerId(`p${this.#peers.length + 1}`)
     const saveMs = this.#random.pick([1, 20])
-    const [storage, replicaStorage] = [slowDisk(saveMs), slowStorage(saveMs)]
-    this.#peers.push({ id, storage, replicaStorage, database: memoryDisk(), tab: null, isRemoved: false })
+    const replicaDisk = fillable(slowStorage(saveMs))
+    this.#peers.push({
+      id,
+      storage: slowDisk(saveMs),
+      replicaDisk,
+      database: memoryDisk(),
+      tab: null,
+      isRemoved: false,
+    })
     return this.#peers.at(-1)!
   }
 
@@ -298,6 +313,7 @@ class Churn {
     const isFirst = peer === this.#peers[0]
     const link = new Link(this.#room.network.adapter(peer.id), this.#random.pick([0, 5, 40]))
     const room = await this.#room.join(peer.id, isFirst ? key : key.id, { adapter: link })
+    room.on('storage-error', ({ code, message }) => code === 'full' || this.#problems.add(`${peer.id}: ${message}`))
     const document = openDocument(room, 'notes', { storage: peer.database })
     const tab: Tab = {
       link,
@@ -330,7 +346,7 @@ class Churn {
     const options = {
       reducer,
       ...(tab.isUpgraded && secondVersion),
-      storage: peer.replicaStorage,
+      storage: peer.replicaDisk.storage,
       voter: 'auto',
     } as const
     if (this.#registerId === null) {

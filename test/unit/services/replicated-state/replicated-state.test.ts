@@ -209,13 +209,16 @@ describe('opening', () => {
     expect([ann.status, bob.status]).toMatchObject(Array(2).fill({ reason: 'no-majority', voters: ['ann'] }))
   })
 
-  it('stops when its disk is full, without showing the unsaved command', async () => {
+  it('stops and reports it when its disk fails, without showing the unsaved command', async () => {
     const storage = slowStorage(5)
     const ann = await settled(peers.open('ann', { storage }))
     await settled(ann.dispatch('first'))
-    storage.write = () => Promise.reject(new Error('disk full'))
+    const onError = vi.fn()
+    peers.roomOf('ann').on('storage-error', onError)
+    storage.write = () => Promise.reject(new Error('I/O error'))
     expect(await failureOf(ann.dispatch('second'))).toMatchObject({ code: 'storage', outcome: 'unknown' })
-    expect([ann.state, ann.status.message]).toEqual([['first'], 'The replica could not be saved: disk full'])
+    expect([ann.state, ann.status.message]).toEqual([['first'], 'The replica could not be saved: I/O error'])
+    expect(onError.mock.calls).toMatchObject([[{ message: `Cannot save replicated state ${ann.id}. I/O error` }]])
   })
 })
 
@@ -295,6 +298,7 @@ describe('always-on peers', () => {
       priority,
       epoch: 1,
       isLeaving: false,
+      isStorageFull: false,
       timeoutMs: 500,
       sentMs: 0,
       applied: null,
