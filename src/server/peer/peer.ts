@@ -3,6 +3,7 @@
 import WebSocket from 'ws'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { loadOrCreateSeed } from '../../network/identity/tab-identity.ts'
+import { duplicateIdentityErrors } from '../../network/network-adapters/relay-protocol.ts'
 import type { Standing } from '../../network/roster/roster-state.ts'
 import type { Incompatibility } from '../../network/versions/version-tracker.ts'
 import { DocumentKeeper } from '../../services/documents/document-keeper.ts'
@@ -11,6 +12,7 @@ import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { joinRoom, type RoomWithServices } from '../../services/join-room.ts'
 import { type KeyValueStorage, StorageError } from '../../storage/storage.ts'
 import { openDataDirectory } from './data-directory.ts'
+import { describeEvent } from './describe-event.ts'
 import { type LinkedRoom, roomsOfLinks } from './rooms-of-links.ts'
 
 export { DataDirectoryError } from './data-directory.ts'
@@ -27,6 +29,7 @@ export interface PeerOptions {
   readonly permits?: readonly WritePermit[]
   /** Shown to the other members. Default: "Always-on peer". */
   readonly name?: string
+  /** By default, problems with the disk or the identity are written to the console. */
   readonly log?: (event: PeerEvent) => void
   /** Lets a test pose as another release. @internal */
   readonly wireVersion?: number
@@ -43,6 +46,8 @@ export type PeerRoomEvent =
   | { readonly event: 'view-link' }
   /** The peer has joined the room at this relay, or has failed to and keeps trying. */
   | { readonly event: 'relay'; readonly url: string; readonly error: string | null }
+  /** Another running peer has the same identity. The one that joined later has yielded, and stays away until it is restarted. */
+  | { readonly event: 'duplicate-identity'; readonly hasYielded: boolean }
   /** In a room with an owner, the peer can only do its job as a `member`. */
   | { readonly event: 'standing'; readonly id: PeerId; readonly standing: Standing }
   | { readonly event: 'peer-join' | 'peer-leave'; readonly id: PeerId; readonly name: string }
@@ -54,6 +59,8 @@ export type PeerRoomEvent =
   | { readonly event: 'document-warning'; readonly document: string; readonly warning: DocumentWarning }
   /** Saving works again after a storage warning. */
   | { readonly event: 'document-recovered'; readonly document: string }
+  /** The roster or a replica is saved again after an error about a full disk. */
+  | { readonly event: 'storage-recovery'; readonly message: string }
   | { readonly event: 'error'; readonly message: string }
 
 export interface KeptRoom {
@@ -77,9 +84,8 @@ export interface AlwaysOnPeer extends KeptRoom {
 export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
   const linkedRooms = roomsOfLinks([options.link].flat(), options.password)
   if (linkedRooms.length === 0) throw new TypeError('startPeer: expected at least one link')
-  const directory = await openDataDirectory(options.dataDirectory, ({ message }) =>
-    options.log?.({ event: 'error', message }),
-  )
+  const { log = logProblem } = options
+  const directory = await openDataDirectory(options.dataDirectory, ({ message }) => log({ event: 'error', message }))
   const joined: JoinedRoom[] = []
 
   /** Returns the names of the documents that could not be saved. */
@@ -98,7 +104,7 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
   try {
     // A directory has one peer at a time, so its identity needs no slots. All of its rooms share that identity.
     const seed = await loadOrCreateSeed(directory.storage, 'always-on peer')
-    for (const linked of linkedRooms) joined.push(await keepRoom(linked, directory.storage, seed, options))
+    for (const linked of linkedRooms) joined.push(await keepRoom(linked, directory.storage, seed, { ...options, log }))
   } catch (error) {
     await close()
     throw error
@@ -114,6 +120,15 @@ export async function startPeer(options: PeerOptions): Promise<AlwaysOnPeer> {
     ({ room, keeper }): KeptRoom => ({ room, openDocument: (name, { owner } = {}) => keeper.pin({ name, owner }) }),
   )
   return { ...rooms[0]!, rooms, stop: () => (stopping ??= stop()) }
+}
+
+/** Without a `log`, nothing else would show that the peer has stopped doing its job. */
+function logProblem(event: PeerEvent): void {
+  const isProblem =
+    event.event === 'document-warning'
+      ? event.warning.type === 'storage'
+      : ['error', 'storage-recovery', 'document-recovered', 'duplicate-identity'].includes(event.event)
+  if (isProblem) console.warn(describeEvent(event))
 }
 
 interface JoinedRoom {
@@ -154,11 +169,16 @@ function logRoom(room: RoomWithServices, log: (event: PeerRoomEvent) => void): v
   // A relay that is down is retried every two seconds, so only changes are logged.
   const joinedRelays = new Map<string, boolean>()
   room.on('relay-change', ({ url, isJoined, error }) => {
-    if (joinedRelays.get(url) !== isJoined) log({ event: 'relay', url, error })
+    const hasYielded = error === duplicateIdentityErrors.yielded
+    if (hasYielded || error === duplicateIdentityErrors.replaced) log({ event: 'duplicate-identity', hasYielded })
+    else if (joinedRelays.get(url) !== isJoined) log({ event: 'relay', url, error })
     joinedRelays.set(url, isJoined)
+    // Otherwise this copy could still win at a relay that is down now.
+    if (hasYielded) room.disconnect()
   })
   for (const event of ['peer-join', 'peer-leave'] as const) room.on(event, ({ id, name }) => log({ event, id, name }))
   room.on('storage-error', ({ message }) => log({ event: 'error', message }))
+  room.on('storage-recovery', ({ message }) => log({ event: 'storage-recovery', message }))
   room.on('warning', ({ code }) => code === 'other-password' && log({ event: 'other-password' }))
   let logged = new Set<string>()
   room.on('incompatibility-change', current => {

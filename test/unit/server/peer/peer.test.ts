@@ -3,7 +3,7 @@
 // @module-tag ci
 
 import { execFileSync } from 'node:child_process'
-import { readdirSync } from 'node:fs'
+import { cpSync, readdirSync } from 'node:fs'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import WebSocket from 'ws'
 import { type JoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
@@ -37,6 +37,19 @@ function startCommand(links: string | string[], directory: string, password = ''
   onTestFinished(async () => void (await peer.stop('SIGKILL')))
   return peer
 }
+
+function startVoter(link: string, directory: string, stateId: string): PeerProcess {
+  const command = [process.execPath, '--import', 'tsx', `${import.meta.dirname}/voter-process.ts`]
+  const voter = new PeerProcess([link, files.path(directory), stateId], { command })
+  onTestFinished(async () => void (await voter.stop('SIGKILL')))
+  return voter
+}
+
+/** The kernel then cuts writes short and fails them with EFBIG. */
+const limitFileSize = ({ pid }: PeerProcess, bytes: number) =>
+  execFileSync('prlimit', [`--pid=${pid}`, `--fsize=${bytes}:`])
+
+const asTab = { reducer: (count: number, step: number) => ({ state: count + step }) }
 
 async function join(options: JoinOptions, name = 'notes', access: OpenDocumentOptions = {}) {
   const room = await joinRoom({ ...options, storage: 'memory', openWebSocket: url => new WebSocket(url) })
@@ -195,16 +208,14 @@ it.runIf(process.platform === 'linux')(
     const ann = await join({ room: 'team', relays })
     const link = roomLink(ann.room)
     const first = startCommand(link, 'full')
-    // The kernel then cuts writes short and fails them with EFBIG.
-    const limitFileSize = (bytes: number) => execFileSync('prlimit', [`--pid=${first.pid}`, `--fsize=${bytes}:`])
     ann.text.insert(0, 'a')
     await eventually(ann.alwaysOn).toBe('saved')
 
-    limitFileSize(10_000)
+    limitFileSize(first, 10_000)
     ann.text.insert(1, 'b'.repeat(20_000))
     await eventually(ann.alwaysOn).toBe('full')
     await first.waitFor(/The disk is full\. Cannot save "notes".*EFBIG/)
-    limitFileSize(100_000)
+    limitFileSize(first, 100_000)
     await eventually(ann.alwaysOn).toBe('saved')
     await first.waitFor(/Saving "notes" works again/)
 
@@ -239,28 +250,60 @@ it('reconnects after the relay restarts', async () => {
 
 it('as the only voter of a replicated state, loses no committed command when it is killed', async () => {
   const { relays } = await relayOn()
-  const asTab = { reducer: (count: number, step: number) => ({ state: count + step }) }
   const ann = await join({ room: 'team', relays })
   const link = roomLink(ann.room)
   const created = await createReplicatedState(ann.room, { ...asTab, initial: 0 })
-  const startVoter = () => {
-    const command = [process.execPath, '--import', 'tsx', `${import.meta.dirname}/voter-process.ts`]
-    const voter = new PeerProcess([link, files.path('voter'), created.id], { command })
-    onTestFinished(async () => void (await voter.stop('SIGKILL')))
-    return voter
-  }
-  const first = startVoter()
+  const first = startVoter(link, 'voter', created.id)
   await first.waitFor(/joined/)
   await eventually(() => created.status).toMatchObject({ isHeldByAlwaysOnPeers: true, role: 'learner', voterCount: 1 })
   for (let count = 0; count < 40; count++) await created.dispatch(1, { timeoutMs: 60_000 })
   await first.stop('SIGKILL')
   await ann.leave()
 
-  await startVoter().waitFor(/joined/)
+  await startVoter(link, 'voter', created.id).waitFor(/joined/)
   const bob = await join({ link })
   const joined = await joinReplicatedState(bob.room, created.id, asTab)
   await joined.dispatch(2, { timeoutMs: 60_000 })
   expect(await joined.read({ timeoutMs: 60_000 })).toBe(42)
+})
+
+it.runIf(process.platform === 'linux')(
+  'as the only voter, logs a full disk without a `log` option, and resumes when there is space',
+  async () => {
+    const { relays } = await relayOn()
+    const ann = await join({ room: 'team', relays })
+    const counter = await createReplicatedState(ann.room, { ...asTab, initial: 0 })
+    const voter = startVoter(roomLink(ann.room), 'full voter', counter.id)
+    await eventually(() => counter.status.isHeldByAlwaysOnPeers).toBe(true)
+    await counter.dispatch(1, { timeoutMs: 60_000 })
+
+    limitFileSize(voter, 1)
+    const pending = counter.dispatch(2, { timeoutMs: 120_000 })
+    await eventually(() => counter.status.reason).toBe('storage-full')
+    await voter.waitFor(/Cannot save replicated state \w+, and will keep trying\. There is no space left .*EFBIG/)
+    limitFileSize(voter, 1_000_000)
+    await pending
+    await voter.waitFor(/Saving replicated state \w+ works again/)
+    expect(counter.state).toBe(3)
+  },
+)
+
+it('keeps serving when a copy starts from a backup, and both log the cause', async () => {
+  const relay = await relayOn()
+  const note = newNote('agenda', relay.port)
+  const original = startCommand(note.editLink, 'original')
+  await saveOnPeer(note, 'Old')
+  cpSync(files.path('original/tables'), files.path('backup/tables'), { recursive: true })
+  await saveOnPeer(note, 'New ')
+
+  const copy = startCommand(note.editLink, 'backup')
+  await eventually(() => copy.output).toMatch(/Another peer with this identity .* will not reconnect.* restart/)
+  await eventually(() => original.output).toMatch(/Another peer with this identity .* taking its place back/)
+  const reader = await note.view()
+  await eventually(() => reader.text.length).toBe('New Old'.length)
+  expect(copy.output.match(/Connected to the relay/g)).toHaveLength(1)
+  expect(original.output + copy.output).not.toContain('Cannot reach')
+  expect(await copy.stop('SIGTERM')).toBe(0)
 })
 
 it("as a library, saves the application's own edits and versions when it stops", async () => {
