@@ -21,7 +21,7 @@ import {
 } from '../../services/classroom/saved-class.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
-import { onPageLinkChange, pageLinkFields, shareLinkPrefix } from '../../services/page/page-link.ts'
+import { isReturnVisit, onPageLinkChange, pageLinkFields, shareLinkPrefix } from '../../services/page/page-link.ts'
 import { rename } from '../../services/page/person.ts'
 import { loadText, saveText } from '../../services/page/web-storage.ts'
 import { isUnreadable } from '../../storage/saved-values.ts'
@@ -155,21 +155,22 @@ export class SwarmClassroom extends LitElement {
     addEventListener('pagehide', this.#storeRecords)
     this.#connection = new AbortController()
     onPageLinkChange(() => void this.#followLink(), this.#connection.signal)
-    this.#enter()
+    this.#enter(this.hasUpdated || isReturnVisit())
   }
 
   /** Does what loading the page with the new link would do. */
   async #followLink(): Promise<void> {
     const linked = parseOwnerId(pageLinkFields().get('owner') ?? '')
-    if (this.code !== '' || linked === null || shortIdOf(linked) === this.joined?.classCode) return
+    if (this.code !== '' || linked === null) return
+    if (shortIdOf(linked) === this.joined?.classCode) return remember('followed class', pageLinkFields().get('owner'))
     this.#storeRecords()
     await this.#leave()
-    this.#enter()
+    this.#enter(false)
   }
 
-  #enter(): void {
+  #enter(isReturning: boolean): void {
     try {
-      const initial = initialClass(this.code)
+      const initial = initialClass(this.code, isReturning)
       if (initial !== null) void this.#join(initial.keyHash, initial.recoveryCode)
       else this.#resume().catch(error => this.#showJoinError(error))
     } catch (error) {

@@ -1,6 +1,6 @@
 // Stores per-tab state, so that a tab rejoins the same class after a reload.
 
-type Key = 'recovery code' | 'class code' | 'admitted class' | 'prediction' | 'records' | 'rehearsal'
+type Key = 'recovery code' | 'class code' | 'followed class' | 'admitted class' | 'prediction' | 'records' | 'rehearsal'
 
 export function remembered(key: Key): string | null {
   try {

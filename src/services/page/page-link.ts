@@ -14,8 +14,14 @@ export type RoomPurpose = 'swarm' | 'room' | 'documents' | 'class' | `lab ${stri
 const namesRoom = (url: string) => URL.canParse(url) && splitFragment(convertOldLink(url)).fields.has('room')
 const isOfThisPage = (url: string) => new URL(url).pathname === new URL(location.href).pathname
 
+const navigationEntry = () => performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined
+
+/** The user has not just chosen this address. In a frame they never have, and a reload of its parent looks like a first visit. */
+export const isReturnVisit = (): boolean =>
+  globalThis.parent !== globalThis.window || ['reload', 'back_forward'].includes(navigationEntry()?.type ?? '')
+
 /** A slide deck or a router may rewrite the fragment before any element has loaded, but the navigation entry keeps it. */
-export const openedUrl = (): string => performance.getEntriesByType('navigation')[0]?.name || location.href
+export const openedUrl = (): string => navigationEntry()?.name || location.href
 
 const linkKey = 'tabswarm page link'
 let latestLink: string | null | undefined
@@ -31,9 +37,8 @@ function linkedUrl(): URL {
 
 /** Nor does a reload, although a deck has replaced the link with the number of the slide by then. */
 function linkBeforeReload(): string {
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   const hasRoute = splitFragment(location.href).route !== ''
-  return navigation?.type === 'reload' && hasRoute ? loadText('sessionStorage', linkKey) : ''
+  return navigationEntry()?.type === 'reload' && hasRoute ? loadText('sessionStorage', linkKey) : ''
 }
 
 /** A page calls this when it removes the link from its URL on purpose. */

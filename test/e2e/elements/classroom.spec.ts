@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { type BrowserContext, expect as impatientExpect, type Page, test } from '@playwright/test'
+import { type BrowserContext, type FrameLocator, expect as impatientExpect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { parseTraceHeader } from '../../../src/engine/trace/json-lines.ts'
 import { fromBase64Url, toBase64Url } from '../../../src/network/encoding/base64url.ts'
@@ -13,6 +13,7 @@ import {
   askClass,
   attendanceOn,
   connectionOf,
+  endClass,
   joinByCode,
   leaveClass,
   next,
@@ -230,6 +231,69 @@ test('a share link from a class opens its run for someone outside the class', as
   await reader.goto(link)
   await expect(reader.locator('swarm-lab .player')).toBeVisible()
   expect(await shownBy(reader)).toEqual(await shownBy(instructor))
+})
+
+const codeOn = (view: Page | FrameLocator) =>
+  view.locator('swarm-class-student header b, swarm-class-console .top .code b')
+
+for (const { host, path, isFramed } of [
+  { host: 'the Classroom page', path: 'demo/classroom.html', isFramed: false },
+  { host: 'another page', path: 'host/classroom.html', isFramed: false },
+  { host: 'a frame', path: 'host/classroom.html', isFramed: true },
+])
+  test(`a reload keeps a student in the class that they joined after the linked one, in ${host}`, async ({
+    context,
+  }) => {
+    const [instructor, page] = [await openWindow(context), await openWindow(context)]
+    await instructor.goto(pages.origin + path)
+    const link = await startClass(instructor)
+    const platform = `${pages.origin}platform.html`
+    await page.route(platform, route =>
+      route.fulfill({ contentType: 'text/html', body: `<iframe src="${link}"></iframe>` }),
+    )
+    await page.goto(isFramed ? platform : link)
+    const student = isFramed ? page.frameLocator('iframe') : page
+    await expect(attendanceOn(instructor)).toHaveText('1 student')
+    await endClass(instructor)
+    await startClass(instructor)
+    const code = await codeOn(instructor).innerText()
+    await joinByCode(student, code)
+    await expect(attendanceOn(instructor)).toHaveText('1 student')
+
+    await page.reload()
+    expect(await codeOn(student).innerText()).toBe(code)
+    await askClass(instructor, 'Still here?')
+    await expect(student.getByText('Still here?')).toBeVisible()
+    expect(page.url()).toBe(isFramed ? platform : link)
+  })
+
+test('a reload stays where the user is after every other way of changing class', async ({ context }) => {
+  const user = await openWindow(context)
+  const linkTo = (code: string) => `${pages.origin}host/classroom.html#room=class&owner=${code}`
+  const expectAcrossReload = async (code: string | null) => {
+    const shown = code === null ? user.getByLabel('Class code') : codeOn(user).getByText(code)
+    await expect(shown).toBeVisible()
+    await user.reload()
+    await expect(shown).toBeVisible()
+  }
+  await user.goto(linkTo('AAAAAAAA'))
+  await expectAcrossReload('AAAA')
+  await leaveClass(user)
+  await expectAcrossReload(null)
+  await startClass(user)
+  await expectAcrossReload(await codeOn(user).innerText())
+  await user.goto(linkTo('BBBBBBBB'))
+  await expectAcrossReload('BBBB')
+  await leaveClass(user)
+  await joinByCode(user, 'CCCCCCCC') // The tab still has a class of its own.
+  await expectAcrossReload('CCCC')
+
+  await user.goto(`${pages.origin}host/documents.html`)
+  await user.goBack()
+  await expect(codeOn(user)).toContainText('CCCC')
+  await user.goto('about:blank')
+  await user.goto(linkTo('BBBBBBBB')) // Opening the link again is not a reload.
+  await expect(codeOn(user)).toContainText('BBBB')
 })
 
 test('reports a class that a newer release has saved, and leaves it untouched', async ({ context }) => {

@@ -35,7 +35,7 @@ export async function joinClass(student: Page, link: string, name?: string): Pro
   return student
 }
 
-export async function joinByCode(student: Page, code: string): Promise<void> {
+export async function joinByCode(student: View, code: string): Promise<void> {
   await student.getByLabel('Class code').fill(code)
   await press(student, 'Join a class')
 }
@@ -43,6 +43,11 @@ export async function joinByCode(student: Page, code: string): Promise<void> {
 export async function leaveClass(student: Page): Promise<void> {
   await student.locator('swarm-class-student .menu > summary').press('Enter')
   await press(student, 'Leave')
+}
+
+export async function endClass(instructor: View): Promise<void> {
+  await openMenuSection(instructor, 'End class')
+  await press(instructor, 'End class and forget it')
 }
 
 export const next = (instructor: View): Promise<void> => instructor.locator('.moves .next').press('Enter')

@@ -50,7 +50,7 @@ it("a link with the instructor's own class code but another key leaves the instr
     getItem: (key: string) => (key === 'tabswarm recovery code' ? recoveryCode : null),
   })
   visit(`#room=class&owner=${shortIdOf(keyHash).padEnd(keyHash.length, '0')}`)
-  expect(initialClass('')).toEqual({ keyHash, recoveryCode })
+  expect(initialClass('', false)).toEqual({ keyHash, recoveryCode })
 })
 
 it.each(['room', 'documents', 'swarm', 'lab raft'] as const)(
