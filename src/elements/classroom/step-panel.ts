@@ -5,7 +5,12 @@ import { keyed } from 'lit/directives/keyed.js'
 import { live } from 'lit/directives/live.js'
 import { fanoutMax, pacesMs } from '../../services/activities/gossip/report.ts'
 import type { ActivityDirector } from '../../services/classroom/activity-director.ts'
-import type { ActivitySettings, ClassActivity } from '../../services/classroom/class-activity.ts'
+import {
+  type ActivitySettings,
+  type ClassActivity,
+  isVoting,
+  revelation,
+} from '../../services/classroom/class-activity.ts'
 import { groupsOf, isSplit, membersOf } from '../../services/classroom/groups.ts'
 import {
   currentQuestionOf,
@@ -67,7 +72,7 @@ function renderQuestion({ session, player, t }: StepPanelOptions): TemplateResul
 function renderActivity(activity: ClassActivity, options: StepPanelOptions): TemplateResult {
   const { session, director, t } = options
   const { sides, mayType } = session.lesson
-  const { settings, crashed, isRevealed } = activity
+  const { settings, crashed } = activity
   const button = (label: string, run: () => void) => html`<button type="button" @click=${run}>${label}</button>`
   const togglePartition = () =>
     session.change({ sides: sides.length > 0 ? [] : director.withFault(activity, 'partition').sides })
@@ -76,13 +81,20 @@ function renderActivity(activity: ClassActivity, options: StepPanelOptions): Tem
   const hasText = ['gossip', 'dht', 'document'].includes(settings.kind)
   return html`<section class="activity"><h3>${t('This activity')}</h3>
     ${settings.kind === 'gossip' ? [renderGossipSettings(settings, options), button(t('Pick a student to start'), () => director.pickStarter())] : nothing}
-    ${settings.kind === 'vote' && !isRevealed ? button(t('Reveal the traitors'), () => director.change({ isRevealed: true })) : nothing}
+    ${settings.kind === 'vote' ? renderVoteControls(activity, options) : nothing}
     ${button(sides.length > 0 ? t('Heal the partition') : t('Partition the room'), togglePartition)}
     ${button(crashed.length > 0 ? t('Restart crashed nodes') : t('Crash a third'), toggleCrash)}
     ${button(t('Clear and restart'), () => director.restart())}
     ${hasText ? html`<p class="quiet small">${t('This removes what students have typed from every screen.')}</p>` : nothing}
     ${hasText ? renderCheckbox(t('Students may type text'), mayType, mayType => session.change({ mayType })) : nothing}
   </section>`
+}
+
+/** The buttons stay in place, so that they keep the focus and a double click cannot reveal the traitors. */
+function renderVoteControls(activity: ClassActivity, { director, t }: StepPanelOptions): TemplateResult {
+  const isOpen = isVoting(activity)
+  return html`<button type="button" class=${isOpen ? 'primary' : ''} aria-disabled=${!isOpen} @click=${() => director.endVoting()}>${isOpen ? t('End voting now') : t('Voting has ended')}</button>
+    <button type="button" aria-disabled=${activity.isRevealed} @click=${() => director.change(revelation)}>${t('Reveal the traitors')}</button>`
 }
 
 function renderGossipSettings(settings: ActivitySettings, { director, t }: StepPanelOptions): TemplateResult {

@@ -161,6 +161,7 @@ export class SwarmClassConsole extends LitElement {
       if (activity === null) void this.#labs.synchronizer.project(command)
       else this.#director.change({ projected: command })
     } else if (command === 'restart') this.#director.restart()
+    else if (command === 'endVoting') this.#director.endVoting()
     else if (command === 'toggleLobby') this.isLobbyOpen = !this.isLobbyOpen && !isInLobby(this.joined.session.lesson)
     else if (this.isLobbyOpen) this.isLobbyOpen = false
     else void this.#player[command]()
@@ -336,6 +337,7 @@ export class SwarmClassConsole extends LitElement {
       answer: t('Next: Show the answer'),
       closeQuestion: t('Next: Close the question'),
       startClusters: t('Next: Start the clusters'),
+      endVoting: t('Next: End voting now'),
       return: t('Next: Return to the lesson'),
       end: player.plan === null ? t('Next') : t('Finish the lesson'),
     }

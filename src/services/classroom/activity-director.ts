@@ -61,6 +61,7 @@ export class ActivityDirector {
       traitors: settings.kind === 'vote' ? groups.flatMap(traitorsOf) : [],
       isRevealed: false,
       projected: 0,
+      hasVotingEnded: false,
     }
   }
 
@@ -73,6 +74,10 @@ export class ActivityDirector {
   change(change: Partial<ClassActivity>): void {
     const { session } = this.#options
     if (session.lesson.activity) session.change({ activity: { ...session.lesson.activity, ...change } })
+  }
+
+  endVoting(): void {
+    this.change({ hasVotingEnded: true })
   }
 
   /** Gives the turn to another student, if there is one. */

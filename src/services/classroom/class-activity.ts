@@ -48,7 +48,8 @@ export const defaultSettings = {
 
 const students = list(peer, listedMax)
 
-export const classActivity = record({
+/** Class records of version 2 hold only these. */
+export const firstActivityFields = {
   /** A restart changes it, and so discards everything that students have typed. */
   runId: textOf(16),
   settings: activitySettings,
@@ -62,8 +63,19 @@ export const classActivity = record({
   isRevealed: bool,
   /** The index of the group that the projector shows. */
   projected: intBetween(0, listedMax),
+}
+
+export const classActivity = record({
+  ...firstActivityFields,
+  /** The groups count the ballots that they have. Revealing the traitors implies this. */
+  hasVotingEnded: bool,
 })
 export type ClassActivity = Infer<typeof classActivity>
+
+export const revelation = { isRevealed: true, hasVotingEnded: true } as const
+
+export const isVoting = (activity: ClassActivity | null): boolean =>
+  activity?.settings.kind === 'vote' && !activity.hasVotingEnded
 
 /** Every node of a chain talks to all the others, so a larger class gets several chains. */
 export const chainSizeMax = 36

@@ -7,8 +7,17 @@ import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import { StorageError } from '../../storage/storage.ts'
 import { Attendance, seatsMax } from './attendance.ts'
+import { firstActivityFields } from './class-activity.ts'
 import { type Prediction, prediction } from './class-session.ts'
-import { contentOf, emptyLesson, firstLessonFields, type Lesson, type LessonContent, lessonContent } from './lesson.ts'
+import {
+  contentOf,
+  emptyLesson,
+  firstLessonFields,
+  type Lesson,
+  type LessonContent,
+  lessonContent,
+  lessonFields,
+} from './lesson.ts'
 import { planBytesMax } from './lesson-plan.ts'
 
 /** Text that a tab keeps across reloads. */
@@ -38,7 +47,10 @@ const firstFields = {
   questions: list(record({ id: text, predictions: list(record({ student: peer, option: uint })) })),
 }
 const firstRecords = record(firstFields)
-const storedRecords = record({ ...firstFields, lesson: lessonContent, planSource: textOf(planBytesMax) })
+const storedFields = { ...firstFields, lesson: lessonContent, planSource: textOf(planBytesMax) }
+const secondLesson = record({ ...lessonFields, activity: nullable(record(firstActivityFields)) })
+const secondRecords = record({ ...storedFields, lesson: secondLesson })
+const storedRecords = record(storedFields)
 type StoredRecords = Infer<typeof storedRecords>
 
 const fromFirstVersion = (saved: Infer<typeof firstRecords>): StoredRecords => ({
@@ -47,9 +59,15 @@ const fromFirstVersion = (saved: Infer<typeof firstRecords>): StoredRecords => (
   planSource: '',
 })
 
+function fromSecondVersion({ lesson, ...saved }: Infer<typeof secondRecords>): StoredRecords {
+  const activity = lesson.activity && { ...lesson.activity, hasVotingEnded: lesson.activity.isRevealed }
+  return { ...saved, lesson: { ...lesson, activity } }
+}
+
 /** @public */
-export const recordsFormat = new SavedFormat('class record', 2, storedRecords, {
+export const recordsFormat = new SavedFormat('class record', 3, storedRecords, {
   1: from => fromFirstVersion(firstRecords.read(from)),
+  2: from => fromSecondVersion(secondRecords.read(from)),
 })
 
 export function storeRecords(storage: ClassStorage, classCode: string, records: ClassRecords, latest: Lesson): void {

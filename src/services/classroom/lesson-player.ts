@@ -5,7 +5,7 @@ import { deepEqual } from '../../engine/core/state-value.ts'
 import { sleep } from '../../network/async/sleep.ts'
 import { hashOf } from '../../network/records/store.ts'
 import type { ActivityDirector } from './activity-director.ts'
-import type { ActivitySettings } from './class-activity.ts'
+import { type ActivitySettings, isVoting, revelation } from './class-activity.ts'
 import type { ClassRecords } from './class-records.ts'
 import { countPredictions } from './class-report.ts'
 import type { ClassSession } from './class-session.ts'
@@ -54,7 +54,7 @@ export interface LessonPlayerOptions {
 
 /** What the Next button is going to do. */
 export type NextMove =
-  | { readonly type: 'reveal' | 'answer' | 'closeQuestion' | 'startClusters' | 'return' | 'end' }
+  | { readonly type: 'reveal' | 'answer' | 'closeQuestion' | 'startClusters' | 'endVoting' | 'return' | 'end' }
   | { readonly type: 'step'; readonly step: PlanStep }
 
 export class LessonPlayer {
@@ -92,6 +92,9 @@ export class LessonPlayer {
     if (question !== null && !isQuestionOf(this.step, question)) return { type: 'closeQuestion' }
     if (question?.outcome === null && this.step!.question!.answer !== null) return { type: 'answer' }
     if (isAwaitingCode(this.#lesson)) return { type: 'startClusters' }
+    // The class would otherwise never see the result.
+    if (isVoting(this.#lesson.activity) && !isSameRun(this.step?.subject ?? null, next?.subject ?? null))
+      return { type: 'endVoting' }
     if (isAside) return { type: this.#plan === null ? 'end' : 'return' }
     return next === null ? { type: 'end' } : { type: 'step', step: next }
   }
@@ -140,6 +143,7 @@ export class LessonPlayer {
       if (move.type === 'answer') this.#revealAnswer()
       if (move.type === 'closeQuestion') this.#options.session.change({ questions: this.#withQuestionOf(this.step) })
       if (move.type === 'startClusters') this.#leaveLobby()
+      if (move.type === 'endVoting') this.#options.director.endVoting()
       if (move.type === 'return' || move.type === 'step') await this.#enter(number + Number(move.type === 'step'))
     })
   }
@@ -241,19 +245,15 @@ export class LessonPlayer {
     const shown = subject?.type === 'lab' ? await simulate(subject) : null
     this.#visit.abort()
     this.#visit = new AbortController()
-    const isSameRun =
-      subject !== null &&
-      subject.type !== 'lab' &&
-      previous?.type === subject.type &&
-      previous.firstStep === subject.firstStep
-    if (subject?.type === 'devices' && isSameRun && this.#lesson.shown?.type === 'live') {
+    const isContinued = isSameRun(previous, subject)
+    if (subject?.type === 'devices' && isContinued && this.#lesson.shown?.type === 'live') {
       session.change(position())
       void this.#changeFault((previous as DevicesSubject).fault, subject.fault, this.#visit.signal)
       return
     }
     const running =
       subject?.type === 'activity'
-        ? this.#activityFor(subject, isSameRun ? (previous as ActivitySubject) : null)
+        ? this.#activityFor(subject, isContinued ? (previous as ActivitySubject) : null)
         : { activity: null, sides: [] }
     session.change({ ...position(), shown, ...running })
     synchronizer.returnToLesson()
@@ -267,7 +267,7 @@ export class LessonPlayer {
   #activityFor({ settings, fault, isRevealed }: ActivitySubject, previous: ActivitySubject | null) {
     const [{ director, withDefaults }, { sides, activity: running }] = [this.#options, this.#lesson]
     const current = (previous && running) || director.create(withDefaults(settings))
-    const activity = { ...current, settings: withDefaults(settings), isRevealed: isRevealed || current.isRevealed }
+    const activity = { ...current, settings: withDefaults(settings), ...(isRevealed && revelation) }
     const isInEffect = fault === 'partition' ? sides.length > 0 : fault === 'crash' && current.crashed.length > 0
     return previous?.fault === fault && isInEffect ? { activity, sides } : director.withFault(activity, fault)
   }
@@ -311,6 +311,12 @@ export const ownCodeSubjectOf = (protocol: string): DevicesSubject => ({
   fault: null,
   firstStep: 0,
 })
+
+const isSameRun = (previous: Subject, subject: Subject): boolean =>
+  subject !== null &&
+  subject.type !== 'lab' &&
+  previous?.type === subject.type &&
+  previous.firstStep === subject.firstStep
 
 /** An improvised question keeps its random ID when it is added as a step. */
 const isQuestionOf = (step: PlanStep | null, { text }: Question): boolean =>

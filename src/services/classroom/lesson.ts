@@ -119,13 +119,14 @@ export const firstLessonFields = {
   hasEnded: bool,
 }
 
-export const lessonContent = record({
+export const lessonFields = {
   ...firstLessonFields,
   step: shownStep,
   activity: nullable(classActivity),
   /** If false, an activity offers only preset text. */
   mayType: bool,
-})
+}
+export const lessonContent = record(lessonFields)
 export type LessonContent = Infer<typeof lessonContent>
 
 /** The lesson's record, together with what the roster says about the class. */

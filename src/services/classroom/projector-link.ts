@@ -34,7 +34,7 @@ export interface StageState {
 }
 
 /** A number chooses the group to project. */
-export type StageCommand = 'next' | 'back' | 'restart' | 'toggleLobby' | number
+export type StageCommand = 'next' | 'back' | 'restart' | 'endVoting' | 'toggleLobby' | number
 
 type Message =
   | { readonly type: 'console-opened' | 'console-closed' | 'projector-opened' | 'projector-closed' }

@@ -77,8 +77,10 @@ test('follow the experiments with a second tab, whose ballot the vote waits for'
   await expect(second).not.toHaveTitle(/started a vote/)
 
   await runExperiment(first, 'Make Fox a traitor')
+  await expect(captionOn(first)).toContainText('To count without them, choose “End voting now”.')
   await runExperiment(first, 'End voting now')
   await expectVerdict(tabs, 'All 4 honest replicas have the same result.')
+  await expect(resultsOn(second).filter({ hasText: '✓' })).toHaveText(Array(4).fill(/Tabs 3–1|Tie 2–2|Tabs 4–0/))
   await expect(arrowsOn(second, 'PRE-PREPARE').and(second.locator('.faulty'))).not.toHaveCount(0)
 
   await runExperiment(first, 'Add a second traitor')

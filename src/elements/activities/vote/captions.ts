@@ -20,8 +20,11 @@ export function startCaption(voterCount: number, { t, peers }: CardContext): str
   )
 }
 
-/** While the replay is playing, the caption sets the scene and leaves the outcome open. */
-export function voteCaption(summary: VoteSummary, context: CardContext, isReplaying: boolean): string {
+/**
+ * While the replay is playing, the caption sets the scene and leaves the outcome open. `ending` is a sentence that says how
+ * to end a vote that is waiting for ballots, which depends on the page's controls.
+ */
+export function voteCaption(summary: VoteSummary, context: CardContext, isReplaying: boolean, ending: string): string {
   const { t, peers } = context
   const { vote, verdict, awaited, traitors, absent, f } = summary
   const { quorum } = vote
@@ -53,11 +56,11 @@ export function voteCaption(summary: VoteSummary, context: CardContext, isReplay
         return t(
           'Voting has ended, and the voters are opening their ballots. The replicas wait 30 seconds for missing ones.',
         )
-      return awaited.length > 0 ? waitingCaption(summary, context) : progressCaption(summary, story, context)
+      return awaited.length > 0 ? waitingCaption(summary, context, ending) : progressCaption(summary, story, context)
   }
 }
 
-function waitingCaption({ vote, awaited }: VoteSummary, { t, peers }: CardContext): string {
+function waitingCaption({ vote, awaited }: VoteSummary, { t, peers }: CardContext, ending: string): string {
   if (awaited.some(id => peers.isYou(id) && vote.traitors.includes(id)))
     return t('You are a traitor. Pick an option: some replicas will get that ballot, and the others a conflicting one.')
   if (awaited.some(id => peers.isYou(id)))
@@ -67,9 +70,10 @@ function waitingCaption({ vote, awaited }: VoteSummary, { t, peers }: CardContex
           chair: peers.nameOf(vote.chair),
         })
   const names = peers.listOf(awaited)
-  return awaited.every(id => peers.get(id)?.place === 'tab' && peers.get(id)?.isOnline)
-    ? t('The vote is waiting for {names}. Switch tabs to vote there, or end the voting early.', { names })
-    : t('The vote is waiting for {names}. It stays open until everyone has voted or the voting is ended.', { names })
+  const waiting = awaited.every(id => peers.get(id)?.place === 'tab' && peers.get(id)?.isOnline)
+    ? t('The vote is waiting for {names}. Switch tabs to vote there.', { names })
+    : t('The vote is waiting for {names}.', { names })
+  return `${waiting} ${ending}`
 }
 
 function progressCaption({ vote, traitors }: VoteSummary, story: Story | null, { t, peers }: CardContext): string {

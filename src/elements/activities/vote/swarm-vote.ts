@@ -158,7 +158,11 @@ export class SwarmVote extends ActivityElement<VoteModel, VoteReport> {
     const { t } = this
     if (this.#local.some(({ isStarting }) => isStarting)) return t('Collecting the voters’ keys and signatures…')
     if (this.#summary === null) return this.#isReady ? startCaption(this.#voterCount, this.scene) : t('Starting peers…')
-    return voteCaption(this.#summary, this.scene, this.#replay.isPlaying && this.#chosenKey === null)
+    const ending =
+      this.#endableVotes.length > 0
+        ? t('To count without them, choose “End voting now”.')
+        : t('{chair} started it, and can end it early.', { chair: this.scene.peers.nameOf(this.#summary.vote.chair) })
+    return voteCaption(this.#summary, this.scene, this.#replay.isPlaying && this.#chosenKey === null, ending)
   }
 
   protected nextExperiment(): Experiment {

@@ -5,10 +5,9 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import type { VoteReport } from '../../../services/activities/vote/report.ts'
 import type { GroupVote } from '../../../services/classroom/group-vote.ts'
 import { colorCount } from '../../../services/page/person.ts'
-import type { CurrentVote } from '../../../services/voting/current-vote.ts'
 import { toleranceOf } from '../../../services/voting/limits.ts'
 import { Replay } from '../../activities/frame/replay.ts'
-import { PeerDirectory } from '../../activities/frame/scene.ts'
+import { type Content, PeerDirectory } from '../../activities/frame/scene.ts'
 import { voteCaption } from '../../activities/vote/captions.ts'
 import { renderOverview } from '../../activities/vote/overview.ts'
 import { outcomeText } from '../../activities/vote/result-view.ts'
@@ -26,16 +25,16 @@ export const views: ActivityViews<GroupVote, VoteReport> = {
   styles: [voteStyles, styles],
   createCard: () => (model, context) => {
     const { t, peers, activity } = context
-    const { vote, isTraitor, decision } = model
+    const { vote, isTraitor, secondsLeft: seconds } = model
     const { n, f } = toleranceOf(vote?.committee.length ?? peers.members.length)
     // Students compare their screens after the vote, which must not give the traitor away.
     const isDisguised = vote?.phase === 'closed' && !activity.isRevealed
     const action = isTraitor && !isDisguised ? renderTreason(model, context) : renderBallot(model, context)
     return {
       main: html`<p id="question" class="long">${activity.settings.text}</p>${action}
-        <div class="stack" role="status">${vote === null ? (decision === null ? nothing : html`<p class="quiet">${t('The vote starts when your group has chosen.')}</p>`) : renderOutcome(vote, context)}
+        <div class="stack" role="status">${renderStatus(model, context)}
           ${activity.isRevealed ? renderRevelation(context) : nothing}</div>
-        ${vote === null && model.secondsLeft > 0 ? html`<p class="quiet small" role="timer">${t('At most {seconds} s until the vote starts', { seconds: model.secondsLeft })}</p>` : nothing}`,
+        ${seconds > 0 ? html`<p class="quiet small" role="timer">${vote === null ? t('At most {seconds} s until the vote starts', { seconds }) : t('At most {seconds} s until voting ends', { seconds })}</p>` : nothing}`,
       details: html`<p>${t('Your device is a PBFT replica. With n = {n} replicas, the vote tolerates f = {f} traitors.', { n, f })}</p>
         ${vote?.phase === 'closed' ? html`<p>${t('Check code: {code}', { code: vote.checkCode })}</p>` : nothing}`,
     }
@@ -49,12 +48,15 @@ export const views: ActivityViews<GroupVote, VoteReport> = {
       const story = summary && storyOf(summary)
       replay.follow(`${summary?.vote.id} ${story?.key}`, story?.steps ?? [])
       const { position, frame, isPlaying } = replay
+      const ending = activity.hasVotingEnded
+        ? t('Voting has ended, so it will close without them.')
+        : t('The instructor can choose “End voting now”.')
       return {
         picture: renderOverview(scene, size, { chosenKey: null, position, frame }),
         caption:
           summary === null
             ? t('The group is choosing its ballots: “{question}”', { question: activity.settings.text })
-            : voteCaption(summary, scene, isPlaying),
+            : voteCaption(summary, scene, isPlaying, ending),
       }
     }
   },
@@ -72,7 +74,7 @@ function withoutNames(scene: ClassScene<VoteReport>, replicas: readonly PeerId[]
 }
 
 function renderBallot(model: GroupVote, { activity }: StudentContext): TemplateResult {
-  const isOpen = model.decision === null && (model.vote?.phase ?? 'voting') === 'voting'
+  const isOpen = model.decision === null && !activity.hasVotingEnded && (model.vote?.phase ?? 'voting') === 'voting'
   return html`<div class="choices" role="group" aria-labelledby="question">${activity.settings.choices.map(
     (option, choice) =>
       html`<button type="button" class="choice ${isOpen ? 'primary' : ''}" aria-pressed=${choice === model.decision?.choice}
@@ -86,6 +88,8 @@ function renderTreason(model: GroupVote, { t, peers, activity }: StudentContext)
   const options = [...settings.choices, t('Nothing', {}, 'ballot')]
   const role = html`<p class="result bad"><b>${t('You are a traitor.')}</b> ${isRevealed ? nothing : t('Your group does not know.')}</p>`
   if (model.decision !== null) {
+    if (model.mustBeHonest)
+      return html`${role}<p>${t('With classmates away, your group cannot tolerate a traitor, so your device follows the protocol.')}</p>`
     const sent = model.decision.faces.map(({ voter, face }) => `${peers.nameOf(voter)}: ${options[face ?? 2]}`)
     return html`${role}<p>${sent.length === 0 ? t('Time ran out, so each half of your group got a different ballot from you.') : sent.join(' · ')}</p>`
   }
@@ -103,20 +107,26 @@ function renderTreason(model: GroupVote, { t, peers, activity }: StudentContext)
   </form>`
 }
 
-function renderOutcome(vote: CurrentVote, { t }: StudentContext): TemplateResult {
+function renderStatus({ vote, decision, hasQuorum }: GroupVote, { t }: StudentContext): Content {
   const box = (style: string, title: string, text: string) =>
     html`<p class="result ${style}"><b>${title}</b><br>${text}</p>`
+  const stalled = t('Too few of your group are connected. The vote continues when they return.')
+  if (vote === null)
+    return decision === null
+      ? nothing
+      : html`<p class="quiet">${hasQuorum ? t('The vote starts when your group has chosen.') : stalled}</p>`
   const { choices } = vote.result
   const count = choices.filter(({ choice }) => choice !== 'none').length
+  const progress = t('Ballots committed: {count} of {all}.', { count, all: choices.length })
   if (vote.provenTraitors.length > 0)
     return box('bad', t('Do not trust this vote'), t('Too many traitors got two conflicting results signed.'))
   if (vote.phase === 'closed')
     return box(
       '',
       outcomeText(vote.election, vote.result, t),
-      t('Compare screens. Does your whole group have this result?'),
+      `${count < choices.length ? `${progress} ` : ''}${t('Compare screens. Does your whole group have this result?')}`,
     )
-  return box('neutral', t('Voting…'), t('Ballots committed: {count} of {all}.', { count, all: choices.length }))
+  return box('neutral', t('Voting…'), hasQuorum ? progress : `${progress} ${stalled}`)
 }
 
 function renderRevelation({ t, peers, activity }: StudentContext): TemplateResult {

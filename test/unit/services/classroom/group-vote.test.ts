@@ -2,17 +2,18 @@
 
 // @module-tag ci
 
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { choosingMs, type GroupVote } from '../../../../src/services/classroom/group-vote.ts'
+import type { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import { shareVerifications } from '../voting/in-memory-votes.ts'
-import { lessonOf, modelOf, PlayingClass, until, usePlayingClasses, wait } from './playing-class.ts'
+import { lessonOf, modelOf, PlayingClass, settled, until, usePlayingClasses, wait } from './playing-class.ts'
 
 usePlayingClasses()
 beforeEach(shareVerifications)
 
-async function openVote(traitorCount = 1) {
+async function openVote(traitorCount = 1, nextStep = 'activity: vote; reveal: yes') {
   const step = `activity: vote; question: Attack?; choices: Attack, Retreat; traitors: ${traitorCount}`
-  const hall = await PlayingClass.open(4, lessonOf(step, 'activity: vote; reveal: yes'))
+  const hall = await PlayingClass.open(4, lessonOf(step, nextStep))
   await hall.next()
   await hall.running()
   const voters = hall.students.map(modelOf<GroupVote>)
@@ -94,20 +95,88 @@ it('splits the others evenly for a traitor who has not chosen after 20 s', async
 it('starts without a student who has not chosen, and still counts their late ballot', async () => {
   const { voters } = await openVote(0)
   choose(voters, 0, 0, 0)
-  await wait(choosingMs + 30_000)
+  await wait(choosingMs + 20_000)
   expect(voters.map(({ vote }) => vote?.phase)).toEqual(Array(4).fill('voting'))
   choose(voters.slice(3), 1)
   expect(await agreedCounts(voters)).toEqual([3, 1])
 })
 
-it('ends without a student who never chooses, once the instructor reveals the traitors', async () => {
+type Absence = (hall: PlayingClass, student: JoinedClass) => unknown
+const leave: Absence = (hall, student) => settled(hall.leave(student))
+const sleep: Absence = (hall, student) => hall.network.setAsleep(student.room.self, true)
+
+// The group's first student chairs the vote. The traitor splits the two students who do vote.
+describe.each([
+  { role: 'the chair', idle: 0, traitor: 3, isSample: true },
+  { role: 'another student', idle: 3, traitor: 0, isSample: false },
+])('if $role never votes', ({ idle, traitor, isSample }) => {
+  describe.each<[string, Absence]>([
+    ['stays', () => {}],
+    ['reloads', (hall, student) => hall.reload(student)],
+    ['leaves', leave],
+    ['locks the phone', sleep],
+  ])('and %s', (absence, beAbsent) => {
+    const cases = [
+      { when: 'while the group chooses', afterMs: 2000 },
+      { when: 'as the vote starts', afterMs: choosingMs + 500 },
+      { when: 'during the vote', afterMs: choosingMs + 10_000 },
+    ].flatMap(moment => ['presses Next', 'does nothing'].map(instructor => ({ ...moment, instructor })))
+
+    it.for(cases)(
+      '$when, counts and reports every ballot when the instructor $instructor',
+      { tags: isSample && ['stays', 'locks the phone'].includes(absence) ? [] : ['full'] },
+      async ({ afterMs, instructor }) => {
+        const { hall } = await openVote()
+        const ids = hall.lesson.activity!.groups[0]!
+        await hall.delivered(hall.director.change({ traitors: [ids[traitor]!] }))
+        const voters = ids.slice(1, 3).map(id => modelOf<GroupVote>(hall.student(id)))
+        choose(voters, 1, 1)
+        lie(modelOf(hall.student(ids[traitor]!)), voters, 0, 1)
+        await wait(afterMs)
+        await beAbsent(hall, hall.student(ids[idle]!))
+        if (instructor === 'presses Next') await hall.player.next()
+        const counts = await agreedCounts(voters)
+        expect(counts).toBeOneOf([
+          [1, 2],
+          [0, 3],
+        ])
+        await wait(3000)
+        for (const { model } of voters)
+          expect(hall.director.reports.get(model.id)).toMatchObject({
+            vote: { phase: 'closed', counts, provenTraitors: [] },
+          })
+      },
+    )
+  })
+})
+
+it('counts the honest ballots if Next is pressed early and the traitor stays silent', async () => {
   const { hall, honest, traitor } = await openVote()
-  choose(honest, 1, 1)
-  lie(traitor, honest, 0, 0, 0)
-  await wait(choosingMs + 30_000)
-  expect(honest.map(({ vote }) => vote?.phase)).toEqual(Array(3).fill('voting'))
+  choose(honest.slice(1), 0, 1)
+  lie(traitor, honest, null, null, null)
   await hall.next()
-  expect(await agreedCounts(honest)).toEqual([1, 2])
+  expect(await agreedCounts(honest)).toEqual([1, 1])
+})
+
+it('waits for the instructor while most of the group has not voted, and ends without revealing the traitor', async () => {
+  const { hall, honest, traitor } = await openVote()
+  choose(honest, 1)
+  lie(traitor, honest, 0, 0, 0)
+  await wait(120_000)
+  expect(honest.map(({ vote }) => vote?.phase)).toEqual(Array(3).fill('voting'))
+  hall.director.endVoting()
+  expect(await agreedCounts(honest)).toEqual([1, 1])
+  expect(hall.lesson.activity!.isRevealed).toBe(false)
+})
+
+it('shows the result before Next moves on to something else', async () => {
+  const { hall, voters } = await openVote(0, 'activity: gossip')
+  choose(voters, 0, 1, 1)
+  await hall.next()
+  expect(await until(() => voters.every(({ vote }) => vote?.phase === 'closed'))).toBeLessThan(5000)
+  expect(await agreedCounts(voters)).toEqual([1, 2])
+  await hall.next()
+  expect(hall.lesson.activity!.settings.kind).toBe('gossip')
 })
 
 it('remembers a student’s choice across a reload', async () => {

@@ -9,6 +9,8 @@ import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
 import { LessonPlayer } from '../../../../src/services/classroom/lesson-player.ts'
+import { memoryStorage } from '../../../../src/storage/memory.ts'
+import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
 import { SimulatedClock } from '../../network/simulated-clock.ts'
@@ -80,6 +82,8 @@ export class PlayingClass {
   player!: LessonPlayer
   readonly #place = new OwnedRoom()
   readonly #storages = new Map<string, ClassStorage>()
+  /** What each device's nodes have saved, which survives a reload. */
+  readonly #disks = new Map<string, KeyValueStorage>()
 
   /** Resolves once the students are in the audience, and the lesson is at its first step. */
   static async open(studentCount: number, source: string): Promise<PlayingClass> {
@@ -150,7 +154,9 @@ export class PlayingClass {
     const stored = new Map<string, string>()
     const storage = this.#storages.get(name) ?? { get: key => stored.get(key) ?? null, set: stored.set.bind(stored) }
     this.#storages.set(name, storage)
-    const options = { adapter: this.network.adapter(peerId(name)), openGossip: openMemberList }
+    const disk = this.#disks.get(name) ?? memoryStorage()
+    this.#disks.set(name, disk)
+    const options = { adapter: this.network.adapter(peerId(name)), openGossip: openMemberList, storage: disk }
     return new JoinedClass({
       room: await this.#place.join(name, isInstructor ? key : key.id, options),
       keyHash: key.id,

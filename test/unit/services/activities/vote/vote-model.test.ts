@@ -18,7 +18,7 @@ beforeEach(shareVerifications)
 vi.setConfig({ testTimeout: 120_000 })
 
 const summary = () => summarize(voters.scene)!
-const caption = () => voteCaption(summary(), voters.scene, false)
+const caption = () => voteCaption(summary(), voters.scene, false, 'End it.')
 const steps = () => storyOf(summary())!.steps.map(({ phase, messages }) => `${messages.length} ${phase}`)
 const countsOf = (name: string) => voters.get(name).report.vote!.counts
 
@@ -67,7 +67,7 @@ it('claims no equivocation before the traitor has voted, and names the ballot th
   await voters.hold(['dan'])
   expect(summary()).toMatchObject({ verdict: { type: 'pending' }, awaited: ['dan'] })
   expect(storyOf(summary())!.round!.versions).toHaveLength(1)
-  expect(caption()).toMatch(/^The vote is waiting for dan/)
+  expect(caption()).toMatch(/^The vote is waiting for dan.* End it\.$/)
   void voters.get('ann').session.vote!.end()
   await vi.advanceTimersByTimeAsync(5000)
   expect(summary().verdict.type).toBe('holds')
