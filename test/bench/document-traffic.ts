@@ -40,7 +40,11 @@ export async function documentTrafficBench(args: string[]): Promise<boolean> {
         bytes / without.bytes,
         3,
       ),
-      atMost(`${count} clients: ms from the last arrival until all agree`, convergedMs, settleMs),
+      atMost(
+        `${count} clients: ms from the last arrival until all agree (joining alone takes ${without.convergedMs.toFixed(0)})`,
+        convergedMs,
+        settleMs,
+      ),
       atMost(
         `${count} clients: B/s that the document adds per client after that`,
         (idleBytes - without.idleBytes) / count / (settleMs / 1000),

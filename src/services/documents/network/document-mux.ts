@@ -100,6 +100,7 @@ class DocumentMux {
     this.members = new Map(room.peers)
     this.listings = new Listings({
       room,
+      isLinkedToAll: () => [...this.members.values()].every(hasLink),
       ownDocuments: () => [...this.documents.values()].flatMap(channel => channel.listed ?? []),
       onListing: (member, documents) => this.#handleListing(member, documents),
     })

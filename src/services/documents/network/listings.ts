@@ -4,7 +4,6 @@
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../../../network/encoding/schema-codec.ts'
-import { viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Records } from '../../../network/records/records.ts'
 import { hashOf } from '../../../network/records/store.ts'
 import type { Room } from '../../../network/room/room.ts'
@@ -19,6 +18,7 @@ const awarenessTotalBytesMax = 160_000
 
 export interface ListingsOptions {
   readonly room: Room
+  readonly isLinkedToAll: () => boolean
   readonly ownDocuments: () => ListedDocument[]
   /** May be called again with the same documents. */
   readonly onListing: (member: PeerId, documents: readonly ListedDocument[]) => void
@@ -55,7 +55,7 @@ export class Listings {
   update(): void {
     const { peers, signal } = this.#options.room
     if (this.#cancelPublishing !== null || signal.aborted) return
-    if (this.#published === null && [...peers.values()].every(({ route }) => route !== viaOtherPeers)) return
+    if (this.#published === null && this.#options.isLinkedToAll()) return
     const dueMs = (this.#published?.atMs ?? Number.NEGATIVE_INFINITY) + publishIntervalPerMemberMs * peers.size
     this.#cancelPublishing = startTimeout(Math.max(publishDelayMs, dueMs - performance.now()), () => this.#publish())
   }

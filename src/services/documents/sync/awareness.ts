@@ -38,6 +38,7 @@ export class AwarenessSync {
   readonly #options: AwarenessSyncOptions
   /** The awareness client id of each peer. */
   readonly #clientIds = new Map<PeerId, number>()
+  readonly #latestUpdates = new Map<PeerId, AwarenessUpdate>()
   readonly #changes = new Throttle<PeerId, AwarenessUpdate>(presenceIntervalMs, (update, from) =>
     this.#applyRemoteState(from, update),
   )
@@ -71,11 +72,16 @@ export class AwarenessSync {
     } catch (error) {
       return this.#options.onMisbehavingPeer(from, `awareness: ${(error as Error).message}`)
     }
+    // A listing can be older than a message that is still waiting to be shown.
+    const latest = this.#latestUpdates.get(from)
+    if (latest?.client === update.client && latest.clock > update.clock) return
+    this.#latestUpdates.set(from, update)
     this.#changes.receive(from, update)
   }
 
   handlePeerLeft(peer: PeerId): void {
     this.#changes.forget(peer)
+    this.#latestUpdates.delete(peer)
     const client = this.#clientIds.get(peer)
     if (client === undefined) return
     callIsolated(origin => removeAwarenessStates(this.awareness, [client], origin), peer)

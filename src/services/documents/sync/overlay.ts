@@ -20,7 +20,7 @@ const floodBytesMax = 16_384
 /** A newcomer learns about the writers in no particular order, and the right successor is usually a neighbor already. */
 const successorDelayMs = 500
 
-export interface OverlayPeer {
+interface OverlayPeer {
   readonly id: PeerId
   readonly isWriter: boolean
   readonly isReachable: boolean

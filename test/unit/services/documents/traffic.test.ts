@@ -15,6 +15,8 @@ const timeout = 3_600_000
 const settleMs = 5000
 /** Longer than the heartbeat interval, so that periodic traffic counts. */
 const idleMs = 35_000
+/** Per member. This is also the target for a room without a document. */
+const idleBytesPerSecondMax = 500
 /** Every fifth member has this connection. */
 const slowLink = { delayMs: 150, bytesPerSecond: 200_000 }
 
@@ -87,7 +89,7 @@ async function measure(size: number, { arrivalIntervalMs, editsAtOnce }: Scenari
   return { busyBytes, idleBytesPerSecond, states }
 }
 
-describe.each(benchmarkSizes ?? (isEndurance ? [14, 30, 100] : [14, 30]))('in a room of %i', { timeout }, size => {
+describe.each(benchmarkSizes ?? (isEndurance ? [14, 30, 100] : [14]))('in a room of %i', { timeout }, size => {
   it.each<[string, Scenario]>([
     ['arrive together', { arrivalIntervalMs: 0, editsAtOnce: true }],
     ['arrive one by one', { arrivalIntervalMs: 1500, editsAtOnce: true }],
@@ -105,6 +107,6 @@ describe.each(benchmarkSizes ?? (isEndurance ? [14, 30, 100] : [14, 30]))('in a 
     expect(states).toEqual(
       Array(size).fill({ keyCount: size, peerCount: size - 1, sync: 'synced', presenceCount: size }),
     )
-    expect(idleBytesPerSecond).toBeLessThan(2 * without.idleBytesPerSecond)
+    expect(idleBytesPerSecond).toBeLessThan(idleBytesPerSecondMax)
   })
 })

@@ -40,9 +40,8 @@ it('resumes once there is space, reports both events once, and offers no recover
   await vi.advanceTimersByTimeAsync(2 * searchMs)
   expect([server.status, ann.status]).toMatchObject(Array(2).fill({ isAvailable: false, reason: 'storage-full' }))
   expect([server.state, ann.state]).toEqual([['first'], ['first']])
-  for (const call of [ann.dispatch('refused'), ann.read(), ann.recover(), server.dispatch('refused')].map(call =>
-    call.catch((error: unknown) => error),
-  ))
+  const calls: Promise<unknown>[] = [ann.dispatch('refused'), ann.read(), ann.recover(), server.dispatch('refused')]
+  for (const call of calls.map(call => call.catch(error => error)))
     expect(await settled(call)).toMatchObject({ code: 'storage-full', outcome: 'refused' })
 
   disk.isFull = false

@@ -2,6 +2,9 @@
 
 import { expect, it, vi } from 'vitest'
 import { outdatedTimeout } from 'y-protocols/awareness'
+import { Doc } from 'yjs'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { AwarenessSync } from '../../../../../src/services/documents/sync/awareness.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { InMemoryRooms, type RoomDocument } from '../in-memory-rooms.ts'
 
@@ -66,6 +69,21 @@ it('a state is neither renewed nor expired', async () => {
   await vi.advanceTimersByTimeAsync(outdatedTimeout)
   expect(namesAt(ann)).toEqual(['ann', 'bob'])
   expect(updates).not.toHaveBeenCalled()
+})
+
+it('an older state does not replace one that is waiting to be shown', async () => {
+  vi.useFakeTimers()
+  const [ann, bob] = ['ann', 'bob'].map(peerId) as [PeerId, PeerId]
+  const shared: Uint8Array[] = []
+  const options = { send() {}, mayWrite: () => true, onMisbehavingPeer: expect.fail }
+  const [sender, receiver] = [ann, bob].map(
+    () => new AwarenessSync({ ...options, doc: new Doc(), share: update => shared.push(update) }),
+  ) as [AwarenessSync, AwarenessSync]
+  for (const cursor of [1, 2, 3]) sender.awareness.setLocalState({ cursor })
+  for (const index of [0, 2, 1]) receiver.handleUpdate(ann, shared[index]!)
+  await vi.advanceTimersByTimeAsync(100)
+  expect(receiver.awareness.getStates().get(sender.awareness.clientID)).toEqual({ cursor: 3 })
+  for (const sync of [sender, receiver]) sync.close()
 })
 
 it('a page that was reloaded before its disconnection was noticed appears once, and sees the others', async () => {
