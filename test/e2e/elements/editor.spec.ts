@@ -53,6 +53,15 @@ test("three tabs typing at once converge, and show each other's named cursors", 
   await expect(editorIn(ann).locator('.unseen[aria-live]')).toHaveText('Eve has left.')
 })
 
+test('a key is not lost if the text changes right after it is typed', async ({ context }) => {
+  const page = await openAs(context, 'Ann', '')
+  const shared = await documentOf(page)
+  // Stands in for a scroll or an animation frame that the browser handles in the same task as the key.
+  await shared.evaluate(({ doc }) => addEventListener('input', () => doc.getText('text').insert(0, '>')))
+  await type(page, 'abc')
+  await expect.poll(() => shared.evaluate(({ doc }) => doc.getText('text').toString())).toBe('>>>abc')
+})
+
 test('undo reverts only local edits, from the keyboard or the toolbar', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(ann, 'from Ann.\n')

@@ -54,6 +54,7 @@ export class CodeMirrorEditor {
         doc: plainTextOf(this.text),
         extensions: [
           plainText,
+          readKeysAtOnce,
           EditorView.clipboardInputFilter.of(pasted => pasted.replace(/\r\n?/g, '\n')),
           keymap.of([
             escapeKeyBinding,
@@ -193,6 +194,12 @@ const accessExtensions = (t: Translator, isReadOnly: boolean, doesTabIndent: boo
     ...(isReadOnly ? { tabindex: '0' } : doesTabIndent && { 'aria-describedby': 'keys' }),
   }),
 ]
+
+/**
+ * CodeMirror learns of typed text from a mutation observer, which Chromium calls only after some script has run. If that script
+ * updated or measured the editor, the text would be discarded. An empty listener gets the observer called first.
+ */
+const readKeysAtOnce = EditorView.domEventObservers({ input() {} })
 
 /** y-codemirror.next would obey the browser's undo command even in a read-only editor. */
 const ignoreNativeUndo = Prec.high(EditorView.domEventHandlers({ beforeinput: () => true }))
