@@ -63,6 +63,9 @@ class Link {
 
 /** A version of a record that we have asked for. */
 interface Fetch {
+  readonly header: RecordHeader
+  /** The neighbor that we asked last. */
+  source: PeerId
   deadlineMs: number
   /** The neighbors that have announced it, to whom we need not announce it in turn. */
   readonly holders: Set<PeerId>
@@ -94,9 +97,9 @@ export class RecordReplication {
     store.isPresent = author => room.peers.has(author)
     store.subscribe(change => this.#spread(change))
     for (const name of ['peer-join', 'peer-change'] as const)
-      room.on(name, ({ id, route }) => (route === viaOtherPeers ? this.#links.delete(id) : this.#linkTo(id)))
+      room.on(name, ({ id, route }) => (route === viaOtherPeers ? this.#unlink(id) : this.#linkTo(id)))
     room.on('peer-leave', ({ id }) => {
-      this.#links.delete(id)
+      this.#unlink(id)
       store.evict()
     })
   }
@@ -122,7 +125,7 @@ export class RecordReplication {
   /** Null unless the peer is connected. A link that has just opened learns everything we hold. */
   #linkTo(peer: PeerId): Link | null {
     if ((this.#room.peers.get(peer)?.route ?? viaOtherPeers) === viaOtherPeers) {
-      this.#links.delete(peer)
+      this.#unlink(peer)
       return null
     }
     const known = this.#links.get(peer)
@@ -132,6 +135,20 @@ export class RecordReplication {
     if (this.#sharedWith(peer).length <= headersOnNewLinkMax) this.#announceAll(peer, link)
     else this.#sendDigest(peer)
     return link
+  }
+
+  /** The other holders will not announce a record again, so one of them takes over what we asked of this peer. */
+  #unlink(peer: PeerId): void {
+    if (!this.#links.delete(peer)) return
+    const interrupted = [...this.#fetches.values()].filter(({ source }) => source === peer)
+    for (const fetch of interrupted) fetch.deadlineMs = performance.now()
+    for (const holder of this.#links.keys()) {
+      const held = interrupted.filter(({ source, holders }) => source === peer && holders.has(holder))
+      this.#fetchMissing(
+        holder,
+        held.map(({ header }) => header),
+      )
+    }
   }
 
   #receive(from: PeerId, message: RecordsMessage): void {
@@ -175,13 +192,14 @@ export class RecordReplication {
         if (held !== undefined && versionKeyOf(held) === key) this.#links.get(from)?.toAnnounce.delete(keyOf(header))
         continue
       }
-      const fetch = this.#fetches.get(key) ?? { deadlineMs: nowMs, holders: new Set() }
+      const fetch = this.#fetches.get(key) ?? { header, source: from, deadlineMs: nowMs, holders: new Set() }
       fetch.holders.add(from)
       const waitMs = fetch.deadlineMs - nowMs
       if (waitMs > 0) {
         if (from === header.author) this.#refetchFromAuthor(key, header, waitMs)
         continue
       }
+      fetch.source = from
       fetch.deadlineMs = deadlineMs
       if (this.#fetches.size < headersPerMessage) this.#fetches.set(key, fetch)
       names.push({ author: header.author, topic: header.topic })
@@ -189,7 +207,7 @@ export class RecordReplication {
     if (names.length > 0) void this.#channel.send(from, { type: 'want', names })
   }
 
-  /** The neighbor that we asked first may have left or dropped the record, and the author will not announce it again. */
+  /** The neighbor that we asked first may have dropped the record, and the author will not announce it again. */
   #refetchFromAuthor(key: string, header: RecordHeader, waitMs: number): void {
     if (this.#refetches.has(key)) return
     const cancel = startTimeout(waitMs, () => {

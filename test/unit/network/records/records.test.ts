@@ -173,6 +173,25 @@ it('asks the author for a record that a neighbor announced but never sent', asyn
   expect(newcomer.records.get(ann)).toBe('hello')
 })
 
+it('asks another holder for a record as soon as the link to the first one closes', async () => {
+  const inner = network.adapter(bob)
+  const silent = motto(bob, {
+    ...inner,
+    send: (to, bytes) => (to === cleo && Buffer.from(bytes).includes('hello') ? undefined : inner.send(to, bytes)),
+  })
+  motto(dan, delayed(network.adapter(dan), 20))
+  const author = motto(ann)
+  author.records.publish('hello')
+  await settle()
+  await author.room.leave()
+  const newcomer = motto(cleo)
+  await settle()
+  expect(newcomer.records.get(ann)).toBeUndefined()
+  await silent.room.leave()
+  await settle()
+  expect(newcomer.records.get(ann)).toBe('hello')
+})
+
 it('gives an author its record back after a reload', async () => {
   const before = motto(ann)
   motto(bob)
