@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs'
 import { isRecord } from '../../engine/core/schema.ts'
-import { describeEvent, quote } from '../../server/peer/describe-event.ts'
 import type { PeerEvent, PeerOptions } from '../../server/peer/peer.ts'
 import { BadArgument, type ParsedArguments } from '../arguments.ts'
 import type { Command } from '../command-definition.ts'
@@ -25,9 +24,10 @@ export const runPeer: Command = {
   async run(args, io) {
     const links = readLinks(args)
     const options = { ...parsePeerOptions(args), link: links.map(({ link }) => link) }
+    // Other commands should not have to load the server or libp2p.
+    const { describeEvent, PeerLinkError, startPeer } = await import('../../server/peer/peer.ts')
     const log = (event: PeerEvent) =>
       args.has('json') ? writeLogLine(io, event) : io.writeOutput(prefixOf(event, links) + describeEvent(event))
-    const { PeerLinkError, startPeer } = await import('../../server/peer/peer.ts') // Other commands should not have to load libp2p.
     try {
       const peer = await startPeer({ ...options, log })
       continueAfterExceptions(io, 'peer')
@@ -97,4 +97,4 @@ function readPermits(path: string): NonNullable<PeerOptions['permits']> {
 
 /** A note's room has a random name, so the link's source helps to recognize it. */
 const prefixOf = (event: PeerEvent, links: readonly GivenLink[]): string =>
-  links.length > 1 && 'room' in event ? `Room ${quote(event.room)} (${links[event.linkIndex]!.source}): ` : ''
+  links.length > 1 && 'room' in event ? `Room ${JSON.stringify(event.room)} (${links[event.linkIndex]!.source}): ` : ''

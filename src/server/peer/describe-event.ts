@@ -22,8 +22,9 @@ const editProblems = {
 const copiedDirectory = 'One data directory is probably a copy of the other, such as a restored backup.'
 
 /** Names come from other members, and a line break in one could fake a log line. */
-export const quote = JSON.stringify
+const quote = JSON.stringify
 
+/** The line that `tabswarm peer` logs for an event, in English. Use it to write your own `log`. */
 export function describeEvent(event: PeerEvent): string {
   switch (event.event) {
     case 'started':

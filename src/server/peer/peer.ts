@@ -16,6 +16,7 @@ import { describeEvent } from './describe-event.ts'
 import { type LinkedRoom, roomsOfLinks } from './rooms-of-links.ts'
 
 export { DataDirectoryError } from './data-directory.ts'
+export { describeEvent } from './describe-event.ts'
 export { PeerLinkError } from './rooms-of-links.ts'
 
 export interface PeerOptions {
