@@ -3,7 +3,7 @@
 import { ProgramError } from '../../src/assignments/program.ts'
 import { Lazy } from '../../src/elements/shared/lazy-loading.ts'
 import { siteUrl } from '../../src/elements/shared/site-url.ts'
-import { EventEmitter } from '../../src/network/async/event-emitter.ts'
+import { EventEmitter } from '../../src/network/base/async/event-emitter.ts'
 import { Compiler } from '../playground/compiler/compiler.ts'
 import { downloadPyodide } from './download-pyodide.ts'
 import { type Extension, extensions } from './programming-languages.ts'

@@ -28,7 +28,7 @@ export const referenceModules = {
   algorithms: 'tabswarm/algorithms',
   'server/server': 'tabswarm/relay',
   'server/peer/peer': 'tabswarm/peer',
-  'network/libp2p/app-node': 'tabswarm/libp2p',
+  'network/app/libp2p/app-node': 'tabswarm/libp2p',
   'server/vite': 'tabswarm/vite',
 }
 

@@ -5,8 +5,8 @@ import type { LitElement } from 'lit'
 import { loadElement } from '../../src/elements/autoloader.ts'
 import { isElementName } from '../../src/elements/element-loaders.ts'
 import { matchLanguage } from '../../src/locales/languages.ts'
+import { siteMetaName, siteOfPage } from '../../src/network/discovery/site.ts'
 import { linkFields } from '../../src/network/room/link.ts'
-import { siteMetaName, siteOfPage } from '../../src/network/room/site.ts'
 import { setLabFromUrl } from '../labs/lab-url-parameters.ts'
 
 /** A URL cannot set `relays` or `meet`, or its author could make the page contact any server. */

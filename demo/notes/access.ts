@@ -6,9 +6,9 @@ import { fromHex, toHex } from '../../src/engine/core/bytes.ts'
 import { accepts } from '../../src/engine/core/codec.ts'
 import { peerId } from '../../src/engine/core/ids.ts'
 import { enumOf, type Infer, record, textOf } from '../../src/engine/core/schema.ts'
-import { randomId } from '../../src/network/identity/random-id.ts'
+import { randomId } from '../../src/network/base/identity/random-id.ts'
+import { relaysOfPage, siteOfPage } from '../../src/network/discovery/site.ts'
 import { linkFields, parseRoomLink, RoomLinkError, roomLink } from '../../src/network/room/link.ts'
-import { relaysOfPage, siteOfPage } from '../../src/network/room/site.ts'
 import {
   createWriterProof,
   documentIdOf,

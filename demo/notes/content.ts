@@ -4,7 +4,7 @@ import type { Doc } from 'yjs'
 import { columnTitleOf } from '../../src/elements/documents/board/columns-view.ts'
 import { readBoard } from '../../src/elements/documents/board/document-reader.ts'
 import type { Translator } from '../../src/locales/translator.ts'
-import { controlCharacters } from '../../src/network/encoding/control-characters.ts'
+import { controlCharacters } from '../../src/network/base/encoding/control-characters.ts'
 import { plainTextOf, yjsTextName } from '../../src/services/documents/plain-text.ts'
 import type { NoteKind } from './access.ts'
 

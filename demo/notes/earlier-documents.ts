@@ -4,7 +4,7 @@
 import { sha256Hex } from '../../src/algorithms/crypto/hash.ts'
 import { cardsMapName } from '../../src/elements/documents/board/document-reader.ts'
 import { toHex, utf8Decode, utf8Encode } from '../../src/engine/core/bytes.ts'
-import { deriveRoomKeys } from '../../src/network/room/keys.ts'
+import { deriveRoomKeys } from '../../src/network/app/join/keys.ts'
 import { yjsTextName } from '../../src/services/documents/plain-text.ts'
 import { DocumentStore, tableOfStorageKey } from '../../src/services/documents/storage/document-store.ts'
 import { documentIdOf } from '../../src/services/documents/write-permission.ts'

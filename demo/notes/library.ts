@@ -3,8 +3,8 @@
 
 import { applyUpdate, Doc } from 'yjs'
 import { type Infer, nullable, record, textOf, uint } from '../../src/engine/core/schema.ts'
-import { EventEmitter } from '../../src/network/async/event-emitter.ts'
-import { randomId } from '../../src/network/identity/random-id.ts'
+import { EventEmitter } from '../../src/network/base/async/event-emitter.ts'
+import { randomId } from '../../src/network/base/identity/random-id.ts'
 import { DocumentStore, tableOfStorageKey } from '../../src/services/documents/storage/document-store.ts'
 import { SavedFormat } from '../../src/storage/format.ts'
 import { type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from '../../src/storage/storage.ts'

@@ -2,7 +2,7 @@
 // carry them in the URL fragment, which is never sent to a server.
 
 import { isRecord } from '../../src/engine/core/schema.ts'
-import { fromBase64Url, toBase64Url } from '../../src/network/encoding/base64url.ts'
+import { fromBase64Url, toBase64Url } from '../../src/network/base/encoding/base64url.ts'
 
 /** The text of each file, by its path relative to src/protocols. */
 export type Files = Readonly<Record<string, string>>

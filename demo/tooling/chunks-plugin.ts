@@ -17,14 +17,14 @@ const roots = {
 
 /** What a student runs before being in a class, also without a direct connection. Each is imported on demand. */
 const studentModules = [
-  'src/network/join-room.ts',
+  'src/network/app/join/join-room.ts',
   'src/services/join-room.ts',
   'src/elements/classroom/swarm-classroom.ts',
   'src/elements/classroom/swarm-class-student.ts',
-  'src/network/roster/ownership.ts',
+  'src/network/app/join/ownership.ts',
   'src/network/connections/relay-signaling.ts',
-  'src/network/network-adapters/encrypted.ts',
-  'src/network/libp2p/noise-and-yamux.ts',
+  'src/network/discovery/encrypted.ts',
+  'src/network/transport/libp2p/noise-and-yamux.ts',
 ].map(moduleAt)
 
 const elementLoaders = moduleAt('src/elements/element-loaders.ts')

@@ -6,21 +6,25 @@ import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { type PeerId, peerId } from '../engine/core/ids.ts'
 import { toError } from '../engine/core/to-error.ts'
-import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../network/encoding/length-prefix-framing.ts'
-import { decodeOrNull, encodeWithSchema } from '../network/encoding/schema-codec.ts'
-import { resumeStream } from '../network/libp2p/unpause-stream.ts'
-import { whenWritable } from '../network/libp2p/when-writable.ts'
-import { TokenBucket } from '../network/limits/rate-limiter.ts'
-import { pieceBytesMax } from '../network/message-ports/message-port.ts'
-import { roomMembersMax } from '../network/network-adapters/network-adapter.ts'
+import {
+  LengthPrefixDecoder,
+  lengthPrefixBytes,
+  withLengthPrefix,
+} from '../network/base/encoding/length-prefix-framing.ts'
+import { decodeOrNull, encodeWithSchema } from '../network/base/encoding/schema-codec.ts'
+import { TokenBucket } from '../network/base/limits/rate-limiter.ts'
+import { decodeGreeting, encodeGreeting, type Greeting, greetingBytesMax } from '../network/base/versions/greeting.ts'
 import {
   type RelayServerMessage,
   reclaimFlag,
   relayClientMessage,
   relayMessageBytesMax,
   relayServerMessage,
-} from '../network/network-adapters/relay-protocol.ts'
-import { decodeGreeting, encodeGreeting, type Greeting, greetingBytesMax } from '../network/versions/greeting.ts'
+} from '../network/discovery/relay-protocol.ts'
+import { resumeStream } from '../network/transport/libp2p/unpause-stream.ts'
+import { whenWritable } from '../network/transport/libp2p/when-writable.ts'
+import { pieceBytesMax } from '../network/transport/message-ports/message-port.ts'
+import { roomMembersMax } from '../network/transport/network-adapter.ts'
 import { networkOf } from './client-address.ts'
 import { FairQueue, type Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'

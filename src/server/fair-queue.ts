@@ -2,8 +2,8 @@
 // senders' large ones, so signaling gets through even while someone sends more than the member can read.
 
 import type { PeerId } from '../engine/core/ids.ts'
-import { arrayOverheadBytes } from '../network/limits/array-overhead.ts'
-import { fairShare } from '../network/limits/fair-share.ts'
+import { arrayOverheadBytes } from '../network/base/limits/array-overhead.ts'
+import { fairShare } from '../network/base/limits/fair-share.ts'
 
 /** Smaller messages are charged as this size, since each one costs the receiver time. */
 const costBytesMin = 1024

@@ -4,7 +4,7 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { PrivateKey } from '@libp2p/interface'
 import { fromHex, toHex } from '../engine/core/bytes.ts'
-import { keyPairFromSeed, newSeed } from '../network/identity/ed25519-key-pair.ts'
+import { keyPairFromSeed, newSeed } from '../network/base/identity/ed25519-key-pair.ts'
 
 class IdentityFileError extends Error {
   override readonly name = 'IdentityFileError'

@@ -1,7 +1,7 @@
 // The relay's default limits, sized for a lecture hall of 300 behind one address.
 
-import { roomMembersMax } from '../network/network-adapters/network-adapter.ts'
-import { relaySilenceMsMax } from '../network/network-adapters/relay-protocol.ts'
+import { relaySilenceMsMax } from '../network/discovery/relay-protocol.ts'
+import { roomMembersMax } from '../network/transport/network-adapter.ts'
 
 export const relayLimits = {
   /** TCP connections, including the six that each browser opens to load a page. Ignored behind a reverse proxy. */

@@ -1,7 +1,7 @@
 // Tracks who is in which room, and tells members when others join or leave.
 
 import type { PeerId } from '../engine/core/ids.ts'
-import type { RelayServerMessage } from '../network/network-adapters/relay-protocol.ts'
+import type { RelayServerMessage } from '../network/discovery/relay-protocol.ts'
 import type { Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
 

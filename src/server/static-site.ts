@@ -9,8 +9,8 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
 import { lookup } from 'mrmime'
-import { primaryPoolQuery } from '../network/network-adapters/relay-protocol.ts'
-import { relayMetaName, siteMetaName } from '../network/room/site.ts'
+import { primaryPoolQuery } from '../network/discovery/relay-protocol.ts'
+import { relayMetaName, siteMetaName } from '../network/discovery/site.ts'
 
 export type PageHandler = (request: IncomingMessage, response: ServerResponse) => void
 

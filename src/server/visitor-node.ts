@@ -6,8 +6,8 @@ import type { PrivateKey } from '@libp2p/interface'
 import { ping } from '@libp2p/ping'
 import type { Libp2p } from 'libp2p'
 import type { WebSocket } from 'ws'
-import { visitorMuxer } from '../network/libp2p/internals/yamux-muxer.ts'
-import { TokenBucket } from '../network/limits/rate-limiter.ts'
+import { TokenBucket } from '../network/base/limits/rate-limiter.ts'
+import { visitorMuxer } from '../network/transport/libp2p/internals/yamux-muxer.ts'
 import type { RelayLimits } from './limits.ts'
 import { createAcceptingNode } from './relay-node.ts'
 
@@ -22,7 +22,7 @@ interface VisitorNode {
 export async function createVisitorNode(privateKey: PrivateKey, limits: RelayLimits): Promise<VisitorNode> {
   const { libp2p, accept } = await createAcceptingNode(privateKey, limits, {
     streamMuxers: [visitorMuxer],
-    // Identifying a visitor would mean parsing a key of its choice; see libp2p/internals/ed25519-noise.ts.
+    // Identifying a visitor would mean parsing a key of its choice; see transport/libp2p/internals/ed25519-noise.ts.
     services: { identify: identify({ runOnConnectionOpen: false }), ping: ping() },
   })
   return {

@@ -7,8 +7,8 @@ import { join } from 'node:path'
 import { type Duplex, pipeline } from 'node:stream'
 import { type HtmlTagDescriptor, normalizePath, type Plugin, type ViteDevServer } from 'vite'
 import { toError } from '../engine/core/to-error.ts'
+import { relayMetaName, siteMetaName } from '../network/discovery/site.ts'
 import { sharedAddressMetaName } from '../network/room/shared-page-url.ts'
-import { relayMetaName, siteMetaName } from '../network/room/site.ts'
 import type { Relay, RelayOptions } from './server.ts'
 
 type RelayLoader = () => Promise<{ startRelay(options: RelayOptions): Promise<Relay> }>

@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../engine/core/ids.ts'
 import { textOf } from '../engine/core/schema.ts'
-import { RateLimiter } from '../network/limits/rate-limiter.ts'
+import { RateLimiter } from '../network/base/limits/rate-limiter.ts'
 import { truncateText } from '../network/messaging/messages.ts'
 import type { Room, RoomPeer } from '../network/room/room.ts'
 

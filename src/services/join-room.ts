@@ -2,7 +2,7 @@
 // service uses only the room's public API and loads its implementation on first use.
 
 import type { Protocol, ProtocolSchema } from '../engine/core/protocol.ts'
-import { type JoinOptions, joinRoom as joinCoreRoom } from '../network/join-room.ts'
+import { type JoinOptions, joinRoom as joinCoreRoom } from '../network/app/join/join-room.ts'
 import type { Room } from '../network/room/room.ts'
 import type { RoomCluster } from './cluster/cluster.ts'
 import type { ClusterOptions, RunSettings } from './cluster/options.ts'

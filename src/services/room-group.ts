@@ -3,11 +3,11 @@
 
 import type { PeerId } from '../engine/core/ids.ts'
 import { nullable, type Schema } from '../engine/core/schema.ts'
-import { CleanupStack } from '../network/async/cleanup-stack.ts'
-import { EventEmitter } from '../network/async/event-emitter.ts'
-import { startTimeout } from '../network/async/unthrottled-timers.ts'
+import { CleanupStack } from '../network/base/async/cleanup-stack.ts'
+import { EventEmitter } from '../network/base/async/event-emitter.ts'
+import { startTimeout } from '../network/base/async/unthrottled-timers.ts'
 import type { Channel, ChannelOptions } from '../network/messaging/typed-channel.ts'
-import type { Records } from '../network/records/records.ts'
+import type { Records } from '../network/room/records/records.ts'
 import type { Room, RoomPeer } from '../network/room/room.ts'
 import { watchReachability } from './reachability.ts'
 

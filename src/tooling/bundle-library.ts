@@ -14,7 +14,7 @@ import { trimLibp2pPlugin } from './trim-libp2p-plugin.ts'
 
 const root = join(import.meta.dirname, '../..')
 /** It imports the project's own libp2p, because stock services need the parts that are trimmed from ours. */
-const libp2pEntry = 'src/network/libp2p/app-node.ts'
+const libp2pEntry = 'src/network/app/libp2p/app-node.ts'
 
 const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 
@@ -38,7 +38,7 @@ export async function bundleLibrary(folder: string): Promise<void> {
       libp2p: libp2pEntry,
       ...Object.fromEntries(protocols),
       // Beside the modules that start them, as their URLs say.
-      'chunks/timer-worker': 'src/network/async/timer-worker.ts',
+      'chunks/timer-worker': 'src/network/base/async/timer-worker.ts',
       'chunks/mining-worker': 'src/services/mining/mining-worker.ts',
     },
     platform: 'browser',

@@ -22,7 +22,7 @@ export async function bundleTypes(distFolder: string, compilerOptions: readonly 
     elements: 'elements/index',
     relay: 'server/server',
     peer: 'server/peer/peer',
-    libp2p: 'network/libp2p/app-node',
+    libp2p: 'network/app/libp2p/app-node',
     vite: 'server/vite',
     ...Object.fromEntries(labNames().map(name => [`protocols/${name}`, `protocols/${name}/lab`])),
   }

@@ -1,10 +1,10 @@
-// Checks that the installed libp2p packages still contain the code that src/network/libp2p/internals relies on.
+// Checks that the installed libp2p packages still contain the code that src/network/transport/libp2p/internals relies on.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { assumptions, usedMembers } from '../network/libp2p/internals/assumptions.ts'
+import { assumptions, usedMembers } from '../network/transport/libp2p/internals/assumptions.ts'
 
-const folder = 'src/network/libp2p/internals'
+const folder = 'src/network/transport/libp2p/internals'
 
 /** Throws an error that lists every mismatch. */
 export function checkLibp2pInternals(nodeModules: string): void {

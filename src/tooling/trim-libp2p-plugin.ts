@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'rolldown'
-import { trimmedModules } from '../network/libp2p/internals/trimmed-modules.ts'
+import { trimmedModules } from '../network/transport/libp2p/internals/trimmed-modules.ts'
 
 export const trimLibp2pPlugin = {
   name: 'trim-libp2p',

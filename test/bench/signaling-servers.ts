@@ -10,7 +10,7 @@ import { yamux } from '@libp2p/yamux'
 import { createLibp2p } from 'libp2p'
 import { PeerServer } from 'peer'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { polyfillPromiseWithResolvers } from '../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
+import { polyfillPromiseWithResolvers } from '../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
 import type { SignalingServers } from './pages/connections/measured-connection.ts'
 
 /** More tabs than any run opens: as it comes, the relay takes fifteen, and forgets none who left. */

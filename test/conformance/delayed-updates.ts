@@ -1,9 +1,9 @@
 // Holds back a shared document's updates until the receiver should see them, and drops requests for missing updates in
 // the meantime.
 
-import { decodeOrNull } from '../../src/network/encoding/schema-codec.ts'
+import { decodeOrNull } from '../../src/network/base/encoding/schema-codec.ts'
+import type { RoomNetworkAdapter } from '../../src/network/connections/sessions/room-network-adapter.ts'
 import { roomMessage } from '../../src/network/messaging/messages.ts'
-import type { RoomNetworkAdapter } from '../../src/network/room/room-network-adapter.ts'
 import { compactUpdatesChannelName, documentsChannelName } from '../../src/services/documents/network/messages.ts'
 
 interface DelayedUpdate {

@@ -1,7 +1,7 @@
 // Strings that collide in Chromium's string table must not stall the parser for untrusted JSON.
 
 import { expect, it } from 'vitest'
-import { distinctKeysMax, parseUntrustedJson } from '../../src/network/encoding/untrusted-json.ts'
+import { distinctKeysMax, parseUntrustedJson } from '../../src/network/base/encoding/untrusted-json.ts'
 
 /** About a megabyte: `JSON.parse` takes several hundred times as long as for other strings. */
 const count = 60_000

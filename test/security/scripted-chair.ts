@@ -2,7 +2,7 @@
 
 import { expect, vi } from 'vitest'
 import { peerId } from '../../src/engine/core/ids.ts'
-import type { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
+import type { InMemoryNetwork } from '../../src/network/discovery/in-memory.ts'
 import { acceptElection, createVoter, type SignedElection } from '../../src/services/voting/election.ts'
 import { voteChannelName, voteChannelSchemas } from '../../src/services/voting/messages.ts'
 import { voteNews } from '../../src/services/voting/vote-records.ts'

@@ -4,7 +4,7 @@
 import { html, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { directAudienceMax } from '../../network/network-adapters/network-adapter.ts'
+import { directAudienceMax } from '../../network/transport/network-adapter.ts'
 
 export interface ClassConnections {
   /** The relay, or the public servers that stand in for it. */

@@ -5,7 +5,7 @@ import { utf8Length } from '../../engine/core/bytes.ts'
 import { assignmentLabPrefix, classAssignments, labTitleOf, labTopics } from '../../lab/catalog.ts'
 import { hasLabLoader } from '../../lab/registered-labs.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { randomId } from '../../network/identity/random-id.ts'
+import { randomId } from '../../network/base/identity/random-id.ts'
 import { activityKinds, defaultSettings } from '../../services/classroom/class-activity.ts'
 import { groupSizeMax, groupSizeMin } from '../../services/classroom/groups.ts'
 import {

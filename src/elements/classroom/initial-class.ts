@@ -1,7 +1,7 @@
 // Determines which class a page joins automatically: the one in its attribute or link, or the one that the tab was last
 // in. A link is followed once. It stays in the URL, which belongs to the page, even after the user has changed class.
 
-import { ownerKey, parseOwnerId, shortIdOf } from '../../network/roster/owner-key.ts'
+import { ownerKey, parseOwnerId, shortIdOf } from '../../network/room/roster/owner-key.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { pageLinkFields, pageLinkFor } from '../../services/page/page-link.ts'
 

@@ -2,7 +2,7 @@
 
 import { css, html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
-import { parseCode, recoveryCodeLength, shortIdLength } from '../../network/roster/owner-key.ts'
+import { parseCode, recoveryCodeLength, shortIdLength } from '../../network/room/roster/owner-key.ts'
 import { durationOf, type LessonPlan } from '../../services/classroom/lesson-plan.ts'
 import { type ListedLesson, lessonErrorText } from './lesson-library.ts'
 

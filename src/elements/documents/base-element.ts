@@ -2,7 +2,7 @@
 
 import { html, LitElement, nothing, type PropertyDeclarations, type TemplateResult } from 'lit'
 import type { UndoManager } from 'yjs'
-import { randomId } from '../../network/identity/random-id.ts'
+import { randomId } from '../../network/base/identity/random-id.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { rename } from '../../services/page/person.ts'
 import { openEmbedDialog } from '../embed/embed-button.ts'

@@ -1,7 +1,7 @@
 // Reads a document's collaborators from yjs awareness. Names are sanitized, and colors come from a fixed palette.
 
 import type { Awareness } from 'y-protocols/awareness'
-import { controlCharacters } from '../../network/encoding/control-characters.ts'
+import { controlCharacters } from '../../network/base/encoding/control-characters.ts'
 import type { DocumentAuthor, SharedDocument } from '../../services/documents/public-types.ts'
 import type { Profile } from '../../services/page/person.ts'
 import { personColors } from '../shared/person-colors.ts'

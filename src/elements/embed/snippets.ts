@@ -1,6 +1,6 @@
 // Writes the HTML and the URLs that embed an element in another page.
 
-import { relayMetaName } from '../../network/room/site.ts'
+import { relayMetaName } from '../../network/discovery/site.ts'
 import { shareLinkPrefix } from '../../services/page/page-link.ts'
 
 /** An element as its readers will get it. */

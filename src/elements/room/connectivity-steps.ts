@@ -2,7 +2,7 @@
 
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { Incompatibility } from '../../network/versions/version-tracker.ts'
+import type { Incompatibility } from '../../network/base/versions/version-tracker.ts'
 import type { ConnectionFailureSummary } from '../../services/page/connection-failures.ts'
 
 type ConnectionMethod = 'tabs' | 'relay' | 'invitation' | 'direct'

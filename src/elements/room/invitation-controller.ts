@@ -3,7 +3,7 @@
 import { html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { InvitationError, type InvitationErrorCode } from '../../network/invitations/invitation-error.ts'
+import { InvitationError, type InvitationErrorCode } from '../../network/discovery/invitations/invitation-error.ts'
 import { linkFields, withLinkFields } from '../../network/room/link.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'

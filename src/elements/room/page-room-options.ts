@@ -1,6 +1,6 @@
 // Holds the options that a page's script sets for all of its elements' rooms. Attributes and links cannot set them.
 
-import type { CommonJoinOptions } from '../../network/join-room.ts'
+import type { CommonJoinOptions } from '../../network/app/join/join-room.ts'
 
 export type PageRoomOptions = Pick<CommonJoinOptions, 'nostrRelays' | 'iceServers' | 'iceTransportPolicy'>
 

@@ -26,7 +26,7 @@ export interface RoomAttributes
 export async function openPageRoom(attributes: RoomAttributes): Promise<PageRoom> {
   const { password = '', relays = '', meet = '', asksForConsent, ...named } = attributes
   const [{ roomNameLengthMax }] = await Promise.all([
-    import('../../network/join-room.ts'),
+    import('../../network/app/join/join-room.ts'),
     import('../../services/join-room.ts'), // The room needs it next.
   ])
   // Only the activities and the labs have a room of their own to fall back on.

@@ -18,11 +18,11 @@ import {
 } from '../../algorithms/json-rpc.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { textOf } from '../../engine/core/schema.ts'
-import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
-import { FairShares } from '../limits/fair-share.ts'
+import { parseUntrustedJson } from '../base/encoding/untrusted-json.ts'
+import { FairShares } from '../base/limits/fair-share.ts'
+import { RequestError, type RequestOptions } from '../messaging/request-response.ts'
+import type { RequestContext } from '../messaging/typed-channel.ts'
 import type { Room } from '../room/room.ts'
-import { RequestError, type RequestOptions } from './request-response.ts'
-import type { RequestContext } from './typed-channel.ts'
 
 /**
  * The methods of a JSON-RPC endpoint, by name.

@@ -4,21 +4,21 @@
 
 import type { Connection } from '@libp2p/interface'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
-import { backoffMs } from '../async/backoff.ts'
-import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
-import { isPeerAddress } from '../libp2p/dialer-transport.ts'
-import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from '../libp2p/node.ts'
-import { addAsLatest } from '../limits/least-recently-used.ts'
+import { backoffMs } from '../base/async/backoff.ts'
+import { startInterval, startTimeout } from '../base/async/unthrottled-timers.ts'
+import { addAsLatest } from '../base/limits/least-recently-used.ts'
+import { isPeerAddress } from '../transport/libp2p/dialer-transport.ts'
+import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from '../transport/libp2p/node.ts'
 import {
   type DialRule,
   directAudienceMax,
   directRoute,
   fullMeshNeighborsMax,
   roomMembersMax,
-} from '../network-adapters/network-adapter.ts'
-import type { LinkListener } from '../sessions/peer-sessions.ts'
+} from '../transport/network-adapter.ts'
 import { NeighborSelection } from './neighbor-selection.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol, type RoutePolicy } from './peer-connector.ts'
+import type { LinkListener } from './sessions/peer-sessions.ts'
 import { UnusedConnections } from './unused-connections.ts'
 
 /**

@@ -1,9 +1,9 @@
 // The delay between attempts to dial one peer. An event during an attempt also shortens the delay after it, because the
 // attempt may fail for a reason that no longer holds.
 
-import { backoffMs } from '../async/backoff.ts'
-import { sleep } from '../async/sleep.ts'
-import type { PeerRoute } from '../network-adapters/network-adapter.ts'
+import { backoffMs } from '../base/async/backoff.ts'
+import { sleep } from '../base/async/sleep.ts'
+import type { PeerRoute } from '../transport/network-adapter.ts'
 
 const unreachedBackoff = { firstMs: 500, maxMs: 30_000 }
 /** A tunnel works, and a network that blocks WebRTC rarely stops doing so. Each retry costs both peers an ICE run. */

@@ -3,8 +3,8 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Libp2pNode } from '../libp2p/node.ts'
-import { addAsLatest } from '../limits/least-recently-used.ts'
+import { addAsLatest } from '../base/limits/least-recently-used.ts'
+import type { Libp2pNode } from '../transport/libp2p/node.ts'
 import {
   adapterMessageBytesMax,
   adapterPeersMax,
@@ -13,10 +13,10 @@ import {
   directRoute,
   type PeerRoute,
   turnRoute,
-} from '../network-adapters/network-adapter.ts'
-import type { LinkAdapter, LinkListener } from '../sessions/peer-sessions.ts'
+} from '../transport/network-adapter.ts'
 import { ConnectionManager } from './connection-manager.ts'
 import type { ConnectError } from './peer-connector.ts'
+import type { LinkAdapter, LinkListener } from './sessions/peer-sessions.ts'
 
 /** Also reports the route to each peer, and can pause or ban one. */
 export interface Libp2pNetworkAdapter extends LinkAdapter {

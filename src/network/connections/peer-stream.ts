@@ -4,14 +4,14 @@
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { toError } from '../../engine/core/to-error.ts'
-import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
-import { DataChannelStream } from '../libp2p/data-channel-stream.ts'
-import { routeOf } from '../libp2p/dialer-transport.ts'
-import { resumeStream } from '../libp2p/unpause-stream.ts'
-import { sendWithBackpressure } from '../libp2p/when-writable.ts'
-import { TimeSlice } from '../limits/time-slice.ts'
-import { unsentBytesMax } from '../limits/unsent-bytes.ts'
-import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../base/encoding/length-prefix-framing.ts'
+import { TimeSlice } from '../base/limits/time-slice.ts'
+import { unsentBytesMax } from '../base/limits/unsent-bytes.ts'
+import { DataChannelStream } from '../transport/libp2p/data-channel-stream.ts'
+import { routeOf } from '../transport/libp2p/dialer-transport.ts'
+import { resumeStream } from '../transport/libp2p/unpause-stream.ts'
+import { sendWithBackpressure } from '../transport/libp2p/when-writable.ts'
+import { adapterMessageBytesMax, type PeerRoute } from '../transport/network-adapter.ts'
 
 /**
  * For streams that copy what they send. Allocating a buffer per message took a quarter of the time of a broadcast to

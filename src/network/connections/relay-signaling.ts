@@ -2,14 +2,18 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { toError } from '../../engine/core/to-error.ts'
-import type { Semaphore } from '../async/semaphore.ts'
-import type { DialRelay, RelayTransport } from '../libp2p/node.ts'
-import { multiaddrFromUrl, type WebSocketFactory, webSocketTransport } from '../libp2p/web-socket-transport.ts'
-import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
-import { type RelayAdapterOptions, relayAdapter } from '../network-adapters/relay.ts'
-import { backupUrlOf, roomFullError, urlOfRoom } from '../network-adapters/relay-protocol.ts'
-import { VersionTracker } from '../versions/version-tracker.ts'
-import type { SignalingAdapter } from '../webrtc/dialer.ts'
+import type { Semaphore } from '../base/async/semaphore.ts'
+import { VersionTracker } from '../base/versions/version-tracker.ts'
+import { type RelayAdapterOptions, relayAdapter } from '../discovery/relay.ts'
+import { backupUrlOf, roomFullError, urlOfRoom } from '../discovery/relay-protocol.ts'
+import type { DialRelay, RelayTransport } from '../transport/libp2p/node.ts'
+import {
+  multiaddrFromUrl,
+  type WebSocketFactory,
+  webSocketTransport,
+} from '../transport/libp2p/web-socket-transport.ts'
+import type { NetworkAdapter } from '../transport/network-adapter.ts'
+import type { SignalingAdapter } from '../transport/webrtc/dialer.ts'
 
 interface RelaySignalingOptions {
   readonly self: PeerId
@@ -19,7 +23,7 @@ interface RelaySignalingOptions {
   /** How many relays the room uses already. Each relay's route needs its own name. */
   readonly firstIndex?: number
   readonly openWebSocket?: WebSocketFactory | undefined
-  /** See password/signaling-protection.ts. */
+  /** See discovery/password/signaling-protection.ts. */
   readonly throughServer: (adapter: NetworkAdapter) => NetworkAdapter
   readonly onStatus: (url: string, error: string | null) => void
 }

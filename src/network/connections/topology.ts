@@ -2,7 +2,7 @@
 // connectivity, and pseudorandom edges keep the diameter small.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { fullMeshNeighborsMax } from '../network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../transport/network-adapter.ts'
 
 /** The graph's degree. With 128 members, its diameter is at most four. */
 export const largeRoomNeighborsMax = 8

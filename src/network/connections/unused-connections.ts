@@ -3,8 +3,8 @@
 
 import type { Connection } from '@libp2p/interface'
 import { groupBy } from '../../engine/core/group-by.ts'
-import { stepTimeoutMs } from '../async/handshake-deadline.ts'
-import { roomMembersMax } from '../network-adapters/network-adapter.ts'
+import { stepTimeoutMs } from '../base/async/handshake-deadline.ts'
+import { roomMembersMax } from '../transport/network-adapter.ts'
 
 /** The dialing peer has given up by then, unless the handshake was slow too. */
 export const unusedLifetimeMs = 10_000

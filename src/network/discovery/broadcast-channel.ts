@@ -3,17 +3,17 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { isRecord } from '../../engine/core/schema.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { randomInteger } from '../identity/random-id.ts'
-import { decodeGreeting, encodeGreeting, type Greeting } from '../versions/greeting.ts'
-import { VersionTracker } from '../versions/version-tracker.ts'
+import { startTimeout } from '../base/async/unthrottled-timers.ts'
+import { randomInteger } from '../base/identity/random-id.ts'
+import { decodeGreeting, encodeGreeting, type Greeting } from '../base/versions/greeting.ts'
+import { VersionTracker } from '../base/versions/version-tracker.ts'
 import {
   adapterMessageBytesMax,
   adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
   sessionAdapter,
-} from './network-adapter.ts'
+} from '../transport/network-adapter.ts'
 
 /**
  * A hidden tab's timers can be delayed by a minute, but its messages are not, so any tab's request makes all respond.

@@ -7,9 +7,9 @@ import { hkdfSha256 } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf, type Infer, variantOf } from '../../engine/core/schema.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { sharedSecretWith } from '../identity/shared-secret.ts'
-import { adapterMessageBytesMax, assertMessageFits, type NetworkAdapter } from './network-adapter.ts'
+import { decodeOrNull, encodeWithSchema } from '../base/encoding/schema-codec.ts'
+import { sharedSecretWith } from '../base/identity/shared-secret.ts'
+import { adapterMessageBytesMax, assertMessageFits, type NetworkAdapter } from '../transport/network-adapter.ts'
 
 const nonceBytes = 24
 /** Message type, length, nonce, and the Poly1305 tag. */

@@ -2,13 +2,13 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { VersionTracker } from '../versions/version-tracker.ts'
+import { VersionTracker } from '../base/versions/version-tracker.ts'
 import {
   adapterMessageBytesMax,
   assertMessageFits,
   type NetworkAdapter,
   type NetworkAdapterListener,
-} from './network-adapter.ts'
+} from '../transport/network-adapter.ts'
 
 /** Connects its adapters, and can simulate a partition or peers of different versions. */
 export class InMemoryNetwork {

@@ -2,10 +2,10 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf, type Infer, list, peer, variantOf } from '../../engine/core/schema.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { TokenBucket } from '../limits/rate-limiter.ts'
-import { adapterMessageBytesMax, adapterPeersMax, type NetworkAdapterListener } from './network-adapter.ts'
+import { startTimeout } from '../base/async/unthrottled-timers.ts'
+import { decodeOrNull, encodeWithSchema } from '../base/encoding/schema-codec.ts'
+import { TokenBucket } from '../base/limits/rate-limiter.ts'
+import { adapterMessageBytesMax, adapterPeersMax, type NetworkAdapterListener } from '../transport/network-adapter.ts'
 
 /** `neighbors` lists the peers that the sender can forward to, and `requestNeighbors` asks for that list. */
 const forwardingMessage = variantOf({

@@ -8,9 +8,9 @@ import {
   HandshakeDeadline,
   type HandshakeSignal,
   handshakeBackoff,
-} from '../async/handshake-deadline.ts'
-import { sleep } from '../async/sleep.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
+} from '../base/async/handshake-deadline.ts'
+import { sleep } from '../base/async/sleep.ts'
+import { startTimeout } from '../base/async/unthrottled-timers.ts'
 import { relayProtocol, relaySilenceMsMax } from './relay-protocol.ts'
 
 /** A relay that has been silent for this long is probed. */

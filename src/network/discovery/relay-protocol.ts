@@ -3,7 +3,7 @@
 // nothing may ever change. If the versions differ, the two stay connected but exchange only further greetings.
 
 import { bool, bytesOf, type Infer, list, peer, uint, variantOf } from '../../engine/core/schema.ts'
-import { adapterMessageBytesMax, roomMembersMax } from './network-adapter.ts'
+import { adapterMessageBytesMax, roomMembersMax } from '../transport/network-adapter.ts'
 
 export const relayProtocol = '/tabswarm/relay'
 /** The `error` of a room's `relay-change` event when the relay has answered `full`. */

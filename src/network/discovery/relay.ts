@@ -3,15 +3,15 @@
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import { concatBytes } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { backoffMs } from '../async/backoff.ts'
-import { Semaphore } from '../async/semaphore.ts'
-import { sleep } from '../async/sleep.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { sendWithBackpressure } from '../libp2p/when-writable.ts'
-import { decodeGreeting, encodeGreeting } from '../versions/greeting.ts'
-import { type IncompatibleParty, VersionTracker } from '../versions/version-tracker.ts'
+import { backoffMs } from '../base/async/backoff.ts'
+import { Semaphore } from '../base/async/semaphore.ts'
+import { sleep } from '../base/async/sleep.ts'
+import { startTimeout } from '../base/async/unthrottled-timers.ts'
+import { LengthPrefixDecoder, withLengthPrefix } from '../base/encoding/length-prefix-framing.ts'
+import { decodeOrNull, encodeWithSchema } from '../base/encoding/schema-codec.ts'
+import { decodeGreeting, encodeGreeting } from '../base/versions/greeting.ts'
+import { type IncompatibleParty, VersionTracker } from '../base/versions/version-tracker.ts'
+import { sendWithBackpressure } from '../transport/libp2p/when-writable.ts'
 import {
   adapterMessageBytesMax,
   directAudienceMax,
@@ -19,7 +19,7 @@ import {
   type NetworkAdapterListener,
   roomMembersMax,
   sessionAdapter,
-} from './network-adapter.ts'
+} from '../transport/network-adapter.ts'
 import { type ConnectToRelay, RelayDialer, RelayLiveness } from './relay-liveness.ts'
 import {
   duplicateIdentityErrors,

@@ -2,10 +2,10 @@
 
 import { ByteWriter } from '../../engine/core/byte-reader-writer.ts'
 import { uint } from '../../engine/core/schema.ts'
-import { raceWithSignal } from '../async/deadline.ts'
-import { randomInteger } from '../identity/random-id.ts'
-import { arrayOverheadBytes } from '../limits/array-overhead.ts'
-import type { Account } from '../limits/budget.ts'
+import { raceWithSignal } from '../base/async/deadline.ts'
+import { randomInteger } from '../base/identity/random-id.ts'
+import { arrayOverheadBytes } from '../base/limits/array-overhead.ts'
+import type { Account } from '../base/limits/budget.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
 
 /** The flow control window, on which both sides must agree. It is the bandwidth-delay product of 30 MB/s and 30 ms. */

@@ -3,10 +3,10 @@
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf, type Schema } from '../../engine/core/schema.ts'
-import { EventEmitter } from '../async/event-emitter.ts'
-import { jsonOrBytes } from '../encoding/value-schemas.ts'
+import { EventEmitter } from '../base/async/event-emitter.ts'
+import { multipartBytesMax } from '../base/encoding/multipart-payload.ts'
+import { jsonOrBytes } from '../base/encoding/value-schemas.ts'
 import { channelPayloadBytesMax, nameBytesMax, truncateText } from './messages.ts'
-import { multipartBytesMax } from './multipart-payload.ts'
 import type { RequestOptions } from './request-response.ts'
 import {
   Channel,

@@ -14,8 +14,8 @@ import {
   uint,
   variantOf,
 } from '../../engine/core/schema.ts'
-import { adapterMessageBytesMax, roomMembersMax } from '../network-adapters/network-adapter.ts'
-import { multipartBytesMax, partBytesMax } from './multipart-payload.ts'
+import { multipartBytesMax, partBytesMax } from '../base/encoding/multipart-payload.ts'
+import { adapterMessageBytesMax, roomMembersMax } from '../transport/network-adapter.ts'
 
 /** Leaves room in an adapter message for headers, encryption and a gossip signature. */
 export const payloadBytesMax = adapterMessageBytesMax - 1024

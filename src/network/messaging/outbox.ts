@@ -1,9 +1,9 @@
 // Holds the messages for a member of a large room until a session with it starts, within the limits of a session.
 
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { unsentBytesMax } from '../limits/unsent-bytes.ts'
-import { sessionTimeoutMs } from '../sessions/peer-session.ts'
-import { type Delivery, sendWindowBytes, sizeOf } from '../sessions/resend-buffer.ts'
+import { startTimeout } from '../base/async/unthrottled-timers.ts'
+import { unsentBytesMax } from '../base/limits/unsent-bytes.ts'
+import { type Delivery, sendWindowBytes, sizeOf } from '../connections/sessions/resend-buffer.ts'
+import { sessionTimeoutMs } from '../transport/network-adapter.ts'
 
 /** The member counts as unreachable if it takes longer than this to connect. */
 export const connectTimeoutMs = 10_000

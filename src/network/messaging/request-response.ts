@@ -1,14 +1,14 @@
 // Concurrent requests between two members. Each one succeeds, is refused, or has an unknown outcome.
 
-import { raceWithSignal } from '../async/deadline.ts'
-import { Semaphore } from '../async/semaphore.ts'
-import { callIsolated } from '../async/throw-later.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { randomInteger } from '../identity/random-id.ts'
-import type { Account } from '../limits/budget.ts'
-import type { SessionStatus } from '../sessions/peer-session.ts'
+import { raceWithSignal } from '../base/async/deadline.ts'
+import { Semaphore } from '../base/async/semaphore.ts'
+import { callIsolated } from '../base/async/throw-later.ts'
+import { startTimeout } from '../base/async/unthrottled-timers.ts'
+import { MultipartPayload, partBytesMax, splitPayload } from '../base/encoding/multipart-payload.ts'
+import { randomInteger } from '../base/identity/random-id.ts'
+import type { Account } from '../base/limits/budget.ts'
+import type { SessionStatus } from '../connections/sessions/peer-session.ts'
 import { type RoomMessage, reasonBytesMax, truncateText } from './messages.ts'
-import { MultipartPayload, partBytesMax, splitPayload } from './multipart-payload.ts'
 
 const responseTimeoutMs = 10_000
 /** The other member can make the network look slow, so there is a limit to what that excuses. */

@@ -1,7 +1,7 @@
 // A member of a room, as applications see it.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { PeerRoute } from '../network-adapters/network-adapter.ts'
+import type { PeerRoute } from '../transport/network-adapter.ts'
 
 /** What a member tells the others about itself. It can change while the member is in the room. */
 export interface MemberProfile {

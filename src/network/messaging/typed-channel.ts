@@ -2,7 +2,7 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { decodeValue, encodeValue, type Validator } from '../encoding/validator.ts'
+import { decodeValue, encodeValue, type Validator } from '../base/encoding/validator.ts'
 import { RequestError, type RequestOptions } from './request-response.ts'
 
 export interface MessageDelivery {

@@ -2,10 +2,10 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { StorageError } from '../../storage/storage.ts'
+import type { Incompatibility } from '../base/versions/version-tracker.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
-import type { Incompatibility } from '../versions/version-tracker.ts'
-import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
+import type { DirectConnectionFailure } from '../transport/webrtc/negotiation.ts'
 
 /** The events that you can listen for with `room.on`, and the value that each listener receives. */
 export interface RoomEvents<Presence = unknown> {

@@ -3,8 +3,8 @@
 //
 //   https://school.example/slides.html#/3?room=team&site=school&relay=%2Frelay
 
+import { relaysOfPage, siteOfPage } from '../discovery/site.ts'
 import { sharedPageUrl } from './shared-page-url.ts'
-import { relaysOfPage, siteOfPage } from './site.ts'
 
 const relaysMax = 8
 const linkLengthMax = 8192

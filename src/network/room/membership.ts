@@ -2,23 +2,27 @@
 // incoming message enters here and is charged to a member's budget.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { waitAtMost } from '../async/sleep.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import type { Validator } from '../encoding/validator.ts'
-import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
-import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
-import type { Budget } from '../limits/budget.ts'
-import { addAsLatest } from '../limits/least-recently-used.ts'
+import { waitAtMost } from '../base/async/sleep.ts'
+import { decodeOrNull, encodeWithSchema } from '../base/encoding/schema-codec.ts'
+import type { Validator } from '../base/encoding/validator.ts'
+import type { Budget } from '../base/limits/budget.ts'
+import { addAsLatest } from '../base/limits/least-recently-used.ts'
+import type { SessionEnd, SessionEndReason } from '../connections/sessions/peer-session.ts'
+import type { Delivery } from '../connections/sessions/resend-buffer.ts'
+import type { RoomNetworkAdapter } from '../connections/sessions/room-network-adapter.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
+import { Broadcaster, type OpenGossipNetwork } from '../messaging/gossip/broadcast.ts'
+import {
+  type BroadcastContent,
+  type BroadcastMessage,
+  isBroadcastMessage,
+} from '../messaging/gossip/broadcast-message.ts'
 import { type Announcement, introductionsChannelName, type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { RequestHandler } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
-import { adapterPeersMax, roomMembersMax } from '../network-adapters/network-adapter.ts'
-import type { SessionEnd, SessionEndReason } from '../sessions/peer-session.ts'
-import type { Delivery } from '../sessions/resend-buffer.ts'
+import { adapterPeersMax, roomMembersMax } from '../transport/network-adapter.ts'
 import type { RoomLimits } from './limits.ts'
 import { MemberSession } from './member-session.ts'
-import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
 /** How long a member that has left stays listed while its last broadcasts are verified. */
 const lastBroadcastsTimeoutMs = 1000

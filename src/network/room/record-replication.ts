@@ -5,14 +5,14 @@
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, textOf, variantOf } from '../../engine/core/schema.ts'
-import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
-import { encodeWithSchema } from '../encoding/schema-codec.ts'
-import { randomElement } from '../identity/random-id.ts'
+import { startInterval, startTimeout } from '../base/async/unthrottled-timers.ts'
+import { encodeWithSchema } from '../base/encoding/schema-codec.ts'
+import { randomElement } from '../base/identity/random-id.ts'
 import { recordsChannelName } from '../messaging/messages.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
-import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import type { LastMessage } from '../room/membership.ts'
 import type { Room } from '../room/room.ts'
+import { viaOtherPeers } from '../transport/network-adapter.ts'
 import {
   absentBytesMax,
   ageOf,
@@ -28,7 +28,7 @@ import {
   type SentRecord,
   type StoredRecord,
   sentRecord,
-} from './store.ts'
+} from './records/store.ts'
 
 export const reconcileIntervalMs = 5000
 /** The audience's only link is to the author of its records, so it rarely has anything to repair. */

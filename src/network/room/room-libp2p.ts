@@ -1,5 +1,5 @@
 // How a room hosts an application's libp2p node. It names no libp2p types, so that applications that do not opt in need
-// neither libp2p's declarations nor the code in libp2p/app-node.ts.
+// neither libp2p's declarations nor the code in app/libp2p/app-node.ts.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'

@@ -10,6 +10,8 @@ export const adapterMessageBytesMax = 262_144
 export const roomMembersMax = 320
 /** The most peers that any other adapter discovers. */
 export const adapterPeersMax = 128
+/** A peer that is silent for this long has left. */
+export const sessionTimeoutMs = 45_000
 
 /**
  * How a peer's messages travel: `direct` or `turn` over WebRTC, `others` without a connection, or else the name of the

@@ -1,8 +1,8 @@
 // Turns an always-on peer's links into the rooms that it has to join. Links hold secrets, so no error quotes one.
 
-import { roomNameLengthMax } from '../../network/join-room.ts'
+import { roomNameLengthMax } from '../../network/app/join/join-room.ts'
+import { parseOwner } from '../../network/app/join/ownership.ts'
 import { joinOptionsOfLink, linkFields, parseRoomLink, RoomLinkError } from '../../network/room/link.ts'
-import { parseOwner } from '../../network/roster/ownership.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 
 /** A `RoomLinkError` that says which of the peer's links cannot work. */

@@ -1,8 +1,8 @@
 // The instructor's side of an activity: starts it, disturbs it, keeps its students connected, and collects their reports.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
-import { randomElement, randomId, randomInteger } from '../../network/identity/random-id.ts'
+import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
+import { randomElement, randomId, randomInteger } from '../../network/base/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { ReportExchange } from '../activities/report-exchange.ts'
 import { classModels } from './activity-models.ts'

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
-import { sleep } from '../../network/async/sleep.ts'
+import { sleep } from '../../network/base/async/sleep.ts'
 import type { ActivityModel, ModelOptions } from '../activities/activity-model.ts'
 import type { ChainOptions } from '../activities/chains/chain-model.ts'
 import type { GossipModel } from '../activities/gossip/gossip-model.ts'

@@ -2,7 +2,7 @@
 // has cut off. A model therefore needs to know nothing about classes, and the link to the instructor stays up throughout.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { EventEmitter } from '../../network/async/event-emitter.ts'
+import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
 import type { Room, RoomEvents, RoomPeer } from '../../network/room/room.ts'

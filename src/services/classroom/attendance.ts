@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { RoomPeer } from '../../network/room/room.ts'
-import { listedMax } from '../../network/roster/roster-state.ts'
+import { listedMax } from '../../network/room/roster/roster-state.ts'
 import type { Lesson } from './lesson.ts'
 import { type ClassWords, generatedNameOf, studentNameOf, studentsWithTakenNames } from './student-names.ts'
 

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bool, enumOf, type Infer, intBetween, list, nullable, peer, record, textOf } from '../../engine/core/schema.ts'
 import { msg, type Text } from '../../engine/core/text.ts'
-import { listedMax } from '../../network/roster/roster-state.ts'
+import { listedMax } from '../../network/room/roster/roster-state.ts'
 import { fanoutMax, pacesMs } from '../activities/gossip/report.ts'
 import { committeeMax, optionBytesMax } from '../voting/limits.ts'
 

@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bool, type Infer, list, nullable, peer, record, text, textOf, uint } from '../../engine/core/schema.ts'
-import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
+import { fromBase64Url, toBase64Url } from '../../network/base/encoding/base64url.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import { StorageError } from '../../storage/storage.ts'
 import { Attendance, seatsMax } from './attendance.ts'

@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bool, type Infer, intBetween, list, nullable, peer, record } from '../../engine/core/schema.ts'
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
+import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import type { ActivityModel } from '../activities/activity-model.ts'
 import { type VoteReport, voteReport } from '../activities/vote/report.ts'
 import { BallotQueue, VoteModel } from '../activities/vote/vote-model.ts'

@@ -3,9 +3,9 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
-import { EventEmitter } from '../../network/async/event-emitter.ts'
+import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { Room, RoomPeer } from '../../network/room/room.ts'
-import { shortIdOf } from '../../network/roster/owner-key.ts'
+import { shortIdOf } from '../../network/room/roster/owner-key.ts'
 import { SameBrowserPeers } from '../page/same-browser-peers.ts'
 import {
   type ClassRecords,

@@ -2,8 +2,8 @@
 
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
-import { sleep } from '../../network/async/sleep.ts'
-import { hashOf } from '../../network/records/store.ts'
+import { sleep } from '../../network/base/async/sleep.ts'
+import { hashOf } from '../../network/room/records/store.ts'
 import type { ActivityDirector } from './activity-director.ts'
 import { type ActivitySettings, isVoting, revelation } from './class-activity.ts'
 import type { ClassRecords } from './class-records.ts'

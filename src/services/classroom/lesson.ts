@@ -16,7 +16,7 @@ import {
 } from '../../engine/core/schema.ts'
 import { nameBytesMax } from '../../network/messaging/messages.ts'
 import type { Room } from '../../network/room/room.ts'
-import { listedMax } from '../../network/roster/roster-state.ts'
+import { listedMax } from '../../network/room/roster/roster-state.ts'
 import { classActivity } from './class-activity.ts'
 
 /** A share link includes the instructor's manual actions, so it can be long. */

@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { CodeStatus } from '../../lab/own-code.ts'
-import { Throttle } from '../../network/limits/throttle.ts'
+import { Throttle } from '../../network/base/limits/throttle.ts'
 import type { Lesson } from './lesson.ts'
 import type { RunSummary } from './run-summary.ts'
 

@@ -1,8 +1,8 @@
 // Saves the instructor's class in the browser, so that a new tab can resume it after the original one was closed.
 
 import { type Infer, record, text, uint } from '../../engine/core/schema.ts'
-import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
-import { parseCode, recoveryCodeLength } from '../../network/roster/owner-key.ts'
+import { browserLocks } from '../../network/base/identity/cross-tab-lock.ts'
+import { parseCode, recoveryCodeLength } from '../../network/room/roster/owner-key.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import { anyText, asJson, isUnreadable, SavedValues } from '../../storage/saved-values.ts'
 import { remember, remembered, storageKeyOf } from './tab-storage.ts'

@@ -1,7 +1,7 @@
 // Does what a student would do, for a rehearsal. Only the person is simulated: the device is a full member with a real node.
 
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
-import { randomElement, randomInteger } from '../../network/identity/random-id.ts'
+import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
+import { randomElement, randomInteger } from '../../network/base/identity/random-id.ts'
 import type { ChainModel } from '../activities/chains/chain-model.ts'
 import type { MinerModel } from '../activities/chains/miner-model.ts'
 import type { ValidatorModel } from '../activities/chains/validator-model.ts'

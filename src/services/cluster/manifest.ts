@@ -3,7 +3,7 @@
 import { memberIds, type PeerId, peerId } from '../../engine/core/ids.ts'
 import { bool, type Infer, intBetween, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
-import { randomId } from '../../network/identity/random-id.ts'
+import { randomId } from '../../network/base/identity/random-id.ts'
 
 export const clusterNodesMax = 128
 export const runIdSchema = textOf(32)

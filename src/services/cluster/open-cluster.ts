@@ -3,8 +3,8 @@
 
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { ProtocolSchema } from '../../engine/core/protocol.ts'
-import { raceWithSignal } from '../../network/async/deadline.ts'
-import { waitAtMost } from '../../network/async/sleep.ts'
+import { raceWithSignal } from '../../network/base/async/deadline.ts'
+import { waitAtMost } from '../../network/base/async/sleep.ts'
 import { RoomCluster } from './cluster.ts'
 import { ClusterError, type ClusterOptions, type ClusterRoom, type RunSettings } from './options.ts'
 import { SavedDisks } from './saved-disks.ts'

@@ -2,8 +2,8 @@
 
 import { memberIds, type PeerId } from '../../engine/core/ids.ts'
 import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
-import { sleep, waitAtMost } from '../../network/async/sleep.ts'
-import { setAsLatest } from '../../network/limits/least-recently-used.ts'
+import { sleep, waitAtMost } from '../../network/base/async/sleep.ts'
+import { setAsLatest } from '../../network/base/limits/least-recently-used.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import { SynchronizedClock, synchronizeClock } from './clock.ts'

@@ -5,7 +5,7 @@ import type { ProtocolSchema } from '../../engine/core/protocol.ts'
 import { record, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
-import { sleep } from '../../network/async/sleep.ts'
+import { sleep } from '../../network/base/async/sleep.ts'
 import { SynchronizedClock } from './clock.ts'
 import {
   compareVersions,

@@ -3,9 +3,9 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf } from '../../engine/core/schema.ts'
-import { deadline, raceWithSignal } from '../../network/async/deadline.ts'
-import { loadOnce } from '../../network/async/load-once.ts'
-import { sleep } from '../../network/async/sleep.ts'
+import { deadline, raceWithSignal } from '../../network/base/async/deadline.ts'
+import { loadOnce } from '../../network/base/async/load-once.ts'
+import { sleep } from '../../network/base/async/sleep.ts'
 import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
 import type { Room } from '../../network/room/room.ts'
 import { type NodeMembership, reachablePeers, slowestRoundTripMs } from '../reachability.ts'

@@ -3,7 +3,7 @@
 
 import { toHex } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
+import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import type { Room } from '../../network/room/room.ts'
 import { openDocumentsPerPeerMax } from './limits.ts'
 import { documentMuxOf } from './network/document-mux.ts'

@@ -13,7 +13,7 @@ import { sha256 } from '../../algorithms/crypto/hash.ts'
 import { concatBytes, fromHex, toHex, utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf, peer, record } from '../../engine/core/schema.ts'
-import { signedFormat } from '../../network/identity/signed-format.ts'
+import { signedFormat } from '../../network/base/identity/signed-format.ts'
 import { documentIdBytes, type WriterProof } from './network/messages.ts'
 
 const peerProofMessage = signedFormat('writer proof', record({ document: bytesOf(documentIdBytes), peer }))

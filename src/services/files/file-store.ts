@@ -1,7 +1,7 @@
 // Stores a member's pieces, so that it can resume seeding and downloading after a reload. Each file has its own table.
 
 import { bytesOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../engine/core/schema.ts'
-import { Semaphore } from '../../network/async/semaphore.ts'
+import { Semaphore } from '../../network/base/async/semaphore.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { Piece } from '../../protocols/files/schemas.ts'
 import { SavedFormat } from '../../storage/format.ts'

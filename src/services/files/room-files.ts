@@ -2,8 +2,8 @@
 // then the page ignores other members' files.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { loadOnce } from '../../network/async/load-once.ts'
-import { callIsolated } from '../../network/async/throw-later.ts'
+import { loadOnce } from '../../network/base/async/load-once.ts'
+import { callIsolated } from '../../network/base/async/throw-later.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { FileSharing } from './file-sharing.ts'
 import { fileOffers, offersTopic } from './messages.ts'

@@ -3,8 +3,8 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message } from '../../engine/core/protocol.ts'
-import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
-import { randomElement } from '../../network/identity/random-id.ts'
+import { startInterval, startTimeout } from '../../network/base/async/unthrottled-timers.ts'
+import { randomElement } from '../../network/base/identity/random-id.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { isPieceOf } from '../../protocols/files/hash-tree.ts'
 import { type FilesNode, files } from '../../protocols/files/protocol.ts'

@@ -12,7 +12,7 @@ import {
 import { type SentRequest, statusOf } from '../../lab/interactive/send-request.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import type { MainAction } from '../../lab/main-action.ts'
-import { sleep } from '../../network/async/sleep.ts'
+import { sleep } from '../../network/base/async/sleep.ts'
 import type { ActionReport } from './action-feed.ts'
 import type { LiveLabSession } from './live-lab-session.ts'
 

@@ -1,16 +1,16 @@
 // The WebRTC connections that carry media, one per viewer. They are negotiated over the room's authenticated connections.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
-import { encodeWithSchema } from '../../network/encoding/schema-codec.ts'
-import { randomInteger } from '../../network/identity/random-id.ts'
-import { RateLimiter } from '../../network/limits/rate-limiter.ts'
+import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
+import { encodeWithSchema } from '../../network/base/encoding/schema-codec.ts'
+import { randomInteger } from '../../network/base/identity/random-id.ts'
+import { RateLimiter } from '../../network/base/limits/rate-limiter.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
 import type { Room } from '../../network/room/room.ts'
-import { closePeerConnection } from '../../network/webrtc/close-peer-connection.ts'
-import { iceGatheringCompleted } from '../../network/webrtc/ice-gathering.ts'
-import { PreparedPeerConnection } from '../../network/webrtc/prepared-peer-connection.ts'
+import { closePeerConnection } from '../../network/transport/webrtc/close-peer-connection.ts'
+import { iceGatheringCompleted } from '../../network/transport/webrtc/ice-gathering.ts'
+import { PreparedPeerConnection } from '../../network/transport/webrtc/prepared-peer-connection.ts'
 import { reachablePeers, watchReachability } from '../reachability.ts'
 import {
   compactAnswer,

@@ -11,8 +11,8 @@ import {
   type Schema,
   textOf,
 } from '../../engine/core/schema.ts'
-import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
-import { randomId } from '../../network/identity/random-id.ts'
+import { decodeOrNull } from '../../network/base/encoding/schema-codec.ts'
+import { randomId } from '../../network/base/identity/random-id.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import {
   compactSdp,
@@ -21,8 +21,8 @@ import {
   isValidSessionDescription,
   SessionDescriptionError,
   sessionDescription,
-} from '../../network/webrtc/compact-sdp.ts'
-import { negotiatedCandidatesMax } from '../../network/webrtc/negotiation.ts'
+} from '../../network/transport/webrtc/compact-sdp.ts'
+import { negotiatedCandidatesMax } from '../../network/transport/webrtc/negotiation.ts'
 
 /** The codecs that every browser must have (RFC 7742 §5, RFC 7874 §3). */
 const codecs = { audio: 'opus/48000/2', video: 'VP8/90000' } as const

@@ -2,8 +2,8 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf, type Infer, uint, variantOf } from '../../engine/core/schema.ts'
-import { EventEmitter } from '../../network/async/event-emitter.ts'
-import { loadOnce } from '../../network/async/load-once.ts'
+import { EventEmitter } from '../../network/base/async/event-emitter.ts'
+import { loadOnce } from '../../network/base/async/load-once.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { MediaConnections } from './media-connections.ts'

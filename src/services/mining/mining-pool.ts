@@ -2,7 +2,7 @@
 
 import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
 import { allNonces, findNonce } from '../../algorithms/blockchain/nonce-search.ts'
-import { sleep } from '../../network/async/sleep.ts'
+import { sleep } from '../../network/base/async/sleep.ts'
 import type { MiningWorkerRequest, MiningWorkerResponse } from './mining-worker.ts'
 
 export interface MiningOptions {

@@ -2,7 +2,7 @@
 
 import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
 import type { JobDefinition } from '../../engine/core/protocol.ts'
-import { loadOnce } from '../../network/async/load-once.ts'
+import { loadOnce } from '../../network/base/async/load-once.ts'
 
 const loadMiner = loadOnce(async () => (await import('../mining/page-miner.ts')).pageMiner)
 const miningNodes = new Set<object>()

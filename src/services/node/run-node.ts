@@ -5,7 +5,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message, Protocol, ProtocolSchema, Request } from '../../engine/core/protocol.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import type { StepTraceEvent } from '../../engine/trace/event.ts'
-import { startTimeout } from '../../network/async/unthrottled-timers.ts'
+import { startTimeout } from '../../network/base/async/unthrottled-timers.ts'
 import { type Membership, reachablePeers, slowestRoundTripMs, watchReachability } from '../reachability.ts'
 import { NodeHost, reportError } from './node-host.ts'
 

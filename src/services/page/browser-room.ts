@@ -2,10 +2,10 @@
 // even on a page served by a relay.
 
 import { peerId } from '../../engine/core/ids.ts'
-import { randomId } from '../../network/identity/random-id.ts'
-import { broadcastChannelAdapter } from '../../network/network-adapters/broadcast-channel.ts'
-import type { NetworkAdapter } from '../../network/network-adapters/network-adapter.ts'
+import { randomId } from '../../network/base/identity/random-id.ts'
+import { broadcastChannelAdapter } from '../../network/discovery/broadcast-channel.ts'
 import { Room } from '../../network/room/room.ts'
+import type { NetworkAdapter } from '../../network/transport/network-adapter.ts'
 
 export function joinBrowserRoom(): Room {
   const tabs = broadcastChannelAdapter({ channel: 'tabswarm private documents', self: peerId(randomId()) })

@@ -1,7 +1,7 @@
 // Tracks the latest connection failure for each peer, for as long as it is relevant.
 
 import type { RoomPeer } from '../../network/room/room.ts'
-import type { DirectConnectionFailure } from '../../network/webrtc/negotiation.ts'
+import type { DirectConnectionFailure } from '../../network/transport/webrtc/negotiation.ts'
 
 /** An unreachable peer is redialed within 40 seconds, so an older failure means that it has left. */
 export const failureLifetimeMs = 60_000

@@ -2,7 +2,7 @@
 // because an element may receive the room much later.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { roomFullError } from '../../network/network-adapters/relay-protocol.ts'
+import type { roomFullError } from '../../network/discovery/relay-protocol.ts'
 import type { Room } from '../../network/room/room.ts'
 import { type ConnectionFailureSummary, ConnectionFailures, failureLifetimeMs } from './connection-failures.ts'
 

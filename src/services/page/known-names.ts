@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { list, peer, record, textOf } from '../../engine/core/schema.ts'
-import { setAsLatest } from '../../network/limits/least-recently-used.ts'
+import { setAsLatest } from '../../network/base/limits/least-recently-used.ts'
 import type { Room } from '../../network/room/room.ts'
 import { load, save } from './web-storage.ts'
 

@@ -3,9 +3,9 @@
 // all of this lasts as long as the page.
 
 import { type Infer, record, textOf, uint } from '../../engine/core/schema.ts'
-import { EventEmitter } from '../../network/async/event-emitter.ts'
-import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
-import { randomElement, randomId, randomInteger } from '../../network/identity/random-id.ts'
+import { EventEmitter } from '../../network/base/async/event-emitter.ts'
+import { browserLocks } from '../../network/base/identity/cross-tab-lock.ts'
+import { randomElement, randomId, randomInteger } from '../../network/base/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { load, loadText, save, saveText } from './web-storage.ts'
 

@@ -2,8 +2,8 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
-import { type PeerRoute, roomMembersMax, viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
-import type { Records } from '../../network/records/records.ts'
+import type { Records } from '../../network/room/records/records.ts'
+import { type PeerRoute, roomMembersMax, viaOtherPeers } from '../../network/transport/network-adapter.ts'
 import type { RoomWithServices } from '../join-room.ts'
 import { reachablePeers } from '../reachability.ts'
 import { colorCount } from './person.ts'

@@ -2,7 +2,7 @@
 
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import type { Durable } from '../../engine/core/protocol.ts'
-import { randomId, randomInteger } from '../../network/identity/random-id.ts'
+import { randomId, randomInteger } from '../../network/base/identity/random-id.ts'
 import { configurationAt, isSingleVoter, simpleConfiguration } from '../../protocols/raft/configuration.ts'
 import { applyEntry } from '../../protocols/raft/figure-2.ts'
 import { createLog, entriesFrom, lastIndex, lastTerm, termAt } from '../../protocols/raft/log.ts'

@@ -2,9 +2,9 @@
 // If disks belonged to tab identities, somebody who closed three tabs and reopened one would rarely get the last voter back.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { Semaphore } from '../../network/async/semaphore.ts'
-import { browserLocks, type CrossTabLocks, hasWebLocks } from '../../network/identity/cross-tab-lock.ts'
-import { randomId } from '../../network/identity/random-id.ts'
+import { Semaphore } from '../../network/base/async/semaphore.ts'
+import { browserLocks, type CrossTabLocks, hasWebLocks } from '../../network/base/identity/cross-tab-lock.ts'
+import { randomId } from '../../network/base/identity/random-id.ts'
 import {
   type KeyValueStorage,
   keysWithPrefix,

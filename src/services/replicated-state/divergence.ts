@@ -1,7 +1,7 @@
 // Detects a reducer that behaves differently on different peers, by comparing their digests after the same command.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { setAsLatest } from '../../network/limits/least-recently-used.ts'
+import { setAsLatest } from '../../network/base/limits/least-recently-used.ts'
 import type { MachineState } from './machine.ts'
 import type { Beacon } from './messages.ts'
 

@@ -19,7 +19,7 @@ import {
   variantOf,
 } from '../../engine/core/schema.ts'
 import { digest } from '../../engine/core/state-digest.ts'
-import { json } from '../../network/encoding/value-schemas.ts'
+import { json } from '../../network/base/encoding/value-schemas.ts'
 import { emptyLineage, lineage, segmentId, withCommand } from './history/lineage.ts'
 import type { CommandContext, Reducer } from './public-types.ts'
 

@@ -5,9 +5,9 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message } from '../../engine/core/protocol.ts'
 import { type Outcome, refused, unknownOutcome } from '../../engine/core/request-outcome.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
-import { viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../network/room/room.ts'
-import { ownerRole } from '../../network/roster/roster-state.ts'
+import { ownerRole } from '../../network/room/roster/roster-state.ts'
+import { viaOtherPeers } from '../../network/transport/network-adapter.ts'
 import type { Raft } from '../../protocols/raft/schemas.ts'
 import {
   type Beacon,

@@ -2,7 +2,7 @@
 // a missing voter, another history, or an archive. They are ordinary Raft nodes, so nothing is lost and nobody has to recover.
 // Each stops once it has handed over its vote and its archives.
 
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
+import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import type { DiskPool, ReplicaDisk } from './disks.ts'
 import { slotsMax } from './messages.ts'
 import { Replica, type ReplicaOptions } from './replica.ts'

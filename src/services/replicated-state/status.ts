@@ -1,7 +1,7 @@
 // Describes a replica's situation to the application: whether it can commit, why not, and who votes.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Incompatibility } from '../../network/versions/version-tracker.ts'
+import type { Incompatibility } from '../../network/base/versions/version-tracker.ts'
 import { epochRules, greatest, recoveriesBefore } from './history/epoch-rules.ts'
 import type { Member } from './members.ts'
 import type { OutageStage } from './outage.ts'

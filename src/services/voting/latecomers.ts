@@ -2,7 +2,7 @@
 
 import { encode } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { setAsLatest } from '../../network/limits/least-recently-used.ts'
+import { setAsLatest } from '../../network/base/limits/least-recently-used.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { type Membership, whileReachable } from '../reachability.ts'
 import type { VoteCommand } from './ballot-box.ts'

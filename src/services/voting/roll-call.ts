@@ -3,8 +3,8 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
-import { setAsLatest } from '../../network/limits/least-recently-used.ts'
-import { RateLimiter } from '../../network/limits/rate-limiter.ts'
+import { setAsLatest } from '../../network/base/limits/least-recently-used.ts'
+import { RateLimiter } from '../../network/base/limits/rate-limiter.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import {
   type Acceptance,

@@ -5,7 +5,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, nullable, record } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
-import type { Records } from '../../network/records/records.ts'
+import type { Records } from '../../network/room/records/records.ts'
 import type { Room } from '../../network/room/room.ts'
 import { reachablePeers } from '../reachability.ts'
 import type { CurrentVote } from './current-vote.ts'

@@ -5,8 +5,8 @@ import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
 import { decode, encode } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
-import { parseUntrustedJson } from '../../network/encoding/untrusted-json.ts'
+import { fromBase64Url, toBase64Url } from '../../network/base/encoding/base64url.ts'
+import { parseUntrustedJson } from '../../network/base/encoding/untrusted-json.ts'
 import { BallotBox } from './ballot-box.ts'
 import {
   cleanText,

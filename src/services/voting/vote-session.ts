@@ -4,7 +4,7 @@
 import { unreachable } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message } from '../../engine/core/protocol.ts'
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
+import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'

@@ -3,7 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { activityTitleOf } from '../../../src/elements/classroom/class-words.ts'
 import { english } from '../../../src/locales/translator.ts'
-import { Semaphore } from '../../../src/network/async/semaphore.ts'
+import { Semaphore } from '../../../src/network/base/async/semaphore.ts'
 import type { MinerReport } from '../../../src/services/activities/chains/miner-model.ts'
 import type { StakeReport } from '../../../src/services/activities/chains/stake-report.ts'
 import type { DhtReport } from '../../../src/services/activities/dht/report.ts'

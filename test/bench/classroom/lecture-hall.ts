@@ -4,7 +4,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { CleanupStack } from '../../../src/network/async/cleanup-stack.ts'
+import { CleanupStack } from '../../../src/network/base/async/cleanup-stack.ts'
 import { launchOnLoopback } from '../../e2e/lesson/class-network.ts'
 import { startChildProcess } from './child-process.ts'
 import { cpuMsOf, openIsolatedPage } from './pages.ts'

@@ -1,9 +1,9 @@
 // The lesson that the benchmark teaches, and what it measures along the way.
 
 import { setTimeout as delay } from 'node:timers/promises'
+import { siteMetaName } from '../../../src/network/discovery/site.ts'
 import { parseRoomLink } from '../../../src/network/room/link.ts'
-import { siteMetaName } from '../../../src/network/room/site.ts'
-import { shortIdOf } from '../../../src/network/roster/owner-key.ts'
+import { shortIdOf } from '../../../src/network/room/roster/owner-key.ts'
 import { progress } from '../progress.ts'
 import type { CpuTimes, LectureHall } from './lecture-hall.ts'
 import { footprintMegabytesOf, heapMegabytesOf, press, waitForElement, watchStalls } from './pages.ts'

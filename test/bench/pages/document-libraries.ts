@@ -11,7 +11,7 @@ import {
 import { BroadcastChannelNetworkAdapter } from '@automerge/automerge-repo-network-broadcastchannel'
 import { WebrtcProvider } from 'y-webrtc'
 import { Doc } from 'yjs'
-import { joinRoom } from '../../../src/network/join-room.ts'
+import { joinRoom } from '../../../src/network/app/join/join-room.ts'
 import { openDocument } from '../../../src/services/documents/open-document.ts'
 
 export interface SharedText {

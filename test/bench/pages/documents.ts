@@ -2,7 +2,7 @@
 
 import { IndexeddbPersistence } from 'y-indexeddb'
 import { applyUpdate, Doc } from 'yjs'
-import { joinRoom } from '../../../src/network/join-room.ts'
+import { joinRoom } from '../../../src/network/app/join/join-room.ts'
 import type { Room } from '../../../src/network/room/room.ts'
 import { openDocument } from '../../../src/services/documents/open-document.ts'
 import { type DocumentLibrary, openText, type SharedText, type SharedTextAddress } from './document-libraries.ts'

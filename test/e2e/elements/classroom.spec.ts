@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { type BrowserContext, type FrameLocator, expect as impatientExpect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { parseTraceHeader } from '../../../src/engine/trace/json-lines.ts'
-import { fromBase64Url, toBase64Url } from '../../../src/network/encoding/base64url.ts'
+import { fromBase64Url, toBase64Url } from '../../../src/network/base/encoding/base64url.ts'
 import { recordsFormat } from '../../../src/services/classroom/class-records.ts'
 import {
   askClass,

@@ -2,9 +2,9 @@
 
 import { expect, test } from '@playwright/test'
 import { WebSocket } from 'ws'
-import { joinRoom } from '../../../src/network/join-room.ts'
-import { deriveRoomKeys } from '../../../src/network/room/keys.ts'
-import { encodeGreeting, wireVersion } from '../../../src/network/versions/greeting.ts'
+import { joinRoom } from '../../../src/network/app/join/join-room.ts'
+import { deriveRoomKeys } from '../../../src/network/app/join/keys.ts'
+import { encodeGreeting, wireVersion } from '../../../src/network/base/versions/greeting.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'

@@ -3,7 +3,7 @@
 // @module-tag full
 
 import { expect, test } from '@playwright/test'
-import { adapterAcceptance } from '../../unit/network/network-adapters/network-adapter.acceptance.ts'
+import { adapterAcceptance } from '../../unit/network/transport/network-adapter.acceptance.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer

@@ -3,7 +3,7 @@
 // @module-tag full
 
 import { type Browser, expect, test } from '@playwright/test'
-import { startNostrRelay, type TestNostrRelay } from '../../unit/network/nostr/nostr-relay.ts'
+import { startNostrRelay, type TestNostrRelay } from '../../unit/network/discovery/nostr/nostr-relay.ts'
 import { closeAll, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { loopbackPermissions, serveTestPages, type TestPageServer } from './test-page-server.ts'
 

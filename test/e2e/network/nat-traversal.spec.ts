@@ -3,7 +3,7 @@
 // @module-tag full
 
 import { expect, test } from '@playwright/test'
-import type { JoinOptions } from '../../../src/network/join-room.ts'
+import type { JoinOptions } from '../../../src/network/app/join/join-room.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { canCreateNat, createTestNetwork, type NetworkedBrowser, type TestNetwork } from './network-namespaces.ts'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'

@@ -2,7 +2,7 @@
 
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
-import type { JoinOptions } from '../../../src/network/join-room.ts'
+import type { JoinOptions } from '../../../src/network/app/join/join-room.ts'
 
 export interface RoomTab {
   readonly page: Page

@@ -7,7 +7,7 @@ import { webSockets } from '@libp2p/websockets'
 import { yamux } from '@libp2p/yamux'
 import { expect, type Page, test } from '@playwright/test'
 import { createLibp2p } from 'libp2p'
-import { polyfillPromiseWithResolvers } from '../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
+import { polyfillPromiseWithResolvers } from '../../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
 import { serveTestPages } from './test-page-server.ts'
 
 const stateOf = (page: Page) =>

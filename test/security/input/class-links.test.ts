@@ -7,7 +7,7 @@ import { classLink, typedAddress } from '../../../src/elements/classroom/join-li
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { serializeShareLink, shareLinkPositionMax } from '../../../src/lab/interactive/share-link.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
-import { ownerKey, shortIdOf } from '../../../src/network/roster/owner-key.ts'
+import { ownerKey, shortIdOf } from '../../../src/network/room/roster/owner-key.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
 import { type ClassLab, followSimulatedRun } from '../../../src/services/classroom/shown-run.ts'
 import { forgetPageLink, pageLinkFor } from '../../../src/services/page/page-link.ts'

@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
 import { createVoter, isPossibleElection } from '../../../src/services/voting/election.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled } from '../../unit/network/simulated-time.ts'
 import { openPage, useVotingPages, zooOrSea } from '../../unit/services/voting/in-memory-votes.ts'

@@ -3,11 +3,11 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
-import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
-import { sessionsPerAuthorMax } from '../../../src/network/gossip/author-sessions.ts'
-import { suspicionTimeoutMs } from '../../../src/network/gossip/failure-detector.ts'
+import { encodeWithSchema } from '../../../src/network/base/encoding/schema-codec.ts'
 import { untypedMessage } from '../../../src/network/messaging/channel-registry.ts'
-import { bob, cleo, eve, joinLargeRoom } from '../../unit/network/gossip/scripted-gossip.ts'
+import { sessionsPerAuthorMax } from '../../../src/network/messaging/gossip/author-sessions.ts'
+import { suspicionTimeoutMs } from '../../../src/network/messaging/gossip/failure-detector.ts'
+import { bob, cleo, eve, joinLargeRoom } from '../../unit/network/messaging/gossip/scripted-gossip.ts'
 import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)

@@ -4,12 +4,14 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
 import { bytesOf, uint } from '../../../src/engine/core/schema.ts'
-import { nextTask } from '../../../src/network/async/sleep.ts'
-import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
-import { slowestHopTimeoutMs } from '../../../src/network/gossip/broadcast.ts'
-import type { GossipListener } from '../../../src/network/gossip/gossipsub.ts'
-import { pauseMsMax, pauseMsMin } from '../../../src/network/limits/budget.ts'
-import { timeSliceMs } from '../../../src/network/limits/time-slice.ts'
+import { nextTask } from '../../../src/network/base/async/sleep.ts'
+import { encodeWithSchema } from '../../../src/network/base/encoding/schema-codec.ts'
+import { pauseMsMax, pauseMsMin } from '../../../src/network/base/limits/budget.ts'
+import { timeSliceMs } from '../../../src/network/base/limits/time-slice.ts'
+import { sendWindowBytes } from '../../../src/network/connections/sessions/resend-buffer.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
+import { slowestHopTimeoutMs } from '../../../src/network/messaging/gossip/broadcast.ts'
+import type { GossipListener } from '../../../src/network/messaging/gossip/gossipsub.ts'
 import {
   introductionsChannelName,
   type RoomMessage,
@@ -17,12 +19,10 @@ import {
   roomMessage,
 } from '../../../src/network/messaging/messages.ts'
 import type { RequestError } from '../../../src/network/messaging/request-response.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
-import { recordsMessage } from '../../../src/network/records/replication.ts'
-import { type RecordSigner, RecordStore } from '../../../src/network/records/store.ts'
 import { defaultLimits, type RoomLimits } from '../../../src/network/room/limits.ts'
+import { recordsMessage } from '../../../src/network/room/record-replication.ts'
+import { type RecordSigner, RecordStore } from '../../../src/network/room/records/store.ts'
 import { Room } from '../../../src/network/room/room.ts'
-import { sendWindowBytes } from '../../../src/network/sessions/resend-buffer.ts'
 import { eventually } from '../../unit/network/eventually.ts'
 import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from '../real-network.ts'
 

@@ -2,7 +2,7 @@
 
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
 import { Room } from '../../../src/network/room/room.ts'
 import { fileOf } from '../../../src/protocols/files/hash-tree.ts'
 import { FileStore } from '../../../src/services/files/file-store.ts'

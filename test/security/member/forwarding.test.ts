@@ -3,8 +3,8 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
-import { introductionAdapter } from '../../../src/network/room/introductions.ts'
+import { introductionAdapter } from '../../../src/network/app/join/introductions.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
 import { defaultLimits } from '../../../src/network/room/limits.ts'
 import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 

@@ -6,16 +6,16 @@ import { publicKeyToProtobuf } from '@libp2p/crypto/keys'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
-import { nextTask } from '../../../src/network/async/sleep.ts'
+import { nextTask } from '../../../src/network/base/async/sleep.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../src/network/base/identity/ed25519-key-pair.ts'
+import { timeSliceMs } from '../../../src/network/base/limits/time-slice.ts'
+import { messageBudgetBytes } from '../../../src/network/base/limits/unsent-bytes.ts'
 import {
   type GossipListener,
   type GossipNetwork,
   openGossipNetwork,
   unverifiedBytesMax,
-} from '../../../src/network/gossip/gossipsub.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { timeSliceMs } from '../../../src/network/limits/time-slice.ts'
-import { messageBudgetBytes } from '../../../src/network/limits/unsent-bytes.ts'
+} from '../../../src/network/messaging/gossip/gossipsub.ts'
 import { eventually } from '../../unit/network/eventually.ts'
 
 const networks = new Map<PeerId, GossipNetwork>()

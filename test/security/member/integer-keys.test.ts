@@ -6,7 +6,7 @@ import { decode, encode } from '../../../src/engine/core/codec.ts'
 import { deepClone } from '../../../src/engine/core/state-value.ts'
 import { wireValue } from '../../../src/engine/core/wire-value.ts'
 import { fromJson, toJson } from '../../../src/engine/trace/extended-json.ts'
-import { nativeStringsMax, parseUntrustedJson } from '../../../src/network/encoding/untrusted-json.ts'
+import { nativeStringsMax, parseUntrustedJson } from '../../../src/network/base/encoding/untrusted-json.ts'
 import { usedHeapBytes } from '../../support/collect-garbage.ts'
 
 const text = '{"1023":0,"2575":0,"__proto__":0}'

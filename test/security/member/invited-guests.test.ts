@@ -2,10 +2,10 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
-import { forwardedBytesMax } from '../../../src/network/limits/forwarding-limit.ts'
-import { FramedPort, forwardedSenderRate, receivedRate } from '../../../src/network/message-ports/framed.ts'
-import { portMessageBytesMax } from '../../../src/network/message-ports/message-port.ts'
-import { TunnelPort } from '../../../src/network/message-ports/tunnel.ts'
+import { forwardedBytesMax } from '../../../src/network/base/limits/forwarding-limit.ts'
+import { FramedPort, forwardedSenderRate, receivedRate } from '../../../src/network/transport/message-ports/framed.ts'
+import { portMessageBytesMax } from '../../../src/network/transport/message-ports/message-port.ts'
+import { TunnelPort } from '../../../src/network/transport/message-ports/tunnel.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())

@@ -3,7 +3,7 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { encodeWithSchema } from '../../../src/network/base/encoding/schema-codec.ts'
 import { RequestError } from '../../../src/network/messaging/request-response.ts'
 import { inviteIntervalMs, MediaConnections, offerRate } from '../../../src/services/media/media-connections.ts'
 import { expandAnswer, type MediaOffer, mediaOffer } from '../../../src/services/media/media-description.ts'
@@ -14,8 +14,8 @@ const openConnections = vi.hoisted(() => new Set<{ channel: Partial<RTCDataChann
 /** Remote descriptions and candidates that the browser was given. */
 const parsed = vi.hoisted((): string[] => [])
 const replacedTracks = vi.hoisted((): null[] => [])
-vi.mock('../../../src/network/webrtc/ice-gathering.ts', () => ({ iceGatheringCompleted: async () => {} }))
-vi.mock('../../../src/network/webrtc/prepared-peer-connection.ts', () => ({
+vi.mock('../../../src/network/transport/webrtc/ice-gathering.ts', () => ({ iceGatheringCompleted: async () => {} }))
+vi.mock('../../../src/network/transport/webrtc/prepared-peer-connection.ts', () => ({
   PreparedPeerConnection: class {
     channel = { close: () => {} }
     connection = {

@@ -5,7 +5,7 @@ import { expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
 import type { Schema } from '../../../src/engine/core/schema.ts'
 import { SeededRandom } from '../../../src/engine/core/seeded-random.ts'
-import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { encodeWithSchema } from '../../../src/network/base/encoding/schema-codec.ts'
 import { type RoomMessage, roomMessage } from '../../../src/network/messaging/messages.ts'
 import {
   documentsChannelName,

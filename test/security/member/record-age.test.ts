@@ -3,8 +3,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { uint, uintMax } from '../../../src/engine/core/schema.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
-import { ageOf, ownerAuthor, RecordStore } from '../../../src/network/records/store.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../src/network/base/encoding/schema-codec.ts'
+import { ageOf, ownerAuthor, RecordStore } from '../../../src/network/room/records/store.ts'
 
 const name = { author: ownerAuthor, topic: 'agenda' }
 const signer = { sign: () => new Uint8Array(), verify: () => true }

@@ -3,10 +3,10 @@
 
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { Account } from '../../../src/network/limits/budget.ts'
-import { messageBudgetBytes } from '../../../src/network/limits/unsent-bytes.ts'
+import { partBytesMax } from '../../../src/network/base/encoding/multipart-payload.ts'
+import { Account } from '../../../src/network/base/limits/budget.ts'
+import { messageBudgetBytes } from '../../../src/network/base/limits/unsent-bytes.ts'
 import { ByteStreams } from '../../../src/network/messaging/byte-streams.ts'
-import { partBytesMax } from '../../../src/network/messaging/multipart-payload.ts'
 import { RequestResponse } from '../../../src/network/messaging/request-response.ts'
 import { defaultLimits } from '../../../src/network/room/limits.ts'
 import { collectGarbage } from '../../support/collect-garbage.ts'

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
 import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
 import { signRequest } from '../../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
 import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../../src/services/voting/messages.ts'

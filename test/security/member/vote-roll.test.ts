@@ -3,8 +3,8 @@
 
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { sleep } from '../../../src/network/async/sleep.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { sleep } from '../../../src/network/base/async/sleep.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
 import { acceptElection, createVoter, type SignedElection } from '../../../src/services/voting/election.ts'
 import { certifiedBytesMax } from '../../../src/services/voting/result-certificate.ts'
 import { invitationRate } from '../../../src/services/voting/roll-call.ts'

@@ -5,15 +5,18 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, vi } from 'vitest'
-import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { partsPerMessageMax } from '../../../src/network/libp2p/internals/noise-message-limits.ts'
-import { partsPerFrameMax, streamWindowBytes } from '../../../src/network/libp2p/internals/yamux-frame-limits.ts'
-import { noise, yamuxMuxer } from '../../../src/network/libp2p/noise-and-yamux.ts'
-import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
-import { PortMultiaddrConnection } from '../../../src/network/libp2p/port-multiaddr-connection.ts'
-import { polyfillPromiseWithResolvers } from '../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
-import type { Port, PortListener } from '../../../src/network/message-ports/message-port.ts'
-import { data, dataFrame, header } from '../../unit/network/libp2p/yamux-frames.ts'
+import { generateKeyPair } from '../../../src/network/base/identity/ed25519-key-pair.ts'
+import { partsPerMessageMax } from '../../../src/network/transport/libp2p/internals/noise-message-limits.ts'
+import {
+  partsPerFrameMax,
+  streamWindowBytes,
+} from '../../../src/network/transport/libp2p/internals/yamux-frame-limits.ts'
+import { noise, yamuxMuxer } from '../../../src/network/transport/libp2p/noise-and-yamux.ts'
+import { noopLogger } from '../../../src/network/transport/libp2p/noop-logger.ts'
+import { PortMultiaddrConnection } from '../../../src/network/transport/libp2p/port-multiaddr-connection.ts'
+import { polyfillPromiseWithResolvers } from '../../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
+import type { Port, PortListener } from '../../../src/network/transport/message-ports/message-port.ts'
+import { data, dataFrame, header } from '../../unit/network/transport/libp2p/yamux-frames.ts'
 
 polyfillPromiseWithResolvers()
 

@@ -3,16 +3,16 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { utf8Encode } from '../../../src/engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
-import { GuessLimit, guessesAtOnceMax, guessIntervalMs } from '../../../src/network/password/guess-limit.ts'
-import { passwordAdapter, startRate } from '../../../src/network/password/password-adapter.ts'
-import { delayed } from '../../unit/network/network-adapters/delayed-adapter.ts'
-import { openGuesser } from '../../unit/network/password/guesser.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
+import { GuessLimit, guessesAtOnceMax, guessIntervalMs } from '../../../src/network/discovery/password/guess-limit.ts'
+import { passwordAdapter, startRate } from '../../../src/network/discovery/password/password-adapter.ts'
+import { delayed } from '../../unit/network/discovery/delayed-adapter.ts'
+import { openGuesser } from '../../unit/network/discovery/password/guesser.ts'
 
 // These tests need hundreds of exchanges, so the slow curve operations are replaced by random shares and a fixed
 // secret.
-vi.mock('../../../src/network/password/cpace.ts', async original => {
-  const cpace = await original<typeof import('../../../src/network/password/cpace.ts')>()
+vi.mock('../../../src/network/discovery/password/cpace.ts', async original => {
+  const cpace = await original<typeof import('../../../src/network/discovery/password/cpace.ts')>()
   const [share, secret] = [() => crypto.getRandomValues(new Uint8Array(cpace.shareBytes)), () => new Uint8Array(1)]
   return { ...cpace, shareOf: share, sharedSecretOf: secret }
 })

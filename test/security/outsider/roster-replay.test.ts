@@ -1,9 +1,9 @@
 // Guarantee: an outsider cannot join a room with a closed roster, even with records that the same owner signed for another room.
 
 import { expect, it, vi } from 'vitest'
-import { ownerAuthor, RecordStore } from '../../../src/network/records/store.ts'
-import { ownerKey } from '../../../src/network/roster/owner-key.ts'
-import { rosterTopic } from '../../../src/network/roster/roster-state.ts'
+import { ownerAuthor, RecordStore } from '../../../src/network/room/records/store.ts'
+import { ownerKey } from '../../../src/network/room/roster/owner-key.ts'
+import { rosterTopic } from '../../../src/network/room/roster/roster-state.ts'
 import { joinAsRealPeer, type RealPeerOptions, startRelayInAnotherProcess, useRelayProcess } from '../real-network.ts'
 
 useRelayProcess()

@@ -7,14 +7,20 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { toHex, utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { libp2pNode } from '../../../src/network/app/libp2p/app-node.ts'
+import { generateKeyPair } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import { peerStreamProtocol } from '../../../src/network/connections/peer-connector.ts'
-import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { libp2pNode } from '../../../src/network/libp2p/app-node.ts'
-import { fullMeshNeighborsMax } from '../../../src/network/network-adapters/network-adapter.ts'
-import { relayProtocol } from '../../../src/network/network-adapters/relay-protocol.ts'
-import { ownerKey } from '../../../src/network/roster/owner-key.ts'
+import { relayProtocol } from '../../../src/network/discovery/relay-protocol.ts'
+import { ownerKey } from '../../../src/network/room/roster/owner-key.ts'
+import { fullMeshNeighborsMax } from '../../../src/network/transport/network-adapter.ts'
 import { visitorByteRate } from '../../../src/server/visitor-node.ts'
 import { eventually } from '../../unit/network/eventually.ts'
+import {
+  enter,
+  enterWithKey,
+  leaveLargeRooms,
+  PartialMeshNetwork,
+} from '../../unit/network/room/large-in-memory-rooms.ts'
 import {
   collectMessages,
   echoProtocol,
@@ -23,13 +29,7 @@ import {
   loopback,
   startStockNode,
   stockOptions,
-} from '../../unit/network/libp2p/stock-nodes.ts'
-import {
-  enter,
-  enterWithKey,
-  leaveLargeRooms,
-  PartialMeshNetwork,
-} from '../../unit/network/room/large-in-memory-rooms.ts'
+} from '../../unit/network/transport/libp2p/stock-nodes.ts'
 import { joinRelay, roomUrl, startTestRelay } from '../../unit/server/relay-client.ts'
 
 const unsupported = { name: 'UnsupportedProtocolError' }

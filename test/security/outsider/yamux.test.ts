@@ -7,11 +7,14 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it } from 'vitest'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
-import { frameHeaderBytes, streamWindowBytes } from '../../../src/network/libp2p/internals/yamux-frame-limits.ts'
-import { yamuxMuxer } from '../../../src/network/libp2p/internals/yamux-muxer.ts'
-import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
-import { PortMultiaddrConnection } from '../../../src/network/libp2p/port-multiaddr-connection.ts'
-import { dataFrame, goAway, header, syn, windowUpdate } from '../../unit/network/libp2p/yamux-frames.ts'
+import {
+  frameHeaderBytes,
+  streamWindowBytes,
+} from '../../../src/network/transport/libp2p/internals/yamux-frame-limits.ts'
+import { yamuxMuxer } from '../../../src/network/transport/libp2p/internals/yamux-muxer.ts'
+import { noopLogger } from '../../../src/network/transport/libp2p/noop-logger.ts'
+import { PortMultiaddrConnection } from '../../../src/network/transport/libp2p/port-multiaddr-connection.ts'
+import { dataFrame, goAway, header, syn, windowUpdate } from '../../unit/network/transport/libp2p/yamux-frames.ts'
 
 /** With one stream that the remote side has opened. */
 function connect({ bufferedBytes = 0 } = {}) {

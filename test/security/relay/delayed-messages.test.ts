@@ -3,9 +3,9 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
+import { SimulatedLinks } from '../../unit/network/connections/sessions/simulated-links.ts'
 import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
-import { SimulatedLinks } from '../../unit/network/sessions/simulated-links.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled } from '../../unit/network/simulated-time.ts'
 
 beforeEach(() => void vi.useFakeTimers())

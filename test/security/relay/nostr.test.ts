@@ -1,16 +1,16 @@
 // Guarantee: a signaling server cannot forge messages. The test plays a Nostr relay that knows the room's name.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
-import type { WebSocketLike } from '../../../src/network/message-ports/web-socket.ts'
-import { peerExpiryMs, responseDelayMs } from '../../../src/network/nostr/announcement-times.ts'
-import { type Envelope, EnvelopeCodec } from '../../../src/network/nostr/envelope.ts'
-import { eventAgeMsMax } from '../../../src/network/nostr/event-clock.ts'
-import { EventAuthor, eventIdOf, type NostrEvent } from '../../../src/network/nostr/events.ts'
-import { nostrAdapter } from '../../../src/network/nostr/network-adapter.ts'
-import * as pageSignature from '../../../src/network/nostr/page-signature.ts'
-import { signPage } from '../../../src/network/nostr/page-signature.ts'
-import { seenEventsMax } from '../../../src/network/nostr/relay-pool.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../src/network/base/identity/ed25519-key-pair.ts'
+import { peerExpiryMs, responseDelayMs } from '../../../src/network/discovery/nostr/announcement-times.ts'
+import { type Envelope, EnvelopeCodec } from '../../../src/network/discovery/nostr/envelope.ts'
+import { eventAgeMsMax } from '../../../src/network/discovery/nostr/event-clock.ts'
+import { EventAuthor, eventIdOf, type NostrEvent } from '../../../src/network/discovery/nostr/events.ts'
+import { nostrAdapter } from '../../../src/network/discovery/nostr/network-adapter.ts'
+import * as pageSignature from '../../../src/network/discovery/nostr/page-signature.ts'
+import { signPage } from '../../../src/network/discovery/nostr/page-signature.ts'
+import { seenEventsMax } from '../../../src/network/discovery/nostr/relay-pool.ts'
+import type { WebSocketLike } from '../../../src/network/transport/message-ports/web-socket.ts'
 
 const rendezvousId = 'ab'.repeat(32)
 const relay = 'wss://relay.example'

@@ -3,7 +3,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { afterEach, expect, it } from 'vitest'
 import { memberIds, peerId } from '../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
 import { createCluster } from '../../../src/services/cluster/open-cluster.ts'
 import { SavedDisks, storedClustersMax } from '../../../src/services/cluster/saved-disks.ts'
 import { localPeersMax } from '../../../src/services/page/swarm-members.ts'

@@ -1,7 +1,7 @@
 // Guarantee: updates cannot grow a document beyond its size limits, which these tests lower.
 
 import { expect, it, vi } from 'vitest'
-import { sleep } from '../../../src/network/async/sleep.ts'
+import { sleep } from '../../../src/network/base/async/sleep.ts'
 import { InMemoryRooms, insertText, textOf } from '../../unit/services/documents/in-memory-rooms.ts'
 import { typed } from '../../unit/services/documents/raw-updates.ts'
 import { notesIn } from '../../unit/services/documents/storage/stored-updates.ts'

@@ -1,7 +1,7 @@
 // `npm run wire-format` records the formats of a new wire version. With `unreleased`, it records the current one again.
 
 import { writeFileSync } from 'node:fs'
-import { wireVersion } from '../../../src/network/versions/greeting.ts'
+import { wireVersion } from '../../../src/network/base/versions/greeting.ts'
 import { collectWireFormats } from './collect.ts'
 import { readSnapshot, reasonNotToRecord, snapshotPath } from './snapshot.ts'
 

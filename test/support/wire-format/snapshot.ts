@@ -28,7 +28,7 @@ export function reasonNotToRecord(recorded: WireSnapshot, current: WireSnapshot)
   return [
     `These wire formats have changed, but wireVersion is still ${current.version}:`,
     ...changed.map(name => `- ${name}`),
-    'Raise wireVersion in src/network/versions/greeting.ts, then run `npm run wire-format`.',
+    'Raise wireVersion in src/network/base/versions/greeting.ts, then run `npm run wire-format`.',
     'See "Changing the wire format" in CONTRIBUTING.md.',
   ].join('\n')
 }

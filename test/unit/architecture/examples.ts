@@ -3,6 +3,7 @@
 import { headerComment, kebabCase, noVagueNames } from './file-conventions.ts'
 import { lockWithoutAddresses, noMachinePaths, noRegistryHosts } from './forbidden-text.ts'
 import { importBoundaries } from './import-boundaries.ts'
+import { networkLayers } from './network-layers.ts'
 import { requiredProtocolFiles, uniformProtocolFolders } from './protocol-folders.ts'
 import { deterministicModules } from './purity.ts'
 import type { TidyRule } from './source-tree.ts'
@@ -36,6 +37,22 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['src/services/a.ts', 'channel.onMessage(receive)'],
       ['src/services/a.ts', 'raft({ ...replicatedStateOptions, machine })'],
       ['src/protocols/raft/a.ts', 'defineProtocol({ onMessage: { vote } })'],
+    ],
+  },
+  {
+    rule: networkLayers,
+    breaks: [
+      ['src/network/transport/a.ts', `import '../room/room.ts'`, 'transport is below room'],
+      ['src/network/messaging/a.ts', `import type { Room } from '../room/room.ts'`, 'messaging is below room'],
+      ['src/network/room/a.ts', `const load = () => import('../app/subroom/b.ts')`, 'room is below app/subroom'],
+      ['src/network/room/records/a.ts', `import '../room.ts'`, 'room/records is below room'],
+      ['src/network/transport/libp2p/internals/a.ts', `import '../../../discovery/relay.ts'`, 'is below discovery'],
+      ['src/network/media/a.ts', '', 'is in no layer'],
+    ],
+    keeps: [
+      ['src/network/room/a.ts', `import './records/store.ts'\nimport '../transport/network-adapter.ts'`],
+      ['src/network/transport/libp2p/internals/a.ts', `import '../node.ts'\nimport '../../../../engine/core/ids.ts'`],
+      ['src/services/a.ts', `import '../network/app/join/join-room.ts'`],
     ],
   },
   {

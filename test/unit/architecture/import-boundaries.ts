@@ -85,7 +85,7 @@ const codeModules: readonly CodeModule[] = [
   // The only part of the network that the build needs.
   {
     name: 'libp2p build data',
-    path: /^src\/network\/libp2p\/internals\/(assumptions|trimmed-modules)\.ts$/,
+    path: /^src\/network\/transport\/libp2p\/internals\/(assumptions|trimmed-modules)\.ts$/,
     mayImport: [],
   },
   {

@@ -14,7 +14,7 @@ import { StorageError } from '../../../src/storage/storage.ts'
 import { eventually } from '../network/eventually.ts'
 import { beforeWrites, memoryDisk } from '../storage/test-storage.ts'
 
-vi.mock('../../../src/network/room/site.ts', () => ({ siteOfPage: () => 'site', relaysOfPage: () => ['/relay'] }))
+vi.mock('../../../src/network/discovery/site.ts', () => ({ siteOfPage: () => 'site', relaysOfPage: () => ['/relay'] }))
 vi.stubGlobal('location', new URL('https://notes.example/demo/notes.html'))
 
 async function edit(library: NoteLibrary, id: string, change: (document: SharedDocument) => unknown): Promise<void> {

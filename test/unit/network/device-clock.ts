@@ -2,7 +2,7 @@
 
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { onTestFinished, vi } from 'vitest'
-import type { RoomNetworkAdapter } from '../../../src/network/room/room-network-adapter.ts'
+import type { RoomNetworkAdapter } from '../../../src/network/connections/sessions/room-network-adapter.ts'
 
 const current = new AsyncLocalStorage<DeviceClock>()
 

@@ -1,10 +1,10 @@
 // Manual connections in one process: the ICE user name of a description identifies the connection, its password the
 // remote side.
 
-import { InvitationError } from '../../../src/network/invitations/invitation-error.ts'
-import type { ManualConnection } from '../../../src/network/invitations/manual-signaling.ts'
-import type { ConnectionEndpoint } from '../../../src/network/invitations/text-format.ts'
-import { BufferedPortListener, type Port } from '../../../src/network/message-ports/message-port.ts'
+import { InvitationError } from '../../../src/network/discovery/invitations/invitation-error.ts'
+import type { ManualConnection } from '../../../src/network/discovery/invitations/manual-signaling.ts'
+import type { ConnectionEndpoint } from '../../../src/network/discovery/invitations/text-format.ts'
+import { BufferedPortListener, type Port } from '../../../src/network/transport/message-ports/message-port.ts'
 
 export class InMemorySignaling {
   /** Answers are accepted, but no connection opens. */

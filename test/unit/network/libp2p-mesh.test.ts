@@ -4,14 +4,14 @@
 // @module-tag full
 
 import { afterEach, describe, it } from 'vitest'
+import { generateKeyPair, peerIdOfKey } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import { libp2pNetworkAdapter } from '../../../src/network/connections/libp2p-network-adapter.ts'
-import { openGossipNetwork } from '../../../src/network/gossip/gossipsub.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { createLibp2pNode } from '../../../src/network/libp2p/node.ts'
-import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
-import { fullMeshNeighborsMax } from '../../../src/network/network-adapters/network-adapter.ts'
-import { signalingProtection } from '../../../src/network/password/signaling-protection.ts'
+import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
+import { signalingProtection } from '../../../src/network/discovery/password/signaling-protection.ts'
+import { openGossipNetwork } from '../../../src/network/messaging/gossip/gossipsub.ts'
 import { Room } from '../../../src/network/room/room.ts'
+import { createLibp2pNode } from '../../../src/network/transport/libp2p/node.ts'
+import { fullMeshNeighborsMax } from '../../../src/network/transport/network-adapter.ts'
 import { eventually } from './eventually.ts'
 
 const count = 16

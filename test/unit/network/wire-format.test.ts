@@ -4,7 +4,7 @@
 // @module-tag ci
 
 import { beforeAll, expect, test } from 'vitest'
-import { wireVersion } from '../../../src/network/versions/greeting.ts'
+import { wireVersion } from '../../../src/network/base/versions/greeting.ts'
 import { collectWireFormats } from '../../support/wire-format/collect.ts'
 import {
   changedFormats,
@@ -34,12 +34,12 @@ test('a change can only be recorded under a higher version', () => {
 
 test('notices changes to variants, limits, names and protocols, but not a renamed schema', async () => {
   const edits: Record<string, [before: string | RegExp, after: string]> = {
-    'network/network-adapters/message-forwarder.ts': ['requestNeighbors: {},', 'requestNeighbors: {}, ping: {},'],
-    'network/nostr/envelope.ts': ['messagesPerEventMax = ', 'messagesPerEventMax = 1 + '],
-    'network/nostr/host-connections.ts': ["'tabswarm hosts'", "'hosts'"],
+    'network/discovery/message-forwarder.ts': ['requestNeighbors: {},', 'requestNeighbors: {}, ping: {},'],
+    'network/discovery/nostr/envelope.ts': ['messagesPerEventMax = ', 'messagesPerEventMax = 1 + '],
+    'network/app/join/host-connections.ts': ["'tabswarm hosts'", "'hosts'"],
     'protocols/raft/schemas.ts': [/\bmessages: \{/, 'messages: { ping: {},'],
     'services/chat.ts': ['textOf(', 'textOf(1 + '],
-    'network/network-adapters/encrypted.ts': [/\bencryptedMessage\b/g, 'sealedMessage'],
+    'network/discovery/encrypted.ts': [/\bencryptedMessage\b/g, 'sealedMessage'],
   }
   const files = Object.keys(edits)
   const before = await collectWireFormats(files)

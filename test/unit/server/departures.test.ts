@@ -1,10 +1,10 @@
 // Signaling adapters report a departure when a peer has really gone, and never when it has only lost its connection.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { broadcastChannelAdapter } from '../../../src/network/network-adapters/broadcast-channel.ts'
-import { relayAdapter } from '../../../src/network/network-adapters/relay.ts'
-import { signalingProtection } from '../../../src/network/password/signaling-protection.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../src/network/base/identity/ed25519-key-pair.ts'
+import { broadcastChannelAdapter } from '../../../src/network/discovery/broadcast-channel.ts'
+import { signalingProtection } from '../../../src/network/discovery/password/signaling-protection.ts'
+import { relayAdapter } from '../../../src/network/discovery/relay.ts'
 import { eventually } from '../network/eventually.ts'
 import { dialRelay, joinRelay, roomUrl, startTestRelay } from './relay-client.ts'
 

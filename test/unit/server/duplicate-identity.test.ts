@@ -4,9 +4,9 @@
 
 import { expect, it, onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'
-import { keyPairFromSeed, newSeed } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { joinRoom } from '../../../src/network/join-room.ts'
-import { duplicateIdentityErrors } from '../../../src/network/network-adapters/relay-protocol.ts'
+import { joinRoom } from '../../../src/network/app/join/join-room.ts'
+import { keyPairFromSeed, newSeed } from '../../../src/network/base/identity/ed25519-key-pair.ts'
+import { duplicateIdentityErrors } from '../../../src/network/discovery/relay-protocol.ts'
 import type { Relay } from '../../../src/server/server.ts'
 import { joinRelay, startTestRelay } from './relay-client.ts'
 

@@ -5,12 +5,9 @@ import type { PrivateKey, StreamMessageEvent } from '@libp2p/interface'
 import { onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
-import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
-import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { createLibp2pNode } from '../../../src/network/libp2p/node.ts'
-import { multiaddrFromUrl, webSocketTransport } from '../../../src/network/libp2p/web-socket-transport.ts'
-import type { WebSocketLike } from '../../../src/network/message-ports/web-socket.ts'
+import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/network/base/encoding/length-prefix-framing.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../src/network/base/encoding/schema-codec.ts'
+import { generateKeyPair } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import {
   type RelayServerMessage,
   relayClientMessage,
@@ -18,7 +15,10 @@ import {
   relayProtocol,
   relayServerMessage,
   urlOfRoom,
-} from '../../../src/network/network-adapters/relay-protocol.ts'
+} from '../../../src/network/discovery/relay-protocol.ts'
+import { createLibp2pNode } from '../../../src/network/transport/libp2p/node.ts'
+import { multiaddrFromUrl, webSocketTransport } from '../../../src/network/transport/libp2p/web-socket-transport.ts'
+import type { WebSocketLike } from '../../../src/network/transport/message-ports/web-socket.ts'
 import { type Relay, type RelayOptions, startRelay } from '../../../src/server/server.ts'
 import { framedGreeting } from '../network/framed-greeting.ts'
 

@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
-import { relayServerMessage } from '../../../src/network/network-adapters/relay-protocol.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../src/network/base/encoding/schema-codec.ts'
+import { relayServerMessage } from '../../../src/network/discovery/relay-protocol.ts'
 import { relayLimits } from '../../../src/server/limits.ts'
 import { type RoomMember, RoomRegistry } from '../../../src/server/room-registry.ts'
 

@@ -4,7 +4,7 @@ import type { IdentifyResult } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it } from 'vitest'
 import { eventually } from '../network/eventually.ts'
-import { startStockNode } from '../network/libp2p/stock-nodes.ts'
+import { startStockNode } from '../network/transport/libp2p/stock-nodes.ts'
 import { startTestRelay } from './relay-client.ts'
 
 it('can be dialed, identified and pinged repeatedly on one connection', async () => {

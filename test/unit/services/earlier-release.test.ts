@@ -13,7 +13,7 @@ import { newestFirst, openDrafts } from '../../../src/elements/lab/panels/walkth
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { roomLink } from '../../../src/network/room/link.ts'
 import type { Room } from '../../../src/network/room/room.ts'
-import { ownerKey } from '../../../src/network/roster/owner-key.ts'
+import { ownerKey } from '../../../src/network/room/roster/owner-key.ts'
 import { startPeer } from '../../../src/server/peer/peer.ts'
 import { startRelay } from '../../../src/server/server.ts'
 import { restoreSavedClass } from '../../../src/services/classroom/saved-class.ts'

@@ -3,7 +3,7 @@
 import { onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import { Room } from '../../../src/network/room/room.ts'
-import { SimulatedLinks } from '../network/sessions/simulated-links.ts'
+import { SimulatedLinks } from '../network/connections/sessions/simulated-links.ts'
 import { advanceTimeUntilSettled } from '../network/simulated-time.ts'
 
 /** By this time a silent peer is unreachable, but far from leaving. */

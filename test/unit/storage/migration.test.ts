@@ -5,7 +5,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { broadcastChannelLocks } from '../../../src/network/identity/cross-tab-lock.ts'
+import { broadcastChannelLocks } from '../../../src/network/base/identity/cross-tab-lock.ts'
 import { openDataDirectory } from '../../../src/server/peer/data-directory.ts'
 import { directoryStorage } from '../../../src/storage/files/directory.ts'
 import { migrateDirectory } from '../../../src/storage/migration/directory.ts'

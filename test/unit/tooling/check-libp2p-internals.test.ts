@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { assumptions } from '../../../src/network/libp2p/internals/assumptions.ts'
+import { assumptions } from '../../../src/network/transport/libp2p/internals/assumptions.ts'
 import { checkLibp2pInternals } from '../../../src/tooling/check-libp2p-internals.ts'
 
 const root = join(import.meta.dirname, '../../..')
@@ -15,7 +15,7 @@ it('accepts the installed packages', () => {
 })
 
 it('covers every file in the folder', () => {
-  const files = readdirSync(join(root, 'src/network/libp2p/internals'))
+  const files = readdirSync(join(root, 'src/network/transport/libp2p/internals'))
   expect(files.sort()).toEqual([...Object.keys(assumptions), 'assumptions.ts'].sort())
 })
 
@@ -34,7 +34,7 @@ it('names our file and the library file after a field is renamed, a module moves
   replace('libp2p/dist/src/registrar.js', 'peerStore.get(', 'peerStore.getInfo(')
   expect(() => checkLibp2pInternals(copy)).toThrow(
     [
-      'The installed libp2p no longer matches src/network/libp2p/internals:',
+      'The installed libp2p no longer matches src/network/transport/libp2p/internals:',
       '- noise-message-limits.ts expects @libp2p/noise/dist/src/utils.js to contain: this.decoder.decode(evt.data)',
       '- trimmed-modules.ts relies on @libp2p/peer-store/dist/src/index.js, which does not exist',
       '- without-peer-store.ts lacks peerStore.getInfo, which libp2p/dist/src/registrar.js uses',

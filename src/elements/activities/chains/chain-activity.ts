@@ -1,7 +1,7 @@
 // The base class of the two blockchain activities. It makes the page's peers meet on one chain.
 
 import { html, type TemplateResult } from 'lit'
-import { sleep } from '../../../network/async/sleep.ts'
+import { sleep } from '../../../network/base/async/sleep.ts'
 import type { ModelOptions } from '../../../services/activities/activity-model.ts'
 import type { ChainModel, ChainOptions } from '../../../services/activities/chains/chain-model.ts'
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'

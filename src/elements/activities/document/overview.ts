@@ -5,7 +5,7 @@ import { css, html, nothing, svg, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { controlCharacters } from '../../../network/encoding/control-characters.ts'
+import { controlCharacters } from '../../../network/base/encoding/control-characters.ts'
 import {
   type DocumentReport,
   type StoredItem,

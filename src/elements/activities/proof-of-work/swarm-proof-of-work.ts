@@ -2,7 +2,7 @@
 
 import { css, html, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { sleep } from '../../../network/async/sleep.ts'
+import { sleep } from '../../../network/base/async/sleep.ts'
 import type { ChainOptions } from '../../../services/activities/chains/chain-model.ts'
 import type { MinerModel, MinerReport } from '../../../services/activities/chains/miner-model.ts'
 import { pageMiner } from '../../../services/mining/page-miner.ts'

@@ -1,7 +1,7 @@
 // Decides which files a page downloads without a click. They share a byte allowance that no single member can exhaust.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { fairShare } from '../../../network/limits/fair-share.ts'
+import { fairShare } from '../../../network/base/limits/fair-share.ts'
 import type { RoomFile } from '../../../services/files/room-files.ts'
 
 /** The total for all members. */

@@ -1,7 +1,7 @@
 // Remembers the name that each sender of a forged piece had when it was first reported.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { setAsLatest } from '../../../network/limits/least-recently-used.ts'
+import { setAsLatest } from '../../../network/base/limits/least-recently-used.ts'
 import type { Room, RoomPeer } from '../../../network/room/room.ts'
 import type { RoomFile } from '../../../services/files/room-files.ts'
 

@@ -1,12 +1,12 @@
 // Keeps every member of a large room connected to the hosts. Introductions reach only two hops, so this gives any two
 // members a common neighbor to signal through.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval } from '../async/unthrottled-timers.ts'
-import { connectionLifetimeMsMin } from '../connections/connection-manager.ts'
-import { fullMeshNeighborsMax } from '../network-adapters/network-adapter.ts'
-import type { Room } from '../room/room.ts'
-import { hostsAmong } from './rendezvous-hosts.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { startInterval } from '../../base/async/unthrottled-timers.ts'
+import { connectionLifetimeMsMin } from '../../connections/connection-manager.ts'
+import { hostsAmong } from '../../discovery/nostr/rendezvous-hosts.ts'
+import type { Room } from '../../room/room.ts'
+import { fullMeshNeighborsMax } from '../../transport/network-adapter.ts'
 
 /** Any message opens a connection and keeps it for a minute, so an empty one is enough. */
 export function stayConnectedWithHosts(room: Room, introducedPeers: () => readonly PeerId[]): void {

@@ -1,24 +1,24 @@
 // Members forward signaling between the peers that they are connected to, so a newcomer that reaches one member can
 // reach the rest without a server.
 
-import { assert } from '../../engine/core/assert.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { bytesOf } from '../../engine/core/schema.ts'
-import { sleep } from '../async/sleep.ts'
-import { ForwardingLimit } from '../limits/forwarding-limit.ts'
-import { TokenBucket } from '../limits/rate-limiter.ts'
-import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
-import { introductionsChannelName } from '../messaging/messages.ts'
-import { MessageForwarder, type NeighborLink } from '../network-adapters/message-forwarder.ts'
+import { assert } from '../../../engine/core/assert.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { bytesOf } from '../../../engine/core/schema.ts'
+import { sleep } from '../../base/async/sleep.ts'
+import { ForwardingLimit } from '../../base/limits/forwarding-limit.ts'
+import { TokenBucket } from '../../base/limits/rate-limiter.ts'
+import { MessageForwarder, type NeighborLink } from '../../discovery/message-forwarder.ts'
+import { introductionsChannelName } from '../../messaging/messages.ts'
+import { defaultLimits } from '../../room/limits.ts'
+import type { Room } from '../../room/room.ts'
+import { bufferedBytesHighWaterMark } from '../../transport/message-ports/message-port.ts'
 import {
   assertMessageFits,
   type NetworkAdapter,
   type NetworkAdapterListener,
   viaMember,
   viaOtherPeers,
-} from '../network-adapters/network-adapter.ts'
-import { defaultLimits } from './limits.ts'
-import type { Room } from './room.ts'
+} from '../../transport/network-adapter.ts'
 
 export interface IntroductionAdapter extends NetworkAdapter {
   /** Call this once, with the room whose signaling this adapter carries. */

@@ -1,39 +1,39 @@
 // Entry point for pages: `joinRoom` creates the identity and the libp2p node of this tab, sets up all network adapters
 // and opens a room.
 
-import { assert } from '../engine/core/assert.ts'
-import type { PeerId } from '../engine/core/ids.ts'
-import { openStorage, type StorageOption } from '../storage/open-storage.ts'
-import type { KeyValueStorage, StorageError } from '../storage/storage.ts'
-import { listenForPageClose } from './async/page-close.ts'
-import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
-import { RoomServers, relayUrlsOf } from './connections/room-servers.ts'
-import type { Validator } from './encoding/validator.ts'
-import { isSignedBy, peerIdOfKey } from './identity/ed25519-key-pair.ts'
-import { claimIdentity, type TabIdentity, temporaryIdentity } from './identity/tab-identity.ts'
-import { invitationAdapter } from './invitations/network-adapter.ts'
-import { createLibp2pNode } from './libp2p/node.ts'
-import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
-import { broadcastChannelAdapter } from './network-adapters/broadcast-channel.ts'
-import { viaTabs } from './network-adapters/network-adapter.ts'
-import { type SignalingProtection, signalingProtection } from './password/signaling-protection.ts'
-import { RecordStore } from './records/store.ts'
-import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
-import type { RoomLimits } from './room/limits.ts'
-import type { RoomAddress, ServerOptions } from './room/link.ts'
-import { Room } from './room/room.ts'
-import type { Libp2pSetup, RoomLibp2p } from './room/room-libp2p.ts'
-import { siteOfPage } from './room/site.ts'
-import type { OwnerKey } from './roster/owner-key.ts'
-import type { Ownership } from './roster/ownership.ts'
-import { type PeerSessionAdapter, peerSessions } from './sessions/peer-sessions.ts'
-import { VersionTracker } from './versions/version-tracker.ts'
-import type { SignalingAdapter } from './webrtc/dialer.ts'
+import { assert } from '../../../engine/core/assert.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { openStorage, type StorageOption } from '../../../storage/open-storage.ts'
+import type { KeyValueStorage, StorageError } from '../../../storage/storage.ts'
+import { listenForPageClose } from '../../base/async/page-close.ts'
+import type { Validator } from '../../base/encoding/validator.ts'
+import { isSignedBy, peerIdOfKey } from '../../base/identity/ed25519-key-pair.ts'
+import { claimIdentity, type TabIdentity, temporaryIdentity } from '../../base/identity/tab-identity.ts'
+import { VersionTracker } from '../../base/versions/version-tracker.ts'
+import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from '../../connections/libp2p-network-adapter.ts'
+import { type PeerSessionAdapter, peerSessions } from '../../connections/sessions/peer-sessions.ts'
+import { broadcastChannelAdapter } from '../../discovery/broadcast-channel.ts'
+import { invitationAdapter } from '../../discovery/invitations/network-adapter.ts'
+import { type SignalingProtection, signalingProtection } from '../../discovery/password/signaling-protection.ts'
+import { siteOfPage } from '../../discovery/site.ts'
+import type { RoomLimits } from '../../room/limits.ts'
+import type { RoomAddress, ServerOptions } from '../../room/link.ts'
+import { RecordStore } from '../../room/records/store.ts'
+import { Room } from '../../room/room.ts'
+import type { Libp2pSetup, RoomLibp2p } from '../../room/room-libp2p.ts'
+import type { OwnerKey } from '../../room/roster/owner-key.ts'
+import { createLibp2pNode } from '../../transport/libp2p/node.ts'
+import type { WebSocketFactory } from '../../transport/libp2p/web-socket-transport.ts'
+import { viaTabs } from '../../transport/network-adapter.ts'
+import type { SignalingAdapter } from '../../transport/webrtc/dialer.ts'
 import {
   type IceOptions,
   type PreparedPeerConnection,
   preparePeerConnection,
-} from './webrtc/prepared-peer-connection.ts'
+} from '../../transport/webrtc/prepared-peer-connection.ts'
+import { deriveRoomKeys, type RoomKeys } from './keys.ts'
+import type { Ownership } from './ownership.ts'
+import { RoomServers, relayUrlsOf } from './room-servers.ts'
 
 export const roomNameLengthMax = 256
 
@@ -114,7 +114,7 @@ const closingRooms = new Map<string, Promise<void>>()
 export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence>): Promise<Room<Presence>> {
   listenForPageClose()
   if ('link' in options) {
-    const { joinOptionsOfLink } = await import('./room/link.ts')
+    const { joinOptionsOfLink } = await import('../../room/link.ts')
     const { link: _, ...own } = options
     // `password: undefined` must not drop the link's password, or we would join the unprotected room of the same name.
     const defined = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined)) as typeof own
@@ -187,7 +187,7 @@ const identityScope = ({ roomId }: RoomKeys, { identity }: Pick<CommonJoinOption
 async function roomNameIn(options: Partial<RoomByName & RoomByInvitation>): Promise<string> {
   let { room, invitation } = options
   if (invitation !== undefined && room === undefined) {
-    const { roomNameInInvitation } = await import('./invitations/text-format.ts')
+    const { roomNameInInvitation } = await import('../../discovery/invitations/text-format.ts')
     room = roomNameInInvitation(invitation)
   }
   assert(typeof room === 'string', `joinRoom: expected the name of a room or an invitation, got ${typeof room}`)
@@ -291,7 +291,7 @@ async function openRoom<Presence>({
     servers,
     versions,
     openGossip: async (listener, topic) => {
-      const { openGossipNetwork } = await import('./gossip/gossipsub.ts')
+      const { openGossipNetwork } = await import('../../messaging/gossip/gossipsub.ts')
       const name = topic === undefined ? roomId : `${roomId} ${topic.name}`
       return await openGossipNetwork({ privateKey, topic: name, meshDegree: topic?.meshDegree, listener })
     },
@@ -315,7 +315,7 @@ async function openRoom<Presence>({
 }
 
 async function loadOwnership(owner: OwnerKey | string): Promise<Ownership> {
-  const { parseOwner } = await import('./roster/ownership.ts')
+  const { parseOwner } = await import('./ownership.ts')
   return parseOwner(owner)
 }
 

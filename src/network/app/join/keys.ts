@@ -1,7 +1,7 @@
 // Names and keys of a room, derived from its site, its name and its password.
 
 import { sha256 } from '@noble/hashes/sha2.js'
-import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
+import { toHex, utf8Encode } from '../../../engine/core/bytes.ts'
 
 export interface RoomKeys {
   /**
@@ -30,6 +30,6 @@ export async function deriveRoomKeys({ site, room, password, owner }: RoomIdenti
   const name = utf8Encode(`tabswarm room 2 ${JSON.stringify(parts)}`)
   const rendezvousId = toHex(sha256(name)) // the module of `sha256Hex` would add HKDF to the first load
   if (password === undefined) return { rendezvousId, roomId: rendezvousId, passwordKey: null }
-  const { derivePasswordKeys } = await import('../password/password-keys.ts')
+  const { derivePasswordKeys } = await import('../../discovery/password/password-keys.ts')
   return { rendezvousId, ...(await derivePasswordKeys(password, name)) }
 }

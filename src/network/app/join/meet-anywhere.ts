@@ -2,18 +2,18 @@
 // the rest.
 
 import type { PrivateKey } from '@libp2p/interface'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { createBrowserWebSocket, type WebSocketFactory } from '../libp2p/web-socket-transport.ts'
-import { viaMember } from '../network-adapters/network-adapter.ts'
-import type { SignalingProtection } from '../password/signaling-protection.ts'
-import { introductionAdapter } from '../room/introductions.ts'
-import type { Room } from '../room/room.ts'
-import { VersionTracker } from '../versions/version-tracker.ts'
-import type { SignalingAdapter } from '../webrtc/dialer.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { VersionTracker } from '../../base/versions/version-tracker.ts'
+import { nostrAdapter } from '../../discovery/nostr/network-adapter.ts'
+import { publicNostrRelays } from '../../discovery/nostr/public-relays.ts'
+import { serverClockOffsetMs } from '../../discovery/nostr/server-clock.ts'
+import type { SignalingProtection } from '../../discovery/password/signaling-protection.ts'
+import type { Room } from '../../room/room.ts'
+import { createBrowserWebSocket, type WebSocketFactory } from '../../transport/libp2p/web-socket-transport.ts'
+import { viaMember } from '../../transport/network-adapter.ts'
+import type { SignalingAdapter } from '../../transport/webrtc/dialer.ts'
 import { stayConnectedWithHosts } from './host-connections.ts'
-import { nostrAdapter } from './network-adapter.ts'
-import { publicNostrRelays } from './public-relays.ts'
-import { serverClockOffsetMs } from './server-clock.ts'
+import { introductionAdapter } from './introductions.ts'
 
 export interface MeetAnywhereOptions {
   readonly self: PeerId

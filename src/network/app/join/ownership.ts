@@ -1,10 +1,11 @@
 // Sets up a room that has an owner. Other rooms never load this module.
 
-import { list as listOf } from '../../engine/core/schema.ts'
-import { SavedFormat } from '../../storage/format.ts'
-import { type KeyValueStorage, keysWithPrefix, onlyKey, type StorageError } from '../../storage/storage.ts'
-import { SaveRetrier } from '../async/save-retrier.ts'
-import { randomId } from '../identity/random-id.ts'
+import { list as listOf } from '../../../engine/core/schema.ts'
+import { SavedFormat } from '../../../storage/format.ts'
+import { type KeyValueStorage, keysWithPrefix, onlyKey, type StorageError } from '../../../storage/storage.ts'
+import { SaveRetrier } from '../../base/async/save-retrier.ts'
+import { randomId } from '../../base/identity/random-id.ts'
+import type { RoomNetworkAdapter } from '../../connections/sessions/room-network-adapter.ts'
 import {
   ownerAuthor,
   type RecordSigner,
@@ -12,15 +13,14 @@ import {
   type SignedRecord,
   type StoredRecord,
   signedRecord,
-} from '../records/store.ts'
-import type { RoomOptions } from '../room/room.ts'
-import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
-import { AdmissionGate } from './admission-gate.ts'
-import { type OwnerKey, ownerKey, ownerSigner, parseOwnerId, shortIdOf } from './owner-key.ts'
-import { Roster } from './roster.ts'
-import { BackupCipher } from './roster-backup.ts'
-import { RosterRecord } from './roster-record.ts'
-import { ownerTabTopic } from './roster-state.ts'
+} from '../../room/records/store.ts'
+import type { RoomOptions } from '../../room/room.ts'
+import { AdmissionGate } from '../../room/roster/admission-gate.ts'
+import { type OwnerKey, ownerKey, ownerSigner, parseOwnerId, shortIdOf } from '../../room/roster/owner-key.ts'
+import { Roster } from '../../room/roster/roster.ts'
+import { BackupCipher } from '../../room/roster/roster-backup.ts'
+import { RosterRecord } from '../../room/roster/roster-record.ts'
+import { ownerTabTopic } from '../../room/roster/roster-state.ts'
 
 /** @public */
 export const rosterFormat = new SavedFormat('roster', 1, listOf(signedRecord))

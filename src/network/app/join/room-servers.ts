@@ -1,13 +1,13 @@
 // The servers through which a room meets other devices. They can change while the room runs, and their code loads on first use.
 
-import { loadOnce } from '../async/load-once.ts'
-import type { Libp2pNode } from '../libp2p/node.ts'
-import type { MeetAnywhereOptions, MeetingAnywhere } from '../nostr/meet-anywhere.ts'
-import type { SignalingProtection } from '../password/signaling-protection.ts'
-import type { ServerOptions } from '../room/link.ts'
-import type { Room } from '../room/room.ts'
-import { baseUrlOfPage, relaysOfPage } from '../room/site.ts'
-import type { SignalingAdapter } from '../webrtc/dialer.ts'
+import { loadOnce } from '../../base/async/load-once.ts'
+import type { SignalingProtection } from '../../discovery/password/signaling-protection.ts'
+import { baseUrlOfPage, relaysOfPage } from '../../discovery/site.ts'
+import type { ServerOptions } from '../../room/link.ts'
+import type { Room } from '../../room/room.ts'
+import type { Libp2pNode } from '../../transport/libp2p/node.ts'
+import type { SignalingAdapter } from '../../transport/webrtc/dialer.ts'
+import type { MeetAnywhereOptions, MeetingAnywhere } from './meet-anywhere.ts'
 
 interface RoomServersOptions extends Omit<MeetAnywhereOptions, 'relays' | 'protection'> {
   readonly node: Libp2pNode
@@ -45,7 +45,7 @@ export class RoomServers {
     const { node, openWebSocket, loadProtection } = this.#options
     const urls = relayUrlsOf(servers, openWebSocket)
     const [relayCode, meeting] = await Promise.all([
-      urls.length > 0 ? Promise.all([import('./relay-signaling.ts'), loadProtection()]) : null,
+      urls.length > 0 ? Promise.all([import('../../connections/relay-signaling.ts'), loadProtection()]) : null,
       servers.meet === 'anywhere' ? this.#loadMeeting() : null,
     ])
     if (signal.aborted) return
@@ -70,7 +70,7 @@ export class RoomServers {
 
   async #createMeeting(): Promise<MeetingAnywhere> {
     const { nostrRelays, loadProtection } = this.#options
-    const [{ meetAnywhere }, protection] = await Promise.all([import('../nostr/meet-anywhere.ts'), loadProtection()])
+    const [{ meetAnywhere }, protection] = await Promise.all([import('./meet-anywhere.ts'), loadProtection()])
     this.#meeting = meetAnywhere({ ...this.#options, relays: nostrRelays, protection })
     if (this.#room?.signal.aborted === false) this.#meeting.start(this.#room)
     return this.#meeting

@@ -5,9 +5,9 @@
 // member traffic, while its other transports lead to a node that has no room protocols.
 
 import { createLibp2p, type Libp2p, type Libp2pOptions } from 'libp2p'
-import type { Libp2pSetup } from '../room/room-libp2p.ts'
+import type { Libp2pSetup } from '../../room/room-libp2p.ts'
+import { polyfillPromiseWithResolvers } from '../../transport/libp2p/promise-with-resolvers-polyfill.ts'
 import { MemberTransport } from './member-transport.ts'
-import { polyfillPromiseWithResolvers } from './promise-with-resolvers-polyfill.ts'
 
 /** The options of `createLibp2p`, except that the room supplies the key and starts the node. */
 export type Libp2pNodeOptions<Services extends Record<string, unknown>> = Omit<

@@ -4,10 +4,10 @@ import type { PeerId, StreamMuxer, StreamMuxerFactory, UpgraderWithoutEncryption
 import { AbstractMultiaddrConnection, type AbstractMultiaddrConnectionInit, type SendResult } from '@libp2p/utils'
 import { yamux } from '@libp2p/yamux'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { toError } from '../../engine/core/to-error.ts'
-import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
-import { streamCreditBytes } from '../messaging/byte-streams.ts'
-import { withFiniteIteration } from './internals/finite-iteration.ts'
+import { toError } from '../../../engine/core/to-error.ts'
+import { streamCreditBytes } from '../../messaging/byte-streams.ts'
+import { withFiniteIteration } from '../../transport/libp2p/internals/finite-iteration.ts'
+import { bufferedBytesHighWaterMark } from '../../transport/message-ports/message-port.ts'
 
 export interface MemberStreams {
   readonly reader: ReadableStreamDefaultReader<Uint8Array>

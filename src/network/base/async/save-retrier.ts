@@ -1,6 +1,6 @@
 // Repeats a save that found the storage full until there is space. Nothing announces free space, so it has to poll.
 
-import { StorageError } from '../../storage/storage.ts'
+import { StorageError } from '../../../storage/storage.ts'
 import { sleep } from './sleep.ts'
 
 const retryIntervalMs = 1000

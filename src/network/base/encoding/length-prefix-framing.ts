@@ -1,8 +1,8 @@
 // Length-prefix framing: whole messages over a byte stream, each preceded by its length, with a size limit.
 
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import { concatBytes } from '../../engine/core/bytes.ts'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { concatBytes } from '../../../engine/core/bytes.ts'
 
 export const lengthPrefixBytes = 4
 

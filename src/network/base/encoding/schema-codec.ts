@@ -1,8 +1,8 @@
 // Codec of messages between peers, derived from their schemas: a malformed message decodes to null, for the receiver to
 // count and drop.
 
-import { ByteReader, ByteWriter, MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import type { Schema } from '../../engine/core/schema.ts'
+import { ByteReader, ByteWriter, MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import type { Schema } from '../../../engine/core/schema.ts'
 
 export function encodeWithSchema<T>(schema: Schema<T>, value: T): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()

@@ -2,7 +2,7 @@
 // minutes (hash flooding, CVE-2025-27209). So a text with many strings is parsed token by token, which interns no values
 // and limits the distinct keys. The limit depends only on the text, so a sender knows whether its message will be accepted.
 
-import { setField } from '../../engine/core/sparse-record.ts'
+import { setField } from '../../../engine/core/sparse-record.ts'
 
 /** So few strings are harmless, and most texts have no more. */
 export const nativeStringsMax = 128

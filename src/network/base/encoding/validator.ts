@@ -1,9 +1,9 @@
 // Lets an application use a Standard Schema validator, such as Zod's or Valibot's, in place of a built-in schema.
 
-import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import { decode } from '../../engine/core/codec.ts'
-import { bytesOf, type Schema } from '../../engine/core/schema.ts'
-import { multipartBytesMax } from '../messaging/multipart-payload.ts'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { decode } from '../../../engine/core/codec.ts'
+import { bytesOf, type Schema } from '../../../engine/core/schema.ts'
+import { multipartBytesMax } from './multipart-payload.ts'
 import { decodeIfValid, encodeWithSchema } from './schema-codec.ts'
 import { jsonOrBytes } from './value-schemas.ts'
 

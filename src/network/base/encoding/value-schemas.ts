@@ -1,9 +1,9 @@
 // Schemas of values that pages send, but protocols do not: floating-point numbers, JSON, and a choice of JSON or bytes.
 
-import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import { failCheck } from '../../engine/core/failed-check.ts'
-import type { Schema } from '../../engine/core/schema.ts'
-import { multipartBytesMax } from '../messaging/multipart-payload.ts'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { failCheck } from '../../../engine/core/failed-check.ts'
+import type { Schema } from '../../../engine/core/schema.ts'
+import { multipartBytesMax } from './multipart-payload.ts'
 import { assertKeysFit, parseUntrustedJson } from './untrusted-json.ts'
 
 /** Any number, including fractions, `NaN` and infinities. */

@@ -1,7 +1,7 @@
 // Cross-tab locks: a name that only one tab of a browser can hold, by Web Locks or, on insecure origins, which have
 // none, by messages on a BroadcastChannel. A lock is released when its tab closes, however that happens.
 
-import { toError } from '../../engine/core/to-error.ts'
+import { toError } from '../../../engine/core/to-error.ts'
 import { randomId } from './random-id.ts'
 
 export interface CrossTabLocks {

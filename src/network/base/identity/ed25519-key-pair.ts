@@ -4,8 +4,8 @@
 import { generateKeyPairFromSeed, privateKeyFromRaw } from '@libp2p/crypto/keys'
 import type { Ed25519PeerId, PrivateKey } from '@libp2p/interface'
 import { peerIdFromPrivateKey, peerIdFromPublicKey, peerIdFromString } from '@libp2p/peer-id'
-import { concatBytes, fromHex } from '../../engine/core/bytes.ts'
-import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import { concatBytes, fromHex } from '../../../engine/core/bytes.ts'
+import { type PeerId, peerId } from '../../../engine/core/ids.ts'
 import { fromBase64Url } from '../encoding/base64url.ts'
 
 export const seedBytes = 32

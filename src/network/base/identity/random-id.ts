@@ -1,6 +1,6 @@
 // Random integers and ids from the platform's secure random source.
 
-import { toHex } from '../../engine/core/bytes.ts'
+import { toHex } from '../../../engine/core/bytes.ts'
 
 /** A non-negative integer of at most 32 bits. */
 export const randomInteger = (bits: number): number =>

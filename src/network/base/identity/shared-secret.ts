@@ -2,7 +2,7 @@
 
 import type { PrivateKey } from '@libp2p/interface'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
-import type { PeerId } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import { parseCanonicalPeerId, seedBytes } from './ed25519-key-pair.ts'
 
 /** X25519, with the Ed25519 keys converted to its curve. Null if the peer's id contains no valid one. */

@@ -4,7 +4,7 @@
 // Other standards fix the bytes of Nostr events, Noise handshakes and gossipsub messages. Write grants and votes have their own
 // prefixes, because users keep those signatures.
 
-import { record, type Schema, text } from '../../engine/core/schema.ts'
+import { record, type Schema, text } from '../../../engine/core/schema.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 
 type Purpose = 'announcement' | 'direct connection' | 'invitation' | 'nostr page' | 'record' | 'writer proof'

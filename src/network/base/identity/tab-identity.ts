@@ -2,9 +2,9 @@
 // Keys are stored in numbered slots of a scope, such as a room; a tab locks one slot while it is open.
 
 import type { PrivateKey } from '@libp2p/interface'
-import { bytesOf } from '../../engine/core/schema.ts'
-import { SavedFormat } from '../../storage/format.ts'
-import { type KeyValueStorage, StorageError } from '../../storage/storage.ts'
+import { bytesOf } from '../../../engine/core/schema.ts'
+import { SavedFormat } from '../../../storage/format.ts'
+import { type KeyValueStorage, StorageError } from '../../../storage/storage.ts'
 import { browserLocks, type CrossTabLocks } from './cross-tab-lock.ts'
 import { keyPairFromSeed, newSeed, seedBytes } from './ed25519-key-pair.ts'
 

@@ -1,7 +1,7 @@
 // The budget of a room: one account per member for its traffic, the work it causes and the memory it occupies. Every
 // message is charged where it enters the room, so features need no limiters of their own.
 
-import type { PeerId } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import { setAsLatest } from './least-recently-used.ts'
 import { TokenBucket } from './rate-limiter.ts'
 import { TimeSlice } from './time-slice.ts'

@@ -1,7 +1,7 @@
 // Limits what a peer forwards for others over one link. The original senders get no backpressure, so the excess is
 // dropped.
 
-import type { PeerId } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import { FairShares } from './fair-share.ts'
 import { type Rate, RateLimiter, TokenBucket } from './rate-limiter.ts'
 

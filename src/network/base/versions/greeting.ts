@@ -1,8 +1,8 @@
 // The wire version, and the greeting that announces it wherever two programs first meet. The greeting is the one format
 // that must never change, so it is written by hand instead of with a schema, whose encoding belongs to a version.
 
-import { concatBytes, utf8Encode } from '../../engine/core/bytes.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
+import { concatBytes, utf8Encode } from '../../../engine/core/bytes.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
 
 /**
  * Covers every built-in message: relay, signaling, links, rooms, services and protocols. Programs work together only if

@@ -1,9 +1,9 @@
 // The control frames of a peer session. Everything else on a link is a message, and travels without a header: a link
 // delivers in order, so both sides know a message's sequence number by counting, as in XMPP's XEP-0198.
 
-import { concatBytes } from '../../engine/core/bytes.ts'
-import { bool, type Infer, intBetween, nullable, uint, variantOf } from '../../engine/core/schema.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { concatBytes } from '../../../engine/core/bytes.ts'
+import { bool, type Infer, intBetween, nullable, uint, variantOf } from '../../../engine/core/schema.ts'
+import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
 import { pingIntervalsMs } from './liveness.ts'
 
 /** The first byte of a control frame. No message may start with it. */

@@ -1,14 +1,13 @@
 // A session with one peer. It delivers messages once and in order over a series of links, each of which may stall or lose
 // its last messages. On every new link both sides say how many messages they have received, and resend the rest.
 
-import { randomInteger } from '../identity/random-id.ts'
-import { unsentBytesMax } from '../limits/unsent-bytes.ts'
+import { randomInteger } from '../../base/identity/random-id.ts'
+import { unsentBytesMax } from '../../base/limits/unsent-bytes.ts'
+import { sessionTimeoutMs } from '../../transport/network-adapter.ts'
 import { encodeFrame, type SessionFrame } from './frames.ts'
 import { Liveness, pingIntervalsMs, tickMs } from './liveness.ts'
 import { type Delivery, ResendBuffer, sendWindowBytes, sizeOf } from './resend-buffer.ts'
 
-/** A peer that is silent for this long has left. */
-export const sessionTimeoutMs = 45_000
 /** A stalled session gets this long to find another route before its peer counts as unreachable. */
 const unreachableAfterMs = 1500
 /** A bulk transfer is acknowledged in steps of this size, without waiting for the next tick. */

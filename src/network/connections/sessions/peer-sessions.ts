@@ -1,21 +1,21 @@
 // Wraps an adapter whose links come and go, and lists a peer for as long as the session with it lasts.
 
-import { assert } from '../../engine/core/assert.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { HandshakeDeadline } from '../async/handshake-deadline.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { withResolvers } from '../libp2p/promise-with-resolvers-polyfill.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
+import { assert } from '../../../engine/core/assert.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { HandshakeDeadline } from '../../base/async/handshake-deadline.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { RateLimiter } from '../../base/limits/rate-limiter.ts'
+import { withResolvers } from '../../transport/libp2p/promise-with-resolvers-polyfill.ts'
 import {
   assertMessageFits,
   directAudienceMax,
   type NetworkAdapterListener,
   type PeerRoute,
-} from '../network-adapters/network-adapter.ts'
-import type { RoomAdapterListener, RoomNetworkAdapter } from '../room/room-network-adapter.ts'
+} from '../../transport/network-adapter.ts'
 import { decodeFrame, frameTag } from './frames.ts'
 import { pingIntervalsMs, tickMs } from './liveness.ts'
 import { PeerSession, type SessionEnd } from './peer-session.ts'
+import type { RoomAdapterListener, RoomNetworkAdapter } from './room-network-adapter.ts'
 
 /** How long a link stays open for its last frames. A peer that does not answer delays leaving by this much. */
 export const lingerTimeoutMs = 2000

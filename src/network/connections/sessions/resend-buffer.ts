@@ -1,7 +1,7 @@
 // Keeps a session's messages until they are acknowledged, and makes senders wait while too many of them are not.
 
-import { FifoQueue } from '../../engine/core/fifo-queue.ts'
-import { withResolvers } from '../libp2p/promise-with-resolvers-polyfill.ts'
+import { FifoQueue } from '../../../engine/core/fifo-queue.ts'
+import { withResolvers } from '../../transport/libp2p/promise-with-resolvers-polyfill.ts'
 
 /** A sender waits until no more than this is unacknowledged, counting up to its own message. */
 export const sendWindowBytes = 1_048_576

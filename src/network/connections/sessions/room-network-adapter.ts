@@ -1,15 +1,10 @@
 // Network adapter with the optional capabilities that a room uses where they exist.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import type {
-  DialRule,
-  NetworkAdapter,
-  NetworkAdapterListener,
-  PeerRoute,
-} from '../network-adapters/network-adapter.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { VersionTracker } from '../../base/versions/version-tracker.ts'
+import type { DialRule, NetworkAdapter, NetworkAdapterListener, PeerRoute } from '../../transport/network-adapter.ts'
 import type { SessionEnd, SessionStatus } from '../sessions/peer-session.ts'
 import type { Delivery } from '../sessions/resend-buffer.ts'
-import type { VersionTracker } from '../versions/version-tracker.ts'
 
 export interface RoomAdapterListener extends NetworkAdapterListener {
   /** The peer's reachability or round-trip time has changed. */

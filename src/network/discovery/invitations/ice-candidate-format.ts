@@ -1,6 +1,6 @@
 // Converts ICE candidates between SDP and the compact form used in invitations.
 
-import { fromHex, toHex } from '../../engine/core/bytes.ts'
+import { fromHex, toHex } from '../../../engine/core/bytes.ts'
 import { type CompactIceCandidate, invitationCandidatesMax } from './text-format.ts'
 
 /** Local addresses first, then public ones behind a NAT, then IPv6. */

@@ -1,12 +1,16 @@
 // A WebRTC connection with manual signaling. The offer and the answer each contain all ICE candidates, and people pass
 // them on by hand, which can take minutes.
 
-import { DataChannelPort } from '../message-ports/data-channel.ts'
-import type { Port } from '../message-ports/message-port.ts'
-import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
-import { compactSdp, expandSdp } from '../webrtc/compact-sdp.ts'
-import { iceGatheringCompleted } from '../webrtc/ice-gathering.ts'
-import { type IceOptions, isWebRtcAvailable, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
+import type { Port } from '../../transport/message-ports/message-port.ts'
+import { closePeerConnection } from '../../transport/webrtc/close-peer-connection.ts'
+import { compactSdp, expandSdp } from '../../transport/webrtc/compact-sdp.ts'
+import { DataChannelPort } from '../../transport/webrtc/data-channel-port.ts'
+import { iceGatheringCompleted } from '../../transport/webrtc/ice-gathering.ts'
+import {
+  type IceOptions,
+  isWebRtcAvailable,
+  PreparedPeerConnection,
+} from '../../transport/webrtc/prepared-peer-connection.ts'
 import { formatCandidate, parseCandidates } from './ice-candidate-format.ts'
 import { InvitationError } from './invitation-error.ts'
 import type { ConnectionEndpoint } from './text-format.ts'

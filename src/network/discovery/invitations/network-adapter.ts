@@ -1,15 +1,15 @@
 // A network adapter for peers that connected by invitation. The inviter forwards messages between its guests until they
 // have connected to each other.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { raceWithSignal } from '../async/deadline.ts'
-import { prefetch } from '../async/prefetch.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { raceWithSignal } from '../../base/async/deadline.ts'
+import { prefetch } from '../../base/async/prefetch.ts'
 import {
   adapterMessageBytesMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
   sessionAdapter,
-} from '../network-adapters/network-adapter.ts'
+} from '../../transport/network-adapter.ts'
 import { InvitationError } from './invitation-error.ts'
 import type { InvitationOptions, InvitedConnections } from './invited-connections.ts'
 

@@ -4,8 +4,8 @@
 import { publicKeyFromRaw } from '@libp2p/crypto/keys'
 import type { PrivateKey } from '@libp2p/interface'
 import { peerIdFromPublicKey } from '@libp2p/peer-id'
-import { ByteReader, MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import { ByteReader, MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { type PeerId, peerId } from '../../../engine/core/ids.ts'
 import {
   bool,
   bytesOf,
@@ -19,13 +19,13 @@ import {
   textOf,
   uint,
   variantOf,
-} from '../../engine/core/schema.ts'
-import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
-import { encodeWithSchema } from '../encoding/schema-codec.ts'
-import { isSignedBy, peerIdOfKey } from '../identity/ed25519-key-pair.ts'
-import { signedFormat } from '../identity/signed-format.ts'
-import { wireVersion } from '../versions/greeting.ts'
-import { isValidSessionDescription, sessionDescription } from '../webrtc/compact-sdp.ts'
+} from '../../../engine/core/schema.ts'
+import { fromBase64Url, toBase64Url } from '../../base/encoding/base64url.ts'
+import { encodeWithSchema } from '../../base/encoding/schema-codec.ts'
+import { isSignedBy, peerIdOfKey } from '../../base/identity/ed25519-key-pair.ts'
+import { signedFormat } from '../../base/identity/signed-format.ts'
+import { wireVersion } from '../../base/versions/greeting.ts'
+import { isValidSessionDescription, sessionDescription } from '../../transport/webrtc/compact-sdp.ts'
 import { InvitationError } from './invitation-error.ts'
 
 /** Identifies an invitation within other text. It serves as the greeting, so its form must never change. */

@@ -3,12 +3,12 @@
 // the topic, the key and the cipher must never change.
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
-import { hkdfSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
-import { concatBytes, fromHex, utf8Encode } from '../../engine/core/bytes.ts'
-import { bool, bytesOf, type Infer, list, peer, textOf, uint, variantOf } from '../../engine/core/schema.ts'
-import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { decodeGreeting, encodeGreeting, type Greeting, wireVersion } from '../versions/greeting.ts'
+import { hkdfSha256, sha256Hex } from '../../../algorithms/crypto/hash.ts'
+import { concatBytes, fromHex, utf8Encode } from '../../../engine/core/bytes.ts'
+import { bool, bytesOf, type Infer, list, peer, textOf, uint, variantOf } from '../../../engine/core/schema.ts'
+import { fromBase64Url, toBase64Url } from '../../base/encoding/base64url.ts'
+import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
+import { decodeGreeting, encodeGreeting, type Greeting, wireVersion } from '../../base/versions/greeting.ts'
 import type { NostrEvent } from './events.ts'
 import { signatureBytes } from './page-signature.ts'
 

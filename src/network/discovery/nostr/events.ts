@@ -1,8 +1,8 @@
 // The part of Nostr (NIP-01) that signaling needs: one ephemeral event kind, and one tag for the topic.
 
 import { schnorr } from '@noble/curves/secp256k1.js'
-import { sha256Hex } from '../../algorithms/crypto/hash.ts'
-import { fromHex, toHex, utf8Encode } from '../../engine/core/bytes.ts'
+import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
+import { fromHex, toHex, utf8Encode } from '../../../engine/core/bytes.ts'
 
 /** From the range of ephemeral events. */
 export const signalingKind = 25_050

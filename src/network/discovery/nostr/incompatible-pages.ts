@@ -1,10 +1,10 @@
 // A bounded table of the pages of other versions that were recently heard on the Nostr relays.
 
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { addAsLatest, setAsLatest } from '../limits/least-recently-used.ts'
-import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
-import type { Greeting } from '../versions/greeting.ts'
-import type { VersionTracker } from '../versions/version-tracker.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { addAsLatest, setAsLatest } from '../../base/limits/least-recently-used.ts'
+import type { Greeting } from '../../base/versions/greeting.ts'
+import type { VersionTracker } from '../../base/versions/version-tracker.ts'
+import { adapterPeersMax } from '../../transport/network-adapter.ts'
 import { peerExpiryMs } from './announcement-times.ts'
 
 /** Pages are listed by the Nostr key that signed their events, so nobody can say goodbye for another page. */

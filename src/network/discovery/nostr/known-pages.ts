@@ -1,8 +1,8 @@
 // A bounded table of the pages seen on the Nostr relays, by Nostr key.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { addAsLatest } from '../limits/least-recently-used.ts'
-import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { addAsLatest } from '../../base/limits/least-recently-used.ts'
+import { adapterPeersMax } from '../../transport/network-adapter.ts'
 import { peerExpiryMs } from './announcement-times.ts'
 import type { RemotePage } from './remote-page.ts'
 

@@ -1,7 +1,7 @@
 // Restores the order of one sender's messages, which Nostr relays reorder and duplicate. A message that does not arrive
 // in time is skipped.
 
-import { startTimeout } from '../async/unthrottled-timers.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
 
 export const missingMessageTimeoutMs = 1500
 /** Further out-of-order messages are dropped. */

@@ -1,17 +1,13 @@
 // A network adapter over public Nostr relays, used only for signaling.
 
 import type { PrivateKey } from '@libp2p/interface'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
-import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
-import { TokenBucket } from '../limits/rate-limiter.ts'
-import {
-  type NetworkAdapter,
-  type NetworkAdapterListener,
-  sessionAdapter,
-} from '../network-adapters/network-adapter.ts'
-import type { Greeting } from '../versions/greeting.ts'
-import { VersionTracker } from '../versions/version-tracker.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { startInterval, startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { TokenBucket } from '../../base/limits/rate-limiter.ts'
+import type { Greeting } from '../../base/versions/greeting.ts'
+import { VersionTracker } from '../../base/versions/version-tracker.ts'
+import type { WebSocketFactory } from '../../transport/libp2p/web-socket-transport.ts'
+import { type NetworkAdapter, type NetworkAdapterListener, sessionAdapter } from '../../transport/network-adapter.ts'
 import { announcementDelaysMs, nextAnnouncementDelayMs, responseDelayMs } from './announcement-times.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
 import { EventClock } from './event-clock.ts'

@@ -2,10 +2,10 @@
 // messages.
 
 import type { PrivateKey } from '@libp2p/interface'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { type Infer, record, textOf } from '../../engine/core/schema.ts'
-import { isSignedBy } from '../identity/ed25519-key-pair.ts'
-import { signedFormat } from '../identity/signed-format.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { type Infer, record, textOf } from '../../../engine/core/schema.ts'
+import { isSignedBy } from '../../base/identity/ed25519-key-pair.ts'
+import { signedFormat } from '../../base/identity/signed-format.ts'
 
 export const signatureBytes = 64
 

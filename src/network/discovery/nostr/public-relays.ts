@@ -1,7 +1,7 @@
 // The default Nostr relays, and how a room chooses among them.
 
-import { sha256Hex } from '../../algorithms/crypto/hash.ts'
-import { utf8Encode } from '../../engine/core/bytes.ts'
+import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
+import { utf8Encode } from '../../../engine/core/bytes.ts'
 
 /** These accept ephemeral events from anyone. A few disappear every year, and a room needs only four. */
 export const publicNostrRelays: readonly string[] = [

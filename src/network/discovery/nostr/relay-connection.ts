@@ -1,10 +1,10 @@
 // A connection to one Nostr relay, which publishes events and subscribes to one topic.
 
-import { stepTimeoutMs } from '../async/handshake-deadline.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
-import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
-import type { WebSocketLike } from '../message-ports/web-socket.ts'
+import { stepTimeoutMs } from '../../base/async/handshake-deadline.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { parseUntrustedJson } from '../../base/encoding/untrusted-json.ts'
+import type { WebSocketFactory } from '../../transport/libp2p/web-socket-transport.ts'
+import type { WebSocketLike } from '../../transport/message-ports/web-socket.ts'
 import { contentLengthMax, isNostrEvent, type NostrEvent, signalingKind, topicTag } from './events.ts'
 
 /**

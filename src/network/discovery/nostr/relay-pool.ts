@@ -1,10 +1,10 @@
 // Keeps connections to the top-ranked Nostr relays. The next one stands in for a relay that fails, but only until it
 // recovers, because newcomers look for us on the top-ranked ones.
 
-import { backoffMs } from '../async/backoff.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
-import { addAsLatest } from '../limits/least-recently-used.ts'
+import { backoffMs } from '../../base/async/backoff.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { addAsLatest } from '../../base/limits/least-recently-used.ts'
+import type { WebSocketFactory } from '../../transport/libp2p/web-socket-transport.ts'
 import type { NostrEvent } from './events.ts'
 import { rankRelays } from './public-relays.ts'
 import { RelayConnection, type RelayFailure } from './relay-connection.ts'

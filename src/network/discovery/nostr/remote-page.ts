@@ -1,8 +1,8 @@
 // Another peer's page on the Nostr relays. Batches the messages to it into few events, and reorders the messages from
 // it.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
 import { messagesPerEventMax } from './envelope.ts'
 import { MessageOrder } from './message-order.ts'
 

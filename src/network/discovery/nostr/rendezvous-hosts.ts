@@ -1,7 +1,7 @@
 // Hosts are the members that stay on the Nostr relays to admit newcomers. Everyone else leaves the relays once
 // connected, so that a class publishes few events.
 
-import type { PeerId } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import type { KnownPages } from './known-pages.ts'
 
 /** Tolerates one host that has left and one that is slow. */

@@ -1,7 +1,7 @@
 // Reads the time from the page's web server. Nostr relays reject events with wrong timestamps, and school computers can
 // be hours off.
 
-import { baseUrlOfPage } from '../room/site.ts'
+import { baseUrlOfPage } from '../site.ts'
 import { toleratedOffsetMs } from './event-clock.ts'
 
 /** If a cache has already refreshed the Date header, adding its age puts us ahead. Relays tolerate this much. */

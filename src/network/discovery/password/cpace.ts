@@ -6,8 +6,8 @@ import { ristretto255, ristretto255_hasher } from '@noble/curves/ed25519.js'
 import { bytesToNumberLE } from '@noble/curves/utils.js'
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha512 } from '@noble/hashes/sha2.js'
-import { ByteWriter } from '../../engine/core/byte-reader-writer.ts'
-import { concatBytes, utf8Encode } from '../../engine/core/bytes.ts'
+import { ByteWriter } from '../../../engine/core/byte-reader-writer.ts'
+import { concatBytes, utf8Encode } from '../../../engine/core/bytes.ts'
 
 /** What both sides must agree on. */
 export interface CpaceInputs {

@@ -2,9 +2,9 @@
 // `confirm`. Each such answer counts as a wrong guess until the peer proves the password. A share alone reveals
 // nothing, so peers that stay silent do not count.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { setAsLatest } from '../limits/least-recently-used.ts'
-import { roomMembersMax } from '../network-adapters/network-adapter.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { setAsLatest } from '../../base/limits/least-recently-used.ts'
+import { roomMembersMax } from '../../transport/network-adapter.ts'
 import { RateLimitedQueue } from './rate-limited-queue.ts'
 
 /** Lets a class of 60 join at once. Identities are free, so all peers share this allowance. */

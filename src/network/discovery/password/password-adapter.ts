@@ -2,15 +2,15 @@
 // messages between them. Anyone else sees only metadata.
 
 import { equalBytes } from '@noble/ciphers/utils.js'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval } from '../async/unthrottled-timers.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { startInterval } from '../../base/async/unthrottled-timers.ts'
+import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
 import {
   adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
   sessionAdapter,
-} from '../network-adapters/network-adapter.ts'
+} from '../../transport/network-adapter.ts'
 import type { GuessLimit } from './guess-limit.ts'
 import { PairwiseCipher } from './pairwise-cipher.ts'
 import { type ExchangedKeys, PasswordExchange, sessionBytes } from './password-exchange.ts'

@@ -1,9 +1,9 @@
 // One side of a CPace exchange, bound to both peer IDs.
 
 import { equalBytes } from '@noble/ciphers/utils.js'
-import { hkdfSha256 } from '../../algorithms/crypto/hash.ts'
-import { utf8Encode } from '../../engine/core/bytes.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
+import { hkdfSha256 } from '../../../algorithms/crypto/hash.ts'
+import { utf8Encode } from '../../../engine/core/bytes.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import {
   type CpaceInputs,
   type CpaceMessage,

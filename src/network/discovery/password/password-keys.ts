@@ -1,8 +1,8 @@
 // Stretches a room's password with scrypt. Rooms without a password never load this module.
 
 import { scryptAsync } from '@noble/hashes/scrypt.js'
-import { hkdfSha256 } from '../../algorithms/crypto/hash.ts'
-import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
+import { hkdfSha256 } from '../../../algorithms/crypto/hash.ts'
+import { toHex, utf8Encode } from '../../../engine/core/bytes.ts'
 
 /**
  * OWASP recommends N = 2^17. We use 2^15 (32 MB, about 0.1 s) to keep joining fast. This cost matters only against

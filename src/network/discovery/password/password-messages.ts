@@ -1,7 +1,7 @@
 // The messages that two peers in a password-protected room exchange.
 
-import { bytesOf, type Infer, uint, variantOf } from '../../engine/core/schema.ts'
-import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
+import { bytesOf, type Infer, uint, variantOf } from '../../../engine/core/schema.ts'
+import { adapterMessageBytesMax } from '../../transport/network-adapter.ts'
 import { shareBytes, tagBytes } from './cpace.ts'
 import { sessionBytes } from './password-exchange.ts'
 

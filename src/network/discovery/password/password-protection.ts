@@ -1,9 +1,9 @@
 // Protects signaling in a room with a password. Other rooms never load this module.
 
 import type { PrivateKey } from '@libp2p/interface'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { sharedSecretWith } from '../identity/shared-secret.ts'
-import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { sharedSecretWith } from '../../base/identity/shared-secret.ts'
+import type { NetworkAdapter } from '../../transport/network-adapter.ts'
 import { withLengths } from './cpace.ts'
 import { GuessLimit } from './guess-limit.ts'
 import { type PasswordAdapterOptions, passwordAdapter } from './password-adapter.ts'

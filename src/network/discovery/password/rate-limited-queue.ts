@@ -1,7 +1,7 @@
 // Runs tasks in arrival order, at a limited rate.
 
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { type Rate, TokenBucket } from '../limits/rate-limiter.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { type Rate, TokenBucket } from '../../base/limits/rate-limiter.ts'
 
 /** How often to check for a token while the bucket is empty. */
 const checkIntervalMs = 250

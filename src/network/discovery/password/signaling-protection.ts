@@ -2,9 +2,9 @@
 // one, it is still hidden from the servers that carry it.
 
 import type { PrivateKey } from '@libp2p/interface'
-import type { PeerId } from '../../engine/core/ids.ts'
-import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
-import { isTunnelData, isTunnelSetup } from '../webrtc/signaling-messages.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { NetworkAdapter } from '../../transport/network-adapter.ts'
+import { isTunnelData, isTunnelSetup } from '../../transport/webrtc/signaling-messages.ts'
 
 export interface SignalingProtectionOptions {
   readonly privateKey: PrivateKey
@@ -37,7 +37,7 @@ export async function signalingProtection({
     return { local: protect, throughServer: protect }
   }
   if (!hasServers) return { local: unchanged, throughServer: unchanged }
-  const { encryptedAdapter } = await import('../network-adapters/encrypted.ts')
+  const { encryptedAdapter } = await import('../encrypted.ts')
   // Peers that only ever use a tunnel thus skip a key agreement, which is slow in JavaScript.
   const isExempt = (bytes: Uint8Array) => isTunnelData(bytes) || isTunnelSetup(bytes)
   const encrypt = (adapter: NetworkAdapter) => encryptedAdapter({ adapter, privateKey, isExempt })

@@ -4,9 +4,9 @@
 // an author's next broadcast lists the sessions that are new to it. A broadcast that lists our session was written after
 // we joined, and so was every later one from the same session. That proves them fresh.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { setAsLatest } from '../limits/least-recently-used.ts'
-import { roomMembersMax } from '../network-adapters/network-adapter.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { setAsLatest } from '../../base/limits/least-recently-used.ts'
+import { roomMembersMax } from '../../transport/network-adapter.ts'
 import { DedupWindow } from './dedup-window.ts'
 
 /** Earlier sessions are remembered because their messages may still be in transit. */

@@ -1,7 +1,7 @@
 // The room messages that are broadcasts.
 
-import { decodeOrNull } from '../encoding/schema-codec.ts'
-import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
+import { decodeOrNull } from '../../base/encoding/schema-codec.ts'
+import { type RoomMessage, roomMessage } from '../messages.ts'
 import type { SequenceNumber } from './author-sessions.ts'
 
 /** Each one carries its author's name, so that a receiver can list an author to which it is not connected. */

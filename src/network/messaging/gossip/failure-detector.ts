@@ -4,10 +4,10 @@
 // A member can vanish together with all of its neighbors, so every peer also watches its successor on the topology's
 // ring. That is normally a neighbor, which costs nothing. Any other successor is suspected, and has to refute.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval } from '../async/unthrottled-timers.ts'
-import { ringOf } from '../connections/topology.ts'
-import type { Announcement, MemberEntry } from '../messaging/messages.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { startInterval } from '../../base/async/unthrottled-timers.ts'
+import { ringOf } from '../../connections/topology.ts'
+import type { Announcement, MemberEntry } from '../messages.ts'
 import { type AnnouncementSigner, MemberTable, type MemberTableOptions } from './member-table.ts'
 
 export const checkIntervalMs = 250

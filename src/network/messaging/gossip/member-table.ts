@@ -5,21 +5,21 @@
 // Neighbors pass on changes, send each other a snapshot when they connect, and compare digests to repair the rest. A
 // peer forwards every suspicion that it adopts, so a member cannot hide a false one from its victim.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { startInterval } from '../async/unthrottled-timers.ts'
-import { hashOf } from '../connections/topology.ts'
-import { randomInteger } from '../identity/random-id.ts'
-import { setAsLatest } from '../limits/least-recently-used.ts'
-import { Throttle } from '../limits/throttle.ts'
-import { TimeSlice } from '../limits/time-slice.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { startInterval } from '../../base/async/unthrottled-timers.ts'
+import { randomInteger } from '../../base/identity/random-id.ts'
+import { setAsLatest } from '../../base/limits/least-recently-used.ts'
+import { Throttle } from '../../base/limits/throttle.ts'
+import { TimeSlice } from '../../base/limits/time-slice.ts'
+import { hashOf } from '../../connections/topology.ts'
+import { fullMeshNeighborsMax } from '../../transport/network-adapter.ts'
 import {
   type Announcement,
   type MemberEntry,
   type MembershipMessage,
   memberEntriesMax,
   memberEntriesPerMessage,
-} from '../messaging/messages.ts'
-import { fullMeshNeighborsMax } from '../network-adapters/network-adapter.ts'
+} from '../messages.ts'
 
 export const digestIntervalMs = 5000
 /** A suspected member refutes at once, and then at most this often. */

@@ -2,9 +2,9 @@
 // room of thirty, and each message costs more than its content. It also sheds load, because gossipsub has no
 // backpressure and a connection is closed when too much is queued on it.
 
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { messageBudgetBytes } from '../limits/unsent-bytes.ts'
-import { gossipRpcsMax, streamChunkBytesMax } from '../messaging/messages.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { messageBudgetBytes } from '../../base/limits/unsent-bytes.ts'
+import { gossipRpcsMax, streamChunkBytesMax } from '../messages.ts'
 
 /** After a quiet period an RPC is sent at once. Those that follow within this time leave together. */
 export const batchIntervalMs = 20

@@ -1,9 +1,9 @@
 // The typed view of one topic's records that `room.records` returns.
 
-import { assert } from '../../engine/core/assert.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { decodeValue, encodeValue, type Validator } from '../encoding/validator.ts'
-import { nameBytesMax, truncateText } from '../messaging/messages.ts'
+import { assert } from '../../../engine/core/assert.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { decodeValue, encodeValue, type Validator } from '../../base/encoding/validator.ts'
+import { nameBytesMax, truncateText } from '../../messaging/messages.ts'
 import type { RecordStore, StoredRecord } from './store.ts'
 
 /**

@@ -1,8 +1,8 @@
 // The records a peer holds. A record is a signed, versioned value with one author, and the highest version wins.
 
 import { sha256 } from '@noble/hashes/sha2.js'
-import { toHex } from '../../engine/core/bytes.ts'
-import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import { toHex } from '../../../engine/core/bytes.ts'
+import { type PeerId, peerId } from '../../../engine/core/ids.ts'
 import {
   bytesOf,
   type Infer,
@@ -13,10 +13,10 @@ import {
   textOf,
   uint,
   uintMax,
-} from '../../engine/core/schema.ts'
-import { EventEmitter } from '../async/event-emitter.ts'
-import { signedFormat } from '../identity/signed-format.ts'
-import { nameBytesMax } from '../messaging/messages.ts'
+} from '../../../engine/core/schema.ts'
+import { EventEmitter } from '../../base/async/event-emitter.ts'
+import { signedFormat } from '../../base/identity/signed-format.ts'
+import { nameBytesMax } from '../../messaging/messages.ts'
 
 export const recordBytesMax = 200_000
 /** Every record counts as this much more than its value, so one byte limit also bounds the number of records. */

@@ -1,15 +1,16 @@
 // Enforces the roster. The gate wraps a room's network adapter and shows the room only the links on which both ends
 // accept each other. On any other link, only the gate's own messages pass.
 
-import { concatBytes } from '../../engine/core/bytes.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { bool, type Infer, nullable, peer, record, textOf, variantOf } from '../../engine/core/schema.ts'
-import { EventEmitter } from '../async/event-emitter.ts'
-import { startInterval } from '../async/unthrottled-timers.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
-import { nameBytesMax, roomMessage } from '../messaging/messages.ts'
-import type { DialRule } from '../network-adapters/network-adapter.ts'
+import { concatBytes } from '../../../engine/core/bytes.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { bool, type Infer, nullable, peer, record, textOf, variantOf } from '../../../engine/core/schema.ts'
+import { EventEmitter } from '../../base/async/event-emitter.ts'
+import { startInterval } from '../../base/async/unthrottled-timers.ts'
+import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
+import { RateLimiter } from '../../base/limits/rate-limiter.ts'
+import type { RoomAdapterListener, RoomNetworkAdapter } from '../../connections/sessions/room-network-adapter.ts'
+import { nameBytesMax, roomMessage } from '../../messaging/messages.ts'
+import type { DialRule } from '../../transport/network-adapter.ts'
 import {
   ageOf,
   ownerAuthor,
@@ -18,7 +19,6 @@ import {
   type StoredRecord,
   sentRecord,
 } from '../records/store.ts'
-import type { RoomAdapterListener, RoomNetworkAdapter } from '../room/room-network-adapter.ts'
 import { OwnerRecord } from './owner-record.ts'
 import { type BackupCipher, backupHoldersMax, type RosterBackup, rosterBackup } from './roster-backup.ts'
 import type { RosterRecord } from './roster-record.ts'

@@ -1,6 +1,6 @@
 // Merges rosters that the owner wrote on devices that had not heard from each other.
 
-import type { PeerId } from '../../engine/core/ids.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import {
   type Listing,
   listedMax,

@@ -2,8 +2,8 @@
 // a hash of the public key: a peer that knows the ID can verify the owner's records without trusting anyone else.
 
 import { sha256 } from '@noble/hashes/sha2.js'
-import { publicKeyBytes, publicKeyOf, sign, verifySignature } from '../../algorithms/crypto/ed25519.ts'
-import { compareBytes, concatBytes, utf8Encode } from '../../engine/core/bytes.ts'
+import { publicKeyBytes, publicKeyOf, sign, verifySignature } from '../../../algorithms/crypto/ed25519.ts'
+import { compareBytes, concatBytes, utf8Encode } from '../../../engine/core/bytes.ts'
 import type { RecordSigner } from '../records/store.ts'
 
 /** Crockford's base 32, which leaves out the letters that look like digits. */

@@ -1,6 +1,6 @@
 // A record signed with the owner's key.
 
-import { encodeValue, type Validator } from '../encoding/validator.ts'
+import { encodeValue, type Validator } from '../../base/encoding/validator.ts'
 import { Records } from '../records/records.ts'
 import { ownerAuthor, type RecordName, type RecordStore } from '../records/store.ts'
 

@@ -3,9 +3,9 @@
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { utf8Encode } from '../../engine/core/bytes.ts'
-import { bytesOf, type Infer, record, uint } from '../../engine/core/schema.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { utf8Encode } from '../../../engine/core/bytes.ts'
+import { bytesOf, type Infer, record, uint } from '../../../engine/core/schema.ts'
+import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
 import { recordBytesMax, type SignedRecord, signedRecord } from '../records/store.ts'
 
 /** A fixed number, because sending every version to the whole audience would cost quadratic traffic. */

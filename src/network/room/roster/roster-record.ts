@@ -2,8 +2,8 @@
 // missed some decisions. Members cannot sign a merged roster, so they keep every signed copy that still contributes to
 // the merge. A tab with the owner's key publishes the merge instead, which makes those copies redundant.
 
-import { deepEqual } from '../../engine/core/state-value.ts'
-import { EventEmitter } from '../async/event-emitter.ts'
+import { deepEqual } from '../../../engine/core/state-value.ts'
+import { EventEmitter } from '../../base/async/event-emitter.ts'
 import {
   compareVersions,
   ownerAuthor,

@@ -1,9 +1,9 @@
 // The roster as data: who is listed, and what that means for a peer.
 
-import { concatBytes } from '../../engine/core/bytes.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { bool, enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../engine/core/schema.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { concatBytes } from '../../../engine/core/bytes.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { bool, enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
+import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
 import type { SignedRecord } from '../records/store.ts'
 
 export const rosterTopic = 'tabswarm roster'

@@ -1,11 +1,11 @@
 // `room.roster`: the members of a room that has an owner, and the owner's controls.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { deepEqual } from '../../engine/core/state-value.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { controlCharacters } from '../encoding/control-characters.ts'
-import type { Validator } from '../encoding/validator.ts'
-import { randomInteger } from '../identity/random-id.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { deepEqual } from '../../../engine/core/state-value.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
+import { controlCharacters } from '../../base/encoding/control-characters.ts'
+import type { Validator } from '../../base/encoding/validator.ts'
+import { randomInteger } from '../../base/identity/random-id.ts'
 import type { RecordStore } from '../records/store.ts'
 import type { AdmissionGate } from './admission-gate.ts'
 import { OwnerRecord } from './owner-record.ts'

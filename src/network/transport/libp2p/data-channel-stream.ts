@@ -4,8 +4,8 @@
 import type { Logger } from '@libp2p/interface'
 import { AbstractStream, type SendResult } from '@libp2p/utils'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import { utf8Encode } from '../../engine/core/bytes.ts'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { utf8Encode } from '../../../engine/core/bytes.ts'
 import { compactBuffer, messagesPerCompaction } from './internals/buffer-compaction.ts'
 import { frameBodyBytesMax, type MuxerFrame, type MuxerFrameKind } from './muxer-frames.ts'
 

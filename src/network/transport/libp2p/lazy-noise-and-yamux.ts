@@ -2,7 +2,7 @@
 
 import type { ConnectionEncrypter, StreamMuxerFactory } from '@libp2p/interface'
 import type { NoiseExtensions, noise } from '@libp2p/noise'
-import { assert } from '../../engine/core/assert.ts'
+import { assert } from '../../../engine/core/assert.ts'
 
 type NoiseComponents = Parameters<ReturnType<typeof noise>>[0]
 

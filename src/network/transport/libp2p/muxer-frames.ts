@@ -1,6 +1,6 @@
 // The frame format of the data channel muxer. Each frame belongs to one stream, and a message can hold several frames.
 
-import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
 import { portMessageBytesMax } from '../message-ports/message-port.ts'
 
 /**

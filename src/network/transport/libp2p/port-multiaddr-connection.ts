@@ -4,7 +4,7 @@ import type { Logger, MessageStreamDirection } from '@libp2p/interface'
 import { AbstractMultiaddrConnection, type SendResult } from '@libp2p/utils'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
 import {
   bufferedBytesHighWaterMark,
   type Port,

@@ -9,7 +9,7 @@ import {
   transportSymbol,
 } from '@libp2p/interface'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
-import type { HandshakeSignal } from '../async/handshake-deadline.ts'
+import type { HandshakeSignal } from '../../base/async/handshake-deadline.ts'
 import { type WebSocketLike, WebSocketPort } from '../message-ports/web-socket.ts'
 import { upgradeWithTimeout } from './internals/upgrade-timeout.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'

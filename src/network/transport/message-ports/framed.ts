@@ -1,10 +1,10 @@
 // Carries network adapter messages, which can be larger than a port's messages, with backpressure.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
-import { ForwardingLimit } from '../limits/forwarding-limit.ts'
-import { TokenBucket } from '../limits/rate-limiter.ts'
-import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { LengthPrefixDecoder, withLengthPrefix } from '../../base/encoding/length-prefix-framing.ts'
+import { ForwardingLimit } from '../../base/limits/forwarding-limit.ts'
+import { TokenBucket } from '../../base/limits/rate-limiter.ts'
+import { adapterMessageBytesMax } from '../network-adapter.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from './message-port.ts'
 
 /** An adapter message plus the IDs of its sender and receiver. */

@@ -1,8 +1,8 @@
 // A message port that tunnels through a network adapter, such as a BroadcastChannel or a relay, when there is no direct
 // path.
 
-import { ByteWriter } from '../../engine/core/byte-reader-writer.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
+import { ByteWriter } from '../../../engine/core/byte-reader-writer.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
 import { BufferedPortListener, type Port, type PortListener, pieceBytesMax } from './message-port.ts'
 
 /** What the port needs from its adapter. If `send` returns a promise, the port waits. */

@@ -1,6 +1,6 @@
 // A message port over a WebSocket, either the browser's or one from Node's `ws`.
 
-import { startInterval } from '../async/unthrottled-timers.ts'
+import { startInterval } from '../../base/async/unthrottled-timers.ts'
 import {
   BufferedPortListener,
   bufferedBytesHighWaterMark,

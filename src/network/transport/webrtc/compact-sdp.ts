@@ -1,8 +1,8 @@
 // A session description reduced to the four fields in which data-only sessions differ, about 100 bytes. Remote
 // descriptions are validated and rebuilt from these fields, so untrusted SDP never reaches the browser's parser.
 
-import { fromHex, toHex } from '../../engine/core/bytes.ts'
-import { bytesOf, enumOf, type Infer, record, textOf } from '../../engine/core/schema.ts'
+import { fromHex, toHex } from '../../../engine/core/bytes.ts'
+import { bytesOf, enumOf, type Infer, record, textOf } from '../../../engine/core/schema.ts'
 
 export const sessionDescription = record({
   usernameFragment: textOf(256),

@@ -1,15 +1,15 @@
 // A message port over a WebRTC data channel. It owns the peer connection and closes it too.
 
-import { startTimeout } from '../async/unthrottled-timers.ts'
-import { sessionTimeoutMs } from '../sessions/peer-session.ts'
-import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
+import { startTimeout } from '../../base/async/unthrottled-timers.ts'
 import {
   BufferedPortListener,
   bufferedBytesLowWaterMark,
   type Port,
   type PortListener,
   portMessageBytesMax,
-} from './message-port.ts'
+} from '../message-ports/message-port.ts'
+import { sessionTimeoutMs } from '../network-adapter.ts'
+import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 
 /** How long queued messages get to leave before the connection is closed. */
 const flushTimeoutMs = 1000

@@ -1,8 +1,8 @@
 // The signature on a session description, which authenticates a WebRTC connection.
 
-import { enumOf, type Infer, peer, record, uint } from '../../engine/core/schema.ts'
-import { isSignedBy } from '../identity/ed25519-key-pair.ts'
-import { signedFormat } from '../identity/signed-format.ts'
+import { enumOf, type Infer, peer, record, uint } from '../../../engine/core/schema.ts'
+import { isSignedBy } from '../../base/identity/ed25519-key-pair.ts'
+import { signedFormat } from '../../base/identity/signed-format.ts'
 import { sessionDescription } from './compact-sdp.ts'
 
 /**

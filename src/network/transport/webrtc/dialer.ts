@@ -1,15 +1,15 @@
 // Opens message ports to other peers: over WebRTC where a path exists, and otherwise by tunneling through a signaling
 // adapter. It does not depend on libp2p.
 
-import { assert } from '../../engine/core/assert.ts'
-import type { PeerId } from '../../engine/core/ids.ts'
-import { toError } from '../../engine/core/to-error.ts'
-import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../async/handshake-deadline.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
+import { assert } from '../../../engine/core/assert.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { toError } from '../../../engine/core/to-error.ts'
+import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../../base/async/handshake-deadline.ts'
+import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
+import { RateLimiter } from '../../base/limits/rate-limiter.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { TunnelPort } from '../message-ports/tunnel.ts'
-import { directRoute, type NetworkAdapter, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { directRoute, type NetworkAdapter, type PeerRoute } from '../network-adapter.ts'
 import { Negotiation } from './negotiation.ts'
 import {
   createPeerConnection,

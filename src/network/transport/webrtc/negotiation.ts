@@ -1,11 +1,11 @@
 // Negotiates one WebRTC connection: exchanges the offer, the answer and ICE candidates until the data channel opens.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import type { HandshakeSignal } from '../async/handshake-deadline.ts'
-import { DataChannelPort } from '../message-ports/data-channel.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { HandshakeSignal } from '../../base/async/handshake-deadline.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { closePeerConnection } from './close-peer-connection.ts'
 import { compactSdp, expandSdp, isValidCandidate, isValidSessionDescription } from './compact-sdp.ts'
+import { DataChannelPort } from './data-channel-port.ts'
 import { encodeSignedStatement, isSignatureValid, type SignedStatement } from './description-signature.ts'
 import type { PreparedPeerConnection } from './prepared-peer-connection.ts'
 import type { SignalingMessage } from './signaling-messages.ts'

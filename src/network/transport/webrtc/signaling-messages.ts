@@ -1,8 +1,8 @@
 // The messages that two peers exchange through a signaling adapter to open a connection.
 
-import { bytesOf, type Infer, textOf, uint, variantOf } from '../../engine/core/schema.ts'
-import { encodeWithSchema } from '../encoding/schema-codec.ts'
-import { randomInteger } from '../identity/random-id.ts'
+import { bytesOf, type Infer, textOf, uint, variantOf } from '../../../engine/core/schema.ts'
+import { encodeWithSchema } from '../../base/encoding/schema-codec.ts'
+import { randomInteger } from '../../base/identity/random-id.ts'
 import { portMessageBytesMax } from '../message-ports/message-port.ts'
 import { sessionDescription } from './compact-sdp.ts'
 

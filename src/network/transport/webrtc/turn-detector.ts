@@ -1,7 +1,7 @@
 // Tracks which WebRTC connections go through a TURN server, so that their route is not reported as direct.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { waitAtMost } from '../async/sleep.ts'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { waitAtMost } from '../../base/async/sleep.ts'
 
 /** `getStats` never settles if the connection is closed in the meantime. */
 const statsTimeoutMs = 1000

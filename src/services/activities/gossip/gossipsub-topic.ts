@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool, bytesOf, list, record } from '../../../engine/core/schema.ts'
-import type { BroadcastCopies, GossipNetwork } from '../../../network/gossip/gossipsub.ts'
+import type { BroadcastCopies, GossipNetwork } from '../../../network/messaging/gossip/gossipsub.ts'
 import { gossipRpcBytesMax, gossipRpcsMax } from '../../../network/messaging/messages.ts'
 import type { Room } from '../../../network/room/room.ts'
 import { reachablePeers, watchReachability } from '../../reachability.ts'

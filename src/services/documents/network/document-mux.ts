@@ -2,11 +2,11 @@
 
 import { toHex } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { randomInteger } from '../../../network/identity/random-id.ts'
+import { randomInteger } from '../../../network/base/identity/random-id.ts'
 import type { RequestOptions } from '../../../network/messaging/request-response.ts'
 import type { Channel } from '../../../network/messaging/typed-channel.ts'
-import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/network-adapters/network-adapter.ts'
 import type { Room, RoomPeer } from '../../../network/room/room.ts'
+import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/transport/network-adapter.ts'
 import { canReach, whileReachable } from '../../reachability.ts'
 import { drainTimeoutMs, openDocumentsPerPeerMax } from '../limits.ts'
 import { Listings } from './listings.ts'

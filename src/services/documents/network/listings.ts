@@ -2,10 +2,10 @@
 // a broadcast from each of them for every newcomer.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
-import { encodeWithSchema } from '../../../network/encoding/schema-codec.ts'
-import type { Records } from '../../../network/records/records.ts'
-import { hashOf } from '../../../network/records/store.ts'
+import { startTimeout } from '../../../network/base/async/unthrottled-timers.ts'
+import { encodeWithSchema } from '../../../network/base/encoding/schema-codec.ts'
+import type { Records } from '../../../network/room/records/records.ts'
+import { hashOf } from '../../../network/room/records/store.ts'
 import type { Room } from '../../../network/room/room.ts'
 import { type ListedDocument, type Listing, listing, listingsTopic } from './messages.ts'
 

@@ -3,7 +3,7 @@
 // rebuilt from a log of updates.
 
 import { ContentType, Item, iterateDeletedStructs, type Transaction } from 'yjs'
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
+import { startTimeout } from '../../../network/base/async/unthrottled-timers.ts'
 import type { DocumentVersion } from '../public-types.ts'
 import { encodeWholeDocument } from '../sync/document-encoding.ts'
 import { mergeManyUpdates } from '../sync/merge-updates.ts'

@@ -2,7 +2,7 @@
 // that it has merged, so several tabs can append and compact at once.
 
 import { bytesOf, enumOf, type Infer, record, textOf, uint } from '../../../engine/core/schema.ts'
-import { randomId, randomInteger } from '../../../network/identity/random-id.ts'
+import { randomId, randomInteger } from '../../../network/base/identity/random-id.ts'
 import { SavedFormat } from '../../../storage/format.ts'
 import {
   allKeys,

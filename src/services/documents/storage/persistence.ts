@@ -1,7 +1,7 @@
 // Saves a document's updates to a store, and tracks which of them are on disk. If the store fails, the document stays in memory.
 
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
+import { startTimeout } from '../../../network/base/async/unthrottled-timers.ts'
 import { memoryStorage } from '../../../storage/memory.ts'
 import { reasonForFallback } from '../../../storage/open-storage.ts'
 import { type KeyValueStorage, StorageError, type StorageErrorCode } from '../../../storage/storage.ts'

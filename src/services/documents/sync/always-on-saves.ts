@@ -1,8 +1,8 @@
 // Asks always-on peers to save this tab's edits, and tracks which of them they have confirmed.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { backoffMs } from '../../../network/async/backoff.ts'
-import { sleep } from '../../../network/async/sleep.ts'
+import { backoffMs } from '../../../network/base/async/backoff.ts'
+import { sleep } from '../../../network/base/async/sleep.ts'
 import type { SaveResult } from '../network/messages.ts'
 import type { DocumentStatus } from '../public-types.ts'
 

@@ -5,9 +5,9 @@ import { Awareness, encodeAwarenessUpdate, removeAwarenessStates } from 'y-proto
 import type { Doc } from 'yjs'
 import { ByteReader } from '../../../engine/core/byte-reader-writer.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { callIsolated } from '../../../network/async/throw-later.ts'
-import { parseUntrustedJson } from '../../../network/encoding/untrusted-json.ts'
-import { Throttle } from '../../../network/limits/throttle.ts'
+import { callIsolated } from '../../../network/base/async/throw-later.ts'
+import { parseUntrustedJson } from '../../../network/base/encoding/untrusted-json.ts'
+import { Throttle } from '../../../network/base/limits/throttle.ts'
 import { nestingDepthMax } from '../limits.ts'
 import { awarenessBytesMax } from '../network/messages.ts'
 

@@ -2,7 +2,7 @@
 // keep it forever and merge it again with every later update.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
+import { startTimeout } from '../../../network/base/async/unthrottled-timers.ts'
 import { transitTimeoutMs, waitingUpdatesMax } from '../limits.ts'
 import { DocumentSize, type UpdateKind } from './document-size.ts'
 import type { DocumentUpdates } from './update-origins.ts'

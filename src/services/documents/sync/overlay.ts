@@ -3,9 +3,9 @@
 // of the room's members they are. Readers cannot vouch for an edit, so the first writer on the ring broadcasts for them.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
+import { startTimeout } from '../../../network/base/async/unthrottled-timers.ts'
 import { ringOf } from '../../../network/connections/topology.ts'
-import { fullMeshNeighborsMax } from '../../../network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../../../network/transport/network-adapter.ts'
 import type { DocumentSender } from '../network/document-mux.ts'
 import { updateBytesMax } from '../network/messages.ts'
 import { mergeManyUpdates } from './merge-updates.ts'

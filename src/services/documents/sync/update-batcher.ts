@@ -1,6 +1,6 @@
 // Collects updates before they are sent. The first goes out at the end of its task, and later ones at most once per interval.
 
-import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
+import { startTimeout } from '../../../network/base/async/unthrottled-timers.ts'
 
 export class UpdateBatcher<Update> {
   readonly #intervalMs: () => number

@@ -2,7 +2,7 @@
 
 import { applyUpdate, type Doc, getState, type Transaction } from 'yjs'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { throwLater } from '../../../network/async/throw-later.ts'
+import { throwLater } from '../../../network/base/async/throw-later.ts'
 import type { UpdateSummary } from './update-validator.ts'
 
 /** The yjs transaction origin of updates that were not made locally. */

@@ -9,7 +9,7 @@ import { webSockets } from '@libp2p/websockets'
 import { yamux } from '@libp2p/yamux'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p, type Libp2p } from 'libp2p'
-import { LengthPrefixDecoder, withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
+import { LengthPrefixDecoder, withLengthPrefix } from '../../../../src/network/base/encoding/length-prefix-framing.ts'
 import {
   broadcastByLoop,
   type MeasuredConnection,

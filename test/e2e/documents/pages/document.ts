@@ -10,7 +10,7 @@ import { initProseMirrorDoc, yCursorPlugin, ySyncPlugin, yUndoPlugin } from 'y-p
 import { QuillBinding } from 'y-quill'
 import { encodeStateAsUpdate } from 'yjs'
 import { sha256Hex } from '../../../../src/algorithms/crypto/hash.ts'
-import type { JoinOptions } from '../../../../src/network/join-room.ts'
+import type { JoinOptions } from '../../../../src/network/app/join/join-room.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { DocumentWarning, SharedDocument } from '../../../../src/services/documents/public-types.ts'
 import { joinRoom, type RoomWithServices } from '../../../../src/services/join-room.ts'

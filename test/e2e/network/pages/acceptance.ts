@@ -1,18 +1,15 @@
 // Test page that runs the acceptance suite of network adapters over real data channels.
 
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
 import {
   type Libp2pNetworkAdapter,
   libp2pNetworkAdapter,
 } from '../../../../src/network/connections/libp2p-network-adapter.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/libp2p/node.ts'
-import { broadcastChannelAdapter } from '../../../../src/network/network-adapters/broadcast-channel.ts'
-import { directRoute } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { peerSessions } from '../../../../src/network/sessions/peer-sessions.ts'
-import {
-  type AdapterTestRoom,
-  adapterAcceptance,
-} from '../../../unit/network/network-adapters/network-adapter.acceptance.ts'
+import { peerSessions } from '../../../../src/network/connections/sessions/peer-sessions.ts'
+import { broadcastChannelAdapter } from '../../../../src/network/discovery/broadcast-channel.ts'
+import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
+import { directRoute } from '../../../../src/network/transport/network-adapter.ts'
+import { type AdapterTestRoom, adapterAcceptance } from '../../../unit/network/transport/network-adapter.acceptance.ts'
 
 type Kind = 'direct' | 'carried'
 

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { propertiesUndecidedAfterGap } from '../../../../src/lab/live-property-verdicts.ts'
-import type { JoinOptions } from '../../../../src/network/join-room.ts'
+import type { JoinOptions } from '../../../../src/network/app/join/join-room.ts'
 import raftLab from '../../../../src/protocols/raft/lab.ts'
 import { keyValueWorkload } from '../../../../src/protocols/raft/workload.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'

@@ -8,7 +8,7 @@ import { byteStream } from '@libp2p/utils'
 import { webSockets } from '@libp2p/websockets'
 import { yamux } from '@libp2p/yamux'
 import { multiaddr } from '@multiformats/multiaddr'
-import { libp2pNode } from '../../../../src/network/libp2p/app-node.ts'
+import { libp2pNode } from '../../../../src/network/app/libp2p/app-node.ts'
 import { joinRoom } from '../../../../src/services/join-room.ts'
 
 declare global {

@@ -1,8 +1,8 @@
 // Test page that joins a room and reports its events to a test.
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { startInterval, startTimeout } from '../../../../src/network/async/unthrottled-timers.ts'
-import type { JoinOptions } from '../../../../src/network/join-room.ts'
+import type { JoinOptions } from '../../../../src/network/app/join/join-room.ts'
+import { startInterval, startTimeout } from '../../../../src/network/base/async/unthrottled-timers.ts'
 import { failureDetector } from '../../../../src/protocols/failure-detector/protocol.ts'
 import { sha256Of } from '../../../../src/services/files/pieces.ts'
 import type { RoomFile } from '../../../../src/services/files/room-files.ts'

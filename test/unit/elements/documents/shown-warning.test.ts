@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { trackShownWarning } from '../../../../src/elements/documents/shown-warning.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { EventEmitter } from '../../../../src/network/async/event-emitter.ts'
+import { EventEmitter } from '../../../../src/network/base/async/event-emitter.ts'
 import type {
   DocumentEvents,
   DocumentStatus,

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { joinErrorText } from '../../../../src/elements/room/join-error.ts'
 import { english } from '../../../../src/locales/translator.ts'
-import { TabIdentityError } from '../../../../src/network/identity/tab-identity.ts'
+import { TabIdentityError } from '../../../../src/network/base/identity/tab-identity.ts'
 import { StorageError, type StorageErrorCode } from '../../../../src/storage/storage.ts'
 
 const storageCauses: Record<StorageErrorCode, string> = {

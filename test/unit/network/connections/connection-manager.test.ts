@@ -5,26 +5,22 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../../../src/engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
 import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../../../src/network/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'
 import { peerStreamProtocol } from '../../../../src/network/connections/peer-connector.ts'
 import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../../../src/network/connections/unused-connections.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { multiaddrOf } from '../../../../src/network/libp2p/dialer-transport.ts'
-import { frameHeaderBytes, writeFrameHeader } from '../../../../src/network/libp2p/muxer-frames.ts'
-import { createLibp2pNode } from '../../../../src/network/libp2p/node.ts'
+import { connectTimeoutMs } from '../../../../src/network/messaging/outbox.ts'
+import { multiaddrOf } from '../../../../src/network/transport/libp2p/dialer-transport.ts'
+import { frameHeaderBytes, writeFrameHeader } from '../../../../src/network/transport/libp2p/muxer-frames.ts'
+import { createLibp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
 import {
   BufferedPortListener,
   type Port,
   type PortListener,
-} from '../../../../src/network/message-ports/message-port.ts'
-import { connectTimeoutMs } from '../../../../src/network/messaging/outbox.ts'
-import {
-  directRoute,
-  fullMeshNeighborsMax,
-  roomMembersMax,
-} from '../../../../src/network/network-adapters/network-adapter.ts'
+} from '../../../../src/network/transport/message-ports/message-port.ts'
+import { directRoute, fullMeshNeighborsMax, roomMembersMax } from '../../../../src/network/transport/network-adapter.ts'
 
 const newPeer = async () => peerIdOfKey(await generateKeyPair())
 const [bob, eve] = [await newPeer(), await newPeer()]

@@ -4,22 +4,18 @@
 
 import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import { nextTask } from '../../../../src/network/async/sleep.ts'
+import { nextTask } from '../../../../src/network/base/async/sleep.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
 import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'
 import { directHeadStartMs } from '../../../../src/network/connections/peer-connector.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { multiaddrOf } from '../../../../src/network/libp2p/dialer-transport.ts'
-import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/libp2p/node.ts'
-import { multiaddrFromUrl } from '../../../../src/network/libp2p/web-socket-transport.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import {
-  directRoute,
-  type NetworkAdapter,
-  type PeerRoute,
-} from '../../../../src/network/network-adapters/network-adapter.ts'
-import { peerSessions } from '../../../../src/network/sessions/peer-sessions.ts'
+import { peerSessions } from '../../../../src/network/connections/sessions/peer-sessions.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
+import { multiaddrOf } from '../../../../src/network/transport/libp2p/dialer-transport.ts'
+import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
+import { multiaddrFromUrl } from '../../../../src/network/transport/libp2p/web-socket-transport.ts'
+import { directRoute, type NetworkAdapter, type PeerRoute } from '../../../../src/network/transport/network-adapter.ts'
+import { delayed } from '../discovery/delayed-adapter.ts'
 import { eventually } from '../eventually.ts'
-import { delayed } from '../network-adapters/delayed-adapter.ts'
 
 type Member = Awaited<ReturnType<typeof pair>>['members'][number]
 

@@ -2,11 +2,11 @@
 
 import type { PrivateKey } from '@libp2p/interface'
 import { afterEach, expect, it, vi } from 'vitest'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
 import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { createLibp2pNode } from '../../../../src/network/libp2p/node.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { Room } from '../../../../src/network/room/room.ts'
+import { createLibp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
 import { eventually } from '../eventually.ts'
 
 const rooms: Room[] = []

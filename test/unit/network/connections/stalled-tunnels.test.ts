@@ -3,8 +3,8 @@
 // @module-tag ci
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { sleep } from '../../../../src/network/async/sleep.ts'
-import { TunnelPort } from '../../../../src/network/message-ports/tunnel.ts'
+import { sleep } from '../../../../src/network/base/async/sleep.ts'
+import { TunnelPort } from '../../../../src/network/transport/message-ports/tunnel.ts'
 import { SimulatedClass } from '../room/simulated-class.ts'
 
 it('a tunnel is replaced if it has lost a whole flow control window, but not if its members are only idle', async () => {

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
-import { fullMeshNeighborsMax } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { fullMeshNeighborsMax } from '../../../../src/network/transport/network-adapter.ts'
 
 const roomSizes = [14, 30, 60, 128] as const
 const seeds = [1, 2, 3] as const

@@ -8,8 +8,8 @@ import {
   discoveryIntervalMs,
   discoveryJitterMs,
   unansweredRoundsMax,
-} from '../../../../src/network/network-adapters/broadcast-channel.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+} from '../../../../src/network/discovery/broadcast-channel.ts'
+import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 import { eventually } from '../eventually.ts'
 
 const roundMsMax = discoveryIntervalMs + discoveryJitterMs

@@ -1,6 +1,6 @@
 // A network adapter with latency.
 
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 
 export const delayed = (adapter: NetworkAdapter, delayMs: number): NetworkAdapter => ({
   ...adapter,

@@ -6,12 +6,12 @@ import { generateKeyPair as generateLibp2pKeyPair, publicKeyFromRaw } from '@lib
 import { peerIdFromPublicKey } from '@libp2p/peer-id'
 import { describe, expect, it } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { encryptedAdapter } from '../../../../src/network/network-adapters/encrypted.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { encryptedAdapter } from '../../../../src/network/discovery/encrypted.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
+import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 import { eventually } from '../eventually.ts'
-import { adapterAcceptance } from './network-adapter.acceptance.ts'
+import { adapterAcceptance } from '../transport/network-adapter.acceptance.ts'
 
 /** Messages that begin with this byte count as encrypted already. */
 const encryptedMark = 99

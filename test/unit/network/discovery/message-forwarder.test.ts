@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { MessageForwarder, responseTimeoutMs } from '../../../../src/network/network-adapters/message-forwarder.ts'
-import { adapterPeersMax } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { MessageForwarder, responseTimeoutMs } from '../../../../src/network/discovery/message-forwarder.ts'
+import { adapterPeersMax } from '../../../../src/network/transport/network-adapter.ts'
 
 const [ann, bob, eve, host] = [peerId('ann'), peerId('bob'), peerId('eve'), peerId('host')] as const
 const invented = Array.from({ length: adapterPeersMax }, (_, number) => peerId(`invented${number}`))

@@ -4,21 +4,18 @@ import type { Connection } from '@libp2p/interface'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes } from '../../../../src/engine/core/bytes.ts'
 import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
-import type { Semaphore } from '../../../../src/network/async/semaphore.ts'
-import { sleep } from '../../../../src/network/async/sleep.ts'
-import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
-import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import { directAudienceMax, roomMembersMax } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { relayAdapter } from '../../../../src/network/network-adapters/relay.ts'
-import {
-  keepAliveIntervalMs,
-  unansweredKeepAlivesMax,
-} from '../../../../src/network/network-adapters/relay-liveness.ts'
+import type { Semaphore } from '../../../../src/network/base/async/semaphore.ts'
+import { sleep } from '../../../../src/network/base/async/sleep.ts'
+import { withLengthPrefix } from '../../../../src/network/base/encoding/length-prefix-framing.ts'
+import { encodeWithSchema } from '../../../../src/network/base/encoding/schema-codec.ts'
+import { relayAdapter } from '../../../../src/network/discovery/relay.ts'
+import { keepAliveIntervalMs, unansweredKeepAlivesMax } from '../../../../src/network/discovery/relay-liveness.ts'
 import {
   type RelayServerMessage,
   relayServerMessage,
   relaySilenceMsMax,
-} from '../../../../src/network/network-adapters/relay-protocol.ts'
+} from '../../../../src/network/discovery/relay-protocol.ts'
+import { directAudienceMax, roomMembersMax } from '../../../../src/network/transport/network-adapter.ts'
 import { MemoryStream } from '../../../security/memory-stream.ts'
 import { framedGreeting } from '../framed-greeting.ts'
 

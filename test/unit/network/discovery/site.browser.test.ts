@@ -1,7 +1,7 @@
 // Resolves the relay that a page names.
 
 import { expect, it, onTestFinished } from 'vitest'
-import { relayMetaName, relaysOfPage } from '../../../../src/network/room/site.ts'
+import { relayMetaName, relaysOfPage } from '../../../../src/network/discovery/site.ts'
 
 function addToHead(tag: string, attributes: object): void {
   const element = document.head.appendChild(Object.assign(document.createElement(tag), attributes))

@@ -2,7 +2,7 @@
 
 import { vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../eventually.ts'

@@ -2,13 +2,17 @@
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
+import type { RoomNetworkAdapter } from '../../../../src/network/connections/sessions/room-network-adapter.ts'
 import { neighborsOf } from '../../../../src/network/connections/topology.ts'
-import { type GossipListener, type GossipNetwork, openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapterListener } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
+import {
+  type GossipListener,
+  type GossipNetwork,
+  openGossipNetwork,
+} from '../../../../src/network/messaging/gossip/gossipsub.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
-import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
+import type { NetworkAdapterListener } from '../../../../src/network/transport/network-adapter.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 
 export interface Guest {

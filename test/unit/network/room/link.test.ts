@@ -3,10 +3,10 @@
 // @module-tag ci
 
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
-import { joinRoom } from '../../../../src/network/join-room.ts'
-import { deriveRoomKeys } from '../../../../src/network/room/keys.ts'
+import { joinRoom } from '../../../../src/network/app/join/join-room.ts'
+import { deriveRoomKeys } from '../../../../src/network/app/join/keys.ts'
 import { joinOptionsOfLink, linkFields, parseRoomLink, roomLink } from '../../../../src/network/room/link.ts'
-import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
+import { ownerKey } from '../../../../src/network/room/roster/owner-key.ts'
 
 afterEach(() => void vi.unstubAllGlobals())
 

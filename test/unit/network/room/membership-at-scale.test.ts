@@ -5,15 +5,15 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, it, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { MemberTable } from '../../../../src/network/gossip/member-table.ts'
-import type { CommonJoinOptions } from '../../../../src/network/join-room.ts'
-import { unsentBytesMax } from '../../../../src/network/limits/unsent-bytes.ts'
-import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
+import type { CommonJoinOptions } from '../../../../src/network/app/join/join-room.ts'
+import { unsentBytesMax } from '../../../../src/network/base/limits/unsent-bytes.ts'
+import { MemberTable } from '../../../../src/network/messaging/gossip/member-table.ts'
+import { ownerKey } from '../../../../src/network/room/roster/owner-key.ts'
 import { isEndurance } from '../../../support/tiers.ts'
 import { SimulatedClass, type SimulatedPage } from './simulated-class.ts'
 
 // All peers share one thread, so each signature is verified once for all of them.
-vi.mock(import('../../../../src/network/identity/ed25519-key-pair.ts'), async importOriginal => {
+vi.mock(import('../../../../src/network/base/identity/ed25519-key-pair.ts'), async importOriginal => {
   const original = await importOriginal()
   const results = new Map<string, Promise<boolean>>()
   const isSignedBy: typeof original.isSignedBy = (peer, bytes, signature) => {

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, expectTypeOf, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { int, record } from '../../../../src/engine/core/schema.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import { join, leaveRooms } from './in-memory-rooms.ts'
 

@@ -1,18 +1,18 @@
 // A class whose pages call `joinRoom`, with the whole network stack, in simulated time. Only WebRTC and the servers are replaced.
 
 // Rooms load these on demand. A first load takes real time, during which minutes of simulated time would pass.
-import '../../../../src/network/gossip/gossipsub.ts'
-import '../../../../src/network/libp2p/noise-and-yamux.ts'
+import '../../../../src/network/messaging/gossip/gossipsub.ts'
+import '../../../../src/network/transport/libp2p/noise-and-yamux.ts'
 import { onTestFinished, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { type CommonJoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
-import * as tabs from '../../../../src/network/network-adapters/broadcast-channel.ts'
-import * as nostrEvents from '../../../../src/network/nostr/events.ts'
+import { type CommonJoinOptions, joinRoom } from '../../../../src/network/app/join/join-room.ts'
+import * as tabs from '../../../../src/network/discovery/broadcast-channel.ts'
+import * as nostrEvents from '../../../../src/network/discovery/nostr/events.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
-import { FakeSocket } from '../nostr/fake-socket.ts'
+import { FakeSocket } from '../discovery/nostr/fake-socket.ts'
 import { SimulatedClock } from '../simulated-clock.ts'
+import { SimulatedWebRtc } from '../transport/webrtc/simulated-webrtc.ts'
 import { UnconnectedBroadcastChannel } from '../unconnected-broadcast-channel.ts'
-import { SimulatedWebRtc } from '../webrtc/simulated-webrtc.ts'
 import { SimulatedRelay } from './simulated-relay.ts'
 
 /** `relay` is a signaling adapter in memory on which all who are online discover each other. */

@@ -1,9 +1,9 @@
 // A relay in simulated time. Each client has a socket that can be slow, stall, or die silently until it is probed.
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { keepAliveIntervalMs } from '../../../../src/network/network-adapters/relay-liveness.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
+import { keepAliveIntervalMs } from '../../../../src/network/discovery/relay-liveness.ts'
+import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 import { type PathConditions, SimulatedPipe } from '../simulated-pipe.ts'
 
 export interface RelayPath {

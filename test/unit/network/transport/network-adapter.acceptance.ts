@@ -1,9 +1,9 @@
 // Acceptance suite of network adapters, which runs in vitest and in browser pages. The name of each check begins with
-// the guarantee of src/network/network-adapters/network-adapter.ts that it tests.
+// the guarantee of src/network/transport/network-adapter.ts that it tests.
 
 import { assert } from '../../../../src/engine/core/assert.ts'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 
 /** Creates the adapters of one separate room. `dispose` frees what they use. */
 export interface AdapterTestRoom {

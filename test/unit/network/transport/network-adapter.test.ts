@@ -4,17 +4,14 @@
 
 import { describe, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { encodeGreeting, wireVersion } from '../../../../src/network/base/versions/greeting.ts'
 import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { type Invitations, invitationAdapter } from '../../../../src/network/invitations/network-adapter.ts'
-import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/libp2p/node.ts'
-import {
-  broadcastChannelAdapter,
-  pairwiseChannelName,
-} from '../../../../src/network/network-adapters/broadcast-channel.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { encodeGreeting, wireVersion } from '../../../../src/network/versions/greeting.ts'
+import { broadcastChannelAdapter, pairwiseChannelName } from '../../../../src/network/discovery/broadcast-channel.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
+import { type Invitations, invitationAdapter } from '../../../../src/network/discovery/invitations/network-adapter.ts'
+import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
+import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 import { eventually } from '../eventually.ts'
 import { InMemorySignaling } from '../in-memory-signaling.ts'
 import { type AdapterTestRoom, adapterAcceptance } from './network-adapter.acceptance.ts'

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { uint } from '../../../../src/engine/core/schema.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { ReportExchange } from '../../../../src/services/activities/report-exchange.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 

@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import type { OwnerKey } from '../../../../src/network/roster/owner-key.ts'
-import { NotOwnerError } from '../../../../src/network/roster/owner-record.ts'
+import type { OwnerKey } from '../../../../src/network/room/roster/owner-key.ts'
+import { NotOwnerError } from '../../../../src/network/room/roster/owner-record.ts'
 import {
   ClassSession,
   type ClassSessionOptions,
@@ -12,9 +12,9 @@ import {
 } from '../../../../src/services/classroom/class-session.ts'
 import type { Question } from '../../../../src/services/classroom/lesson.ts'
 import { studentNameOf } from '../../../../src/services/classroom/student-names.ts'
+import { SimulatedLinks } from '../../network/connections/sessions/simulated-links.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { key, OwnedRoom, settle } from '../../network/roster/owned-rooms.ts'
-import { SimulatedLinks } from '../../network/sessions/simulated-links.ts'
+import { key, OwnedRoom, settle } from '../../network/room/roster/owned-rooms.ts'
 import { detectionMs } from '../impaired-rooms.ts'
 
 const shown = { type: 'simulated', link: 'v=1&protocol=raft', beside: null, isPlaying: false, isAtEnd: false } as const

@@ -2,8 +2,8 @@
 // makes a large class much cheaper to simulate.
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import type { DialRule, NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
-import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
+import type { RoomNetworkAdapter } from '../../../../src/network/connections/sessions/room-network-adapter.ts'
+import type { DialRule, NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 
 interface Endpoint {
   rule: (peer: PeerId) => DialRule

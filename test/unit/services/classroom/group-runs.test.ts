@@ -14,7 +14,7 @@ import { botActionsOf, ownActionsOf } from '../../../../src/services/classroom/o
 import { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { decodeLines, EventLog } from '../../../../src/services/cluster/recording/event-log.ts'
 import { Recording } from '../../../../src/services/cluster/recording/recording.ts'
-import { key, peersOf } from '../../network/roster/owned-rooms.ts'
+import { key, peersOf } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import { put } from '../cluster/live-raft.ts'
 import { batchTimers } from './batch-timers.ts'

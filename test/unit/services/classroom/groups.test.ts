@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest'
 import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
-import { listedMax } from '../../../../src/network/roster/roster-state.ts'
+import { listedMax } from '../../../../src/network/room/roster/roster-state.ts'
 import { classPermissions } from '../../../../src/services/classroom/class-cluster.ts'
 import { faultsFor } from '../../../../src/services/classroom/group-faults.ts'
 import { splitIntoGroups, withLatecomers } from '../../../../src/services/classroom/groups.ts'

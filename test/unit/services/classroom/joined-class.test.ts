@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { emptyRecords } from '../../../../src/services/classroom/class-records.ts'
 import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { key, OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 
 let place: OwnedRoom

@@ -15,7 +15,7 @@ import { awaitedNodesOf, isBeforeFirstQuestion } from '../../../../src/services/
 import { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { Recording } from '../../../../src/services/cluster/recording/recording.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { key, peersOf } from '../../network/roster/owned-rooms.ts'
+import { key, peersOf } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { type ClassPage, join, measureTraffic, openClass, raft, useClassPages, wait } from './class-pages.ts'
 

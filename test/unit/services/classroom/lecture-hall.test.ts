@@ -4,16 +4,16 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import type { RoomNetworkAdapter } from '../../../../src/network/connections/sessions/room-network-adapter.ts'
+import * as ownerKeys from '../../../../src/network/room/roster/owner-key.ts'
 import {
   adapterMessageBytesMax,
   type NetworkAdapterListener,
-} from '../../../../src/network/network-adapters/network-adapter.ts'
-import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
-import * as ownerKeys from '../../../../src/network/roster/owner-key.ts'
+} from '../../../../src/network/transport/network-adapter.ts'
 import { ClassSession, resendIntervalMs, runPeersMax } from '../../../../src/services/classroom/class-session.ts'
 import type { Question } from '../../../../src/services/classroom/lesson.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { key, OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
 import { SimulatedClock } from '../../network/simulated-clock.ts'
 import { longSimulation } from '../../network/simulated-time.ts'
 

@@ -3,11 +3,14 @@
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../../../src/network/connections/connection-manager.ts'
+import type {
+  RoomAdapterListener,
+  RoomNetworkAdapter,
+} from '../../../../src/network/connections/sessions/room-network-adapter.ts'
 import { neighborsOf } from '../../../../src/network/connections/topology.ts'
-import type { OpenGossipNetwork } from '../../../../src/network/gossip/broadcast.ts'
-import { FailureDetector } from '../../../../src/network/gossip/failure-detector.ts'
-import { adapterMessageBytesMax, type DialRule } from '../../../../src/network/network-adapters/network-adapter.ts'
-import type { RoomAdapterListener, RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
+import type { OpenGossipNetwork } from '../../../../src/network/messaging/gossip/broadcast.ts'
+import { FailureDetector } from '../../../../src/network/messaging/gossip/failure-detector.ts'
+import { adapterMessageBytesMax, type DialRule } from '../../../../src/network/transport/network-adapter.ts'
 
 /** One way, so a round trip takes a little longer than on a poor mobile connection. */
 const latencyMs = 80

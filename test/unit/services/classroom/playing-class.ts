@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import * as ownerKeys from '../../../../src/network/roster/owner-key.ts'
+import * as ownerKeys from '../../../../src/network/room/roster/owner-key.ts'
 import { ActivityDirector } from '../../../../src/services/classroom/activity-director.ts'
 import { type ClassStorage, loadRecords } from '../../../../src/services/classroom/class-records.ts'
 import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
@@ -12,7 +12,7 @@ import { LessonPlayer } from '../../../../src/services/classroom/lesson-player.t
 import { memoryStorage } from '../../../../src/storage/memory.ts'
 import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { key, OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
 import { SimulatedClock } from '../../network/simulated-clock.ts'
 import { stubWebStorage } from '../../storage/test-storage.ts'
 import { OverlayNetwork, openMemberList } from './overlay-network.ts'

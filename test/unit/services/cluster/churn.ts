@@ -7,11 +7,8 @@ import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { uint } from '../../../../src/engine/core/schema.ts'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import type { LiveRun } from '../../../../src/lab/live-run.ts'
-import type {
-  NetworkAdapter,
-  NetworkAdapterListener,
-} from '../../../../src/network/network-adapters/network-adapter.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
+import type { NetworkAdapter, NetworkAdapterListener } from '../../../../src/network/transport/network-adapter.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { createCluster, type joinCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
@@ -21,7 +18,7 @@ import { searchMs } from '../../../../src/services/replicated-state/outage.ts'
 import { ReplicatedStateError } from '../../../../src/services/replicated-state/public-types.ts'
 import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { key, OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
 import { SimulatedClock } from '../../network/simulated-clock.ts'
 import { fillable, memoryDisk } from '../../storage/test-storage.ts'
 import { slowStorage } from '../replicated-state/in-memory-peers.ts'
@@ -51,7 +48,7 @@ const raft = liveRaft(400)
 
 // Every peer checks the same signatures of the owner, and stretches its key after each reload. These functions are pure, so
 // the peers share their results.
-vi.mock(import('../../../../src/network/roster/owner-key.ts'), async importOriginal => {
+vi.mock(import('../../../../src/network/room/roster/owner-key.ts'), async importOriginal => {
   const original = await importOriginal()
   const cached = <F extends (...all: any[]) => unknown>(pure: F): F => {
     const results = new Map<string, unknown>()

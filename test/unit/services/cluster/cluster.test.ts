@@ -3,7 +3,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { answered } from '../../../../src/engine/core/request-outcome.ts'
-import { sleep } from '../../../../src/network/async/sleep.ts'
+import { sleep } from '../../../../src/network/base/async/sleep.ts'
 import { createCluster, joinCluster, joinOrCreateCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { requestTimeoutMs } from '../../../../src/services/cluster/requests.ts'
 import { SavedDisks } from '../../../../src/services/cluster/saved-disks.ts'

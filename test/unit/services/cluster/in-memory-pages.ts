@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { ProtocolSchema } from '../../../../src/engine/core/protocol.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { createCluster, joinCluster } from '../../../../src/services/cluster/open-cluster.ts'

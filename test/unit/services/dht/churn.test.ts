@@ -9,7 +9,7 @@ import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
 // Loading this on first use would take real time, during which the virtual clock runs on.
 import '../../../../src/services/dht/kademlia.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
-import { SimulatedLinks } from '../../network/sessions/simulated-links.ts'
+import { SimulatedLinks } from '../../network/connections/sessions/simulated-links.ts'
 import { longSimulation, advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import { detectionMs, wait } from '../impaired-rooms.ts'
 

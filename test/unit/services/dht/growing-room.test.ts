@@ -4,7 +4,7 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 

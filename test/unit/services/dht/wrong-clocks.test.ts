@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 // Loading this on first use would take real time, during which the virtual clock runs on.
 import '../../../../src/services/dht/kademlia.ts'
 import { DeviceClock } from '../../network/device-clock.ts'

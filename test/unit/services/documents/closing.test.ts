@@ -3,7 +3,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { applyUpdate, Doc } from 'yjs'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { sleep } from '../../../../src/network/async/sleep.ts'
+import { sleep } from '../../../../src/network/base/async/sleep.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import { DocumentKeeper } from '../../../../src/services/documents/document-keeper.ts'
 import { drainTimeoutMs } from '../../../../src/services/documents/limits.ts'

@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { applyUpdate, Doc } from 'yjs'
-import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
+import type { RoomNetworkAdapter } from '../../../../src/network/connections/sessions/room-network-adapter.ts'
 import { DocumentKeeper, idleDocumentTimeoutMs } from '../../../../src/services/documents/document-keeper.ts'
 import { openDocumentsPerPeerMax } from '../../../../src/services/documents/limits.ts'
 import { documentMuxOf } from '../../../../src/services/documents/network/document-mux.ts'

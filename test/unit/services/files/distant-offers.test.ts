@@ -3,8 +3,8 @@
 // @module-tag ci
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { generateKeyPair } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { viaOtherPeers } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { generateKeyPair } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { viaOtherPeers } from '../../../../src/network/transport/network-adapter.ts'
 import { enter, enterWithKey, leaveLargeRooms, PartialMeshNetwork } from '../../network/room/large-in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../../network/simulated-time.ts'
 import { testFile, watchFiles } from './file-fixtures.ts'

@@ -5,7 +5,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import type { RoomFile } from '../../../../src/services/files/room-files.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { testFile } from './file-fixtures.ts'

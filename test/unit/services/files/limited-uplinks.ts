@@ -5,8 +5,8 @@ import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import {
   bufferedBytesHighWaterMark,
   bufferedBytesLowWaterMark,
-} from '../../../../src/network/message-ports/message-port.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+} from '../../../../src/network/transport/message-ports/message-port.ts'
+import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
 
 /** Reading and hashing take no virtual time, however long they take on this machine. */
 let unfinishedCount = 0

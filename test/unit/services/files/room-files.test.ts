@@ -4,7 +4,7 @@
 
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { fileOf } from '../../../../src/protocols/files/hash-tree.ts'
 import { sanitizeFileName } from '../../../../src/services/files/file-name.ts'
 import { FileStore, type StoredFile } from '../../../../src/services/files/file-store.ts'

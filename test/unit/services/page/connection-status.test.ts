@@ -6,7 +6,7 @@ import type { Room } from '../../../../src/network/room/room.ts'
 import { failureLifetimeMs } from '../../../../src/services/page/connection-failures.ts'
 import { ConnectionStatus } from '../../../../src/services/page/connection-status.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { key, OwnedRoom, settle } from '../../network/roster/owned-rooms.ts'
+import { key, OwnedRoom, settle } from '../../network/room/roster/owned-rooms.ts'
 
 test('reports that a failure has expired, even though no event signals it', () => {
   vi.useFakeTimers()

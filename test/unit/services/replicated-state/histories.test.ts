@@ -4,7 +4,7 @@
 
 import { describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { wireVersion } from '../../../../src/network/versions/greeting.ts'
+import { wireVersion } from '../../../../src/network/base/versions/greeting.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import {
   copyOf,

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import { createState, joinState } from '../../../../src/services/replicated-state/open-state.ts'
 import type {

@@ -4,10 +4,7 @@
 
 import { describe, expect, expectTypeOf, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import {
-  keepAliveIntervalMs,
-  unansweredKeepAlivesMax,
-} from '../../../../src/network/network-adapters/relay-liveness.ts'
+import { keepAliveIntervalMs, unansweredKeepAlivesMax } from '../../../../src/network/discovery/relay-liveness.ts'
 import { jsonBytesMax } from '../../../../src/services/replicated-state/machine.ts'
 import type { Member } from '../../../../src/services/replicated-state/members.ts'
 import { Outage } from '../../../../src/services/replicated-state/outage.ts'

@@ -14,7 +14,7 @@ import {
 import { createState, joinState } from '../../../../src/services/replicated-state/open-state.ts'
 import type { CommandContext } from '../../../../src/services/replicated-state/public-types.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
-import { OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import { append, failureOf, until } from './in-memory-peers.ts'
 

@@ -3,7 +3,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { uintMax } from '../../../../src/engine/core/schema.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { SavedDisks } from '../../../../src/services/cluster/saved-disks.ts'
 import { voteChannelName } from '../../../../src/services/voting/messages.ts'
 import { SavedVote } from '../../../../src/services/voting/saved-vote.ts'

@@ -4,7 +4,7 @@
 
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import type { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import type { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { BallotBox, emptyBallotBox, VoterCommands } from '../../../../src/services/voting/ballot-box.ts'
 import { acceptElection, createVoter, type Election } from '../../../../src/services/voting/election.ts'
 import { createJoinRequest } from '../../../../src/services/voting/latecomers.ts'

@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest'
 import { peerId, peerIdBytesMax } from '../../../../src/engine/core/ids.ts'
-import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
+import { encodeWithSchema } from '../../../../src/network/base/encoding/schema-codec.ts'
 import { channelPayloadBytesMax } from '../../../../src/network/messaging/messages.ts'
-import { recordBytesMax } from '../../../../src/network/records/store.ts'
+import { recordBytesMax } from '../../../../src/network/room/records/store.ts'
 import { pendingRequestsMax, replicasMax } from '../../../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
 import { createVoter, questionBytesMax, votersMax } from '../../../../src/services/voting/election.ts'
 import { committeeMax, optionBytesMax, optionsMax } from '../../../../src/services/voting/limits.ts'

@@ -2,7 +2,7 @@
 
 import { expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { sleep } from '../../../../src/network/async/sleep.ts'
+import { sleep } from '../../../../src/network/base/async/sleep.ts'
 import { SavedDisks } from '../../../../src/services/cluster/saved-disks.ts'
 import { SavedVote } from '../../../../src/services/voting/saved-vote.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'

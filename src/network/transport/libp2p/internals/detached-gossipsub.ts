@@ -6,7 +6,7 @@ import type { Connection, PeerId as Libp2pPeerId, PrivateKey, Startable, Topolog
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import type { PeerId } from '../../../engine/core/ids.ts'
+import type { PeerId } from '../../../../engine/core/ids.ts'
 import { noopLogger } from '../noop-logger.ts'
 
 /** The members of gossipsub's class that its exported interface leaves out. */

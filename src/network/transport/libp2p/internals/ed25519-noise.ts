@@ -4,8 +4,8 @@
 
 import { noise } from '@libp2p/noise'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
-import { toHex } from '../../../engine/core/bytes.ts'
+import { MalformedError } from '../../../../engine/core/byte-reader-writer.ts'
+import { toHex } from '../../../../engine/core/bytes.ts'
 
 /** A private interface of the library, which offers no hook between decrypting a handshake and parsing it. */
 interface NoiseCipher {

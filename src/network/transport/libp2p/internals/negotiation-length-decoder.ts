@@ -1,7 +1,7 @@
 // Decodes the length prefixes of multistream-select. The library's decoder accepts any number of them, of any length.
 
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { MalformedError } from '../../../../engine/core/byte-reader-writer.ts'
 
 /** All our protocol names are short enough for a one-byte prefix. */
 const lengthMax = 127

@@ -3,7 +3,7 @@
 
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { MalformedError } from '../../../../engine/core/byte-reader-writer.ts'
 
 /** An honest peer sends a message in at most three parts. */
 export const partsPerMessageMax = 64

@@ -1,8 +1,8 @@
 // A timeout for connection upgrades. It also closes the connection, which libp2p leaves open when an upgrade fails.
 
 import type { MultiaddrConnection } from '@libp2p/interface'
-import { raceWithSignal } from '../../async/deadline.ts'
-import type { HandshakeSignal } from '../../async/handshake-deadline.ts'
+import { raceWithSignal } from '../../../base/async/deadline.ts'
+import type { HandshakeSignal } from '../../../base/async/handshake-deadline.ts'
 import { PortMultiaddrConnection } from '../port-multiaddr-connection.ts'
 import { negotiationLengthDecoder } from './negotiation-length-decoder.ts'
 

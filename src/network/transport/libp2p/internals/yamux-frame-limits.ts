@@ -2,8 +2,8 @@
 // open streams but not how many were ever opened.
 
 import { Uint8ArrayList } from 'uint8arraylist'
-import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
-import { TokenBucket } from '../../limits/rate-limiter.ts'
+import { MalformedError } from '../../../../engine/core/byte-reader-writer.ts'
+import { TokenBucket } from '../../../base/limits/rate-limiter.ts'
 
 /** The flow control window of each stream. Larger frames are invalid. */
 export const streamWindowBytes = 262_144

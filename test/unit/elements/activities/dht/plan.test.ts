@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { chooseKey, chooseReader, peersForTwoHops } from '../../../../../src/elements/activities/dht/plan.ts'
 import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import { DhtModel } from '../../../../../src/services/activities/dht/dht-model.ts'
 import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'
 import { advanceTimeUntilSettled as settled } from '../../../network/simulated-time.ts'

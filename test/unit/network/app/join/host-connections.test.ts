@@ -4,18 +4,18 @@
 // @module-tag full
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'
-import { ConnectionManager } from '../../../../src/network/connections/connection-manager.ts'
-import { MessageForwarder } from '../../../../src/network/network-adapters/message-forwarder.ts'
-import { stayConnectedWithHosts } from '../../../../src/network/nostr/host-connections.ts'
-import { hostsAmong, lingerMs } from '../../../../src/network/nostr/rendezvous-hosts.ts'
-import { longSimulation } from '../simulated-time.ts'
+import { memberIds, type PeerId } from '../../../../../src/engine/core/ids.ts'
+import { stayConnectedWithHosts } from '../../../../../src/network/app/join/host-connections.ts'
+import { ConnectionManager } from '../../../../../src/network/connections/connection-manager.ts'
+import { MessageForwarder } from '../../../../../src/network/discovery/message-forwarder.ts'
+import { hostsAmong, lingerMs } from '../../../../../src/network/discovery/nostr/rendezvous-hosts.ts'
+import { longSimulation } from '../../simulated-time.ts'
 
 const members = new Map<PeerId, Member>()
 let dialCount = 0
 
-vi.mock('../../../../src/network/libp2p/dialer-transport.ts', () => ({ isPeerAddress: () => true }))
-vi.mock('../../../../src/network/connections/peer-connector.ts', () => ({
+vi.mock('../../../../../src/network/transport/libp2p/dialer-transport.ts', () => ({ isPeerAddress: () => true }))
+vi.mock('../../../../../src/network/connections/peer-connector.ts', () => ({
   peerStreamProtocol: '',
   get PeerConnector() {
     return Connector

@@ -4,14 +4,14 @@
 
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
-import { encodeInvitation } from '../../../src/network/invitations/text-format.ts'
-import { type JoinOptions, joinRoom } from '../../../src/network/join-room.ts'
-import { withResolvers } from '../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
-import type { Room } from '../../../src/network/room/room.ts'
-import { memoryStorage } from '../../../src/storage/memory.ts'
-import { eventually } from './eventually.ts'
-import { InMemorySignaling } from './in-memory-signaling.ts'
+import { type JoinOptions, joinRoom } from '../../../../../src/network/app/join/join-room.ts'
+import { generateKeyPair } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { encodeInvitation } from '../../../../../src/network/discovery/invitations/text-format.ts'
+import type { Room } from '../../../../../src/network/room/room.ts'
+import { withResolvers } from '../../../../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
+import { memoryStorage } from '../../../../../src/storage/memory.ts'
+import { eventually } from '../../eventually.ts'
+import { InMemorySignaling } from '../../in-memory-signaling.ts'
 
 const rooms: Room[] = []
 afterEach(async () => void (await Promise.all(rooms.splice(0).map(room => room.leave()))))

@@ -3,8 +3,8 @@
 // @module-tag ci
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { deriveRoomKeys } from '../../../../src/network/room/keys.ts'
-import { siteOfPage } from '../../../../src/network/room/site.ts'
+import { deriveRoomKeys } from '../../../../../src/network/app/join/keys.ts'
+import { siteOfPage } from '../../../../../src/network/discovery/site.ts'
 
 const site = 'https://school.example/course/'
 

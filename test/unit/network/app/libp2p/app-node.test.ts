@@ -8,14 +8,14 @@ import type { Stream } from '@libp2p/interface'
 import { peerIdFromString } from '@libp2p/peer-id'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { utf8Encode } from '../../../../src/engine/core/bytes.ts'
-import { libp2pNode } from '../../../../src/network/libp2p/app-node.ts'
-import { fullMeshNeighborsMax, viaOtherPeers } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { joinRoom } from '../../../../src/services/join-room.ts'
-import { startTestRelay } from '../../server/relay-client.ts'
-import { eventually } from '../eventually.ts'
-import { muteBroadcastChannels } from '../mute-broadcast-channel.ts'
-import { enterWithKey, type Guest, leaveLargeRooms, PartialMeshNetwork } from '../room/large-in-memory-rooms.ts'
+import { utf8Encode } from '../../../../../src/engine/core/bytes.ts'
+import { libp2pNode } from '../../../../../src/network/app/libp2p/app-node.ts'
+import { fullMeshNeighborsMax, viaOtherPeers } from '../../../../../src/network/transport/network-adapter.ts'
+import { joinRoom } from '../../../../../src/services/join-room.ts'
+import { startTestRelay } from '../../../server/relay-client.ts'
+import { eventually } from '../../eventually.ts'
+import { muteBroadcastChannels } from '../../mute-broadcast-channel.ts'
+import { enterWithKey, type Guest, leaveLargeRooms, PartialMeshNetwork } from '../../room/large-in-memory-rooms.ts'
 import {
   collectMessages,
   echoProtocol,
@@ -24,7 +24,7 @@ import {
   joinWithLibp2p,
   loopback,
   startStockNode,
-} from './stock-nodes.ts'
+} from '../../transport/libp2p/stock-nodes.ts'
 
 muteBroadcastChannels()
 

@@ -5,7 +5,7 @@ import {
   HandshakeAttempts,
   HandshakeDeadline,
   handshakeMsMax,
-} from '../../../../src/network/async/handshake-deadline.ts'
+} from '../../../../../src/network/base/async/handshake-deadline.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

@@ -1,7 +1,7 @@
 // Semaphore: limit, order, and changes of the limit.
 
 import { describe, expect, it } from 'vitest'
-import { Semaphore } from '../../../../src/network/async/semaphore.ts'
+import { Semaphore } from '../../../../../src/network/base/async/semaphore.ts'
 
 describe('a semaphore', () => {
   it('grants released permits in the order of the requests', async () => {

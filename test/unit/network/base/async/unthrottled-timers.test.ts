@@ -1,7 +1,7 @@
 // Unthrottled timers with a worker, with a worker that cannot be loaded, and without a page.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { TimerFired, TimerWorkerRequest } from '../../../../src/network/async/unthrottled-timers.ts'
+import type { TimerFired, TimerWorkerRequest } from '../../../../../src/network/base/async/unthrottled-timers.ts'
 
 /** Fires when the test says so. */
 class FakeWorker {
@@ -27,7 +27,7 @@ class FakeWorker {
 /** Imports the module anew, as in a page that has just loaded. */
 const freshClock = async () => {
   vi.resetModules()
-  return await import('../../../../src/network/async/unthrottled-timers.ts')
+  return await import('../../../../../src/network/base/async/unthrottled-timers.ts')
 }
 
 beforeEach(() => {

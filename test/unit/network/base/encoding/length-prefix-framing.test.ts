@@ -1,10 +1,13 @@
 // Length-prefix framing over a stream that is split at arbitrary positions.
 
 import { expect, it } from 'vitest'
-import { concatBytes } from '../../../../src/engine/core/bytes.ts'
-import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { LengthPrefixDecoder, withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
-import { usedHeapBytes } from '../../../support/collect-garbage.ts'
+import { concatBytes } from '../../../../../src/engine/core/bytes.ts'
+import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
+import {
+  LengthPrefixDecoder,
+  withLengthPrefix,
+} from '../../../../../src/network/base/encoding/length-prefix-framing.ts'
+import { usedHeapBytes } from '../../../../support/collect-garbage.ts'
 
 it('messages are restored wherever the stream is split', () => {
   const random = new SeededRandom(5)

@@ -5,16 +5,16 @@
 // @module-tag ci
 
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
+import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
 import {
   distinctKeysMax,
   nativeStringsMax,
   parseUntrustedJson,
-} from '../../../../src/network/encoding/untrusted-json.ts'
-import { json } from '../../../../src/network/encoding/value-schemas.ts'
-import { retainedBytesOf } from '../../../support/collect-garbage.ts'
-import { repetitions } from '../../../support/tiers.ts'
+} from '../../../../../src/network/base/encoding/untrusted-json.ts'
+import { json } from '../../../../../src/network/base/encoding/value-schemas.ts'
+import { retainedBytesOf } from '../../../../support/collect-garbage.ts'
+import { repetitions } from '../../../../support/tiers.ts'
 
 /** Makes it a text that is parsed token by token. */
 const withManyStrings = (text: string) => `[${'"",'.repeat(nativeStringsMax + 1)}${text}]`

@@ -3,14 +3,14 @@
 import * as v from 'valibot'
 import { afterEach, describe, expect, expectTypeOf, it, onTestFinished, vi } from 'vitest'
 import { z } from 'zod'
-import { MalformedError } from '../../../../src/engine/core/byte-reader-writer.ts'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { text } from '../../../../src/engine/core/schema.ts'
-import type { Validator } from '../../../../src/network/encoding/validator.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import { joinRoom } from '../../../../src/services/join-room.ts'
-import { eventually } from '../eventually.ts'
-import { join, joinPair, leaveRooms } from '../room/in-memory-rooms.ts'
+import { MalformedError } from '../../../../../src/engine/core/byte-reader-writer.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { text } from '../../../../../src/engine/core/schema.ts'
+import type { Validator } from '../../../../../src/network/base/encoding/validator.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { joinRoom } from '../../../../../src/services/join-room.ts'
+import { eventually } from '../../eventually.ts'
+import { join, joinPair, leaveRooms } from '../../room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
 

@@ -3,15 +3,15 @@
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
 import {
   generateKeyPair,
   isSignedBy,
   keyPairFromSeed,
   newSeed,
   peerIdOfKey,
-} from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { sharedSecretWith } from '../../../../src/network/identity/shared-secret.ts'
+} from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { sharedSecretWith } from '../../../../../src/network/base/identity/shared-secret.ts'
 
 it('a seed gives the same peer id with Web Crypto and without', async () => {
   const seed = newSeed()

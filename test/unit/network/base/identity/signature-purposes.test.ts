@@ -1,15 +1,15 @@
 // One key signs several kinds of statements. Each begins with its purpose, so that none can be taken for another.
 
 import { expect, it, vi } from 'vitest'
-import { ByteReader } from '../../../../src/engine/core/byte-reader-writer.ts'
-import { text } from '../../../../src/engine/core/schema.ts'
-import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { generateKeyPair, isSignedBy, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { encodeInvitation } from '../../../../src/network/invitations/text-format.ts'
-import { signPage } from '../../../../src/network/nostr/page-signature.ts'
-import { RecordStore } from '../../../../src/network/records/store.ts'
-import { sessionDescription } from '../../../../src/network/webrtc/compact-sdp.ts'
-import { encodeSignedStatement } from '../../../../src/network/webrtc/description-signature.ts'
+import { ByteReader } from '../../../../../src/engine/core/byte-reader-writer.ts'
+import { text } from '../../../../../src/engine/core/schema.ts'
+import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
+import { generateKeyPair, isSignedBy, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { encodeInvitation } from '../../../../../src/network/discovery/invitations/text-format.ts'
+import { signPage } from '../../../../../src/network/discovery/nostr/page-signature.ts'
+import { RecordStore } from '../../../../../src/network/room/records/store.ts'
+import { sessionDescription } from '../../../../../src/network/transport/webrtc/compact-sdp.ts'
+import { encodeSignedStatement } from '../../../../../src/network/transport/webrtc/description-signature.ts'
 
 it('the signed bytes begin with their purpose', async () => {
   const key = await generateKeyPair()

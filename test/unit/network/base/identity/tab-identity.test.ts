@@ -8,14 +8,14 @@ import {
   broadcastChannelLocks,
   holderReplyTimeoutMs,
   lockReplyTimeoutMs,
-} from '../../../../src/network/identity/cross-tab-lock.ts'
-import { peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { claimIdentity, type TabStorage } from '../../../../src/network/identity/tab-identity.ts'
-import { browserStorage } from '../../../../src/storage/indexeddb.ts'
-import { memoryStorage } from '../../../../src/storage/memory.ts'
-import { StorageError, type StorageErrorCode } from '../../../../src/storage/storage.ts'
-import { beforeWrites } from '../../storage/test-storage.ts'
-import { UnconnectedBroadcastChannel } from '../unconnected-broadcast-channel.ts'
+} from '../../../../../src/network/base/identity/cross-tab-lock.ts'
+import { peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { claimIdentity, type TabStorage } from '../../../../../src/network/base/identity/tab-identity.ts'
+import { browserStorage } from '../../../../../src/storage/indexeddb.ts'
+import { memoryStorage } from '../../../../../src/storage/memory.ts'
+import { StorageError, type StorageErrorCode } from '../../../../../src/storage/storage.ts'
+import { beforeWrites } from '../../../storage/test-storage.ts'
+import { UnconnectedBroadcastChannel } from '../../unconnected-broadcast-channel.ts'
 
 const newTab = (copied: Record<string, string> = {}): TabStorage & { kept: Record<string, string> } => {
   const kept = { ...copied }

@@ -1,8 +1,8 @@
 // Rate limits of many senders, with time as an input.
 
 import { expect, it } from 'vitest'
-import { limitedSendersMax, RateLimiter } from '../../../../src/network/limits/rate-limiter.ts'
-import { collectGarbage } from '../../../support/collect-garbage.ts'
+import { limitedSendersMax, RateLimiter } from '../../../../../src/network/base/limits/rate-limiter.ts'
+import { collectGarbage } from '../../../../support/collect-garbage.ts'
 
 it('each sender has its own bucket, which refills over time', () => {
   const limiter = new RateLimiter<string>({ perSecond: 10, capacity: 2 })

@@ -2,18 +2,18 @@
 // that fails them looks dead to every earlier one.
 
 import { expect, it, onTestFinished } from 'vitest'
-import { concatBytes, fromHex, toHex } from '../../../../src/engine/core/bytes.ts'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
-import { roomNameInInvitation } from '../../../../src/network/invitations/text-format.ts'
-import { joinRoom } from '../../../../src/network/join-room.ts'
-import { lazyNoiseAndYamux } from '../../../../src/network/libp2p/lazy-noise-and-yamux.ts'
-import { relayProtocol, urlOfRoom } from '../../../../src/network/network-adapters/relay-protocol.ts'
-import { EnvelopeCodec } from '../../../../src/network/nostr/envelope.ts'
-import { signalingKind, topicTag } from '../../../../src/network/nostr/events.ts'
-import { deriveRoomKeys } from '../../../../src/network/room/keys.ts'
-import { decodeGreeting, encodeGreeting } from '../../../../src/network/versions/greeting.ts'
-import { eventually } from '../eventually.ts'
+import { concatBytes, fromHex, toHex } from '../../../../../src/engine/core/bytes.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { joinRoom } from '../../../../../src/network/app/join/join-room.ts'
+import { deriveRoomKeys } from '../../../../../src/network/app/join/keys.ts'
+import { withLengthPrefix } from '../../../../../src/network/base/encoding/length-prefix-framing.ts'
+import { decodeGreeting, encodeGreeting } from '../../../../../src/network/base/versions/greeting.ts'
+import { roomNameInInvitation } from '../../../../../src/network/discovery/invitations/text-format.ts'
+import { EnvelopeCodec } from '../../../../../src/network/discovery/nostr/envelope.ts'
+import { signalingKind, topicTag } from '../../../../../src/network/discovery/nostr/events.ts'
+import { relayProtocol, urlOfRoom } from '../../../../../src/network/discovery/relay-protocol.ts'
+import { lazyNoiseAndYamux } from '../../../../../src/network/transport/libp2p/lazy-noise-and-yamux.ts'
+import { eventually } from '../../eventually.ts'
 
 const [from, version] = [peerId('ann'), 0xf1020304]
 const golden = {

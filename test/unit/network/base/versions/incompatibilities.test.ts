@@ -1,25 +1,25 @@
 // Peers of different wire versions report each other, in memory, among tabs and on Nostr.
 
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { joinRoom } from '../../../../src/network/join-room.ts'
+import { memberIds, type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { joinRoom } from '../../../../../src/network/app/join/join-room.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { encodeGreeting, wireVersion } from '../../../../../src/network/base/versions/greeting.ts'
+import { VersionTracker } from '../../../../../src/network/base/versions/version-tracker.ts'
 import {
   broadcastChannelAdapter,
   discoveryIntervalMs,
   discoveryJitterMs,
   unansweredRoundsMax,
-} from '../../../../src/network/network-adapters/broadcast-channel.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import { adapterPeersMax } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { peerExpiryMs } from '../../../../src/network/nostr/announcement-times.ts'
-import { IncompatiblePages } from '../../../../src/network/nostr/incompatible-pages.ts'
-import { nostrAdapter } from '../../../../src/network/nostr/network-adapter.ts'
-import { encodeGreeting, wireVersion } from '../../../../src/network/versions/greeting.ts'
-import { VersionTracker } from '../../../../src/network/versions/version-tracker.ts'
-import { eventually } from '../eventually.ts'
-import { FakeSocket } from '../nostr/fake-socket.ts'
-import { join, leaveRooms } from '../room/in-memory-rooms.ts'
+} from '../../../../../src/network/discovery/broadcast-channel.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { peerExpiryMs } from '../../../../../src/network/discovery/nostr/announcement-times.ts'
+import { IncompatiblePages } from '../../../../../src/network/discovery/nostr/incompatible-pages.ts'
+import { nostrAdapter } from '../../../../../src/network/discovery/nostr/network-adapter.ts'
+import { adapterPeersMax } from '../../../../../src/network/transport/network-adapter.ts'
+import { FakeSocket } from '../../discovery/nostr/fake-socket.ts'
+import { eventually } from '../../eventually.ts'
+import { join, leaveRooms } from '../../room/in-memory-rooms.ts'
 
 const nextVersion = wireVersion + 1
 const newer = (id: string) => ({ kind: 'peer', id, mustUpdate: 'self', version: nextVersion })

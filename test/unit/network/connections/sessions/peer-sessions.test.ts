@@ -1,15 +1,15 @@
 // The delivery guarantee and failure detection of peer sessions, as rooms see them, over links that stall and break.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { toError } from '../../../../src/engine/core/to-error.ts'
-import { unsentBytesMax } from '../../../../src/network/limits/unsent-bytes.ts'
-import { Room } from '../../../../src/network/room/room.ts'
-import { ownerKey } from '../../../../src/network/roster/owner-key.ts'
-import { parseOwner } from '../../../../src/network/roster/ownership.ts'
-import { encodeFrame } from '../../../../src/network/sessions/frames.ts'
-import { lingerTimeoutMs, peerSessions } from '../../../../src/network/sessions/peer-sessions.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled } from '../simulated-time.ts'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { toError } from '../../../../../src/engine/core/to-error.ts'
+import { parseOwner } from '../../../../../src/network/app/join/ownership.ts'
+import { unsentBytesMax } from '../../../../../src/network/base/limits/unsent-bytes.ts'
+import { encodeFrame } from '../../../../../src/network/connections/sessions/frames.ts'
+import { lingerTimeoutMs, peerSessions } from '../../../../../src/network/connections/sessions/peer-sessions.ts'
+import { Room } from '../../../../../src/network/room/room.ts'
+import { ownerKey } from '../../../../../src/network/room/roster/owner-key.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../../simulated-time.ts'
 import { SimulatedLinks } from './simulated-links.ts'
 
 const [ann, bob, cal] = [peerId('ann'), peerId('bob'), peerId('cal')] as const

@@ -1,14 +1,14 @@
 // A full mesh of in-memory links under real peer sessions, for tests with fake timers. Links can be slow, stall or break.
 
-import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { adapterMessageBytesMax } from '../../../../src/network/network-adapters/network-adapter.ts'
+import type { PeerId } from '../../../../../src/engine/core/ids.ts'
 import {
   type LinkAdapter,
   type LinkListener,
   type PeerSessionAdapter,
   peerSessions,
-} from '../../../../src/network/sessions/peer-sessions.ts'
-import { SimulatedPipe } from '../simulated-pipe.ts'
+} from '../../../../../src/network/connections/sessions/peer-sessions.ts'
+import { adapterMessageBytesMax } from '../../../../../src/network/transport/network-adapter.ts'
+import { SimulatedPipe } from '../../simulated-pipe.ts'
 
 export class SimulatedLinks {
   /** The one-way delay of the next message. Messages never overtake each other. */

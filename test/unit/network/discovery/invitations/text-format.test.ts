@@ -2,15 +2,19 @@
 
 import type { PrivateKey } from '@libp2p/interface'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { keyPairFromSeed, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { formatCandidate, parseCandidates } from '../../../../src/network/invitations/ice-candidate-format.ts'
-import { InvitationError } from '../../../../src/network/invitations/invitation-error.ts'
+import { keyPairFromSeed, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { wireVersion } from '../../../../../src/network/base/versions/greeting.ts'
+import {
+  formatCandidate,
+  parseCandidates,
+} from '../../../../../src/network/discovery/invitations/ice-candidate-format.ts'
+import { InvitationError } from '../../../../../src/network/discovery/invitations/invitation-error.ts'
 import {
   invitationLifetimeS,
   invitedConnectTimeoutMs,
   pendingInvitationsMax,
-} from '../../../../src/network/invitations/invited-connections.ts'
-import { invitationAdapter } from '../../../../src/network/invitations/network-adapter.ts'
+} from '../../../../../src/network/discovery/invitations/invited-connections.ts'
+import { invitationAdapter } from '../../../../../src/network/discovery/invitations/network-adapter.ts'
 import {
   clockSkewSMax,
   decodeInvitationOrAnswer,
@@ -20,10 +24,9 @@ import {
   invitationCandidatesMax,
   invitationTextLengthMax,
   roomNameInInvitation,
-} from '../../../../src/network/invitations/text-format.ts'
-import { wireVersion } from '../../../../src/network/versions/greeting.ts'
-import { eventually } from '../eventually.ts'
-import { InMemorySignaling, signalOf } from '../in-memory-signaling.ts'
+} from '../../../../../src/network/discovery/invitations/text-format.ts'
+import { eventually } from '../../eventually.ts'
+import { InMemorySignaling, signalOf } from '../../in-memory-signaling.ts'
 
 const keyOf = (seed: number): Promise<PrivateKey> => keyPairFromSeed(new Uint8Array(32).fill(seed))
 

@@ -1,6 +1,6 @@
 // WebSocket without a network, whose events a test triggers.
 
-import type { WebSocketLike } from '../../../../src/network/message-ports/web-socket.ts'
+import type { WebSocketLike } from '../../../../../src/network/transport/message-ports/web-socket.ts'
 
 export class FakeSocket implements WebSocketLike {
   binaryType = 'arraybuffer'

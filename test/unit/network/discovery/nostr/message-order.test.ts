@@ -5,7 +5,7 @@ import {
   MessageOrder,
   missingMessageTimeoutMs,
   waitingMessagesMax,
-} from '../../../../src/network/nostr/message-order.ts'
+} from '../../../../../src/network/discovery/nostr/message-order.ts'
 
 it.each([
   { kind: 'repeated', numbers: [1, 1, 1, 1], expected: [1] },

@@ -6,21 +6,21 @@
 import { once } from 'node:events'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import type { WebSocketLike } from '../../../../src/network/message-ports/web-socket.ts'
-import { EnvelopeCodec } from '../../../../src/network/nostr/envelope.ts'
-import { EventAuthor, type NostrEvent } from '../../../../src/network/nostr/events.ts'
+import type { PeerId } from '../../../../../src/engine/core/ids.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { EnvelopeCodec } from '../../../../../src/network/discovery/nostr/envelope.ts'
+import { EventAuthor, type NostrEvent } from '../../../../../src/network/discovery/nostr/events.ts'
 import {
   type NostrAdapter,
   type NostrAdapterOptions,
   nostrAdapter,
-} from '../../../../src/network/nostr/network-adapter.ts'
-import { publicNostrRelays, rankRelays } from '../../../../src/network/nostr/public-relays.ts'
-import { connectedRelaysMax } from '../../../../src/network/nostr/relay-pool.ts'
-import { hostsMax, hostTimeoutMs } from '../../../../src/network/nostr/rendezvous-hosts.ts'
-import { eventually } from '../eventually.ts'
-import { adapterAcceptance } from '../network-adapters/network-adapter.acceptance.ts'
+} from '../../../../../src/network/discovery/nostr/network-adapter.ts'
+import { publicNostrRelays, rankRelays } from '../../../../../src/network/discovery/nostr/public-relays.ts'
+import { connectedRelaysMax } from '../../../../../src/network/discovery/nostr/relay-pool.ts'
+import { hostsMax, hostTimeoutMs } from '../../../../../src/network/discovery/nostr/rendezvous-hosts.ts'
+import type { WebSocketLike } from '../../../../../src/network/transport/message-ports/web-socket.ts'
+import { eventually } from '../../eventually.ts'
+import { adapterAcceptance } from '../../transport/network-adapter.acceptance.ts'
 import { type NostrRelayFaults, startNostrRelay, type TestNostrRelay } from './nostr-relay.ts'
 
 const undo: (() => unknown)[] = []

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import type { AddressInfo } from 'node:net'
 import { schnorr } from '@noble/curves/secp256k1.js'
 import { type WebSocket, WebSocketServer } from 'ws'
-import type { NostrEvent } from '../../../../src/network/nostr/events.ts'
+import type { NostrEvent } from '../../../../../src/network/discovery/nostr/events.ts'
 
 export interface NostrRelayFaults {
   /** Answers every event with this reason, such as `blocked: ...`, and forwards none. */

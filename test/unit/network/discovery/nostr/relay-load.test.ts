@@ -1,11 +1,11 @@
 // Load on Nostr relays: how often a page announces itself, and how large its events are.
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { EnvelopeCodec, signalingMessageBytesMax } from '../../../../src/network/nostr/envelope.ts'
-import { nostrAdapter } from '../../../../src/network/nostr/network-adapter.ts'
-import { signatureBytes } from '../../../../src/network/nostr/page-signature.ts'
-import { batchDelayMs, type MessageBatch, RemotePage } from '../../../../src/network/nostr/remote-page.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { EnvelopeCodec, signalingMessageBytesMax } from '../../../../../src/network/discovery/nostr/envelope.ts'
+import { nostrAdapter } from '../../../../../src/network/discovery/nostr/network-adapter.ts'
+import { signatureBytes } from '../../../../../src/network/discovery/nostr/page-signature.ts'
+import { batchDelayMs, type MessageBatch, RemotePage } from '../../../../../src/network/discovery/nostr/remote-page.ts'
 import { FakeSocket } from './fake-socket.ts'
 
 beforeEach(() => void vi.useFakeTimers())

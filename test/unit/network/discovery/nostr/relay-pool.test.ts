@@ -1,9 +1,14 @@
 // Relay pool: which relays count as failed, and when they are replaced and tried again.
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { rankRelays } from '../../../../src/network/nostr/public-relays.ts'
-import { stableMs } from '../../../../src/network/nostr/relay-connection.ts'
-import { connectedRelaysMax, RelayPool, reconnectDelayMs, retiredMs } from '../../../../src/network/nostr/relay-pool.ts'
+import { rankRelays } from '../../../../../src/network/discovery/nostr/public-relays.ts'
+import { stableMs } from '../../../../../src/network/discovery/nostr/relay-connection.ts'
+import {
+  connectedRelaysMax,
+  RelayPool,
+  reconnectDelayMs,
+  retiredMs,
+} from '../../../../../src/network/discovery/nostr/relay-pool.ts'
 import { FakeSocket } from './fake-socket.ts'
 
 beforeEach(() => void vi.useFakeTimers())

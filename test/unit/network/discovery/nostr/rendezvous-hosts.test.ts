@@ -3,12 +3,12 @@
 // @module-tag ci
 
 import { afterEach, beforeEach, expect, it, type Mock, onTestFinished, vi } from 'vitest'
-import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { peerExpiryMs } from '../../../../src/network/nostr/announcement-times.ts'
-import { EnvelopeCodec } from '../../../../src/network/nostr/envelope.ts'
-import { type NostrAdapter, nostrAdapter } from '../../../../src/network/nostr/network-adapter.ts'
-import { hostsMax, lingerMs } from '../../../../src/network/nostr/rendezvous-hosts.ts'
+import { memberIds, type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { peerExpiryMs } from '../../../../../src/network/discovery/nostr/announcement-times.ts'
+import { EnvelopeCodec } from '../../../../../src/network/discovery/nostr/envelope.ts'
+import { type NostrAdapter, nostrAdapter } from '../../../../../src/network/discovery/nostr/network-adapter.ts'
+import { hostsMax, lingerMs } from '../../../../../src/network/discovery/nostr/rendezvous-hosts.ts'
 import { FakeSocket } from './fake-socket.ts'
 
 interface Member {

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { serverClockOffsetMs } from '../../../../src/network/nostr/server-clock.ts'
+import { serverClockOffsetMs } from '../../../../../src/network/discovery/nostr/server-clock.ts'
 
 const hourMs = 3_600_000
 

@@ -2,7 +2,7 @@
 // hash SHA-512".
 
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex, utf8Encode } from '../../../../src/engine/core/bytes.ts'
+import { fromHex, toHex, utf8Encode } from '../../../../../src/engine/core/bytes.ts'
 import {
   confirmationTag,
   generatorOf,
@@ -11,7 +11,7 @@ import {
   sharedSecretOf,
   shareOf,
   withLengths,
-} from '../../../../src/network/password/cpace.ts'
+} from '../../../../../src/network/discovery/password/cpace.ts'
 
 const inputs = {
   password: utf8Encode('Password'),

@@ -1,12 +1,15 @@
 // A peer without the password that sends a share to one member, in the role that their ids give it, and computes nothing.
 
 import { ristretto255 } from '@noble/curves/ed25519.js'
-import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { tagBytes } from '../../../../src/network/password/cpace.ts'
-import { sessionBytes } from '../../../../src/network/password/password-exchange.ts'
-import { type PasswordMessage, passwordMessage } from '../../../../src/network/password/password-messages.ts'
+import type { PeerId } from '../../../../../src/engine/core/ids.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import { tagBytes } from '../../../../../src/network/discovery/password/cpace.ts'
+import { sessionBytes } from '../../../../../src/network/discovery/password/password-exchange.ts'
+import {
+  type PasswordMessage,
+  passwordMessage,
+} from '../../../../../src/network/discovery/password/password-messages.ts'
+import type { NetworkAdapter } from '../../../../../src/network/transport/network-adapter.ts'
 
 const share = ristretto255.Point.BASE.toBytes()
 

@@ -3,21 +3,21 @@
 // @module-tag ci
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { shareBytes } from '../../../../src/network/password/cpace.ts'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { shareBytes } from '../../../../../src/network/discovery/password/cpace.ts'
 import {
   GuessLimit,
   guessesAtOnceMax,
   guessIntervalMs,
   unfinishedExchangesMax,
-} from '../../../../src/network/password/guess-limit.ts'
-import { exchangeTimeoutMs, passwordAdapter } from '../../../../src/network/password/password-adapter.ts'
-import { PasswordExchange, sessionBytes } from '../../../../src/network/password/password-exchange.ts'
-import { eventually } from '../eventually.ts'
-import { delayed } from '../network-adapters/delayed-adapter.ts'
-import { adapterAcceptance } from '../network-adapters/network-adapter.acceptance.ts'
+} from '../../../../../src/network/discovery/password/guess-limit.ts'
+import { exchangeTimeoutMs, passwordAdapter } from '../../../../../src/network/discovery/password/password-adapter.ts'
+import { PasswordExchange, sessionBytes } from '../../../../../src/network/discovery/password/password-exchange.ts'
+import type { NetworkAdapter } from '../../../../../src/network/transport/network-adapter.ts'
+import { eventually } from '../../eventually.ts'
+import { adapterAcceptance } from '../../transport/network-adapter.acceptance.ts'
+import { delayed } from '../delayed-adapter.ts'
 import { openGuesser } from './guesser.ts'
 
 const password = new TextEncoder().encode('correct horse')

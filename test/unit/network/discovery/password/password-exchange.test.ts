@@ -1,8 +1,8 @@
 // Password exchange: it is bound to the ids of both peers.
 
 import { describe, expect, it } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { PasswordExchange, sessionBytes } from '../../../../src/network/password/password-exchange.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { PasswordExchange, sessionBytes } from '../../../../../src/network/discovery/password/password-exchange.ts'
 
 const common = { password: Uint8Array.of(1), session: new Uint8Array(sessionBytes) }
 

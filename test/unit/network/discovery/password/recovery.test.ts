@@ -1,12 +1,12 @@
 // Two members repeat a key exchange that was corrupted or lost on the way.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapterListener } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { shareBytes } from '../../../../src/network/password/cpace.ts'
-import { GuessLimit } from '../../../../src/network/password/guess-limit.ts'
-import { passwordAdapter } from '../../../../src/network/password/password-adapter.ts'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { shareBytes } from '../../../../../src/network/discovery/password/cpace.ts'
+import { GuessLimit } from '../../../../../src/network/discovery/password/guess-limit.ts'
+import { passwordAdapter } from '../../../../../src/network/discovery/password/password-adapter.ts'
+import type { NetworkAdapterListener } from '../../../../../src/network/transport/network-adapter.ts'
 
 const [ann, bob] = [peerId('ann'), peerId('bob')] as const
 

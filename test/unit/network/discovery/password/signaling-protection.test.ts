@@ -1,13 +1,16 @@
 // Signaling protection: what a server on the way can read.
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import { signalingProtection } from '../../../../src/network/password/signaling-protection.ts'
-import { type SignalingMessage, signalingMessage } from '../../../../src/network/webrtc/signaling-messages.ts'
-import { eventually } from '../eventually.ts'
+import type { PeerId } from '../../../../../src/engine/core/ids.ts'
+import { encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { signalingProtection } from '../../../../../src/network/discovery/password/signaling-protection.ts'
+import {
+  type SignalingMessage,
+  signalingMessage,
+} from '../../../../../src/network/transport/webrtc/signaling-messages.ts'
+import { eventually } from '../../eventually.ts'
 
 async function join(network: InMemoryNetwork, passwordKey: Uint8Array | null, claimedId?: PeerId) {
   const privateKey = await generateKeyPair()

@@ -1,14 +1,14 @@
 // Broadcasts prove their freshness to newcomers, and profiles survive a blackout.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { newcomerPeriodMs } from '../../../../src/network/gossip/author-sessions.ts'
-import { proofTimeoutMs } from '../../../../src/network/gossip/broadcast.ts'
-import { channelPayloadBytesMax } from '../../../../src/network/messaging/messages.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import { join, leaveRooms } from '../room/in-memory-rooms.ts'
-import { SimulatedLinks } from '../sessions/simulated-links.ts'
-import { advanceTimeUntilSettled } from '../simulated-time.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { newcomerPeriodMs } from '../../../../../src/network/messaging/gossip/author-sessions.ts'
+import { proofTimeoutMs } from '../../../../../src/network/messaging/gossip/broadcast.ts'
+import { channelPayloadBytesMax } from '../../../../../src/network/messaging/messages.ts'
+import { SimulatedLinks } from '../../connections/sessions/simulated-links.ts'
+import { join, leaveRooms } from '../../room/in-memory-rooms.ts'
+import { advanceTimeUntilSettled } from '../../simulated-time.ts'
 import { ann, bob, joinLargeRoom } from './scripted-gossip.ts'
 
 afterEach(leaveRooms)

@@ -1,9 +1,9 @@
 // Duplicate filter: each sequence number of an author is accepted once, in bounded memory.
 
 import { expect, it } from 'vitest'
-import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { DedupWindow, windowLength } from '../../../../src/network/gossip/dedup-window.ts'
-import { defaultLimits } from '../../../../src/network/room/limits.ts'
+import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
+import { DedupWindow, windowLength } from '../../../../../src/network/messaging/gossip/dedup-window.ts'
+import { defaultLimits } from '../../../../../src/network/room/limits.ts'
 
 it('each number is accepted once, in whatever order and however often it arrives', () => {
   const random = new SeededRandom(7)

@@ -1,15 +1,15 @@
 // One peer's view of suspicions, refutations and departures in a large room.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
 import {
   checkIntervalMs,
   failureTimeoutMs,
   successorProbeIntervalMs,
   suspicionTimeoutMs,
-} from '../../../../src/network/gossip/failure-detector.ts'
-import { digestIntervalMs, refutationIntervalMs } from '../../../../src/network/gossip/member-table.ts'
-import { leaveRooms } from '../room/in-memory-rooms.ts'
+} from '../../../../../src/network/messaging/gossip/failure-detector.ts'
+import { digestIntervalMs, refutationIntervalMs } from '../../../../../src/network/messaging/gossip/member-table.ts'
+import { leaveRooms } from '../../room/in-memory-rooms.ts'
 import { ann, bob, cleo, eve, joinLargeRoom } from './scripted-gossip.ts'
 
 afterEach(leaveRooms)

@@ -2,14 +2,18 @@
 
 import { generateKeyPair as generateKeyPairOfType } from '@libp2p/crypto/keys'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { nextTask } from '../../../../src/network/async/sleep.ts'
-import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import { type GossipNetwork, openGossipNetwork, peerIdOfMultihash } from '../../../../src/network/gossip/gossipsub.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { nameBytesMax, payloadBytesMax, roomMessage } from '../../../../src/network/messaging/messages.ts'
-import { assertMessageFits } from '../../../../src/network/network-adapters/network-adapter.ts'
-import { eventually } from '../eventually.ts'
+import type { PeerId } from '../../../../../src/engine/core/ids.ts'
+import { nextTask } from '../../../../../src/network/base/async/sleep.ts'
+import { encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import {
+  type GossipNetwork,
+  openGossipNetwork,
+  peerIdOfMultihash,
+} from '../../../../../src/network/messaging/gossip/gossipsub.ts'
+import { nameBytesMax, payloadBytesMax, roomMessage } from '../../../../../src/network/messaging/messages.ts'
+import { assertMessageFits } from '../../../../../src/network/transport/network-adapter.ts'
+import { eventually } from '../../eventually.ts'
 
 interface Member {
   readonly self: PeerId

@@ -1,8 +1,8 @@
 // Batching and load shedding of the gossip sent to one neighbor.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { batchIntervalMs, OutboundLink } from '../../../../src/network/gossip/outbound-link.ts'
-import { gossipRpcsMax, streamChunkBytesMax } from '../../../../src/network/messaging/messages.ts'
+import { batchIntervalMs, OutboundLink } from '../../../../../src/network/messaging/gossip/outbound-link.ts'
+import { gossipRpcsMax, streamChunkBytesMax } from '../../../../../src/network/messaging/messages.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

@@ -1,26 +1,26 @@
 // Ann's room, with the real member table and failure detector. The test plays gossipsub and her only neighbor, Eve.
 
 import { vi } from 'vitest'
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { untypedMessage } from '../../../../../src/network/messaging/channel-registry.ts'
 import {
   type BroadcastContent,
   type BroadcastMessage,
   decodeBroadcast,
-} from '../../../../src/network/gossip/broadcast-message.ts'
-import { FailureDetector } from '../../../../src/network/gossip/failure-detector.ts'
-import type { GossipListener } from '../../../../src/network/gossip/gossipsub.ts'
-import { untypedMessage } from '../../../../src/network/messaging/channel-registry.ts'
+} from '../../../../../src/network/messaging/gossip/broadcast-message.ts'
+import { FailureDetector } from '../../../../../src/network/messaging/gossip/failure-detector.ts'
+import type { GossipListener } from '../../../../../src/network/messaging/gossip/gossipsub.ts'
 import {
   type Announcement,
   type MemberEntry,
   type MembershipMessage,
   type RoomMessage,
   roomMessage,
-} from '../../../../src/network/messaging/messages.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { RoomLimits } from '../../../../src/network/room/limits.ts'
-import { join } from '../room/in-memory-rooms.ts'
+} from '../../../../../src/network/messaging/messages.ts'
+import type { RoomLimits } from '../../../../../src/network/room/limits.ts'
+import { join } from '../../room/in-memory-rooms.ts'
 
 export const [ann, bob, cleo, eve] = [peerId('ann'), peerId('bob'), peerId('cleo'), peerId('eve')]
 const signature = new Uint8Array(64)

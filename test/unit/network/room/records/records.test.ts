@@ -1,18 +1,23 @@
 // Records reach every member and converge on each author's latest value.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { bytesOf, int, text } from '../../../../src/engine/core/schema.ts'
-import { decodeOrNull } from '../../../../src/network/encoding/schema-codec.ts'
-import { roomMessage } from '../../../../src/network/messaging/messages.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import { reconcileIntervalMs, recordsMessage } from '../../../../src/network/records/replication.ts'
-import { absentBytesMax, ownerAuthor, RecordStore, recordBytesMax } from '../../../../src/network/records/store.ts'
-import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
-import { delayed } from '../network-adapters/delayed-adapter.ts'
-import { join, leaveRooms } from '../room/in-memory-rooms.ts'
-import { SimulatedLinks } from '../sessions/simulated-links.ts'
-import { advanceTimeUntilSettled } from '../simulated-time.ts'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { bytesOf, int, text } from '../../../../../src/engine/core/schema.ts'
+import { decodeOrNull } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import type { RoomNetworkAdapter } from '../../../../../src/network/connections/sessions/room-network-adapter.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
+import { reconcileIntervalMs, recordsMessage } from '../../../../../src/network/room/record-replication.ts'
+import {
+  absentBytesMax,
+  ownerAuthor,
+  RecordStore,
+  recordBytesMax,
+} from '../../../../../src/network/room/records/store.ts'
+import { SimulatedLinks } from '../../connections/sessions/simulated-links.ts'
+import { delayed } from '../../discovery/delayed-adapter.ts'
+import { advanceTimeUntilSettled } from '../../simulated-time.ts'
+import { join, leaveRooms } from '../in-memory-rooms.ts'
 
 const [ann, bob, cleo, dan] = ['ann', 'bob', 'cleo', 'dan'].map(peerId) as [PeerId, PeerId, PeerId, PeerId]
 const settle = () => vi.advanceTimersByTimeAsync(200)

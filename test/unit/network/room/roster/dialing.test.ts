@@ -3,11 +3,11 @@
 // @module-tag ci
 
 import { expect, it } from 'vitest'
-import { newSeed } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { directAudienceMax } from '../../../../src/network/network-adapters/network-adapter.ts'
-import type { Room } from '../../../../src/network/room/room.ts'
-import { SimulatedClass } from '../room/simulated-class.ts'
-import { longSimulation } from '../simulated-time.ts'
+import { newSeed } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import type { Room } from '../../../../../src/network/room/room.ts'
+import { directAudienceMax } from '../../../../../src/network/transport/network-adapter.ts'
+import { longSimulation } from '../../simulated-time.ts'
+import { SimulatedClass } from '../simulated-class.ts'
 import { key } from './owned-rooms.ts'
 
 async function openClass(studentCount: number, newcomersAreAudience: boolean) {

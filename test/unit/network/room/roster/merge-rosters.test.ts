@@ -1,9 +1,9 @@
 // Replayed rosters, and merging at the size limits.
 
 import { expect, it } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { recordBytesMax } from '../../../../src/network/records/store.ts'
-import { mergeRosters } from '../../../../src/network/roster/merge-rosters.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { recordBytesMax } from '../../../../../src/network/room/records/store.ts'
+import { mergeRosters } from '../../../../../src/network/room/roster/merge-rosters.ts'
 import {
   emptyRoster,
   encodeRoster,
@@ -14,7 +14,7 @@ import {
   withMember,
   withRemoval,
   withRemovalsUndone,
-} from '../../../../src/network/roster/roster-state.ts'
+} from '../../../../../src/network/room/roster/roster-state.ts'
 
 const version = Date.UTC(2030, 0)
 /** As long as a real peer ID. */

@@ -3,11 +3,11 @@
 // @module-tag ci
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { type Roster, takeoverMs } from '../../../../src/network/roster/roster.ts'
-import { rosterCopy } from '../../../../src/storage/migration/first-formats.ts'
-import type { StorageEntry } from '../../../../src/storage/storage.ts'
-import { leaveRooms } from '../room/in-memory-rooms.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { type Roster, takeoverMs } from '../../../../../src/network/room/roster/roster.ts'
+import { rosterCopy } from '../../../../../src/storage/migration/first-formats.ts'
+import type { StorageEntry } from '../../../../../src/storage/storage.ts'
+import { leaveRooms } from '../in-memory-rooms.ts'
 import firstFormat from './first-format.json' with { type: 'json' }
 import { key, OwnedRoom, peersOf, settle } from './owned-rooms.ts'
 

@@ -1,14 +1,14 @@
 // In-memory peers of a room that has an owner. Each keeps its saved roster when it joins again.
 
 import { vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { RoomOptions } from '../../../../src/network/room/room.ts'
-import { type OwnerKey, ownerKey } from '../../../../src/network/roster/owner-key.ts'
-import { parseOwner } from '../../../../src/network/roster/ownership.ts'
-import { Table } from '../../../../src/storage/memory.ts'
-import { type KeyValueStorage, type StorageEntry, StorageError } from '../../../../src/storage/storage.ts'
-import { join } from '../room/in-memory-rooms.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { parseOwner } from '../../../../../src/network/app/join/ownership.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import type { RoomOptions } from '../../../../../src/network/room/room.ts'
+import { type OwnerKey, ownerKey } from '../../../../../src/network/room/roster/owner-key.ts'
+import { Table } from '../../../../../src/storage/memory.ts'
+import { type KeyValueStorage, type StorageEntry, StorageError } from '../../../../../src/storage/storage.ts'
+import { join } from '../in-memory-rooms.ts'
 
 export const key = ownerKey('0123456789ABCDEFGHJK')
 

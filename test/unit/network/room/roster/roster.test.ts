@@ -1,14 +1,14 @@
 // The owner's controls, and what members, newcomers and the audience see of them.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { text } from '../../../../src/engine/core/schema.ts'
-import { formatCode, ownerKey, parseCode } from '../../../../src/network/roster/owner-key.ts'
-import { NotOwnerError } from '../../../../src/network/roster/owner-record.ts'
-import { parseOwner } from '../../../../src/network/roster/ownership.ts'
-import { takeoverMs } from '../../../../src/network/roster/roster.ts'
-import { emptyRoster, listedMax, withMember } from '../../../../src/network/roster/roster-state.ts'
-import { leaveRooms } from '../room/in-memory-rooms.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { text } from '../../../../../src/engine/core/schema.ts'
+import { parseOwner } from '../../../../../src/network/app/join/ownership.ts'
+import { formatCode, ownerKey, parseCode } from '../../../../../src/network/room/roster/owner-key.ts'
+import { NotOwnerError } from '../../../../../src/network/room/roster/owner-record.ts'
+import { takeoverMs } from '../../../../../src/network/room/roster/roster.ts'
+import { emptyRoster, listedMax, withMember } from '../../../../../src/network/room/roster/roster-state.ts'
+import { leaveRooms } from '../in-memory-rooms.ts'
 import { key, OwnedRoom, peersOf, settle } from './owned-rooms.ts'
 
 let room: OwnedRoom

@@ -1,12 +1,12 @@
 // The owner's latest update to a record wins, even if the clocks of the owner's devices disagree.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { text } from '../../../../src/engine/core/schema.ts'
-import type { OwnerKey } from '../../../../src/network/roster/owner-key.ts'
-import { DeviceClock } from '../device-clock.ts'
-import { delayed } from '../network-adapters/delayed-adapter.ts'
-import { leaveRooms } from '../room/in-memory-rooms.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { text } from '../../../../../src/engine/core/schema.ts'
+import type { OwnerKey } from '../../../../../src/network/room/roster/owner-key.ts'
+import { DeviceClock } from '../../device-clock.ts'
+import { delayed } from '../../discovery/delayed-adapter.ts'
+import { leaveRooms } from '../in-memory-rooms.ts'
 import { key, OwnedRoom, settle } from './owned-rooms.ts'
 
 let place: OwnedRoom

@@ -6,26 +6,32 @@ import type { StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { DataChannelMultiaddrConnection } from '../../../../src/network/libp2p/data-channel-multiaddr-connection.ts'
+import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
+import { DataChannelMultiaddrConnection } from '../../../../../src/network/transport/libp2p/data-channel-multiaddr-connection.ts'
 import {
   acceptedStreamsMax,
   dataChannelMuxer,
   uncountedFrameRate,
-} from '../../../../src/network/libp2p/data-channel-muxer.ts'
-import { type DataChannelStream, flowControlWindowBytes } from '../../../../src/network/libp2p/data-channel-stream.ts'
+} from '../../../../../src/network/transport/libp2p/data-channel-muxer.ts'
+import {
+  type DataChannelStream,
+  flowControlWindowBytes,
+} from '../../../../../src/network/transport/libp2p/data-channel-stream.ts'
 import {
   frameBodyBytesMax,
   frameHeaderBytes,
   type MuxerFrameKind,
   protocolNameBytesMax,
   writeFrameHeader,
-} from '../../../../src/network/libp2p/muxer-frames.ts'
-import { noopLogger } from '../../../../src/network/libp2p/noop-logger.ts'
-import { polyfillPromiseWithResolvers } from '../../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
-import { bufferedBytesHighWaterMark, type Port } from '../../../../src/network/message-ports/message-port.ts'
-import { TunnelPort } from '../../../../src/network/message-ports/tunnel.ts'
-import { eventually } from '../eventually.ts'
+} from '../../../../../src/network/transport/libp2p/muxer-frames.ts'
+import { noopLogger } from '../../../../../src/network/transport/libp2p/noop-logger.ts'
+import { polyfillPromiseWithResolvers } from '../../../../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
+import {
+  bufferedBytesHighWaterMark,
+  type Port,
+} from '../../../../../src/network/transport/message-ports/message-port.ts'
+import { TunnelPort } from '../../../../../src/network/transport/message-ports/tunnel.ts'
+import { eventually } from '../../eventually.ts'
 
 polyfillPromiseWithResolvers()
 

@@ -2,9 +2,13 @@
 
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it } from 'vitest'
-import { noopLogger } from '../../../../src/network/libp2p/noop-logger.ts'
-import { PortMultiaddrConnection } from '../../../../src/network/libp2p/port-multiaddr-connection.ts'
-import { type Port, pieceBytesMax, portMessageBytesMax } from '../../../../src/network/message-ports/message-port.ts'
+import { noopLogger } from '../../../../../src/network/transport/libp2p/noop-logger.ts'
+import { PortMultiaddrConnection } from '../../../../../src/network/transport/libp2p/port-multiaddr-connection.ts'
+import {
+  type Port,
+  pieceBytesMax,
+  portMessageBytesMax,
+} from '../../../../../src/network/transport/message-ports/message-port.ts'
 
 it.each([
   { where: 'over a network', isLocal: false, messageBytes: pieceBytesMax },

@@ -10,11 +10,11 @@ import { yamux } from '@libp2p/yamux'
 import { createLibp2p, type Libp2p, type Libp2pOptions } from 'libp2p'
 import { onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { concatBytes } from '../../../../src/engine/core/bytes.ts'
-import type { CommonJoinOptions } from '../../../../src/network/join-room.ts'
-import { libp2pNode } from '../../../../src/network/libp2p/app-node.ts'
-import { polyfillPromiseWithResolvers } from '../../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
-import { joinRoom } from '../../../../src/services/join-room.ts'
+import { concatBytes } from '../../../../../src/engine/core/bytes.ts'
+import type { CommonJoinOptions } from '../../../../../src/network/app/join/join-room.ts'
+import { libp2pNode } from '../../../../../src/network/app/libp2p/app-node.ts'
+import { polyfillPromiseWithResolvers } from '../../../../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
+import { joinRoom } from '../../../../../src/services/join-room.ts'
 
 export const loopback = { listen: ['/ip4/127.0.0.1/tcp/0/ws'] }
 

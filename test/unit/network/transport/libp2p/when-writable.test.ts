@@ -2,7 +2,7 @@
 
 import { streamPair } from '@libp2p/utils'
 import { expect, it } from 'vitest'
-import { sendWithBackpressure, whenWritable } from '../../../../src/network/libp2p/when-writable.ts'
+import { sendWithBackpressure, whenWritable } from '../../../../../src/network/transport/libp2p/when-writable.ts'
 
 it('waits for a full stream each time, not only the first', async () => {
   const [stream] = await streamPair({ capacity: 1, delay: 5 })

@@ -1,6 +1,6 @@
 // Yamux frames, written by hand.
 
-import { concatBytes } from '../../../../src/engine/core/bytes.ts'
+import { concatBytes } from '../../../../../src/engine/core/bytes.ts'
 
 export const [data, windowUpdate, goAway] = [0, 1, 3]
 export const [syn, reset] = [1, 8]

@@ -2,13 +2,16 @@
 
 import { multiaddrConnectionPair } from '@libp2p/utils'
 import { describe, expect, it } from 'vitest'
-import { concatBytes } from '../../../../src/engine/core/bytes.ts'
-import { acceptedStreamsMax } from '../../../../src/network/libp2p/data-channel-muxer.ts'
-import { frameRate, streamWindowBytes } from '../../../../src/network/libp2p/internals/yamux-frame-limits.ts'
-import { yamuxMuxer } from '../../../../src/network/libp2p/internals/yamux-muxer.ts'
-import { polyfillPromiseWithResolvers } from '../../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
-import { pieceBytesMax } from '../../../../src/network/message-ports/message-port.ts'
-import { eventually } from '../eventually.ts'
+import { concatBytes } from '../../../../../src/engine/core/bytes.ts'
+import { acceptedStreamsMax } from '../../../../../src/network/transport/libp2p/data-channel-muxer.ts'
+import {
+  frameRate,
+  streamWindowBytes,
+} from '../../../../../src/network/transport/libp2p/internals/yamux-frame-limits.ts'
+import { yamuxMuxer } from '../../../../../src/network/transport/libp2p/internals/yamux-muxer.ts'
+import { polyfillPromiseWithResolvers } from '../../../../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
+import { pieceBytesMax } from '../../../../../src/network/transport/message-ports/message-port.ts'
+import { eventually } from '../../eventually.ts'
 import { data, header, reset, syn, windowUpdate } from './yamux-frames.ts'
 
 polyfillPromiseWithResolvers()

@@ -3,8 +3,8 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { portMessageBytesMax } from '../../../../src/network/message-ports/message-port.ts'
-import { TunnelPort, waitMsMax } from '../../../../src/network/message-ports/tunnel.ts'
+import { portMessageBytesMax } from '../../../../../src/network/transport/message-ports/message-port.ts'
+import { TunnelPort, waitMsMax } from '../../../../../src/network/transport/message-ports/tunnel.ts'
 
 function congestedTunnel() {
   const sent: (number | 'end')[] = []

@@ -2,7 +2,10 @@
 // timers and a scheduler that never runs anything.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { closeDelayMsMax, closePeerConnection } from '../../../../src/network/webrtc/close-peer-connection.ts'
+import {
+  closeDelayMsMax,
+  closePeerConnection,
+} from '../../../../../src/network/transport/webrtc/close-peer-connection.ts'
 
 it('a connection that is still connecting is closed within a second, though no background task runs', () => {
   vi.useFakeTimers()

@@ -7,7 +7,7 @@ import {
   isValidCandidate,
   isValidSessionDescription,
   type SessionDescription,
-} from '../../../../src/network/webrtc/compact-sdp.ts'
+} from '../../../../../src/network/transport/webrtc/compact-sdp.ts'
 
 const honest: SessionDescription = {
   usernameFragment: 'aB3+',

@@ -2,21 +2,21 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import { generateKeyPair } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import type { Port } from '../../../../src/network/message-ports/message-port.ts'
-import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import { generateKeyPair } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import type { Port } from '../../../../../src/network/transport/message-ports/message-port.ts'
+import type { NetworkAdapter } from '../../../../../src/network/transport/network-adapter.ts'
 import {
   Dialer,
   type SignalingAdapter,
   sessionRate,
   sessionsPerPeerMax,
-} from '../../../../src/network/webrtc/dialer.ts'
-import { preparePeerConnection } from '../../../../src/network/webrtc/prepared-peer-connection.ts'
-import { signalingMessage } from '../../../../src/network/webrtc/signaling-messages.ts'
-import { eventually } from '../eventually.ts'
+} from '../../../../../src/network/transport/webrtc/dialer.ts'
+import { preparePeerConnection } from '../../../../../src/network/transport/webrtc/prepared-peer-connection.ts'
+import { signalingMessage } from '../../../../../src/network/transport/webrtc/signaling-messages.ts'
+import { eventually } from '../../eventually.ts'
 
 afterEach(() => {
   vi.useRealTimers()

@@ -1,11 +1,11 @@
 // A negotiation with a peer connection that only counts what it is given.
 
 import { expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
-import { expandSdp } from '../../../../src/network/webrtc/compact-sdp.ts'
-import { encodeSignedStatement } from '../../../../src/network/webrtc/description-signature.ts'
-import { Negotiation } from '../../../../src/network/webrtc/negotiation.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { expandSdp } from '../../../../../src/network/transport/webrtc/compact-sdp.ts'
+import { encodeSignedStatement } from '../../../../../src/network/transport/webrtc/description-signature.ts'
+import { Negotiation } from '../../../../../src/network/transport/webrtc/negotiation.ts'
 
 const fingerprint = new Uint8Array(32)
 const description = { usernameFragment: 'user', icePassword: 'password', fingerprint, setup: 'active' } as const

@@ -1,7 +1,7 @@
 // Prepared peer connections: when they ask for ICE servers, and how they stay within the limits of the browser.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { PreparedPeerConnection } from '../../../../src/network/webrtc/prepared-peer-connection.ts'
+import { PreparedPeerConnection } from '../../../../../src/network/transport/webrtc/prepared-peer-connection.ts'
 
 const calls: unknown[] = []
 

@@ -1,16 +1,16 @@
 // Signatures of session descriptions: valid only for the signing peer, session, recipient and role.
 
 import { expect, it } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
+import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
 import {
   encodeSignedStatement,
   isSignatureValid,
   type SignedStatement,
-} from '../../../../src/network/webrtc/description-signature.ts'
-import { newSessionNumber, signalingMessage } from '../../../../src/network/webrtc/signaling-messages.ts'
+} from '../../../../../src/network/transport/webrtc/description-signature.ts'
+import { newSessionNumber, signalingMessage } from '../../../../../src/network/transport/webrtc/signaling-messages.ts'
 
 const [annKey, bobKey] = await Promise.all([generateKeyPair(), generateKeyPair()])
 const stated: SignedStatement = {

@@ -1,8 +1,8 @@
 // WebRTC without a network, for tests in simulated time: peer connections with one data channel, between computers that can
 // go offline, slow down or change their address.
 
-import { compactSdp, expandSdp } from '../../../../src/network/webrtc/compact-sdp.ts'
-import { type PathConditions, SimulatedPipe } from '../simulated-pipe.ts'
+import { compactSdp, expandSdp } from '../../../../../src/network/transport/webrtc/compact-sdp.ts'
+import { type PathConditions, SimulatedPipe } from '../../simulated-pipe.ts'
 
 const latencyMs = 20
 /** Chromium reports a connection as disconnected after this time without an answer. */

@@ -4,7 +4,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import { DhtModel } from '../../../../../src/services/activities/dht/dht-model.ts'
 import { byDistance as peersByDistance } from '../../../../../src/services/activities/dht/report.ts'
 import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'

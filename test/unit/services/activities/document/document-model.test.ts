@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate } from 'yjs'
 import { toHex } from '../../../../../src/engine/core/bytes.ts'
-import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import type { DocumentModel } from '../../../../../src/services/activities/document/document-model.ts'
 import { documentReport } from '../../../../../src/services/activities/document/report.ts'
 import { yjsTextName } from '../../../../../src/services/documents/plain-text.ts'

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, vi } from 'vitest'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import type { Room } from '../../../../../src/network/room/room.ts'
 import { DocumentModel, type DocumentSettings } from '../../../../../src/services/activities/document/document-model.ts'
 import { eventually } from '../../../network/eventually.ts'

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, vi } from 'vitest'
 import { PeerDirectory, type Scene } from '../../../../../src/elements/activities/frame/scene.ts'
 import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
 import { english } from '../../../../../src/locales/translator.ts'
-import { InMemoryNetwork } from '../../../../../src/network/network-adapters/in-memory.ts'
+import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import type { VoteReport } from '../../../../../src/services/activities/vote/report.ts'
 import {
   BallotQueue,

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest'
 import { fromHex, toHex } from '../../../../../src/engine/core/bytes.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../../../src/network/encoding/schema-codec.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../../../src/network/base/encoding/schema-codec.ts'
 import { compactUpdate } from '../../../../../src/services/documents/network/messages.ts'
 import { documentMessages } from '../../../../conformance/document-messages.ts'
 import { testGroundTruth } from '../../../../support/ground-truth.ts'

@@ -3,10 +3,10 @@
 // @module-tag ci
 
 import { afterEach, expect, it, vi } from 'vitest'
+import { generateKeyPair } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
 import { ringOf } from '../../../../../src/network/connections/topology.ts'
-import { generateKeyPair } from '../../../../../src/network/identity/ed25519-key-pair.ts'
-import { viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
 import type { Room } from '../../../../../src/network/room/room.ts'
+import { viaOtherPeers } from '../../../../../src/network/transport/network-adapter.ts'
 import { DocumentKeeper } from '../../../../../src/services/documents/document-keeper.ts'
 import { quietPeriodMs } from '../../../../../src/services/documents/limits.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../../src/services/documents/open-document.ts'

@@ -4,7 +4,7 @@
 
 import { expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../../../src/engine/core/seeded-random.ts'
-import { decodeOrNull } from '../../../../../src/network/encoding/schema-codec.ts'
+import { decodeOrNull } from '../../../../../src/network/base/encoding/schema-codec.ts'
 import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
 import { documentHeartbeatIntervalMs } from '../../../../../src/services/documents/limits.ts'
 import { repetitions } from '../../../../support/tiers.ts'

@@ -3,9 +3,9 @@
 // @module-tag ci
 
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { sleep } from '../../../../../src/network/async/sleep.ts'
-import { messageBudgetBytes } from '../../../../../src/network/limits/unsent-bytes.ts'
-import { viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
+import { sleep } from '../../../../../src/network/base/async/sleep.ts'
+import { messageBudgetBytes } from '../../../../../src/network/base/limits/unsent-bytes.ts'
+import { viaOtherPeers } from '../../../../../src/network/transport/network-adapter.ts'
 import { drainTimeoutMs } from '../../../../../src/services/documents/limits.ts'
 import { updateBytesMax } from '../../../../../src/services/documents/network/messages.ts'
 import { newDocumentKeys } from '../../../../../src/services/documents/write-permission.ts'

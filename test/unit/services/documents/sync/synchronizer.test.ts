@@ -5,9 +5,9 @@
 import { describe, expect, it, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { ByteWriter } from '../../../../../src/engine/core/byte-reader-writer.ts'
-import { decodeOrNull } from '../../../../../src/network/encoding/schema-codec.ts'
+import { decodeOrNull } from '../../../../../src/network/base/encoding/schema-codec.ts'
+import type { RoomNetworkAdapter } from '../../../../../src/network/connections/sessions/room-network-adapter.ts'
 import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
-import type { RoomNetworkAdapter } from '../../../../../src/network/room/room-network-adapter.ts'
 import { documentHeartbeatIntervalMs, openDocumentsPerPeerMax } from '../../../../../src/services/documents/limits.ts'
 import {
   compactUpdatesChannelName,
@@ -17,8 +17,8 @@ import {
 } from '../../../../../src/services/documents/network/messages.ts'
 import { openDocument } from '../../../../../src/services/documents/open-document.ts'
 import { storeOpenTimeoutMs } from '../../../../../src/services/documents/storage/persistence.ts'
+import { delayed } from '../../../network/discovery/delayed-adapter.ts'
 import { eventually } from '../../../network/eventually.ts'
-import { delayed } from '../../../network/network-adapters/delayed-adapter.ts'
 import { beforeReads, memoryDisk } from '../../../storage/test-storage.ts'
 import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from '../in-memory-rooms.ts'
 import { bytesOf } from '../raw-updates.ts'
