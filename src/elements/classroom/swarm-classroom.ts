@@ -21,6 +21,7 @@ import {
 } from '../../services/classroom/saved-class.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
+import { type JoinSteps, Membership, type MembershipState } from '../../services/page/membership.ts'
 import { isReturnVisit, onPageLinkChange, pageLinkFields, shareLinkPrefix } from '../../services/page/page-link.ts'
 import { rename } from '../../services/page/person.ts'
 import { loadText, saveText } from '../../services/page/web-storage.ts'
@@ -40,6 +41,11 @@ import { initialClass } from './initial-class.ts'
 import { landingStyles, renderLanding } from './landing-view.ts'
 import { checkLesson, chooseLessonFile, LessonLibrary, type ListedLesson, lessonErrorText } from './lesson-library.ts'
 import { classroomStyles } from './styles.ts'
+
+interface NewClass {
+  readonly plan: LessonPlan | null
+  readonly isRehearsal: boolean
+}
 
 const joiningMessages = {
   start: msg('Starting the class. Its code will appear in a moment…'),
@@ -93,8 +99,6 @@ export class SwarmClassroom extends LitElement {
     name: textAttribute,
     relays: textAttribute,
     meet: textAttribute,
-    joined: { state: true },
-    joining: { state: true },
     edited: { state: true },
     errorText: { state: true },
   }
@@ -125,17 +129,15 @@ export class SwarmClassroom extends LitElement {
   declare relays: string
   /** Set to `anywhere` to find peers on other networks through public third-party servers. */
   declare meet: string
-  declare private joined: JoinedClass | null
-  declare private joining: keyof typeof joiningMessages | null
   /** The lesson whose copy is open in the editor. */
   declare private edited: LessonPlan | null
   declare private errorText: ((t: Translator) => string) | null
   readonly #language = new LocalizeController(this, 'labs/shared') // It has the labs' titles.
+  readonly #membership = new Membership<JoinedClass>(state => this.#stateChanged(state))
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
   readonly #library = new LessonLibrary(this)
   /** The lesson file that the user has opened. */
   #opened: ListedLesson | null = null
-  #joinCount = 0
   #connection = new AbortController()
   #hasClassEnded = false
   /** An instructor who follows a link to another lesson rejoins the class in progress, and is offered that lesson. */
@@ -145,8 +147,12 @@ export class SwarmClassroom extends LitElement {
     super()
     this.protocol = this.scenario = this.seed = this.nodes = this.mutant = this.options = this.beside = ''
     this.code = this.lessons = this.lesson = this.name = this.relays = this.meet = ''
-    this.joined = this.joining = this.edited = this.errorText = null
+    this.edited = this.errorText = null
     new ClassController(this, () => this.joined)
+  }
+
+  private get joined(): JoinedClass | null {
+    return this.#membership.value
   }
 
   override connectedCallback(): void {
@@ -154,28 +160,37 @@ export class SwarmClassroom extends LitElement {
     if (isProjectorWindow()) return void loadElement('swarm-class-projector')
     addEventListener('pagehide', this.#storeRecords)
     this.#connection = new AbortController()
-    onPageLinkChange(() => void this.#followLink(), this.#connection.signal)
+    onPageLinkChange(() => this.#followLink(), this.#connection.signal)
     this.#enter(this.hasUpdated || isReturnVisit())
   }
 
   /** Does what loading the page with the new link would do. */
-  async #followLink(): Promise<void> {
+  #followLink(): void {
     const linked = parseOwnerId(pageLinkFields().get('owner') ?? '')
     if (this.code !== '' || linked === null) return
     if (shortIdOf(linked) === this.joined?.classCode) return remember('followed class', pageLinkFields().get('owner'))
     this.#storeRecords()
-    await this.#leave()
+    this.#membership.leave()
     this.#enter(false)
   }
 
   #enter(isReturning: boolean): void {
     try {
       const initial = initialClass(this.code, isReturning)
-      if (initial !== null) void this.#join(initial.keyHash, initial.recoveryCode)
-      else this.#resume().catch(error => this.#showJoinError(error))
+      if (initial !== null) this.#join(initial.keyHash, initial.recoveryCode)
+      else this.#resume()
     } catch (error) {
       this.#showJoinError(error)
     }
+  }
+
+  #stateChanged(state: MembershipState<JoinedClass>): void {
+    if (state.type === 'failed') this.#showJoinError(state.error)
+    if (state.type === 'joining') {
+      this.errorText = null
+      this.#hasClassEnded = false
+    }
+    this.requestUpdate()
   }
 
   #showJoinError(error: unknown): void {
@@ -193,78 +208,71 @@ export class SwarmClassroom extends LitElement {
     this.#connection.abort()
     removeEventListener('pagehide', this.#storeRecords)
     this.#storeRecords()
-    void this.#leave()
+    this.#membership.leave()
   }
 
   readonly #storeRecords = (): void => this.joined?.save()
 
-  async #resume(): Promise<void> {
-    const attempt = ++this.#joinCount
-    if (!(await hasSavedClass()) || attempt !== this.#joinCount) return
-    this.joining = 'resume'
-    const recoveryCode = await restoreSavedClass()
-    if (attempt !== this.#joinCount) return
-    if (recoveryCode === null || !this.isConnected) this.joining = null
-    else await this.#lead(recoveryCode)
+  #resume(): void {
+    void this.#membership.resume(hasSavedClass, async (attempt, arrive) => {
+      const recoveryCode = await restoreSavedClass()
+      attempt.signal.throwIfAborted()
+      if (recoveryCode !== null) await this.#stepsToLead(recoveryCode)(attempt, arrive)
+    })
   }
 
-  async #start(plan: LessonPlan | null, isRehearsal: boolean): Promise<void> {
+  #start(plan: LessonPlan | null, isRehearsal: boolean): Promise<void> {
     this.#isFeaturedOffered = false
-    this.joining = 'start'
-    await this.#lead(ownerKey().recoveryCode, { plan, isRehearsal })
-    // A recovered class keeps its admission mode and its step, so only a new one is opened.
-    const session = this.joined?.session
-    session?.setAdmission('open')
-    session?.change({ step: { ...session.lesson.step, lesson: plan?.title ?? '' } })
+    return this.#membership.join(this.#stepsToLead(ownerKey().recoveryCode, { plan, isRehearsal }), 'start')
   }
 
-  #lead(recoveryCode: string, start?: { plan: LessonPlan | null; isRehearsal: boolean }): Promise<void> {
+  #join(keyHash: string, recoveryCode: string | null): void {
+    void this.#membership.join(this.#stepsToJoin(keyHash, recoveryCode), recoveryCode === null ? 'join' : 'resume')
+  }
+
+  #stepsToLead(recoveryCode: string, start?: NewClass): JoinSteps<JoinedClass> {
     // Another class replaces the tab's records, so it does not matter whether they can be read.
     if (![null, recoveryCode].includes(remembered('recovery code'))) remember('records', null)
     remember('recovery code', recoveryCode)
     remember('rehearsal', start?.isRehearsal ? recoveryCode : null)
-    return this.#join(ownerKey(recoveryCode).id, recoveryCode, start?.plan, start?.isRehearsal)
+    return this.#stepsToJoin(ownerKey(recoveryCode).id, recoveryCode, start)
   }
 
-  async #join(
-    keyHash: string,
-    recoveryCode: string | null,
-    plan: LessonPlan | null = null,
-    isRehearsal = recoveryCode !== null && remembered('rehearsal') === recoveryCode,
-  ): Promise<void> {
-    const [classCode, attempt] = [shortIdOf(keyHash), ++this.#joinCount]
-    this.errorText = null
-    this.joining ??= recoveryCode === null ? 'join' : 'resume'
-    this.#hasClassEnded = false
+  #stepsToJoin(keyHash: string, recoveryCode: string | null, start?: NewClass): JoinSteps<JoinedClass> {
+    const classCode = shortIdOf(keyHash)
+    const isRehearsal = start?.isRehearsal ?? (recoveryCode !== null && remembered('rehearsal') === recoveryCode)
     // A lesson's questions have the same IDs in every class.
     if (!remembered('class code')?.startsWith(classCode)) remember('prediction', null)
     remember('class code', keyHash)
-    try {
+    return async (attempt, arrive) => {
       const records = recoveryCode === null ? emptyRecords() : loadRecords(tabStorage, classCode)
-      if (plan !== null) records.planSource = plan.source
+      if (start?.plan) records.planSource = start.plan.source
       await this.#language.loaded
       const { relays, meet } = this
       const owner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
       // A link decides nothing about the instructor's room, nor about a class other than its own.
       const ignoresLink = recoveryCode !== null || parseOwnerId(pageLinkFields().get('owner') ?? keyHash) !== keyHash
       const address = { room: classRoomName, owner, relays, meet, ignoresLink, startsPrivate: isRehearsal }
-      const joining = joinRoomOfElement({ purpose: 'class', ...address })
-      // The name is set at once, before the instructor's page connects.
-      if (recoveryCode === null)
-        joining.then(
-          room => showUserIn(room, this, this.#language.t),
-          () => {},
-        )
+      const joining = joinRoomOfElement(attempt, { purpose: 'class', ...address }).then(room => {
+        // The name is set at once, before the instructor's page connects.
+        if (recoveryCode === null) showUserIn(room, this, this.#language.t)
+        return room
+      })
       const views = recoveryCode === null ? ['swarm-class-student'] : ['swarm-class-console', 'swarm-class-stage']
       const [room] = await Promise.all([joining, ...views.map(loadElement)])
       if (recoveryCode !== null) await keepClaim(recoveryCode, room.signal)
-      if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
-      this.joined = this.#openClass(room, keyHash, recoveryCode, records, isRehearsal)
+      attempt.signal.throwIfAborted()
+      const opened = this.#openClass(room, keyHash, recoveryCode, records, isRehearsal)
+      const joined = await attempt.hold(opened, () => opened.leave())
+      arrive(joined)
+      // A recovered class keeps its admission mode and its step, so only a new one is opened.
+      if (start !== undefined) {
+        const { session } = joined
+        session.setAdmission('open')
+        session.change({ step: { ...session.lesson.step, lesson: start.plan?.title ?? '' } })
+      }
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
-    } catch (error) {
-      this.#showJoinError(error)
     }
-    this.joining = null
   }
 
   #openClass(
@@ -291,18 +299,12 @@ export class SwarmClassroom extends LitElement {
     return joined
   }
 
-  async #leave(): Promise<void> {
-    const { joined } = this
-    this.joined = null
-    await joined?.leave()
-  }
-
   /** Leaves permanently, unlike a reload, which rejoins the class. */
   readonly #leaveAndForget = (): void => {
     if (this.joined?.recoveryCode) void forgetClass(this.joined.recoveryCode)
     remember('class code', null)
     remember('prediction', null)
-    void this.#leave()
+    this.#membership.leave()
   }
 
   get #listed(): readonly (ListedLesson | null)[] {
@@ -343,11 +345,13 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderView(): unknown {
-    const [{ t }, { joined, joining, edited }] = [this.#language, this]
+    const { t } = this.#language
+    const { joined, edited } = this
+    const { state } = this.#membership
     if (isProjectorWindow()) return html`<swarm-class-projector .t=${t}></swarm-class-projector>`
     if (joined !== null)
       return keyed(joined, joined.recoveryCode === null ? this.#renderStudent(joined) : this.#renderConsole(joined))
-    if (joining !== null) return html`<p class="lead" role="status">${t(joiningMessages[joining])}</p>`
+    if (state.type === 'joining') return html`<p class="lead" role="status">${t(joiningMessages[state.intent])}</p>`
     return edited === null ? html`${renderSharedRun()}${this.#renderLanding()}` : this.#renderEditor(edited)
   }
 
@@ -364,8 +368,8 @@ export class SwarmClassroom extends LitElement {
       rehearse: plan => void this.#start(plan, true),
       edit: plan => (this.edited = plan),
       openFile: () => void this.#openFile(),
-      join: classCode => void this.#join(classCode, null),
-      recover: recoveryCode => void this.#lead(recoveryCode),
+      join: classCode => this.#join(classCode, null),
+      recover: recoveryCode => void this.#membership.join(this.#stepsToLead(recoveryCode), 'resume'),
       showError: text => (this.errorText = text),
     })
   }

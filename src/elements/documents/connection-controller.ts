@@ -8,6 +8,7 @@ import type { Translator } from '../../locales/translator.ts'
 import type { DocumentStatus, DocumentWarning } from '../../services/documents/public-types.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
+import { Membership, type MembershipState } from '../../services/page/membership.ts'
 import { authorIn, onProfileChange } from '../../services/page/person.ts'
 import { hasUnsentEdits, trackUnsentEdits } from '../../services/page/unsent-edits.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
@@ -29,11 +30,6 @@ const passwordAttributeLengthMax = 256
 export interface DocumentHandle extends OpenedDocument {
   readonly collaborators: Collaborators
 }
-
-export type DocumentConnectionState =
-  | { readonly type: 'waiting' | 'opening' }
-  | { readonly type: 'failed'; readonly error: Error }
-  | { readonly type: 'open'; readonly handle: DocumentHandle }
 
 /** The element that shows the document. */
 export interface DocumentConnectionHost extends LitElement {
@@ -68,14 +64,11 @@ export class DocumentConnectionController implements ReactiveController {
   readonly notice: ConnectionNotice
   readonly #host: DocumentConnectionHost
   readonly #visibility: VisibilityController
-  #state: DocumentConnectionState = { type: 'waiting' }
+  readonly #membership = new Membership<DocumentHandle>(state => this.#stateChanged(state))
   #reference: DocumentReference | null = null
   #addressKey = ''
   #permitKey = ''
   #publishedName = ''
-  #unsubscribers: (() => void)[] = []
-  /** Number of the latest attempt to open; results of earlier ones are discarded. */
-  #attempt = 0
   #collaboratorsById: ReadonlyMap<number, Collaborator> = new Map()
   #requestedFrame: number | null = null
   #nextUpdateMs = 0
@@ -93,12 +86,8 @@ export class DocumentConnectionController implements ReactiveController {
     this.notice = new ConnectionNotice(host, () => this.handle?.room)
   }
 
-  get state(): DocumentConnectionState {
-    return this.#state
-  }
-
   get handle(): DocumentHandle | null {
-    return this.#state.type === 'open' ? this.#state.handle : null
+    return this.#membership.value
   }
 
   /** The status to show, while the document is open. */
@@ -125,19 +114,20 @@ export class DocumentConnectionController implements ReactiveController {
 
   /** The current error in the user's language; empty if there is none. */
   get warning(): string {
-    if (this.state.type === 'failed') return this.#openingErrorText(this.state.error)
+    const { state } = this.#membership
+    if (state.type === 'failed') return this.#openingErrorText(state.error)
     const warning = this.handle?.shownWarning()
     return warning ? warningText(warning, this.#host.language.t) : ''
   }
 
   hostDisconnected(): void {
-    this.#disconnect()
+    this.#membership.leave()
   }
 
   hostUpdate(): void {
     const { room, password, relays, meet, document, owner, storageKey } = this.#host
     const addressKey = JSON.stringify([room, password, relays, meet, document, owner, storageKey])
-    if (addressKey !== this.#addressKey && this.#state.type !== 'waiting') this.#disconnect()
+    if (addressKey !== this.#addressKey && this.#membership.state.type !== 'outside') this.#membership.leave()
     this.#addressKey = addressKey
     if (this.#host.name !== this.#publishedName && this.handle !== null) this.#publishProfile(this.handle)
     this.#publishedName = this.#host.name
@@ -148,10 +138,10 @@ export class DocumentConnectionController implements ReactiveController {
 
   hostUpdated(): void {
     const permitKey = JSON.stringify(this.#host.permit)
-    if (permitKey !== this.#permitKey && this.#state.type !== 'waiting') this.#changePermit()
+    if (permitKey !== this.#permitKey && this.#membership.state.type !== 'outside') this.#changePermit()
     this.#permitKey = permitKey
     const isWanted = this.#visibility.isVisible || (this.#host.loading === 'eager' && this.#host.isConnected)
-    if (this.#state.type === 'waiting' && isWanted) void this.#open()
+    if (this.#membership.state.type === 'outside' && isWanted) void this.#open()
   }
 
   /** Announces a text once to screen readers. */
@@ -162,29 +152,33 @@ export class DocumentConnectionController implements ReactiveController {
 
   /** Changes the permit in place, which preserves the room, the undo history and unsaved edits. */
   #changePermit(): void {
-    if (this.#reference === null) return this.#disconnect()
+    if (this.#reference === null) return this.#membership.leave()
     try {
       this.#reference.setPermit(this.#host.permit ?? null)
     } catch {
-      this.#disconnect() // the next attempt to open reports the invalid permit
+      this.#membership.leave() // the next attempt to open reports the invalid permit
     }
   }
 
-  async #open(): Promise<void> {
-    const attempt = ++this.#attempt
-    this.#setState({ type: 'opening' })
-    try {
-      const reference = await this.#acquireReference()
-      if (attempt !== this.#attempt) return reference.release() // disconnected or reconfigured while opening
+  #open(): Promise<void> {
+    return this.#membership.join(async (attempt, arrive) => {
+      const reference = await attempt.hold(this.#acquireReference(), ({ release }) => release())
+      attempt.signal.throwIfAborted()
       this.#reference = reference
       await reference.opened.document.loaded
-      if (attempt === this.#attempt) this.#start(reference.opened)
-    } catch (error) {
-      if (attempt !== this.#attempt) return
-      console.warn(error)
-      this.#setState({ type: 'failed', error: error as Error })
-      dispatchRoomEvent(this.#host, 'swarm-error', { message: (error as Error).message })
-    }
+      attempt.signal.throwIfAborted()
+      this.#start(reference.opened, arrive, attempt.signal)
+    })
+  }
+
+  #stateChanged(state: MembershipState<DocumentHandle>): void {
+    this.#host.requestUpdate()
+    if (state.type === 'joined') return
+    this.#reference = null
+    this.announcement = ''
+    if (state.type !== 'failed') return
+    console.warn(state.error)
+    dispatchRoomEvent(this.#host, 'swarm-error', { message: state.error.message })
   }
 
   /**
@@ -232,19 +226,19 @@ export class DocumentConnectionController implements ReactiveController {
       )
   }
 
-  #start(opened: OpenedDocument): void {
+  #start(opened: OpenedDocument, arrive: (handle: DocumentHandle) => void, signal: AbortSignal): void {
     const { document, room } = opened
     const collaborators = new Collaborators(document, () => this.#updateThrottled())
     const handle = { ...opened, collaborators }
     const network = () => this.#host.requestUpdate()
-    addEventListener('online', network)
-    addEventListener('offline', network)
+    addEventListener('online', network, { signal })
+    addEventListener('offline', network, { signal })
     this.isSearching = true
     const searchTimer = setTimeout(() => {
       this.isSearching = false
       this.#host.requestUpdate()
     }, searchMs)
-    this.#unsubscribers = [
+    const unsubscribers = [
       () => clearTimeout(searchTimer),
       ...(room === null ? [] : [room.on('relay-change', () => this.#updateThrottled())]),
       document.on('authors-change', () => this.#updateThrottled()),
@@ -254,42 +248,27 @@ export class DocumentConnectionController implements ReactiveController {
         dispatchDocumentEvent(this.#host, 'swarm-document-warning', warning)
       }),
       onProfileChange(() => this.#publishProfile(handle)),
-      () => removeEventListener('online', network),
-      () => removeEventListener('offline', network),
     ]
+    signal.addEventListener('abort', () => {
+      this.#host.unbindDocument()
+      for (const stop of unsubscribers) stop()
+      collaborators.close()
+      dispatchDocumentEvent(this.#host, 'swarm-document-closed', { document: document.name })
+    })
     this.#publishProfile(handle)
     if (this.#isAway) collaborators.publishField('isAway', true)
     this.#collaboratorsById = byClientId(collaborators)
-    this.#setState({ type: 'open', handle })
+    arrive(handle)
     const otherClients = () => {
       const [self, ...others] = collaborators.list
       return others.filter(({ personId }) => personId !== self!.personId).map(({ clientId }) => clientId)
     }
-    this.#unsubscribers.push(trackUnsentEdits(this.#unsentKey, document, otherClients))
+    unsubscribers.push(trackUnsentEdits(this.#unsentKey, document, otherClients))
     this.#host.bindDocument(handle)
     dispatchDocumentEvent(this.#host, 'swarm-document-opened', { document, room })
     this.#statusChanged(document.status)
     const handed = room && takeInvitationFromLink()
     if (handed !== null) this.#host.offerInvitation(handed)
-  }
-
-  #disconnect(): void {
-    const reference = this.#reference
-    this.#reference = null
-    this.#unbind()
-    reference?.release()
-  }
-
-  #unbind(): void {
-    this.#attempt++
-    const { handle } = this
-    this.announcement = ''
-    this.#setState({ type: 'waiting' })
-    if (handle === null) return
-    this.#host.unbindDocument()
-    for (const stop of this.#unsubscribers.splice(0)) stop()
-    handle.collaborators.close()
-    dispatchDocumentEvent(this.#host, 'swarm-document-closed', { document: handle.document.name })
   }
 
   #statusChanged(status: DocumentStatus): void {
@@ -337,11 +316,6 @@ export class DocumentConnectionController implements ReactiveController {
       await this.#host.updateComplete
       this.#nextUpdateMs = startMs + Math.min((performance.now() - startMs) / updateTimeShareMax, updateIntervalMsMax)
     })
-  }
-
-  #setState(state: DocumentConnectionState): void {
-    this.#state = state
-    this.#host.requestUpdate()
   }
 }
 

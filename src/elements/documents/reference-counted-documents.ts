@@ -7,7 +7,8 @@ import { openDocument } from '../../services/documents/open-document.ts'
 import type { DocumentWarning, SharedDocument } from '../../services/documents/public-types.ts'
 import { createWriterProof, type WritePermit } from '../../services/documents/write-permission.ts'
 import { joinBrowserRoom } from '../../services/page/browser-room.ts'
-import { type CountedReference, ReferenceCountedMap } from '../../services/page/reference-counted.ts'
+import type { JoinAttempt } from '../../services/page/membership.ts'
+import { ReferenceCountedMap } from '../../services/page/reference-counted.ts'
 import { joinRoomOfElement, type RoomAttributes } from '../room/room-from-attributes.ts'
 import { trackShownWarning } from './shown-warning.ts'
 
@@ -42,26 +43,27 @@ interface DocumentHolder {
 
 interface OpenDocumentEntry {
   readonly opened: OpenedDocument
-  readonly room: CountedReference<Room>
   readonly holders: Set<DocumentHolder>
 }
 
-const documentsOfThisPage = new ReferenceCountedMap<OpenDocumentEntry>(
-  ({ opened, room }) => void opened.document.close().finally(() => room.release()),
-)
-
-const roomsOfThisPage = new ReferenceCountedMap<Room>(room => void room.leave())
+const documentsOfThisPage = new ReferenceCountedMap<OpenDocumentEntry>()
+const roomsOfThisPage = new ReferenceCountedMap<Room>()
 
 const roomKeyOf = ({ room, password = '', relays = '', meet = '' }: DocumentAddress): string =>
   room === '' ? '' : JSON.stringify([room, password, relays, meet])
 
-const joinRoomOf = async ({ room, password = '', relays = '', meet = '' }: DocumentAddress): Promise<Room> =>
-  room === '' ? joinBrowserRoom() : joinRoomOfElement({ purpose: 'documents', room, password, relays, meet })
+function joinRoomOf(
+  attempt: JoinAttempt,
+  { room, password = '', relays = '', meet = '' }: DocumentAddress,
+): Promise<Room> {
+  if (room === '') return attempt.hold(joinBrowserRoom(), joined => joined.leave())
+  return joinRoomOfElement(attempt, { purpose: 'documents', room, password, relays, meet })
+}
 
 export async function acquireDocument(address: DocumentAddress): Promise<DocumentReference> {
   checkPermit(address)
   const key = JSON.stringify([roomKeyOf(address), address.document, address.owner, address.storageKey])
-  const { value: entry, release } = await documentsOfThisPage.acquire(key, () => openEntry(address))
+  const { value: entry, release } = await documentsOfThisPage.acquire(key, attempt => openEntry(attempt, address))
   const holder = { permit: address.permit }
   entry.holders.add(holder)
   applyPermits(entry)
@@ -85,14 +87,11 @@ function checkPermit({ document: name, owner, permit }: DocumentAddress): void {
   if (owner !== '' && permit !== null) createWriterProof({ name, owner }, peerId('alone'), permit)
 }
 
-async function openEntry(address: DocumentAddress): Promise<OpenDocumentEntry> {
-  const room = await roomsOfThisPage.acquire(roomKeyOf(address), () => joinRoomOf(address))
-  try {
-    return { opened: open(room.value, address), room, holders: new Set() }
-  } catch (error) {
-    room.release() // invalid owner key
-    throw error
-  }
+async function openEntry(attempt: JoinAttempt, address: DocumentAddress): Promise<OpenDocumentEntry> {
+  const joining = roomsOfThisPage.acquire(roomKeyOf(address), shared => joinRoomOf(shared, address))
+  const room = await attempt.hold(joining, ({ release }) => release())
+  const opened = await attempt.hold(open(room.value, address), ({ document }) => document.close())
+  return { opened, holders: new Set() }
 }
 
 function applyPermits({ opened, holders }: OpenDocumentEntry): void {

@@ -2,6 +2,7 @@
 
 import type { Translator } from '../../locales/translator.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
+import type { JoinAttempt } from '../../services/page/membership.ts'
 import { PageRoom, type PageRoomSettings } from '../../services/page/page-room.ts'
 import { profileIn, showNameIn } from '../../services/page/person.ts'
 import { animalsIn } from '../shared/animal-names.ts'
@@ -47,18 +48,9 @@ export async function openPageRoom(attributes: RoomAttributes): Promise<PageRoom
   })
 }
 
-/** For an element that is the room's only member on this page. Leaving the room closes everything. */
-export async function joinRoomOfElement(attributes: RoomAttributes): Promise<RoomWithServices> {
-  const pageRoom = await openPageRoom(attributes)
-  try {
-    const room = await pageRoom.join()
-    room.signal.addEventListener('abort', () => pageRoom.close())
-    return room
-  } catch (error) {
-    pageRoom.close()
-    throw error
-  }
-}
+/** Joins without asking the user first. The room is left when the attempt ends. */
+export const joinRoomOfElement = async (attempt: JoinAttempt, attributes: RoomAttributes): Promise<RoomWithServices> =>
+  await attempt.enter(await attempt.open(openPageRoom(attributes)))
 
 /** An element's `name` attribute takes precedence over the user's own name. */
 export const showUserIn = (room: RoomWithServices, element: { readonly name: string }, t: Translator): void =>

@@ -9,6 +9,7 @@ import type { RoomPeer } from '../../network/room/room.ts'
 import { Chat, type ChatMessage, chatMessageLengthMax } from '../../services/chat.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
+import { Membership, type MembershipState } from '../../services/page/membership.ts'
 import { onPageLinkChange, pageLinkFor } from '../../services/page/page-link.ts'
 import { pageRoomOf } from '../../services/page/page-room.ts'
 import { profileIn, rename } from '../../services/page/person.ts'
@@ -31,10 +32,11 @@ import { reachabilityAnnouncement } from './reachability-announcement.ts'
 import { joinRoomOfElement, showUserIn } from './room-from-attributes.ts'
 import { roomStyles } from './styles.ts'
 
-type JoinState =
-  | { readonly type: 'outside'; readonly error: Error | null }
-  | { readonly type: 'joining' }
-  | { readonly type: 'inside'; readonly room: RoomWithServices; readonly roomName: string; readonly password: string }
+interface Joined {
+  readonly room: RoomWithServices
+  readonly roomName: string
+  readonly password: string
+}
 
 const connectionMethodMessages = {
   tabs: msg('Tabs of this browser'),
@@ -69,7 +71,7 @@ export class SwarmRoom extends LitElement {
     password: textAttribute,
     relays: textAttribute,
     meet: textAttribute,
-    joinState: { state: true },
+    linkError: { state: true },
     peers: { state: true },
     chatMessages: { state: true },
     relayState: { state: true },
@@ -86,13 +88,14 @@ export class SwarmRoom extends LitElement {
   declare relays: string
   /** Set to `anywhere` to find peers on other networks through public third-party servers. */
   declare meet: string
-  declare private joinState: JoinState
+  declare private linkError: unknown
   declare private peers: readonly RoomPeer[]
   declare private chatMessages: readonly ChatMessage[]
   declare private relayState: RelayState
   declare private announcement: string
   readonly #language = new LocalizeController(this)
   readonly #invitation = new InvitationController(this)
+  readonly #membership = new Membership<Joined>(state => this.#stateChanged(state))
   #chat: Chat | null = null
   #link: RoomAddress | null = null
   #connection = new AbortController()
@@ -100,7 +103,7 @@ export class SwarmRoom extends LitElement {
   constructor() {
     super()
     this.room = this.name = this.password = this.relays = this.meet = ''
-    this.joinState = { type: 'outside', error: null }
+    this.linkError = null
     this.peers = []
     this.chatMessages = []
     this.relayState = 'none'
@@ -121,8 +124,7 @@ export class SwarmRoom extends LitElement {
       if (mayChooseRoom && this.#link !== null) this.room = this.#link.room
       this.requestUpdate()
     } catch (error) {
-      if (mayChooseRoom && this.joinState.type === 'outside')
-        this.joinState = { type: 'outside', error: error as Error }
+      if (mayChooseRoom) this.linkError = error
     }
   }
 
@@ -136,7 +138,7 @@ export class SwarmRoom extends LitElement {
     return this.#language.t
   }
 
-  async #join(event: SubmitEvent): Promise<void> {
+  #join(event: SubmitEvent): void {
     event.preventDefault()
     const typed = new FormData(event.target as HTMLFormElement)
     const field = (name: string) => String(typed.get(name) ?? '').trim()
@@ -145,11 +147,9 @@ export class SwarmRoom extends LitElement {
     const ignoresLink = room !== this.#link?.room
     this.room = room
     this.password = password
-    this.joinState = { type: 'joining' }
-    try {
+    void this.#membership.join(async (attempt, arrive) => {
       const { relays, meet } = this
-      const joined = await joinRoomOfElement({ purpose: 'room', room, password, relays, meet, ignoresLink })
-      if (!this.isConnected) return void joined.leave() // removed from the page while joining
+      const joined = await joinRoomOfElement(attempt, { purpose: 'room', room, password, relays, meet, ignoresLink })
       if (isRenamed) {
         this.name = ''
         rename(joined, name)
@@ -157,14 +157,18 @@ export class SwarmRoom extends LitElement {
       showUserIn(joined, this, this.t)
       this.relayState = pageRoomOf(joined).servers === 'none' ? 'none' : 'sought'
       this.#subscribe(joined)
-      this.joinState = { type: 'inside', room: joined, roomName: room, password }
+      arrive({ room: joined, roomName: room, password })
       dispatchRoomEvent(this, 'swarm-joined', { room: joined })
       await this.#offerInvitationFromUrl()
-    } catch (error) {
-      console.warn(error)
-      this.joinState = { type: 'outside', error: error as Error }
-      dispatchRoomEvent(this, 'swarm-error', { message: (error as Error).message })
-    }
+    })
+  }
+
+  #stateChanged(state: MembershipState<Joined>): void {
+    this.linkError = null
+    this.requestUpdate()
+    if (state.type !== 'failed') return
+    console.warn(state.error)
+    dispatchRoomEvent(this, 'swarm-error', { message: state.error.message })
   }
 
   get #suggestedName(): string {
@@ -214,11 +218,9 @@ export class SwarmRoom extends LitElement {
   }
 
   #leave(): void {
-    if (this.joinState.type === 'inside') {
-      void this.joinState.room.leave()
-      dispatchRoomEvent(this, 'swarm-left', { name: this.joinState.roomName })
-    }
-    this.joinState = { type: 'outside', error: null }
+    const joined = this.#membership.value
+    this.#membership.leave()
+    if (joined !== null) dispatchRoomEvent(this, 'swarm-left', { name: joined.roomName })
     this.peers = []
     this.chatMessages = []
     this.#chat = null
@@ -240,8 +242,8 @@ export class SwarmRoom extends LitElement {
 
   /** Leaves if the page changes the room or the password, since the user has not agreed to join the new room. */
   protected override willUpdate(): void {
-    const { joinState: state } = this
-    if (state.type === 'inside' && (state.roomName !== this.room || state.password !== this.password)) this.#leave()
+    const joined = this.#membership.value
+    if (joined !== null && (joined.roomName !== this.room || joined.password !== this.password)) this.#leave()
   }
 
   protected override updated(changed: PropertyValues): void {
@@ -250,19 +252,21 @@ export class SwarmRoom extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const { joinState } = this
+    const joined = this.#membership.value
     return html`<section class="card" part="card">
-      ${joinState.type === 'inside' ? this.#renderRoom(joinState) : this.#renderJoinForm(joinState)}
+      ${joined === null ? this.#renderJoinForm() : this.#renderRoom(joined)}
       <p class="unseen" aria-live="polite">${this.announcement}</p>
     </section>`
   }
 
-  #renderJoinForm(state: Exclude<JoinState, { type: 'inside' }>): TemplateResult {
+  #renderJoinForm(): TemplateResult {
     const { t } = this
+    const { state } = this.#membership
+    const error = this.linkError ?? (state.type === 'failed' ? state.error : null)
     const isJoining = state.type === 'joining'
     const link = this.#link
     const needsPassword = link?.room === this.room.trim() && link.hasPassword && link.password === undefined
-    return html`<form @submit=${(event: SubmitEvent) => void this.#join(event)}>
+    return html`<form @submit=${(event: SubmitEvent) => this.#join(event)}>
       <div class="fields">
         <label>${t('Room')}<input name="room" required maxlength="64" autocomplete="off" .value=${this.room} ?readonly=${isJoining}
           @input=${(event: InputEvent) => void ((this.room = (event.target as HTMLInputElement).value))} /></label>
@@ -272,15 +276,11 @@ export class SwarmRoom extends LitElement {
             ?required=${needsPassword} pattern=${needsPassword ? '.*\\S.*' : nothing} /></label>
       </div>
       <button class="join" part="button" ?disabled=${isJoining}>${isJoining ? t('Joining…') : t('Join')}</button>
-      ${
-        state.type === 'outside' && state.error !== null
-          ? html`<p class="error" role="alert">${t('Could not join')}: ${joinErrorText(state.error, t)}</p>`
-          : nothing
-      }
+      ${error === null ? nothing : html`<p class="error" role="alert">${t('Could not join')}: ${joinErrorText(error, t)}</p>`}
     </form>`
   }
 
-  #renderRoom({ room }: Extract<JoinState, { type: 'inside' }>): TemplateResult {
+  #renderRoom({ room }: Joined): TemplateResult {
     const [{ t }, { hasPassword }, pageRoom] = [this, room.address!, pageRoomOf(room)]
     const access = hasPassword
       ? t('The link does not contain the password. Share it separately.')

@@ -1,21 +1,19 @@
 // Shares a room or a document among all the elements on a page that use it, and closes it when the last one releases it.
 
+import { JoinAttempt } from './membership.ts'
+
 export interface CountedReference<T> {
   readonly value: T
   release(): void
 }
 
-/** Opens each value once per key, and closes it with its last reference. */
+/** Opens each value once per key, in an attempt of its own that ends with the value's last reference. */
 export class ReferenceCountedMap<T> {
-  readonly #close: (value: T) => void
-  readonly #entries = new Map<string, { readonly value: Promise<T>; holders: number }>()
+  readonly #entries = new Map<string, { readonly attempt: JoinAttempt; readonly value: Promise<T>; holders: number }>()
 
-  constructor(close: (value: T) => void) {
-    this.#close = close
-  }
-
-  async acquire(key: string, open: () => Promise<T>): Promise<CountedReference<T>> {
-    const shared = this.#entries.get(key) ?? { value: open(), holders: 0 }
+  async acquire(key: string, open: (attempt: JoinAttempt) => Promise<T>): Promise<CountedReference<T>> {
+    const attempt = this.#entries.get(key)?.attempt ?? new JoinAttempt()
+    const shared = this.#entries.get(key) ?? { attempt, value: open(attempt), holders: 0 }
     this.#entries.set(key, shared)
     shared.holders++
     let isHeld = true
@@ -24,7 +22,7 @@ export class ReferenceCountedMap<T> {
       isHeld = false
       if (--shared.holders > 0) return
       this.#entries.delete(key)
-      void shared.value.then(this.#close, () => {}) // it never opened; the callers have received the error
+      queueMicrotask(() => attempt.end()) // An element may still use the value while it disconnects.
     }
     try {
       return { value: await shared.value, release }

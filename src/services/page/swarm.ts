@@ -45,7 +45,8 @@ const savedTabs = list(record({ tabIndex: uint, peer: savedPeer }), 256)
 
 const savedIndexes = list(uint, 1024)
 
-const swarms = new ReferenceCountedMap<PageSwarm>(swarm => swarm.close())
+const swarms = new ReferenceCountedMap<PageSwarm>()
+const closeSwarm = (swarm: PageSwarm) => swarm.close()
 
 /** Widgets with the same `key` share a swarm. New peers are named after `animals`. The first widget sets `peerCount`. */
 export const acquirePageSwarm = (
@@ -54,14 +55,16 @@ export const acquirePageSwarm = (
   animals: readonly string[],
   peerCount?: number,
 ): Promise<CountedReference<PageSwarm>> =>
-  swarms.acquire(key, async () => new PageSwarm(await openRoom(), animals, peerCount))
+  swarms.acquire(key, async attempt => attempt.hold(new PageSwarm(await openRoom(), animals, peerCount), closeSwarm))
 
 /** Shows a room that the page has joined by other means. The page's member is the only local peer. */
 export const acquireSwarmOfRoom = (
   room: RoomWithServices,
   animals: readonly string[],
 ): Promise<CountedReference<PageSwarm>> =>
-  swarms.acquire(`${room.id} ${room.self}`, async () => new PageSwarm(null, animals).borrow(room))
+  swarms.acquire(`${room.id} ${room.self}`, attempt =>
+    attempt.hold(new PageSwarm(null, animals).borrow(room), closeSwarm),
+  )
 
 export class PageSwarm {
   /** Null if the swarm borrows a room from the page, which then decides who can join it and when to leave. */

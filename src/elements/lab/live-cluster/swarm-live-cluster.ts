@@ -3,6 +3,7 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { msg } from '../../../engine/core/text.ts'
+import { toError } from '../../../engine/core/to-error.ts'
 import type { LabAttributes, OpenedSession } from '../../../lab/experiment-from-attributes.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { MainAction } from '../../../lab/main-action.ts'
@@ -13,6 +14,7 @@ import { type LiveActionOptions, performLiveAction } from '../../../services/liv
 import type { LiveLabSession } from '../../../services/live-lab/live-lab-session.ts'
 import { liveNodesMax, TooManyNodesError } from '../../../services/live-lab/too-many-nodes-error.ts'
 import { KnownNames, nameLengthMax } from '../../../services/page/known-names.ts'
+import { type JoinAttempt, Membership, type MembershipState } from '../../../services/page/membership.ts'
 import { onPageLinkChange, pageLinkFields } from '../../../services/page/page-link.ts'
 import type { PageRoom } from '../../../services/page/page-room.ts'
 import { claimTabName, nameOfTabIn, onProfileChange, rename, showNameIn } from '../../../services/page/person.ts'
@@ -31,9 +33,6 @@ import { hostedNodesText, lostQuorumText, nodeLabel, restartText } from './node-
 import { liveClusterStyles } from './styles.ts'
 
 type ClusterOperation = 'join' | 'restart'
-
-/** `password` and `consent` wait for the user before anything is contacted. */
-type JoinState = 'password' | 'consent' | 'joining' | 'joined' | 'failed'
 
 interface Joined {
   readonly live: LiveLabSession
@@ -80,7 +79,6 @@ export class SwarmLiveCluster extends LitElement {
     links: { type: String },
     labAttributes: { attribute: false },
     shownSession: { attribute: false },
-    joinState: { state: true },
     isConfirmingRestart: { state: true },
     error: { state: true },
   }
@@ -105,18 +103,13 @@ export class SwarmLiveCluster extends LitElement {
   declare labAttributes: LabAttributes
   /** What the lab is showing, which may be an earlier run or a simulation. @internal */
   declare shownSession: LabSession | null
-  declare private joinState: JoinState
   declare private error: ((t: Translator) => string) | null
   declare private isConfirmingRestart: boolean
   readonly #language = new LocalizeController(this)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.#joined?.live.room)
-  #joined: Joined | null = null
+  readonly #membership = new Membership<Joined>(state => this.#stateChanged(state))
   /** Stays open while this page is in its room or waiting to enter it. */
   #pageRoom: PageRoom | null = null
-  /** Joining again waits for this, in order to get the same identity. */
-  #leaving: Promise<unknown> = Promise.resolve()
-  /** Aborting it leaves the room, or cancels joining it. */
-  #membership = new AbortController()
   /** Null if the user asked for the restart with this element's own button. */
   #restartRequest: { readonly onCancelled: () => void; readonly reason: string | undefined } | null = null
 
@@ -126,7 +119,6 @@ export class SwarmLiveCluster extends LitElement {
     this.runOn = 'tabs'
     this.labAttributes = {}
     this.shownSession = this.error = null
-    this.joinState = 'joining'
     this.isConfirmingRestart = false
   }
 
@@ -138,7 +130,11 @@ export class SwarmLiveCluster extends LitElement {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
-    this.#leave()
+    this.#membership.leave()
+  }
+
+  get #joined(): Joined | null {
+    return this.#membership.value
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -217,17 +213,14 @@ export class SwarmLiveCluster extends LitElement {
 
   /** Starts the next run of a one-shot protocol without asking, since a finished run has nothing to lose. */
   async runAgain(traitor: PeerId | null): Promise<void> {
-    await this.#attempt('restart', async () => await this.#joined?.live.restart(undefined, { traitor }))
+    await this.#restart(live => live.restart(undefined, { traitor }))
   }
 
   async #restartCluster(): Promise<void> {
     const request = this.#restartRequest
     this.#restartRequest = null
     this.isConfirmingRestart = false
-    const hasRestarted = await this.#attempt(
-      'restart',
-      async () => await this.#joined?.live.restart(this.labAttributes),
-    )
+    const hasRestarted = await this.#restart(live => live.restart(this.labAttributes))
     if (!hasRestarted) request?.onCancelled()
   }
 
@@ -248,18 +241,24 @@ export class SwarmLiveCluster extends LitElement {
     this.dispatchEvent(new LiveSessionOpenedEvent(opened))
   }
 
-  async #join(): Promise<void> {
-    this.#leave()
-    const { signal } = this.#membership
-    this.joinState = 'joining'
-    const hasJoined = await this.#attempt('join', async () => await this.#open(await this.#openRoom(signal), signal))
-    if (signal.aborted) return
-    if (!hasJoined) this.#leave()
-    this.joinState = hasJoined ? 'joined' : 'failed'
+  #join(): Promise<void> {
+    this.error = null
+    return this.#membership.join(async (attempt, arrive) => {
+      const pageRoom = await this.#openRoom(attempt)
+      await attempt.askUser(pageRoom)
+      const joined = await this.#open(attempt, pageRoom)
+      arrive(joined)
+      this.#show(joined.live.current)
+    })
   }
 
-  /** Resolves once the room may be joined. Entering a password starts over instead. */
-  async #openRoom(signal: AbortSignal): Promise<PageRoom> {
+  #stateChanged(state: MembershipState<Joined>): void {
+    if (state.type === 'failed') this.#showFailure('join', state.error)
+    this.#cancelRestart()
+    this.requestUpdate()
+  }
+
+  async #openRoom(attempt: JoinAttempt): Promise<PageRoom> {
     const { protocol, room, password, relays, meet, runOn } = this
     const ignoresLink = this.links === 'off'
     const settings = {
@@ -271,46 +270,32 @@ export class SwarmLiveCluster extends LitElement {
       asksForConsent: true,
       startsPrivate: runOn === 'tabs',
     }
-    const pageRoom = await openPageRoom({ purpose: `lab ${protocol}`, ...settings })
-    if (signal.aborted) pageRoom.close()
-    signal.throwIfAborted()
-    signal.addEventListener('abort', () => pageRoom.close())
+    const pageRoom = await attempt.open(openPageRoom({ purpose: `lab ${protocol}`, ...settings }))
+    attempt.signal.throwIfAborted()
     this.#pageRoom = pageRoom
+    attempt.signal.addEventListener('abort', () => (this.#pageRoom = null))
     // A tab that asks for "Browser tabs" joins the other tabs' run as it is, without disconnecting their guests.
     if (this.runOn === 'devices' || this.runOn !== runOn) this.#applyRunOn()
     pageRoom.subscribe(() => this.#reachChanged(pageRoom))
     this.#reachChanged(pageRoom)
     const isForOtherRoom = (link: URLSearchParams) => link.get('lab') === protocol && link.get('room') !== pageRoom.name
     if (!ignoresLink && room === '')
-      onPageLinkChange(() => isForOtherRoom(pageLinkFields()) && void this.#join(), signal)
-    while (pageRoom.needsPassword || pageRoom.needsConsent) {
-      this.joinState = pageRoom.needsPassword ? 'password' : 'consent'
-      await new Promise<void>(resolve => pageRoom.subscribe(resolve))
-    }
-    this.joinState = 'joining'
+      onPageLinkChange(() => isForOtherRoom(pageLinkFields()) && void this.#join(), attempt.signal)
     return pageRoom
   }
 
-  async #open(pageRoom: PageRoom, signal: AbortSignal): Promise<void> {
+  async #open(attempt: JoinAttempt, pageRoom: PageRoom): Promise<Joined> {
     const [lab, { LiveLabSession }] = await Promise.all([
       requireLab(this.protocol),
       import('../../../services/live-lab/live-lab-session.ts'),
       claimTabName(),
     ])
-    await this.#leaving
-    signal.throwIfAborted()
     await this.#language.loaded
-    const room = await pageRoom.join()
-    if (signal.aborted) return await room.leave()
-    let live: LiveLabSession | undefined
-    // The cluster closes first, so that the others see a crash rather than silence.
-    signal.addEventListener('abort', () => {
-      this.#leaving = Promise.allSettled([live?.close()]).then(() => room.leave())
-    })
+    const room = await attempt.enter(pageRoom)
     showNameIn(room, () => this.name || nameOfTabIn(room, animalsIn(this.#language.t), pageRoom.isOwn))
     const known = new KnownNames(room)
     const names = { nameOf: (peer: PeerId) => known.nameOf(peer) ?? `${this.#language.t('Guest')} ${peer.slice(-4)}` }
-    live = await LiveLabSession.open({
+    const opening = LiveLabSession.open({
       lab,
       room,
       attributes: this.labAttributes,
@@ -325,14 +310,12 @@ export class SwarmLiveCluster extends LitElement {
       onChange: () => this.requestUpdate(),
       onError: details => this.#showError(t => t(runFailedMessage), details),
     })
-    if (signal.aborted) return await live.close()
+    // The cluster closes before the room does, so that the others see a crash rather than silence.
+    const live = await attempt.hold(opening, session => session.close())
     room.on('peer-change', () => this.#redraw())
-    signal.addEventListener(
-      'abort',
-      onProfileChange(() => this.#redraw()),
-    )
-    this.#joined = { live, names, pageRoom }
-    this.#show(live.current)
+    const stopFollowingName = onProfileChange(() => this.#redraw())
+    await attempt.hold(stopFollowingName, stop => stop())
+    return { live, names, pageRoom }
   }
 
   #redraw(): void {
@@ -340,31 +323,28 @@ export class SwarmLiveCluster extends LitElement {
     this.#joined?.live.session.notifyListeners()
   }
 
-  #leave(): void {
-    this.#membership.abort()
-    this.#membership = new AbortController()
-    this.#joined = this.#pageRoom = null
-    this.#cancelRestart()
-  }
-
-  async #attempt(operation: ClusterOperation, run: () => Promise<void>): Promise<boolean> {
-    const { signal } = this.#membership
+  /** Returns false if the restart failed. */
+  async #restart(restart: (live: LiveLabSession) => Promise<void>): Promise<boolean> {
+    const joined = this.#joined
     this.error = null
     try {
-      await run()
+      if (joined !== null) await restart(joined.live)
       return true
     } catch (error) {
-      if (signal.aborted) return false
-      const sentence = (t: Translator) => {
-        if (error instanceof RoomSettingError || error instanceof RoomLinkError)
-          return `${t('Could not join')}: ${joinErrorText(error, t)}`
-        return error instanceof TooManyNodesError
-          ? t(tooManyNodeMessages[operation], { nodesMax: liveNodesMax })
-          : t(failedMessages[operation])
-      }
-      this.#showError(sentence, (error as Error).message)
+      if (joined === this.#joined) this.#showFailure('restart', toError(error))
       return false
     }
+  }
+
+  #showFailure(operation: ClusterOperation, error: Error): void {
+    const sentence = (t: Translator) => {
+      if (error instanceof RoomSettingError || error instanceof RoomLinkError)
+        return `${t('Could not join')}: ${joinErrorText(error, t)}`
+      return error instanceof TooManyNodesError
+        ? t(tooManyNodeMessages[operation], { nodesMax: liveNodesMax })
+        : t(failedMessages[operation])
+    }
+    this.#showError(sentence, error.message)
   }
 
   /** `details` are for developers: they are in English, and may quote other peers. */
@@ -385,10 +365,11 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   #renderJoining(t: Translator): TemplateResult {
-    if (this.joinState === 'consent' && this.#pageRoom !== null) return renderPublicServerConsent(this.#pageRoom, t)
-    if (this.joinState === 'failed')
+    const { state } = this.#membership
+    if (state.type === 'consent') return renderPublicServerConsent(state.pageRoom, t)
+    if (state.type === 'failed')
       return html`<p><button type="button" @click=${() => void this.#join()}>${t('Try again')}</button></p>`
-    if (this.joinState !== 'password') return html`<p role="status">${t('Joining the cluster…')}</p>`
+    if (state.type !== 'password') return html`<p role="status">${t('Joining the cluster…')}</p>`
     const submit = (event: SubmitEvent) => {
       event.preventDefault()
       this.password = String(new FormData(event.target as HTMLFormElement).get('password')).trim()
@@ -449,7 +430,7 @@ export class SwarmLiveCluster extends LitElement {
   /** Says why the run cannot continue, or why this page has no node. */
   #renderNotice({ live }: Joined, t: Translator): TemplateResult | typeof nothing {
     const { cluster } = live
-    const startNextRun = () => void this.#attempt('restart', () => live.restart())
+    const startNextRun = () => void this.#restart(() => live.restart())
     const notice = (text: string, action: string) =>
       html`<p class="row notice">${text}
         <button type="button" class="primary" @click=${startNextRun}>${action}</button></p>`
