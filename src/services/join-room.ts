@@ -42,12 +42,18 @@ export async function joinRoom<Presence = unknown, Libp2p = unknown>(
   return withServices(await joinCoreRoom(options)) as RoomWithServices<Presence, Libp2p>
 }
 
+/** An app's cluster accepts faults only from the members that the app names. */
+const withoutFaults = <Options extends Pick<ClusterOptions, 'permissions'>>(options: Options | undefined) => ({
+  ...options,
+  permissions: { ...options?.permissions, mayInject: options?.permissions?.mayInject ?? (() => false) },
+})
+
 export function withServices<Presence>(room: Room<Presence>): RoomWithServices<Presence> {
   const loadClusters = () => import('./cluster/open-cluster.ts')
   const createCluster: RoomWithServices['createCluster'] = async (protocol, options) =>
-    await (await loadClusters()).createCluster(room, { ...options, protocol })
+    await (await loadClusters()).createCluster(room, { ...withoutFaults(options), protocol })
   const joinCluster: RoomWithServices['joinCluster'] = async (protocol, options) =>
-    await (await loadClusters()).joinCluster(room, { ...options, protocol })
+    await (await loadClusters()).joinCluster(room, { ...withoutFaults(options), protocol })
   return Object.assign(room, {
     files: new RoomFiles(room),
     dht: new DistributedHashTable(room),

@@ -8,7 +8,8 @@ import { EventEmitter } from '../network/base/async/event-emitter.ts'
 import { startTimeout } from '../network/base/async/unthrottled-timers.ts'
 import type { Channel, ChannelOptions } from '../network/messaging/typed-channel.ts'
 import type { Records } from '../network/room/records/records.ts'
-import type { Room, RoomPeer } from '../network/room/room.ts'
+import type { RoomPeer } from '../network/room/room.ts'
+import type { RoomLike } from '../network/room/room-like.ts'
 import { watchReachability } from './reachability.ts'
 
 /** A status usually describes messages that are still in flight. Signing and verifying it at once would slow them down. */
@@ -25,7 +26,7 @@ interface GroupEvents {
 
 export class RoomGroup<Status> {
   readonly self: PeerId
-  readonly #room: Room
+  readonly #room: RoomLike
   readonly #name: string
   /** Null if the group includes everyone. */
   readonly #records: Records<Status | null> | null
@@ -38,7 +39,7 @@ export class RoomGroup<Status> {
   #hasLeft = false
 
   /** A group that `includesEveryone` needs no records, so its members learn no status but their own. */
-  constructor(room: Room, name: string, schema: Schema<Status>, status: Status, includesEveryone = false) {
+  constructor(room: RoomLike, name: string, schema: Schema<Status>, status: Status, includesEveryone = false) {
     this.self = room.self
     this.#room = room
     this.#name = name

@@ -49,6 +49,9 @@ export const networkLatency = (lowMs: number, highMs: number): Pick<NetworkCondi
   everywhere: { ...healthyNetwork.everywhere, lowMs, highMs },
 })
 
+/** Adds nothing to a real network, which has a latency of its own. */
+export const instantNetwork: NetworkConditions = { ...healthyNetwork, ...networkLatency(0, 0) }
+
 /** Returns the conditions after a fault. Node faults are ignored, and `heal` restores `initialConditions`. */
 export function conditionsAfterFault(
   conditions: NetworkConditions,

@@ -29,6 +29,7 @@ import {
   type StoredRecord,
   sentRecord,
 } from './records/store.ts'
+import type { RoomLike } from './room-like.ts'
 
 export const reconcileIntervalMs = 5000
 /** The audience's only link is to the author of its records, so it rarely has anything to repair. */
@@ -71,8 +72,10 @@ interface Fetch {
   readonly holders: Set<PeerId>
 }
 
+type ReplicatedRoom = Pick<RoomLike, 'self' | 'peers' | 'on' | 'channel' | 'charge'> & Partial<Pick<Room, 'roster'>>
+
 export class RecordReplication {
-  readonly #room: Room
+  readonly #room: ReplicatedRoom
   readonly #store: RecordStore
   readonly #channel: Channel<never, never, RecordsMessage>
   readonly #links = new Map<PeerId, Link>()
@@ -84,7 +87,7 @@ export class RecordReplication {
   #flushedMs = Number.NEGATIVE_INFINITY
   #intervalCount = 0
 
-  constructor(room: Room, store: RecordStore) {
+  constructor(room: ReplicatedRoom, store: RecordStore) {
     this.#room = room
     this.#store = store
     this.#channel = room.channel(recordsChannelName, {
@@ -102,6 +105,11 @@ export class RecordReplication {
       this.#unlink(id)
       store.evict()
     })
+  }
+
+  /** Asks every neighbor what it holds, without waiting for anti-entropy. */
+  requestHeaders(): void {
+    for (const peer of this.#links.keys()) void this.#channel.send(peer, { type: 'differs' })
   }
 
   /** Returns the messages with this peer's unsent records, which may take a moment to sign. */

@@ -10,7 +10,7 @@ import { EventEmitter } from '../base/async/event-emitter.ts'
 import { decodeIfValid, decodeOrNull } from '../base/encoding/schema-codec.ts'
 import { type Validator, validate } from '../base/encoding/validator.ts'
 import { json } from '../base/encoding/value-schemas.ts'
-import { Budget } from '../base/limits/budget.ts'
+import { type Account, Budget } from '../base/limits/budget.ts'
 import { Throttle } from '../base/limits/throttle.ts'
 import { type Incompatibility, VersionTracker } from '../base/versions/version-tracker.ts'
 import type { RoomNetworkAdapter } from '../connections/sessions/room-network-adapter.ts'
@@ -308,6 +308,16 @@ export class Room<Presence = unknown> {
    */
   charge<Result>(member: PeerId, work: () => Result): Promise<Result> {
     return this.#budget.charge(member, work)
+  }
+
+  /** What a subroom's records are kept in. @internal */
+  openRecordStore(subroom: string): RecordStore {
+    return this.#recordStore.forSubroom(subroom)
+  }
+
+  /** A subroom charges a member to the same budget. @internal */
+  accountOf(member: PeerId): Account {
+    return this.#budget.accountOf(member)
   }
 
   /** Opens a byte stream to one peer, with backpressure: `file.stream().pipeTo(room.stream(peer, { name }))`. */

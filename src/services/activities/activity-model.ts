@@ -2,7 +2,8 @@
 // report, from which an overview draws the whole swarm.
 
 import type { Schema } from '../../engine/core/schema.ts'
-import type { RoomWithServices } from '../join-room.ts'
+import type { ActiveFaults, SubroomFault } from '../../network/app/subroom/active-faults.ts'
+import type { RoomLike } from '../../network/room/room-like.ts'
 
 export interface ActivityModel<Report> {
   /** Validates and bounds the reports of other peers. */
@@ -13,10 +14,18 @@ export interface ActivityModel<Report> {
   readonly instance?: string
 }
 
+export interface FaultControls {
+  readonly active: ActiveFaults
+  /** Returns false if this peer may not inject it. */
+  inject(fault: SubroomFault): boolean
+  subscribe(listener: () => void): () => void
+}
+
 export interface ModelOptions {
-  readonly room: RoomWithServices
-  /** Only the members that open an activity with the same group take part in it. Empty for a page's whole swarm. */
-  readonly group: string
+  /** A subroom: the page's swarm, or a group in a class. */
+  readonly room: RoomLike
+  /** Absent in a class, where the instructor injects the faults. */
+  readonly faults?: FaultControls
   /** Every member of the room takes part, as in a class, so nobody has to announce that. */
   readonly includesEveryone?: boolean
   /** Closes the model. */
@@ -24,6 +33,3 @@ export interface ModelOptions {
   /** Called whenever the report, or anything else that a card shows, may have changed. */
   onChange(): void
 }
-
-/** Names a channel, a record topic or a run, so that the groups of one room do not meet. */
-export const nameInGroup = (name: string, group: string): string => (group === '' ? name : `${name} ${group}`)

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { PageSwarm } from '../page/swarm.ts'
 import type { LocalPeer } from '../page/swarm-members.ts'
-import { type ActivityModel, type ModelOptions, nameInGroup } from './activity-model.ts'
+import type { ActivityModel, ModelOptions } from './activity-model.ts'
 import { ReportExchange } from './report-exchange.ts'
 
 /** A report usually describes messages that are still in flight, and should not compete with them. */
@@ -11,7 +11,7 @@ const reportIntervalMs = 100
 /** The reports of peers that have left still explain past events, until this many newer authors have displaced them. */
 const authorsMax = 256
 
-export interface PageActivityOptions<Model> extends Pick<ModelOptions, 'group' | 'onChange'> {
+export interface PageActivityOptions<Model> extends Pick<ModelOptions, 'onChange'> {
   readonly kind: string
   openModel(options: ModelOptions, peer: LocalPeer): Promise<Model>
 }
@@ -70,8 +70,9 @@ export class PageActivity<Model extends ActivityModel<Report>, Report> {
     this.#slots.clear()
   }
 
+  /** A crashed peer has no model. It gets a new one when it restarts, as after a reload. */
   #followPeers(): void {
-    const { peers } = this.swarm
+    const peers = this.swarm.peers.filter(({ id }) => !this.swarm.faults.active.isCrashed(id))
     for (const [peer, { closed, model }] of this.#slots) {
       if (peers.includes(peer)) continue
       if (model !== undefined) this.#keep(peer.id, model.report)
@@ -82,14 +83,14 @@ export class PageActivity<Model extends ActivityModel<Report>, Report> {
     this.#chooseWatcher()
   }
 
-  /** One peer receives the reports for the whole page. Another takes over while it is offline. */
+  /** One peer receives the reports for the whole page. They travel on the parent room, so no fault stops them. */
   #chooseWatcher(): void {
-    const watcher = [...this.models.keys()].find(({ isOnline }) => isOnline)
+    const [watcher] = this.models.keys()
     for (const [peer, { exchange }] of this.#slots) exchange?.setWatching(this.#showsOverview && peer === watcher)
   }
 
   async #open(peer: LocalPeer): Promise<void> {
-    const { kind, group, openModel } = this.#options
+    const { kind, openModel } = this.#options
     const slot: Slot<Model, Report> = { closed: new AbortController() }
     const { signal } = slot.closed
     const onChange = () => {
@@ -98,10 +99,10 @@ export class PageActivity<Model extends ActivityModel<Report>, Report> {
     }
     this.#slots.set(peer, slot)
     try {
-      const model = await openModel({ room: peer.room, group, signal, onChange }, peer)
+      const model = await openModel({ room: peer.subroom, faults: this.swarm.faults, signal, onChange }, peer)
       signal.throwIfAborted()
       slot.exchange = new ReportExchange(peer.room, model, {
-        name: nameInGroup(model.instance ?? kind, group),
+        name: model.instance ?? kind,
         signal,
         intervalMs: reportIntervalMs,
         isLocal: id => this.swarm.peers.some(local => local.id === id),

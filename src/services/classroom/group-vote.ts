@@ -46,9 +46,9 @@ export class GroupVote implements ActivityModel<VoteReport> {
   readonly #pending = new Set<string>()
 
   constructor(options: ClassModelOptions) {
-    const { room, group, signal, onChange } = options
+    const { room, signal, onChange } = options
     this.#options = options
-    this.#storageKey = `tabswarm class vote ${group} ${room.self}`
+    this.#storageKey = `tabswarm class vote ${room.id} ${room.self}`
     this.#decision = load('sessionStorage', this.#storageKey, decision)
     this.model = new VoteModel({
       ...options,
@@ -60,7 +60,7 @@ export class GroupVote implements ActivityModel<VoteReport> {
           ? 0
           : (this.#decision?.faces.find(({ voter }) => voter === honest)?.face as 0 | 1 | null | undefined),
     })
-    this.#ready = room.records(`class vote ready ${group}`, bool)
+    this.#ready = room.records('class vote ready', bool)
     this.#ready.publish(this.#decision !== null)
     for (const stop of [this.#ready.subscribe(onChange), startInterval(tickMs, () => this.#tick())])
       signal.addEventListener('abort', stop)

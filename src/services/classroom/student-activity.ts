@@ -1,18 +1,19 @@
 // Keeps a student's device in the lesson's activity: it runs the model for the student's group, and reports to the instructor.
 
-import type { PeerId } from '../../engine/core/ids.ts'
+import { ActiveFaults } from '../../network/app/subroom/active-faults.ts'
+import { Subroom, type SubroomRules } from '../../network/app/subroom/subroom.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { ActivityModel } from '../activities/activity-model.ts'
 import { ReportExchange } from '../activities/report-exchange.ts'
 import { classModels } from './activity-models.ts'
-import { ActivityRoom } from './activity-room.ts'
 import { type ClassActivity, groupIndexOf, instanceOf, reportIntervalMs } from './class-activity.ts'
 import type { ClassSession } from './class-session.ts'
-import { type Lesson, sideIndexOf } from './lesson.ts'
+import type { Lesson } from './lesson.ts'
 
 interface Running {
   readonly instance: string
-  readonly closed: AbortController
+  /** The student's group. Leaving it closes the model. */
+  readonly subroom: Subroom
   /** The latest activity that belongs to this instance. */
   activity: ClassActivity
   model?: ActivityModel<unknown>
@@ -21,7 +22,6 @@ interface Running {
 
 export class StudentActivity {
   readonly #room: Room
-  readonly #activityRoom: ActivityRoom
   readonly #session: Pick<ClassSession, 'lesson' | 'roster'>
   readonly #onChange: () => void
   #running: Running | null = null
@@ -29,7 +29,6 @@ export class StudentActivity {
 
   constructor(room: Room, session: Pick<ClassSession, 'lesson' | 'roster'>, onChange: () => void) {
     this.#room = room
-    this.#activityRoom = new ActivityRoom(room)
     this.#session = session
     this.#onChange = onChange
   }
@@ -53,20 +52,21 @@ export class StudentActivity {
     const instance = index < 0 || roster.standing === 'removed' ? null : instanceOf(activity!, index)
     if (instance !== this.#running?.instance) this.close()
     if (activity === null || instance === null) return
-    const [hidden, group] = [new Set([...lesson.instructors, ...activity.crashed]), activity.groups[index]]
-    const side = sideIndexOf(lesson, self)
-    this.#activityRoom.show({
-      isVisible: (peer: PeerId) =>
-        !hidden.has(peer) && (group?.includes(peer) ?? true) && sideIndexOf(lesson, peer) === side,
-      isConnected: side === 0,
-    })
-    if (this.#running !== null) this.#configure(Object.assign(this.#running, { activity }))
-    // The standing is in flux while the instructor recovers the class, so it only decides when to start.
-    else if (roster.standing === 'member') void this.#open({ instance, activity, closed: new AbortController() }, index)
+    const rules = rulesOf(lesson, activity, index)
+    if (this.#running !== null) {
+      this.#running.activity = activity
+      this.#running.subroom.update(rules)
+      this.#configure(this.#running)
+    } else if (roster.standing === 'member') {
+      // The standing is in flux while the instructor recovers the class, so it only decides when to start.
+      // A protocol must store no name, or renaming a student could not clean every screen.
+      const subroom = new Subroom(this.#room, instance, { ...rules, isAnonymous: true })
+      void this.#open({ instance, activity, subroom }, index)
+    }
   }
 
   close(): void {
-    this.#running?.closed.abort()
+    void this.#running?.subroom.leave()
     this.#running = null
   }
 
@@ -76,12 +76,12 @@ export class StudentActivity {
 
   async #open(running: Running, groupIndex: number): Promise<void> {
     this.#running = running
-    const [{ instance }, { signal }] = [running, running.closed]
+    const { instance, subroom } = running
+    const { signal } = subroom
     let exchange: ReportExchange<unknown> | undefined
     try {
       const model = await classModels[running.activity.settings.kind].open({
-        room: this.#activityRoom.view,
-        group: instance,
+        room: subroom,
         includesEveryone: true,
         signal,
         activity: () => running.activity,
@@ -106,5 +106,15 @@ export class StudentActivity {
       running.hasFailed = true
     }
     this.#onChange()
+  }
+}
+
+/** The group and its faults come from the lesson, which only an instructor can sign. */
+function rulesOf({ instructors, sides }: Lesson, { groups, crashed }: ClassActivity, groupIndex: number): SubroomRules {
+  const group = groups[groupIndex]
+  const crashes = crashed.map(node => ({ type: 'crash', node, disk: 'synced' }) as const)
+  return {
+    isMember: peer => !instructors.includes(peer) && (group?.includes(peer) ?? true),
+    faults: new ActiveFaults([{ type: 'partition', groups: sides }, ...crashes]),
   }
 }

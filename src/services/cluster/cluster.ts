@@ -18,7 +18,6 @@ import { reasonBytesMax, truncateText } from '../../network/messaging/messages.t
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { RequestContext } from '../../network/messaging/typed-channel.ts'
 import { reachablePeers, watchReachability } from '../reachability.ts'
-import { isShared } from './conditions.ts'
 import {
   clusterNodesMax,
   hostOf,
@@ -35,6 +34,7 @@ import {
   clusterMessage,
   clusterRequest,
   clusterResponse,
+  isShared,
 } from './messages.ts'
 import { ClusterError, type ClusterWarning, type RunSettings } from './options.ts'
 import { Recording, type RecordingOptions } from './recording/recording.ts'

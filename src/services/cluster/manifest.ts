@@ -48,7 +48,7 @@ export type RunManifest = Infer<typeof runManifest>
  * A peer could freeze a run permanently by publishing the largest number that a counter can hold. Counters are therefore capped
  * by the wall clock, which honest ones never reach and which always leaves room for one more.
  */
-export const isPlausibleCounter = (count: number): boolean => count <= Date.now()
+const isPlausibleCounter = (count: number): boolean => count <= Date.now()
 
 export const isConsistent = ({ nodes, initialCount, generation }: RunManifest): boolean =>
   isPlausibleCounter(generation) &&

@@ -15,7 +15,7 @@ import {
   uint,
   variantOf,
 } from '../../engine/core/schema.ts'
-import { fault } from '../../engine/faults/fault.ts'
+import { type Fault, fault } from '../../engine/faults/fault.ts'
 import { reasonBytesMax } from '../../network/messaging/messages.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
 import { clusterNodesMax, configSchema, runIdSchema as runId, wallTimeMsMax } from './manifest.ts'
@@ -76,3 +76,6 @@ export const clusterResponse = variantOf({
 export type ClusterResponse = Infer<typeof clusterResponse>
 
 export type ClusterChannel = Channel<ClusterRequest, ClusterResponse, Infer<typeof clusterMessage>>
+
+/** Every other fault is injected by the peer that runs its node, which a `fault` message asks to do so. */
+export const isShared = (fault: Fault): boolean => !('node' in fault) || fault.type === 'join' || fault.type === 'leave'

@@ -3,10 +3,10 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
-import type { Room } from '../../network/room/room.ts'
+import type { RoomLike } from '../../network/room/room-like.ts'
 import type { KeyValueStorage } from '../../storage/storage.ts'
 
-export type ClusterRoom = Pick<Room, 'id' | 'self' | 'storage' | 'peers' | 'on' | 'channel' | 'records' | 'onLeave'>
+export type ClusterRoom = Pick<RoomLike, 'id' | 'self' | 'storage' | 'peers' | 'on' | 'channel' | 'records' | 'onLeave'>
 
 /** Options for creating or joining a cluster. */
 export interface ClusterOptions<V extends ProtocolSchema = any, Node = any> {
@@ -62,7 +62,7 @@ export interface RunSettings {
   readonly acceptsJoins?: boolean
 }
 
-/** Restricts what peers can do in a cluster. Everything is allowed by default. Pass the same permissions on every peer. */
+/** Restricts what peers can do in a cluster. Everything except faults is allowed by default. Pass the same permissions on every peer. */
 export interface ClusterPermissions {
   mayStart?(peer: PeerId): boolean
   /** Whether a latecomer may get a node. */

@@ -5,21 +5,13 @@ import type { ProtocolSchema } from '../../engine/core/protocol.ts'
 import { record, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
+import { FaultAgreement } from '../../network/app/subroom/shared-faults.ts'
 import { sleep } from '../../network/base/async/sleep.ts'
 import { SynchronizedClock } from './clock.ts'
-import {
-  compareVersions,
-  faultsBetween,
-  initialConditions,
-  type RunConditions,
-  runConditions,
-  withFault,
-} from './conditions.ts'
 import {
   clusterNodesMax,
   guestNode,
   hostOf,
-  isPlausibleCounter,
   type ManifestNode,
   type NodePlacement,
   nodesOn,
@@ -38,7 +30,6 @@ const earlyMessageMs = 5000
 const earlyMessagesMax = 1000
 const earlyBytesMax = 4 * 2 ** 20
 
-const conditionsRecord = record({ runId: runIdSchema, conditions: runConditions })
 const guestRecord = record({ runId: runIdSchema, diskId: uint })
 
 export interface RunFollowerOptions<V extends ProtocolSchema, Node>
@@ -60,7 +51,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
   hasResumed = false
   readonly #options: RunFollowerOptions<V, Node>
   readonly #store: RunStore
-  readonly #conditions
+  readonly #faults: FaultAgreement
   /** Null unless the cluster is open. */
   readonly #guests
   readonly #unsubscribe: (() => void)[]
@@ -73,9 +64,10 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#options = options
     this.#store = new RunStore(options.disks)
     this.directory = new RunDirectory(options, this.#store)
-    this.#conditions = options.room.records(`tabswarm faults ${options.name}`, conditionsRecord)
+    const mayInject = (peer: PeerId, fault: Fault) => options.permissions?.mayInject?.(peer, fault) ?? true
+    this.#faults = new FaultAgreement(options.room, `tabswarm faults ${options.name}`, mayInject)
     this.#guests = options.isOpen ? options.room.records(`tabswarm guest ${options.name}`, guestRecord) : null
-    this.#unsubscribe = [this.directory.records, this.#conditions, this.#guests].flatMap(
+    this.#unsubscribe = [this.directory.records, this.#faults, this.#guests].flatMap(
       records => records?.subscribe(() => void this.refresh()) ?? [],
     )
     void this.#enqueue(() => this.#resume())
@@ -91,7 +83,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
       if (this.#options.isOpen && hasUnreadableDisk(this.run)) await this.#switchTo(this.run.manifest)
       this.directory.keepPublished(this.run.manifest)
       this.#update(this.run, this.run.manifest)
-      this.#keepConditionsPublished(this.run)
+      this.#faults.keepPublished(this.run.manifest.id, this.run.conditions)
       this.#keepGuestPublished(this.run)
     })
   }
@@ -116,8 +108,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
 
   /** Throws if the conditions would become too large. */
   injectSharedFault(run: Run<V, Node>, fault: Fault): void {
-    const conditions = runConditions.check(withFault(run.conditions, fault, this.#options.room.self), 'faults')
-    this.#conditions.publish({ runId: run.manifest.id, conditions })
+    this.#faults.inject(run.manifest.id, run.conditions, fault)
     this.#update(run, run.manifest)
   }
 
@@ -198,7 +189,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
 
   #update(run: Run<V, Node>, manifest: RunManifest, known = run.conditions): void {
     if (run.isClosed) return
-    const conditions = this.#latestConditions(manifest, known)
+    const conditions = this.#faults.latest(manifest.id, known)
     if (conditions !== known) this.#store.saveConditions(manifest.id, conditions).catch(this.#options.failed)
     const guests = this.#guestsOf(run)
     const isCurrent = manifest === run.manifest && conditions === run.conditions && deepEqual(guests, run.guests)
@@ -226,34 +217,6 @@ export class RunFollower<V extends ProtocolSchema, Node> {
   #keepGuestPublished({ manifest, guests, options: { self, diskId } }: Run<V, Node>): void {
     const own = { runId: manifest.id, diskId }
     if (guests.some(({ peer }) => peer === self) && !deepEqual(this.#guests!.get(self), own)) this.#guests!.publish(own)
-  }
-
-  /** The faults in effect must stay published when their record is gone, or when its author has lost permission. */
-  #keepConditionsPublished({ manifest, conditions }: Run<V, Node>): void {
-    const published = this.#latestConditions(manifest, initialConditions)
-    const own = { ...conditions, author: this.#options.room.self }
-    if (published.version < own.version && this.#isAllowed(published, own))
-      this.#conditions.publish({ runId: manifest.id, conditions: own })
-  }
-
-  #latestConditions(manifest: RunManifest, known: RunConditions): RunConditions {
-    return [...this.#conditions.all]
-      .filter(([author, record]) => record.runId === manifest.id && record.conditions.author === author)
-      .map(([, record]) => record.conditions)
-      .sort(compareVersions)
-      .reduce(
-        (current, next) => (compareVersions(next, current) > 0 && this.#isAllowed(current, next) ? next : current),
-        known,
-      )
-  }
-
-  /** Each version includes the faults of its predecessors, so its author needs permission only for what it changes. */
-  #isAllowed(current: RunConditions, next: RunConditions): boolean {
-    const mayInject = (fault: Fault) => this.#options.permissions?.mayInject?.(next.author, fault) ?? true
-    const faults = faultsBetween(current, next)
-    return (
-      isPlausibleCounter(next.version) && (faults.length === 0 ? mayInject({ type: 'heal' }) : faults.every(mayInject))
-    )
   }
 }
 

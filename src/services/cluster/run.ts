@@ -14,13 +14,13 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message, Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import { toError } from '../../engine/core/to-error.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
-import { networkLatency } from '../../engine/faults/network-conditions.ts'
+import { instantNetwork, networkLatency } from '../../engine/faults/network-conditions.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
+import { faultsBetween, noFaults, type SharedFaults } from '../../network/app/subroom/shared-faults.ts'
 import { type StorageEntry, StorageError } from '../../storage/storage.ts'
 import { type ForwardingResult, NodeHost } from '../node/node-host.ts'
 import { type Membership, slowestRoundTripMs } from '../reachability.ts'
 import type { SynchronizedClock } from './clock.ts'
-import { faultsBetween, initialConditions, liveNetwork, type RunConditions } from './conditions.ts'
 import { hostOf, type ManifestNode, nodesOn, type RunManifest } from './manifest.ts'
 import type { ClusterChannel, NodeMessage } from './messages.ts'
 import type { ClusterOptions, Warn } from './options.ts'
@@ -54,7 +54,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   manifest: RunManifest
   /** The latecomers of an open run that are in the room. The manifest does not list them. */
   guests: readonly ManifestNode[] = []
-  conditions = initialConditions
+  conditions = noFaults
   members: MemberList
   hasStarted = false
   isClosed = false
@@ -74,7 +74,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     this.members = new MemberList(this.initialMembers)
     this.environment = new NodeHost({
       protocol,
-      conditions: { ...liveNetwork, ...networkLatency(lowMs, highMs) },
+      conditions: { ...instantNetwork, ...networkLatency(lowMs, highMs) },
       nowUs: () => Math.max(0, clock.nowUs - manifest.startMs * 1000),
       members: () => this.members,
       roundTripMs: () => slowestRoundTripMs(options.room),
@@ -101,7 +101,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   }
 
   /** Brings the hosted nodes and the network in line with the manifest, the guests and the conditions. */
-  update(manifest: RunManifest, guests: readonly ManifestNode[], conditions: RunConditions): void {
+  update(manifest: RunManifest, guests: readonly ManifestNode[], conditions: SharedFaults): void {
     const { environment, options } = this
     const faults = faultsBetween(this.conditions, conditions)
     const [formerMembers, formerlyRemoved] = [this.members.all, this.conditions.removed]

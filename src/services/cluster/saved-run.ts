@@ -3,11 +3,11 @@
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, int, list, record, uint } from '../../engine/core/schema.ts'
+import { noFaults, type SharedFaults, sharedFaults } from '../../network/app/subroom/shared-faults.ts'
 import { Semaphore } from '../../network/base/async/semaphore.ts'
 import { randomInteger } from '../../network/base/identity/random-id.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import type { StorageEntry } from '../../storage/storage.ts'
-import { initialConditions, type RunConditions, runConditions } from './conditions.ts'
 import { type RunManifest, runIdSchema, runManifest } from './manifest.ts'
 import type { SavedDisks } from './saved-disks.ts'
 
@@ -21,7 +21,7 @@ export const reservationsMax = 8
 const reservations = list(record({ runId: runIdSchema, diskId: uint }), reservationsMax)
 
 export interface SavedRun extends RunHeader {
-  readonly conditions: RunConditions
+  readonly conditions: SharedFaults
   readonly disks: ReadonlyMap<PeerId, StorageEntry['value']>
 }
 
@@ -30,7 +30,7 @@ export const runFormat = new SavedFormat('run', 1, runHeader)
 /** @public */
 export const reservationsFormat = new SavedFormat('list of reservations', 1, reservations)
 /** @public */
-export const conditionsFormat = new SavedFormat('list of faults', 1, runConditions)
+export const conditionsFormat = new SavedFormat('list of faults', 1, sharedFaults)
 
 export class RunStore {
   readonly #disks: SavedDisks
@@ -50,7 +50,7 @@ export class RunStore {
       const values = (await this.#disks.load())?.values
       const read = <Value>(format: SavedFormat<Value>, key: string) =>
         values?.has(key) ? format.decode(values.get(key)!) : null
-      const conditions = read(conditionsFormat, 'conditions') ?? initialConditions
+      const conditions = read(conditionsFormat, 'conditions') ?? noFaults
       this.#reservations = read(reservationsFormat, 'reservations') ?? []
       this.#header = read(runFormat, 'header')
       if (this.#header === null) return null
@@ -95,7 +95,7 @@ export class RunStore {
     await this.#disks.save(manifest.id, 'header', runFormat.encode({ ...this.#header!, manifest }))
   }
 
-  async saveConditions(runId: string, conditions: RunConditions): Promise<void> {
+  async saveConditions(runId: string, conditions: SharedFaults): Promise<void> {
     await this.#disks.save(runId, 'conditions', conditionsFormat.encode(conditions))
   }
 

@@ -6,6 +6,7 @@ import { fromHex, toHex } from '../../engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { Room } from '../../network/room/room.ts'
+import type { RoomLike } from '../../network/room/room-like.ts'
 import { openStorage, type StorageOption } from '../../storage/open-storage.ts'
 import { StoredAuthors } from './authors.ts'
 import { documentNameLengthMax } from './limits.ts'
@@ -62,6 +63,10 @@ export function openDocument(room: Room | null, name: string, options: OpenDocum
   return new OpenDocument(room, name, options, false)
 }
 
+/** Like `openDocument`, whose published type names only rooms. */
+export const openDocumentIn = (room: RoomLike, name: string, options: OpenDocumentOptions): SharedDocument =>
+  new OpenDocument(room, name, options, false)
+
 /** Also tells the other peers that it saves their edits on request. */
 export const openAlwaysOnDocument = (room: Room, name: string, options: OpenDocumentOptions): SharedDocument =>
   new OpenDocument(room, name, options, true)
@@ -87,7 +92,7 @@ class OpenDocument implements SharedDocument {
   #closing: Promise<void> | null = null
 
   constructor(
-    room: Room | null,
+    room: RoomLike | null,
     name: string,
     { owner, permit, storageKey, history = false, storage = room?.storage ?? 'browser' }: OpenDocumentOptions,
     isAlwaysOn: boolean,

@@ -21,12 +21,7 @@ import { step } from '../../engine/core/step.ts'
 import { toError } from '../../engine/core/to-error.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import { FaultyNetwork } from '../../engine/faults/faulty-network.ts'
-import {
-  healthyNetwork,
-  linkKey,
-  type NetworkConditions,
-  networkLatency,
-} from '../../engine/faults/network-conditions.ts'
+import { instantNetwork, linkKey, type NetworkConditions } from '../../engine/faults/network-conditions.ts'
 import { applyFault } from '../../engine/host/apply-fault.ts'
 import type { HostEnvironment } from '../../engine/host/environment.ts'
 import { FaultInjector } from '../../engine/host/fault-injector.ts'
@@ -69,8 +64,6 @@ export interface NodeHostOptions<V extends ProtocolSchema, Node> {
   readonly conditions?: Partial<NetworkConditions>
 }
 
-const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
-
 /** Node 20 lacks the global function. */
 export const reportError = (error: Error): void => (globalThis.reportError ?? console.error)(error)
 
@@ -100,7 +93,7 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
     this.protocol = options.protocol
     this.requestIds = new PendingRequests(options.onCallbackFailure ?? reportError, this.#nextLogIndex)
     this.#options = options
-    this.network = new FaultyNetwork(options.protocol.schema, options.conditions ?? immediateDelivery)
+    this.network = new FaultyNetwork(options.protocol.schema, options.conditions ?? instantNetwork)
   }
 
   get nowUs(): number {

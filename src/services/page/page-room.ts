@@ -105,6 +105,11 @@ export class PageRoom {
     return opened
   }
 
+  /** The page's author has named the room, so all of the page's visitors share it. */
+  get isPublic(): boolean {
+    return this.#settings.room !== ''
+  }
+
   get name(): string {
     return this.#name
   }

@@ -2,6 +2,8 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
+import type { ActiveFaults } from '../../network/app/subroom/active-faults.ts'
+import type { Subroom } from '../../network/app/subroom/subroom.ts'
 import type { Records } from '../../network/room/records/records.ts'
 import { type PeerRoute, roomMembersMax, viaOtherPeers } from '../../network/transport/network-adapter.ts'
 import type { RoomWithServices } from '../join-room.ts'
@@ -16,8 +18,6 @@ export const localPeersMax = 12
 export const memberRecord = record({
   /** The name of the visitor's peer on a page that runs several peers, and otherwise empty. */
   host: textOf(64),
-  /** The peers of the same page that were taken offline. To the room, they look as if they had left. */
-  offline: list(peer, localPeersMax),
   /** Orders the members. */
   number: uint,
   color: uint,
@@ -29,7 +29,10 @@ export type MemberRecord = Infer<typeof memberRecord>
 
 /** A room member that runs on this page. */
 export interface LocalPeer {
+  /** Carries reports and fault commands, whatever faults are in effect. */
   readonly room: RoomWithServices
+  /** Where its activities run. */
+  readonly subroom: Subroom
   readonly id: PeerId
   readonly name: string
   readonly color: number
@@ -83,7 +86,7 @@ export function viewOfSwarm(
   ownWidgets: MemberRecord['widgets'],
   sameBrowserPeers: SameBrowserPeers,
   previous: SwarmView,
-  formerMembers: ReadonlyMap<PeerId, SwarmMember>,
+  faults: ActiveFaults,
 ): SwarmView {
   const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
   for (const { id, name, color, number, isVisitor, isOnline, room } of localPeers.keys()) {
@@ -101,22 +104,10 @@ export function viewOfSwarm(
       const published = records.get(id)
       const { host = '', number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
       const place = published === undefined ? 'unknown' : sameBrowserPeers.has(id) ? 'tab' : 'device'
-      const isOnline = reachable.has(id)
+      const isOnline = reachable.has(id) && !faults.isOffline(id)
       const member = { id, name, color: color % colorCount, place, host, isOnline, widgets } as const
       known.set(id, { member, number, links: isOnline ? links : [] })
     }
-  // Members stay in the view while they are offline, or while this whole page is.
-  const isCutOff = ![...localPeers.keys()].some(({ isOnline }) => isOnline)
-  for (const records of localPeers.values()) {
-    const away = isCutOff
-      ? previous.members.map(({ id }) => id)
-      : [...reachable].flatMap(sibling => records.get(sibling)?.offline ?? [])
-    for (const id of away) {
-      const [member, number] = [formerMembers.get(id), records.get(id)?.number ?? Infinity]
-      if (!known.has(id) && (member?.place === 'tab' || member?.place === 'device'))
-        known.set(id, { member: { ...member, isOnline: false }, number, links: [] })
-    }
-  }
 
   const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
   const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)
@@ -129,6 +120,7 @@ export function viewOfSwarm(
       const pair = [member.id, to].sort().join()
       // Where one end is on this page, that end knows better than the other end's last record.
       if (!known.has(to) || links.has(pair) || (isLocal(to) && !isLocal(member.id))) continue
+      if (faults.isOffline(member.id) || faults.isOffline(to)) continue
       const measuredMs = member.id === visitor?.id ? (visitor.room.peers.get(to)?.roundTripMs ?? null) : null
       const shownMs = previous.links.find(({ a, b }) => a === member.id && b === to)?.roundTripMs ?? null
       const roundTripMs = measuredMs === null ? null : steadyRoundTripMs(measuredMs, shownMs)

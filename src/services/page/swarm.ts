@@ -1,9 +1,10 @@
 // The swarm that all widgets on a page share: the visitor's peer, and any further peers that run on the same page. Each
-// one is a full room member with its own identity and WebRTC connections.
+// one is a full room member with its own identity and WebRTC connections. Activities run in a subroom, where faults apply.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, record, textOf, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
+import { Subroom } from '../../network/app/subroom/subroom.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import { randomInteger } from '../../network/base/identity/random-id.ts'
 import type { Records } from '../../network/room/records/records.ts'
@@ -21,6 +22,7 @@ import {
 } from './person.ts'
 import { type CountedReference, ReferenceCountedMap } from './reference-counted.ts'
 import { SameBrowserPeers } from './same-browser-peers.ts'
+import { SwarmFaults } from './swarm-faults.ts'
 import {
   type LocalPeer,
   linksOf,
@@ -44,6 +46,9 @@ const savedPeers = list(savedPeer, localPeersMax)
 const savedTabs = list(record({ tabIndex: uint, peer: savedPeer }), 256)
 
 const savedIndexes = list(uint, 1024)
+
+/** A borrowed room keeps its subroom when its last widget closes, so that the others still learn that its models have closed. */
+const subrooms = new WeakMap<RoomWithServices, Subroom>()
 
 const swarms = new ReferenceCountedMap<PageSwarm>()
 const closeSwarm = (swarm: PageSwarm) => swarm.close()
@@ -69,6 +74,8 @@ export const acquireSwarmOfRoom = (
 export class PageSwarm {
   /** Null if the swarm borrows a room from the page, which then decides who can join it and when to leave. */
   readonly pageRoom: PageRoom | null
+  /** Injects faults into the subroom in which the activities run, on every page of the swarm. */
+  readonly faults: SwarmFaults
   view: SwarmView = { members: [], links: [] }
   /** Why the latest attempt to start a peer failed. */
   error: unknown = null
@@ -91,6 +98,8 @@ export class PageSwarm {
       Number.isInteger(peerCount) && peerCount >= 1 && peerCount <= localPeersMax ? peerCount : defaultPeerCount
     this.pageRoom = pageRoom
     this.#animals = animals
+    this.faults = new SwarmFaults(pageRoom?.isPublic === false)
+    this.faults.subscribe(() => this.#applyFaults())
     if (pageRoom === null) return
     pageRoom.subscribe(() => this.#notify())
     const saved = load('sessionStorage', this.#savedPeersKey, savedPeers) ?? []
@@ -164,24 +173,25 @@ export class PageSwarm {
   closePeer(peer: LocalPeer): void {
     this.#remember(this.#saved.filter(({ number }) => number !== peer.number))
     this.#peers.delete(peer)
+    this.faults.remove(peer.id)
     void peer.room.leave()
     this.#refresh()
     this.#notify()
   }
 
-  setOnline({ room }: LocalPeer, isOnline: boolean): void {
-    if (isOnline) room.reconnect()
-    else room.disconnect()
-    this.#refresh()
+  setOnline({ id }: Pick<LocalPeer, 'id'>, isOnline: boolean): void {
+    this.faults.setOnline(id, isOnline)
   }
 
   close(): void {
     this.#isClosed = true
     this.#stopFollowingName()
     this.#sameBrowserPeers.close()
-    for (const { room } of this.#peers.keys())
+    if (this.pageRoom === null) this.faults.clear()
+    for (const { id, room } of this.#peers.keys()) {
+      this.faults.remove(id)
       if (this.pageRoom !== null) void room.leave()
-      else if (!room.isConnected && !room.signal.aborted) room.reconnect()
+    }
     this.#peers.clear()
     this.pageRoom?.close()
     this.#refresh()
@@ -245,8 +255,12 @@ export class PageSwarm {
     this.#sameBrowserPeers.add(room.self)
     if (isVisitor) this.#names = new KnownNames(room)
     const records = room.records('swarm member', memberRecord)
+    const { faults } = this
+    const subroom = subrooms.get(room) ?? new Subroom(room, '', { faults: faults.active })
+    subrooms.set(room, subroom)
     const peer: LocalPeer = {
       room,
+      subroom,
       id: room.self,
       color,
       number,
@@ -255,13 +269,21 @@ export class PageSwarm {
         return room.name
       },
       get isOnline() {
-        return room.isConnected
+        return room.isConnected && !faults.active.isOffline(room.self)
       },
     }
     this.#peers.set(peer, records)
     this.error = null
+    faults.add(room)
+    subroom.update({ faults: faults.active })
     records.subscribe(this.#scheduleRefresh)
     room.subscribe(this.#scheduleRefresh)
+  }
+
+  #applyFaults(): void {
+    for (const { subroom } of this.#peers.keys()) subroom.update({ faults: this.faults.active })
+    this.#refresh()
+    this.#notify()
   }
 
   readonly #scheduleRefresh = (): void => {
@@ -277,12 +299,11 @@ export class PageSwarm {
   #refresh(): void {
     const widgets = [...new Set(this.#widgets)]
     const host = this.#saved.length > 1 ? (this.peers.find(({ isVisitor }) => isVisitor)?.name ?? '') : ''
-    const offline = this.peers.filter(({ isOnline }) => !isOnline).map(({ id }) => id)
     for (const [{ id, room, number, color }, records] of this.#peers) {
-      const current: MemberRecord = { widgets, host, offline, number, color, links: linksOf(room) }
+      const current: MemberRecord = { widgets, host, number, color, links: linksOf(room) }
       if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
     }
-    const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view, this.#seen)
+    const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view, this.faults.active)
     if (deepEqual(view, this.view)) return
     this.view = view
     for (const member of view.members) {

@@ -6,7 +6,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, nullable, record } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Records } from '../../network/room/records/records.ts'
-import type { Room } from '../../network/room/room.ts'
+import type { RoomLike } from '../../network/room/room-like.ts'
 import { reachablePeers } from '../reachability.ts'
 import type { CurrentVote } from './current-vote.ts'
 import { hash, isSignedElection, type SignedElection, signedElection } from './election.ts'
@@ -21,13 +21,13 @@ export const voteNews = record({
 export type VoteNews = Infer<typeof voteNews>
 
 export class VoteRecords {
-  readonly #room: Room
+  readonly #room: RoomLike
   readonly #records: Records<VoteNews>
   /** Decoded values keep their identity until their record changes, so each is verified once. */
   readonly #isSigned = new WeakMap<SignedElection, boolean>()
   readonly #delivered = new WeakMap<CertifiedState, CurrentVote>()
 
-  constructor(room: Room, topic: string) {
+  constructor(room: RoomLike, topic: string) {
     this.#room = room
     this.#records = room.records(topic, voteNews)
   }

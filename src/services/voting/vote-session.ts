@@ -6,9 +6,8 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message } from '../../engine/core/protocol.ts'
 import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
-import type { Room } from '../../network/room/room.ts'
+import type { RoomLike } from '../../network/room/room-like.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
-import { nameInGroup } from '../activities/activity-model.ts'
 import { SavedDisks } from '../cluster/saved-disks.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
@@ -47,8 +46,6 @@ const clockErrorMsMax = 600_000
 export interface VoteSessionOptions {
   /** Only pages with the same question vote together. Empty if the members ask their own questions. */
   readonly question: string
-  /** Only pages in the same group vote together. */
-  readonly group?: string
   readonly changed: () => void
   /** Applies when this page is a traitor. */
   readonly faceFor?: FaceChoice | undefined
@@ -59,7 +56,7 @@ export interface VoteSessionOptions {
 export class VoteSession {
   /** Names the session's channel, records and saved votes. */
   readonly name: string
-  readonly #room: Room
+  readonly #room: RoomLike
   readonly #options: VoteSessionOptions
   readonly #saved: SavedVote
   readonly #channel: VoteChannel
@@ -80,13 +77,13 @@ export class VoteSession {
   #hasResumed = false
   #isClosed = false
 
-  constructor(room: Room, options: VoteSessionOptions) {
+  constructor(room: RoomLike, options: VoteSessionOptions) {
     const { self } = room
     this.#room = room
     this.#options = options
     const question = cleanText(options.question, questionBytesMax)
     this.#isAcceptable = election => question === '' || election.question === question
-    const name = nameInGroup(voteChannelName(question), options.group ?? '')
+    const name = voteChannelName(question)
     this.name = name
     this.#saved = new SavedVote(new SavedDisks(room.storage, room, name, 'vote'), error =>
       room.reportStorageError(error),
@@ -347,7 +344,7 @@ function createReplica({ vote, send, faceFor, ...node }: CreateReplicaOptions): 
 }
 
 /** Members with the same name are told apart by the end of their IDs. */
-function voterNameIn({ self, name, peers }: Room): string {
+function voterNameIn({ self, name, peers }: RoomLike): string {
   const visible = visibleText(name)
   const isUnique = visible !== '' && [...peers.values()].every(peer => visibleText(peer.name) !== visible)
   return isUnique ? name : `${name} ${self.slice(-4)}`

@@ -93,6 +93,7 @@ declare global {
   }
 }
 
+const permissions = { mayInject: () => true }
 let room: RoomWithServices
 let cluster: RoomCluster
 let current: Measured
@@ -117,8 +118,8 @@ window.consensusBench = {
     current = measured[name]
     cluster =
       room.self === participants[0]
-        ? await room.createCluster(current.protocol, { participants, nodes: participants.length })
-        : await room.joinCluster(current.protocol)
+        ? await room.createCluster(current.protocol, { permissions, participants, nodes: participants.length })
+        : await room.joinCluster(current.protocol, { permissions })
     if (cluster.nodes.some(node => node.isBot)) throw new Error('a tab was not ready in time')
   },
   isLeader,

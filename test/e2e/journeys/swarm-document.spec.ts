@@ -84,3 +84,28 @@ test('fork the text, merge concurrent edits in two tabs, and reload', async ({ n
   await expect(editorOn(first)).toHaveText(text, { timeout: 30_000 })
   await expect(editorOn(first).getByTitle('You')).toHaveText('taco')
 })
+
+test('a tab that goes offline stays in both tabs’ diagrams, and its edits merge when it returns', async ({
+  newTab,
+}) => {
+  const first = await newTab()
+  await openActivity(first, 'Shared document')
+  await expect(cardOn(first)).toContainText('In sync with 3 peers', { timeout: 30_000 })
+  const second = await newTab()
+  await openActivity(second, 'Shared document')
+  await expect(cardOn(second)).toContainText('In sync with 4 peers', { timeout: 30_000 })
+
+  await setOnline(second, 'You', false)
+  await expect(cardOn(first)).toContainText('In sync with 3 peers')
+  await editorOn(second).press('ControlOrMeta+End')
+  await editorOn(second).pressSequentially(' tea')
+  await editorOn(first).press('ControlOrMeta+Home')
+  await editorOn(first).pressSequentially('hot ')
+  for (const page of [first, second])
+    await expect(overviewOn(page).locator('.columns .excerpt')).toHaveText(['hot pizza sushi', 'pizza sushi tea'])
+  await expect(overviewOn(first).locator('.columns')).toContainText('offline')
+  await expect(editorOn(first)).toHaveText('hot pizza sushi')
+
+  await setOnline(second, 'You', true)
+  for (const page of [first, second]) await expect(mergedOn(page)).toHaveText('hot pizza sushi tea')
+})

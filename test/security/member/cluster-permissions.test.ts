@@ -3,9 +3,10 @@
 import { expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../src/engine/core/ids.ts'
 import { record, uintMax } from '../../../src/engine/core/schema.ts'
-import { runConditions } from '../../../src/services/cluster/conditions.ts'
+import { sharedFaults } from '../../../src/network/app/subroom/shared-faults.ts'
 import { runIdSchema, runManifest } from '../../../src/services/cluster/manifest.ts'
 import type { ClusterPermissions } from '../../../src/services/cluster/options.ts'
+import { withServices } from '../../../src/services/join-room.ts'
 import { effectsProtocol as protocol } from '../../unit/engine/host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settle } from '../../unit/network/simulated-time.ts'
 import { type ClusterPage, nodePlacementOf, pagesWithFakeTimers } from '../../unit/services/cluster/in-memory-pages.ts'
@@ -45,6 +46,21 @@ it('a member cannot inject faults', async () => {
   expect([nodePlacementOf(bob), bob.cluster.node(n2).heard]).toEqual(['n1@ann n2@bob', [{ from: n1, total: 1 }]])
 })
 
+it("an app's cluster ignores faults unless the app allows them", async () => {
+  const rooms = { ann: withServices(pages.join('ann')), bob: withServices(pages.join('bob')) }
+  const options = { name: 'test', nodes: 2, participants: [peerId('ann'), peerId('bob')] }
+  const [ann, bob] = await settle(
+    Promise.all([rooms.ann.createCluster(protocol, options), rooms.bob.joinCluster(protocol, options)]),
+  )
+  const eve = await settle(pages.open('eve', { name: 'test', protocol }))
+  eve.cluster.injectFault({ type: 'crash', node: n2, disk: 'lost' })
+  eve.cluster.injectFault({ type: 'cut', from: null, to: null })
+  await vi.advanceTimersByTimeAsync(2000)
+  await settle(ann.request(n1, { type: 'keep', amount: 1 }))
+  await vi.advanceTimersByTimeAsync(100)
+  expect([eve.warnings, bob.node(n2)?.heard]).toEqual([[], [{ from: n1, total: 1 }]])
+})
+
 it('a member that may disturb the network cannot remove a node', async () => {
   const { ann, bob, eve } = await start({
     ...strict,
@@ -65,8 +81,8 @@ it('a member cannot freeze the faults or the run with the largest possible count
   const network = [{ type: 'cut', from: null, to: null } as const]
   const conditions = { version: uintMax, author: eve.room.self, network, removed: [] }
   eve.room
-    .records('tabswarm faults test', record({ runId: runIdSchema, conditions: runConditions }))
-    .publish({ runId: manifest.id, conditions })
+    .records('tabswarm faults test', record({ scope: runIdSchema, faults: sharedFaults }))
+    .publish({ scope: manifest.id, faults: conditions })
   eve.room.records('tabswarm run test', runManifest).publish({ ...manifest, id: 'frozen', generation: uintMax })
   await vi.advanceTimersByTimeAsync(2000)
   ann.cluster.injectFault({ type: 'heal' })

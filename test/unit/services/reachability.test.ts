@@ -143,7 +143,7 @@ it('a file stays listed while its seeder is unreachable, and downloads when the 
 
 it('a miner fetches the blocks that it missed at a round trip of 2 s', async () => {
   const { links, rooms } = await impairedRooms(['ann', 'bob'], 2000)
-  const callbacks = { group: '', isExpected: () => true, onChange() {} }
+  const callbacks = { isExpected: () => true, onChange() {} }
   const open = (room: Room, discoveryMs: number) =>
     MinerModel.open({ ...callbacks, room, signal: room.signal, discoveryMs })
   const [ann, bob] = await settle(Promise.all([open(rooms[0], 0), open(rooms[1], 30_000)]))

@@ -134,14 +134,9 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   /** Called before a redraw with the latest reports, even while the element is hidden. */
   protected sceneChanged(): void {}
 
-  /** Selects which members this element takes part with. Call `reopenModels` when it changes. */
-  protected get group(): string {
-    return ''
-  }
-
   /** Elements of one kind can run side by side if this differs between them. */
   protected get instance(): string {
-    return this.group
+    return ''
   }
 
   protected get isHidden(): boolean {
@@ -395,7 +390,6 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     this.requestUpdate()
     this.#activity = new PageActivity(this.swarm!, {
       kind: this.kind,
-      group: this.group,
       openModel: (options, peer) => this.openModel(options, peer),
       onChange: () => this.#redrawSoon(),
     })

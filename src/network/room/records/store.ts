@@ -94,6 +94,13 @@ export class RecordStore {
     this.#options = options
   }
 
+  /** An empty store with the same keys and the same rules for exchanging records. Its signatures are valid only in it. */
+  forSubroom(name: string): RecordStore {
+    const store = new RecordStore({ ...this.#options, roomId: `${this.#options.roomId} subroom ${name}` })
+    store.mayExchange = (peer, record) => this.mayExchange(peer, record)
+    return store
+  }
+
   get({ author, topic }: RecordName): StoredRecord | undefined {
     return this.#authors.get(author)?.get(topic)
   }

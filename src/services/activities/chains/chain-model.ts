@@ -11,7 +11,7 @@ import type { RoomCluster } from '../../cluster/cluster.ts'
 import { ownerOf } from '../../cluster/manifest.ts'
 import { joinOrCreateCluster } from '../../cluster/open-cluster.ts'
 import type { ClusterOptions, ClusterRoom } from '../../cluster/options.ts'
-import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
+import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 
 /** Proof of stake supports no more validators. Further peers join like latecomers, whose number is not limited. */
 const genesisNodesMax = 64
@@ -48,9 +48,9 @@ export type Step<V extends ProtocolSchema> = Extract<TraceEvent<V>, { type: 'ste
 
 export function openChainCluster<V extends ProtocolSchema, Node>(
   protocol: Protocol<V, Node>,
-  { room, group, storage, signal, discoveryMs, isExpected, foundersMax = genesisNodesMax }: ChainOptions,
+  { room, storage, signal, discoveryMs, isExpected, foundersMax = genesisNodesMax }: ChainOptions,
 ): Promise<RoomCluster<V, Node>> {
-  const name = nameInGroup(`widget ${protocol.name}`, group)
+  const name = `widget ${protocol.name}`
   const nodes = (participantCount: number) => Math.min(participantCount, foundersMax)
   const options = { ...(storage && { storage }), signal, discoveryMs, isExpected }
   return joinOrCreateCluster(room, { ...options, name, protocol, isOpen: true, nodes })

@@ -19,7 +19,6 @@ import { wallet } from '../../../protocols/proof-of-work/wallet.ts'
 import type { RoomCluster } from '../../cluster/cluster.ts'
 import { runIdSchema } from '../../cluster/manifest.ts'
 import { minerOptions } from '../../node/protocol-options.ts'
-import { nameInGroup } from '../activity-model.ts'
 import { ChainModel, type ChainOptions, openChainCluster, type Step } from './chain-model.ts'
 
 const protocol = proofOfWork(minerOptions)
@@ -81,7 +80,7 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
 
   private constructor(cluster: RoomCluster<ProofOfWork, ProofOfWorkNode>, options: ChainOptions) {
     super(cluster, options)
-    this.#miners = options.room.records(nameInGroup('proof-of-work miner', options.group), bool)
+    this.#miners = options.room.records('proof-of-work miner', bool)
     options.signal.addEventListener('abort', () => this.#stopMiner?.())
     cluster.watch(event => {
       if (event.type === 'step') this.#observe(event)
@@ -90,9 +89,9 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
       this.attempt = this.#reorganization = null
       this.setMining(false)
     })
-    cluster.on('change', () => this.#followPartition())
+    const stopFollowing = options.faults?.subscribe(() => this.#followPartition())
+    options.signal.addEventListener('abort', () => stopFollowing?.())
     this.setMining(false)
-    this.#followPartition()
   }
 
   override get node(): FullNode | undefined {
@@ -101,14 +100,14 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
 
   get report(): MinerReport {
     const { node, cluster } = this
-    const side = this.#groups?.findIndex(group => group.includes(cluster.ownNode!))
+    const side = this.#side
     return {
       runId: cluster.manifest.id,
       ...this.#recentBlocks(),
       mempool: this.#summarize(node?.mempool ?? []),
       balance: this.balance,
       isMining: this.isMining,
-      side: side === undefined ? null : side > 0 ? 1 : 0,
+      side: side === null ? null : Math.min(side, 1),
       reorganization: this.#reorganization,
     }
   }
@@ -118,7 +117,7 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
   }
 
   get isPartitioned(): boolean {
-    return this.#groups !== undefined
+    return this.#side !== null
   }
 
   /** The largest valid hash for the next block, in hexadecimal. */
@@ -142,27 +141,21 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
 
   /** Cuts these peers off from all others. They become the second side. */
   partition(peers: readonly PeerId[]): void {
-    const { nodes } = this.cluster
-    const sideOf = (isCutOff: boolean) =>
-      nodes.filter(node => peers.includes(node.peer) === isCutOff).map(({ id }) => id)
-    this.cluster.injectFault({ type: 'partition', groups: [sideOf(false), sideOf(true)] })
+    this.options.faults?.inject({ type: 'partition', groups: [[], peers] })
   }
 
+  /** Ends the partition. Peers that are offline stay so. */
   heal(): void {
-    this.cluster.injectFault({ type: 'heal' })
+    this.partition([])
   }
 
-  get #groups(): readonly (readonly PeerId[])[] | undefined {
-    return this.cluster.networkFaults.find(fault => fault.type === 'partition')?.groups
+  get #side(): number | null {
+    return this.options.faults?.active.sideOf(this.cluster.self) ?? null
   }
 
   #followPartition(): void {
-    const [groups, { ownNode }] = [this.#groups, this.cluster]
-    if (groups === undefined) return
-    this.#reorganization = null
-    // A node that arrives during a partition would be isolated, so it picks a side.
-    if (ownNode !== null && !groups.flat().includes(ownNode))
-      this.cluster.injectFault({ type: 'partition', groups: [[...(groups[0] ?? []), ownNode], ...groups.slice(1)] })
+    if (this.isPartitioned) this.#reorganization = null
+    this.options.onChange()
   }
 
   #recentBlocks(): Pick<MinerReport, 'blocks' | 'abandoned' | 'work'> {

@@ -14,7 +14,7 @@ import { RoomKademlia } from '../../dht/kademlia.ts'
 import { dhtWidgetOptions } from '../../node/protocol-options.ts'
 import { reachablePeers, watchReachability } from '../../reachability.ts'
 import { RoomGroup } from '../../room-group.ts'
-import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
+import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 import {
   byDistance,
   callsMax,
@@ -66,11 +66,11 @@ export class DhtModel implements ActivityModel<DhtReport> {
   /** The latest value that this peer has stored, and the other peers that confirmed it. */
   #published: { readonly key: string; readonly value: string; holders: readonly PeerId[] } | null = null
 
-  constructor({ room, group, includesEveryone, signal, onChange }: ModelOptions) {
+  constructor({ room, includesEveryone, signal, onChange }: ModelOptions) {
     this.self = room.self
     this.#onChange = onChange
     this.#isInClass = includesEveryone ?? false
-    this.#group = new RoomGroup(room, nameInGroup('tabswarm dht', group), record({}), {}, includesEveryone)
+    this.#group = new RoomGroup(room, 'tabswarm dht', record({}), {}, includesEveryone)
     const channel = this.#group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
     this.#table = new RoomKademlia(this.#group, channel, {
       options: dhtWidgetOptions,

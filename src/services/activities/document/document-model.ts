@@ -16,11 +16,11 @@ import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
 import { fromHex, toHex, utf8Encode } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { peer } from '../../../engine/core/schema.ts'
-import { openDocument } from '../../documents/open-document.ts'
+import { openDocumentIn } from '../../documents/open-document.ts'
 import { deletePlainText, plainTextChangesOf, plainTextOf, yjsTextName } from '../../documents/plain-text.ts'
 import type { DocumentEvents, SharedDocument } from '../../documents/public-types.ts'
 import { loadText, saveText } from '../../page/web-storage.ts'
-import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
+import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 import {
   findTie,
   placeOfMissingInsert,
@@ -81,18 +81,18 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
   #report: DocumentReport | null = null
 
   constructor(options: ModelOptions, { starterText = defaultStarterText }: DocumentSettings = {}) {
-    const { room, group, signal } = options
+    const { room, signal } = options
     this.#options = options
     this.#starterText = starterText
     this.self = room.self
     this.signal = signal
-    this.document = openDocument(room, nameInGroup('swarm-document', group), { storage: 'memory' })
+    this.document = openDocumentIn(room, 'swarm-document', { storage: 'memory' })
     const { doc } = this.document
     this.#text = doc.getText(yjsTextName)
     this.#authors = doc.getMap('authors')
 
     // Session storage survives a reload, and the browser discards it with the tab and its peers' identities.
-    const key = nameInGroup(`tabswarm replica ${room.id} ${room.self}`, group)
+    const key = `tabswarm replica ${room.id} ${room.self}`
     this.#restore(loadText('sessionStorage', key))
     doc.on('update', () => saveText('sessionStorage', key, toHex(this.document.export())))
     this.#authors.set(String(doc.clientID), room.self)

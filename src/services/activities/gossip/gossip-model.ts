@@ -9,7 +9,7 @@ import { toError } from '../../../engine/core/to-error.ts'
 import { decodeOrNull } from '../../../network/base/encoding/schema-codec.ts'
 import { randomId } from '../../../network/base/identity/random-id.ts'
 import { truncateText } from '../../../network/messaging/messages.ts'
-import type { Room } from '../../../network/room/room.ts'
+import type { RoomLike } from '../../../network/room/room-like.ts'
 import { viaOtherPeers } from '../../../network/transport/network-adapter.ts'
 import { type GossipNode, gossip } from '../../../protocols/gossip/protocol.ts'
 import { type Gossip, keysMax, schema } from '../../../protocols/gossip/schemas.ts'
@@ -17,7 +17,7 @@ import { gossipOptions, pacedGossipOptions } from '../../node/protocol-options.t
 import { type NodeMembers, type RunningNode, runNode } from '../../node/run-node.ts'
 import { reachablePeers } from '../../reachability.ts'
 import { RoomGroup } from '../../room-group.ts'
-import { type ActivityModel, type ModelOptions, nameInGroup } from '../activity-model.ts'
+import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 import { openGossipsubTopic } from './gossipsub-topic.ts'
 import {
   copiesMax,
@@ -50,7 +50,7 @@ export class GossipModel implements ActivityModel<GossipReport> {
   readonly reportSchema = gossipReport
   /** Why gossipsub is unavailable, for example because its code could not be downloaded. */
   error: string | null = null
-  readonly #room: Room
+  readonly #room: RoomLike
   readonly #group: RoomGroup<GossipSettings>
   readonly #onChange: () => void
   readonly #channel
@@ -62,11 +62,11 @@ export class GossipModel implements ActivityModel<GossipReport> {
   #topic: ReturnType<typeof openGossipsubTopic> | null = null
   #closeTopic = new AbortController()
 
-  constructor({ room, group, includesEveryone, signal, onChange }: ModelOptions) {
+  constructor({ room, includesEveryone, signal, onChange }: ModelOptions) {
     this.#room = room
     this.#onChange = onChange
     const settings = { version: 0, router: 'rumors', fanout: 2 } as const
-    this.#group = new RoomGroup(room, nameInGroup('gossip', group), gossipSettings, settings, includesEveryone)
+    this.#group = new RoomGroup(room, 'gossip', gossipSettings, settings, includesEveryone)
     signal.addEventListener('abort', () => void this.#group.leave())
     this.#channel = this.#group.channel('rumors', { message: envelope })
     this.#node = this.#startNode(settings.fanout)

@@ -5,7 +5,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool, bytesOf, list, record } from '../../../engine/core/schema.ts'
 import type { BroadcastCopies, GossipNetwork } from '../../../network/messaging/gossip/gossipsub.ts'
 import { gossipRpcBytesMax, gossipRpcsMax } from '../../../network/messaging/messages.ts'
-import type { Room } from '../../../network/room/room.ts'
+import type { RoomLike } from '../../../network/room/room-like.ts'
 import { reachablePeers, watchReachability } from '../../reachability.ts'
 import type { RoomGroup } from '../../room-group.ts'
 
@@ -24,7 +24,7 @@ export interface GossipsubTopicOptions {
 }
 
 export async function openGossipsubTopic(
-  room: Room,
+  room: RoomLike,
   group: RoomGroup<any>,
   { name, meshDegree, received, meshChanged, signal }: GossipsubTopicOptions,
 ): Promise<Pick<GossipNetwork, 'publish'>> {

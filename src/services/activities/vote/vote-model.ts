@@ -6,7 +6,7 @@ import { bool, nullable } from '../../../engine/core/schema.ts'
 import { waitAtMost } from '../../../network/base/async/sleep.ts'
 import { setAsLatest } from '../../../network/base/limits/least-recently-used.ts'
 import type { Records } from '../../../network/room/records/records.ts'
-import type { Room } from '../../../network/room/room.ts'
+import type { RoomLike } from '../../../network/room/room-like.ts'
 import { canReach, reachablePeers, watchReachability } from '../../reachability.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import { optionBytesMax, optionsMax } from '../../voting/limits.ts'
@@ -58,7 +58,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
   readonly reportSchema = voteReport
   readonly instance: string
   readonly session: VoteSession
-  readonly #room: Room
+  readonly #room: RoomLike
   readonly #options: VoteModelOptions
   /** Whether each member wants to be a traitor in the next vote. Null once it has closed the activity. */
   readonly #roles: Records<boolean | null>
@@ -73,13 +73,12 @@ export class VoteModel implements ActivityModel<VoteReport> {
 
   /** Throws if this peer already takes part in the vote. */
   constructor(options: VoteModelOptions) {
-    const { room, group, question, signal } = options
+    const { room, question, signal } = options
     this.#room = room
     this.#options = options
     this.#presetChoice = options.presetChoice
     this.session = new VoteSession(room, {
       question,
-      group,
       faceFor: options.faceFor,
       changed: () => this.#followVote(),
       sent: (vote, to, message) => {

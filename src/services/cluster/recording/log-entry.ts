@@ -13,7 +13,7 @@ import type { Fault } from '../../../engine/faults/fault.ts'
 import type { TraceEvent, UntimedTraceEvent } from '../../../engine/trace/event.ts'
 import { fromJson, toJson } from '../../../engine/trace/extended-json.ts'
 import { timestampMs } from '../../../engine/trace/timestamp-schema.ts'
-import type { RunConditions } from '../conditions.ts'
+import type { SharedFaults } from '../../../network/app/subroom/shared-faults.ts'
 
 /** Only the fields that the merger needs have been validated. `index` and `cause` are event IDs, and checkpoints have ID 0. */
 export interface LogEntry {
@@ -30,7 +30,7 @@ export function encodeEvent(event: TraceEvent, isDeparture = false): string {
 }
 
 /** `index` is the ID of the peer's latest event. */
-export const encodeConditions = (conditions: RunConditions, index: number, atMs: number): string =>
+export const encodeConditions = (conditions: SharedFaults, index: number, atMs: number): string =>
   JSON.stringify(toJson({ type: 'conditions', conditions, index, atMs, cause: null }))
 
 /** Throws `MalformedError`. */

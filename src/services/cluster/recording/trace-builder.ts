@@ -9,8 +9,9 @@ import type { Fault } from '../../../engine/faults/fault.ts'
 import { clockMsOf, type StepTraceEvent, type TraceEvent } from '../../../engine/trace/event.ts'
 import { traceEventValidator } from '../../../engine/trace/event-validator.ts'
 import { type ActiveFault, findActiveFault, reduceFaults } from '../../../engine/trace/fault-reducer.ts'
-import { compareVersions, faultsBetween, isShared, runConditions } from '../conditions.ts'
+import { compareVersions, faultsBetween, sharedFaults } from '../../../network/app/subroom/shared-faults.ts'
 import { hostOf, nodesOn } from '../manifest.ts'
+import { isShared } from '../messages.ts'
 import type { Run } from '../run.ts'
 import { faultEvent, type LogEntry } from './log-entry.ts'
 import type { LogItem } from './log-reader.ts'
@@ -100,7 +101,7 @@ export class TraceBuilder<V extends ProtocolSchema, Node> {
 
   #addConditions(value: unknown): void {
     const { window } = this
-    const conditions = runConditions.check(value, 'conditions')
+    const conditions = sharedFaults.check(value, 'conditions')
     if (compareVersions(conditions, window.conditions) <= 0) return
     for (const fault of faultsBetween(window.conditions, conditions)) this.#addFault(fault)
     window.conditions = conditions

@@ -5,6 +5,7 @@ import { MemberList } from '../../../engine/core/cluster-members.ts'
 import { estimatedBytes } from '../../../engine/core/estimated-bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Durable, Protocol, ProtocolSchema } from '../../../engine/core/protocol.ts'
+import { instantNetwork } from '../../../engine/faults/network-conditions.ts'
 import type { TraceEvent, UntimedTraceEvent } from '../../../engine/trace/event.ts'
 import {
   type FaultState,
@@ -13,7 +14,7 @@ import {
   reduceFaults,
 } from '../../../engine/trace/fault-reducer.ts'
 import { NodeReplayer } from '../../../engine/trace/node-replayer.ts'
-import { initialConditions, liveNetwork } from '../conditions.ts'
+import { noFaults } from '../../../network/app/subroom/shared-faults.ts'
 import { checkpointOf, faultEvent } from './log-entry.ts'
 
 /** Estimated. A short log entry can have large effects, such as saving a blockchain. */
@@ -26,7 +27,7 @@ export class TraceWindow<V extends ProtocolSchema, Node> {
   /** The index, including the offset, of the first event after the checkpoints. */
   firstRetained = 0
   faultState: FaultState
-  conditions = initialConditions
+  conditions = noFaults
   readonly #protocol: Protocol<V, Node>
   readonly #segmentEventsMax: number
   readonly #replayers = new Map<PeerId, NodeReplayer<V, Node>>()
@@ -37,7 +38,7 @@ export class TraceWindow<V extends ProtocolSchema, Node> {
   constructor(protocol: Protocol<V, Node>, initialMembers: readonly PeerId[], eventsMax: number) {
     this.#protocol = protocol
     this.#segmentEventsMax = eventsMax / 2
-    this.faultState = initialFaultState(initialMembers, liveNetwork)
+    this.faultState = initialFaultState(initialMembers, instantNetwork)
   }
 
   get lastMs(): number {

@@ -5,7 +5,8 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { randomInteger } from '../../../network/base/identity/random-id.ts'
 import type { RequestOptions } from '../../../network/messaging/request-response.ts'
 import type { Channel } from '../../../network/messaging/typed-channel.ts'
-import type { Room, RoomPeer } from '../../../network/room/room.ts'
+import type { RoomPeer } from '../../../network/room/room.ts'
+import type { RoomLike } from '../../../network/room/room-like.ts'
 import { fullMeshNeighborsMax, viaOtherPeers } from '../../../network/transport/network-adapter.ts'
 import { canReach, whileReachable } from '../../reachability.ts'
 import { drainTimeoutMs, openDocumentsPerPeerMax } from '../limits.ts'
@@ -70,14 +71,14 @@ export type DocumentSender = Pick<
 /** A page can load this module twice, from two packages. Storing the mux on the room lets both copies share it. */
 const muxProperty = Symbol.for('tabswarm document mux')
 
-export function documentMuxOf(room: Room): DocumentMux {
-  const owner: Room & { [muxProperty]?: DocumentMux } = room
+export function documentMuxOf(room: RoomLike): DocumentMux {
+  const owner: RoomLike & { [muxProperty]?: DocumentMux } = room
   owner[muxProperty] ??= new DocumentMux(room)
   return owner[muxProperty]
 }
 
 class DocumentMux {
-  readonly room: Room
+  readonly room: RoomLike
   readonly messages: Channel<MuxedRequest, DocumentResponse, MuxedMessage>
   readonly updates: Channel<never, never, CompactUpdate>
   readonly alwaysOn: Channel<AlwaysOnRequest, AlwaysOnResponse, never>
@@ -95,7 +96,7 @@ class DocumentMux {
    */
   #nextAlias = randomInteger(aliasBits)
 
-  constructor(room: Room) {
+  constructor(room: RoomLike) {
     this.room = room
     this.members = new Map(room.peers)
     this.listings = new Listings({

@@ -6,7 +6,7 @@ import { startTimeout } from '../../../network/base/async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../../../network/base/encoding/schema-codec.ts'
 import type { Records } from '../../../network/room/records/records.ts'
 import { hashOf } from '../../../network/room/records/store.ts'
-import type { Room } from '../../../network/room/room.ts'
+import type { RoomLike } from '../../../network/room/room-like.ts'
 import { type ListedDocument, type Listing, listing, listingsTopic } from './messages.ts'
 
 /** Lets a page open its documents and set their awareness states in one record. */
@@ -17,7 +17,7 @@ const publishIntervalPerMemberMs = 20
 const awarenessTotalBytesMax = 160_000
 
 export interface ListingsOptions {
-  readonly room: Room
+  readonly room: RoomLike
   readonly isLinkedToAll: () => boolean
   readonly ownDocuments: () => ListedDocument[]
   /** May be called again with the same documents. */

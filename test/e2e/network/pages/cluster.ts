@@ -50,10 +50,11 @@ window.take = async options => {
 
 window.openCluster = async participants => {
   const protocol = raftLab.protocol({})
+  const permissions = { mayInject: () => true }
   window.cluster =
     room.self === participants[0]
-      ? await room.createCluster(protocol, { nodes: 5, participants, readyTimeoutMs: 30_000 })
-      : await room.joinCluster(protocol)
+      ? await room.createCluster(protocol, { permissions, nodes: 5, participants, readyTimeoutMs: 30_000 })
+      : await room.joinCluster(protocol, { permissions })
   window.cluster.on('warning', ({ subject, message }) => window.clusterWarnings.push(`${subject}: ${message}`))
   recording = window.cluster.record()
 }

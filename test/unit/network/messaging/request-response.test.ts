@@ -10,13 +10,13 @@ import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { type RoomMessage, roomMessage } from '../../../../src/network/messaging/messages.ts'
 import type { RequestProgress } from '../../../../src/network/messaging/request-response.ts'
 import { eventually } from '../eventually.ts'
-import { join, joinPair, leaveRooms } from '../room/in-memory-rooms.ts'
+import { join, leaveRooms, roomKinds } from '../room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
 
 const [ann, bob, eve] = [peerId('ann'), peerId('bob'), peerId('eve')] as const
 
-describe('requests', () => {
+describe.each(roomKinds)('requests in a $kind', ({ kind, joinPair }) => {
   const schemas = { request: record({ question: text }), response: uint }
   it('are typed, and get typed responses', async () => {
     const [room, other] = await joinPair()
@@ -48,8 +48,10 @@ describe('requests', () => {
       message: 'eve is not in the room',
     })
     const aborted = vi.fn()
+    const started: unknown[] = []
     other.channel<Uint8Array>('fate').onRequest(async (request, { signal }) => {
       if (request[0] === 1) throw new Error('it broke')
+      started.push(request[0])
       signal.addEventListener('abort', aborted)
       return await new Promise<Uint8Array>(() => {})
     })
@@ -59,7 +61,7 @@ describe('requests', () => {
     })
     await expect(channel.request(bob, Uint8Array.of(2), { timeoutMs: 20 })).rejects.toMatchObject({
       outcome: 'unknown',
-      message: 'fate: no answer within 20 ms',
+      message: `${kind === 'room' ? 'fate' : 'tabswarm subroom test'}: no answer within 20 ms`,
     })
     await eventually(() => aborted.mock.calls.length).toBe(1)
     const controller = new AbortController()
@@ -67,6 +69,7 @@ describe('requests', () => {
     controller.abort()
     await expect(given).rejects.toMatchObject({ outcome: 'unknown' })
     const lost = channel.request(bob, Uint8Array.of(4))
+    await eventually(() => started).toContain(4)
     await other.leave()
     await expect(lost).rejects.toMatchObject({ outcome: 'unknown' })
   })
@@ -85,7 +88,7 @@ describe('requests', () => {
   })
 })
 
-describe('large requests', () => {
+describe.each(roomKinds)('large requests in a $kind', ({ kind, joinPair }) => {
   const large = Uint8Array.from({ length: 1_000_000 }, (_, index) => (index * 31) & 255)
   it('and responses of a megabyte arrive intact, with progress', async () => {
     const [room, other] = await joinPair()
@@ -95,8 +98,9 @@ describe('large requests', () => {
     const response = await room.channel('echo').request(bob, large, { onProgress: progress })
     expect(digest(response)).toBe(digest(large.toReversed()))
     const size = 1_000_004 // with its type and length
-    expect(log).toContain(`request ${size} of ${size}`)
-    expect(log).toContain(`response ${size} of ${size}`)
+    const header = kind === 'room' ? { request: 0, response: 0 } : { request: 9, response: 3 }
+    expect(log).toContain(`request ${size + header.request} of ${size + header.request}`)
+    expect(log).toContain(`response ${size + header.response} of ${size + header.response}`)
     expect(log.length).toBeGreaterThan(20)
   })
   it('do not interfere with each other', async () => {

@@ -2,8 +2,10 @@
 
 import { vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { Subroom } from '../../../../src/network/app/subroom/subroom.ts'
 import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
+import type { RoomLike } from '../../../../src/network/room/room-like.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../eventually.ts'
 
@@ -31,3 +33,27 @@ export async function joinPair(): Promise<[RoomWithServices, RoomWithServices]> 
   await eventually(() => pair.map(room => room.peers.size)).toEqual([1, 1])
   return pair
 }
+
+type Join = (network: InMemoryNetwork, id: PeerId) => RoomLike & Pick<Room, 'leave'>
+
+function roomKind(kind: string, joinOne: Join) {
+  async function joinPair(): Promise<[ReturnType<Join>, ReturnType<Join>]> {
+    const network = new InMemoryNetwork()
+    const first = joinOne(network, peerId('ann'))
+    const second = joinOne(network, peerId('bob'))
+    await eventually(() => [first.peers.size, second.peers.size]).toEqual([1, 1])
+    return [first, second]
+  }
+  return { kind, join: joinOne, joinPair }
+}
+
+/** For the tests of what rooms and subrooms have in common. Leaving such a subroom leaves its parent room. */
+export const roomKinds = [
+  roomKind('room', join),
+  roomKind('subroom', (network, id) => {
+    const room = join(network, id)
+    const subroom = new Subroom(room, 'test')
+    subroom.onLeave(() => room.leave())
+    return subroom
+  }),
+]

@@ -14,7 +14,7 @@ import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { defaultLimits } from '../../../../src/network/room/limits.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
 import { eventually } from '../eventually.ts'
-import { join, joinPair, leaveRooms } from './in-memory-rooms.ts'
+import { join, joinPair, leaveRooms, roomKinds } from './in-memory-rooms.ts'
 
 afterEach(leaveRooms)
 
@@ -123,7 +123,7 @@ describe('messages', () => {
   })
 })
 
-describe('channel messages', () => {
+describe.each(roomKinds)('channel messages of a $kind', ({ join, joinPair }) => {
   const schemas = { message: record({ count: uint }) }
   it('reach the listeners of their channel, from one peer or by broadcast, in order and once', async () => {
     const network = new InMemoryNetwork()
@@ -181,7 +181,7 @@ describe('channel messages', () => {
   })
 })
 
-describe('streams', () => {
+describe.each(roomKinds)('streams of a $kind', ({ joinPair }) => {
   it('with an invalid size are refused without using a slot', async () => {
     const [room, other] = await joinPair()
     other.on('stream', () => {})

@@ -1,11 +1,10 @@
 // Opens an activity's model on a test's room.
 
+import type { RoomLike } from '../../../../src/network/room/room-like.ts'
 import type { ModelOptions } from '../../../../src/services/activities/activity-model.ts'
-import type { RoomWithServices } from '../../../../src/services/join-room.ts'
 
-export const modelOptionsFor = (room: RoomWithServices, options: Partial<ModelOptions> = {}): ModelOptions => ({
+export const modelOptionsFor = (room: RoomLike, options: Partial<ModelOptions> = {}): ModelOptions => ({
   room,
-  group: '',
   signal: room.signal,
   onChange: () => {},
   ...options,

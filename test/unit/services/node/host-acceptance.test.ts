@@ -4,9 +4,9 @@ import { describe, it, onTestFinished, vi } from 'vitest'
 import { MemberList } from '../../../../src/engine/core/cluster-members.ts'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import type { Fault } from '../../../../src/engine/faults/fault.ts'
+import { instantNetwork } from '../../../../src/engine/faults/network-conditions.ts'
 import type { Cluster } from '../../../../src/engine/trace/cluster-interface.ts'
 import { TraceEventListeners } from '../../../../src/engine/trace/event-listeners.ts'
-import { liveNetwork } from '../../../../src/services/cluster/conditions.ts'
 import { NodeHost } from '../../../../src/services/node/node-host.ts'
 import { type EffectsNode, type EffectsSchema, effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
 import { hostAcceptance } from '../../engine/host/host.acceptance.ts'
@@ -34,7 +34,7 @@ function openEnvironment(
   const listeners = new TraceEventListeners<EffectsSchema>(report)
   const environment = new NodeHost({
     protocol: effectsProtocol,
-    conditions: liveNetwork,
+    conditions: instantNetwork,
     nowUs: () => Math.round(1000 * performance.now()),
     members: () => members,
     onEvent: event => listeners.report(event),

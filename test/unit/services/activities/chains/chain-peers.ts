@@ -2,7 +2,9 @@
 
 import { afterEach, vi } from 'vitest'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import type { ChainModel, ChainOptions } from '../../../../../src/services/activities/chains/chain-model.ts'
+import { SwarmFaults } from '../../../../../src/services/page/swarm-faults.ts'
 import { memoryStorage } from '../../../../../src/storage/memory.ts'
 import type { KeyValueStorage } from '../../../../../src/storage/storage.ts'
 import { advanceTimeUntilSettled } from '../../../network/simulated-time.ts'
@@ -26,7 +28,12 @@ export function chainPeers<Model extends ChainModel>(open: (options: ChainOption
       return room.leave()
     })
     const isExpected = (peer: string) => expected.has(peer)
-    const start = () => open({ room, group, storage, signal: controller.signal, discoveryMs, isExpected, onChange })
+    const faults = new SwarmFaults(true)
+    const subroom = new Subroom(room, group)
+    faults.subscribe(() => subroom.update({ faults: faults.active }))
+    faults.add(room)
+    const start = () =>
+      open({ room: subroom, faults, storage, signal: controller.signal, discoveryMs, isExpected, onChange })
     return loadingMs === 0 ? start() : new Promise(resolve => setTimeout(resolve, loadingMs)).then(start)
   }
 

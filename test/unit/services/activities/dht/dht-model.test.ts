@@ -4,6 +4,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
+import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import { DhtModel } from '../../../../../src/services/activities/dht/dht-model.ts'
 import { byDistance as peersByDistance } from '../../../../../src/services/activities/dht/report.ts'
@@ -91,7 +92,9 @@ it('each peer that a lookup passes through knows how it answered', async () => {
 })
 
 it('groups in one room have separate tables', async () => {
-  const [ann, bob, cyd] = memberIds(3).map((id, index) => openDht(join(network, id), { group: index < 2 ? 'a' : 'b' }))
+  const [ann, bob, cyd] = memberIds(3).map((id, index) =>
+    openDht(new Subroom(join(network, id), index < 2 ? 'a' : 'b')),
+  )
   await vi.advanceTimersByTimeAsync(1000)
   await settled(ann!.put('exam', 'Friday'))
   expect((await get(bob!, 'exam')).value).toBe('Friday')

@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, vi } from 'vitest'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import type { Room } from '../../../../../src/network/room/room.ts'
 import { DocumentModel, type DocumentSettings } from '../../../../../src/services/activities/document/document-model.ts'
@@ -41,7 +42,7 @@ export function open(
   const id = peerId(name)
   const adapter = { ...network.adapter(id), suspend: () => network.partition([id]), resume: () => network.heal() }
   const room = join(network, id, { adapter })
-  const model = new DocumentModel({ room, group, signal: closed.signal, onChange() {} }, settings)
+  const model = new DocumentModel({ room: new Subroom(room, group), signal: closed.signal, onChange() {} }, settings)
   rooms.set(model, room)
   return model
 }

@@ -5,6 +5,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { traceSpread } from '../../../../../src/elements/activities/gossip/spread.ts'
 import { memberIds, peerId } from '../../../../../src/engine/core/ids.ts'
+import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import { openGossipNetwork } from '../../../../../src/network/messaging/gossip/gossipsub.ts'
@@ -24,7 +25,7 @@ afterEach(leaveRooms)
 
 const openModel = (room: RoomWithServices, group = '') => {
   const closed = new AbortController()
-  const model = new GossipModel(modelOptionsFor(room, { group, signal: closed.signal }))
+  const model = new GossipModel(modelOptionsFor(new Subroom(room, group), { signal: closed.signal }))
   return Object.assign(model, { id: room.self, close: () => closed.abort() })
 }
 type Peer = ReturnType<typeof openModel>

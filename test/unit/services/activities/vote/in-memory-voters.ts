@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, vi } from 'vitest'
 import { PeerDirectory, type Scene } from '../../../../../src/elements/activities/frame/scene.ts'
 import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
 import { english } from '../../../../../src/locales/translator.ts'
+import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import type { VoteReport } from '../../../../../src/services/activities/vote/report.ts'
 import {
@@ -23,14 +24,23 @@ export class Voters {
   readonly models = new Map<string, VoteModel>()
 
   /** Unless the options say otherwise, a peer votes for the first option on its own. */
-  async open(names: string, options: Partial<VoteModelOptions> = {}): Promise<void> {
+  async open(
+    names: string,
+    { group = '', ...options }: Partial<VoteModelOptions> & { readonly group?: string } = {},
+  ): Promise<void> {
     for (const name of names.split(' ')) {
       const room = join(this.#network, peerId(name), { name })
-      const defaults = { group: '', question: '', presetChoice: 0, onChange() {} }
+      const defaults = { question: '', presetChoice: 0, onChange() {} }
       this.#rooms.set(name, room)
       this.models.set(
         name,
-        new VoteModel({ ...defaults, room, signal: this.#closed.signal, queue: this.#queue, ...options }),
+        new VoteModel({
+          ...defaults,
+          room: new Subroom(room, group),
+          signal: this.#closed.signal,
+          queue: this.#queue,
+          ...options,
+        }),
       )
     }
     await vi.advanceTimersByTimeAsync(1000)

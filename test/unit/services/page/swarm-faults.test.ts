@@ -1,0 +1,142 @@
+// Who may inject faults into a page's swarm, and how they reach the other pages.
+
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import { record } from '../../../../src/engine/core/schema.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
+import { GossipModel } from '../../../../src/services/activities/gossip/gossip-model.ts'
+import type { GossipReport } from '../../../../src/services/activities/gossip/report.ts'
+import { PageActivity } from '../../../../src/services/activities/page-activity.ts'
+import { PageSwarm } from '../../../../src/services/page/swarm.ts'
+import { SwarmFaults } from '../../../../src/services/page/swarm-faults.ts'
+import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
+
+const ann = peerId('ann')
+const bob = peerId('bob')
+const cyd = peerId('cyd')
+const wait = (ms = 200) => vi.advanceTimersByTimeAsync(ms)
+let network: InMemoryNetwork
+
+beforeEach(() => {
+  vi.useFakeTimers()
+  network = new InMemoryNetwork()
+})
+afterEach(leaveRooms)
+
+async function openPage(name: string, isPrivate: boolean) {
+  const room = join(network, peerId(name))
+  const faults = new SwarmFaults(isPrivate)
+  faults.add(room)
+  await wait()
+  return { room, faults }
+}
+
+describe('a private swarm', () => {
+  it('applies any member’s faults on every page, including a latecomer’s, until anyone heals them', async () => {
+    const first = await openPage('ann', true)
+    const second = await openPage('bob', true)
+    first.faults.inject({ type: 'cut', from: bob, to: cyd })
+    const late = await openPage('cyd', true)
+    const areCut = () => [first, second, late].map(({ faults }) => faults.active.isCut(bob, cyd))
+    expect(areCut()).toEqual([true, true, true])
+    late.faults.inject({ type: 'heal' })
+    await wait()
+    expect(areCut()).toEqual([false, false, false])
+  })
+
+  it('brings a peer back online when it reloads', async () => {
+    const first = await openPage('ann', true)
+    const second = await openPage('bob', true)
+    second.faults.setOnline(bob, false)
+    await wait()
+    expect(first.faults.active.isOffline(bob)).toBe(true)
+    await second.room.leave()
+    await wait()
+    const reloaded = await openPage('bob', true)
+    expect([first, reloaded].map(({ faults }) => faults.active.isOffline(bob))).toEqual([false, false])
+  })
+})
+
+describe('a public swarm', () => {
+  it('lets a page disturb only its own peers and their links, whatever it claims', async () => {
+    const first = await openPage('ann', false)
+    const hostile = await openPage('eve', true)
+    const second = await openPage('bob', false)
+    expect(second.faults.inject({ type: 'crash', node: ann, disk: 'synced' })).toBe(false)
+    hostile.faults.inject({ type: 'crash', node: ann, disk: 'synced' })
+    second.faults.inject({ type: 'cut', from: null, to: null })
+    await wait()
+    const { active } = first.faults
+    expect([active.isOffline(ann), active.isCut(ann, cyd), active.isOffline(bob)]).toEqual([false, false, true])
+  })
+
+  it('lets only its own page bring a peer back, which a reload does too', async () => {
+    const first = await openPage('ann', false)
+    const second = await openPage('bob', false)
+    second.faults.setOnline(bob, false)
+    await wait()
+    first.faults.inject({ type: 'heal' })
+    await wait()
+    expect(first.faults.active.isOffline(bob)).toBe(true)
+    await second.room.leave()
+    await openPage('bob', false)
+    expect(first.faults.active.isOffline(bob)).toBe(false)
+  })
+})
+
+describe('an app’s room that shows an activity', () => {
+  async function show(name: string) {
+    const room = join(network, peerId(name))
+    const swarm = new PageSwarm(null, ['Elk']).borrow(room)
+    const openModel = async (options: ConstructorParameters<typeof GossipModel>[0]) => new GossipModel(options)
+    const activity = new PageActivity<GossipModel, GossipReport>(swarm, { kind: 'gossip', openModel, onChange() {} })
+    activity.setShowsOverview(true)
+    onTestFinished(() => {
+      activity.close()
+      swarm.close()
+    })
+    await wait(1000)
+    return { room, swarm, activity, model: () => [...activity.models.values()][0] }
+  }
+
+  it('ignores fault commands from its members', async () => {
+    const first = await show('ann')
+    await show('bob')
+    const hostile = await openPage('eve', true)
+    hostile.faults.inject({ type: 'partition', groups: [[ann], [bob]] })
+    hostile.faults.inject({ type: 'crash', node: ann, disk: 'lost' })
+    await wait()
+    expect([first.model()?.neighbors, first.room.peers.has(bob)]).toEqual([[bob], true])
+  })
+
+  it('keeps its own traffic and the reports flowing while a peer is offline in the activity', async () => {
+    const first = await show('ann')
+    const second = await show('bob')
+    second.swarm.setOnline({ id: bob }, false)
+    void second.model()?.send('Hello')
+    const received = vi.fn()
+    first.room.channel('app', { message: record({}) }).onMessage(received)
+    void second.room.channel('app', { message: record({}) }).broadcast({})
+    await wait(10_000)
+    expect(first.swarm.view.members.map(({ id, isOnline }) => [id, isOnline])).toEqual([
+      [ann, true],
+      [bob, false],
+    ])
+    expect([first.model()?.rumors, first.activity.reports.get(bob)?.newest?.text]).toEqual([[], 'Hello'])
+    expect(received).toHaveBeenCalledOnce()
+    second.swarm.setOnline({ id: bob }, true)
+    await wait(10_000)
+    expect(first.model()?.rumors).toMatchObject([{ text: 'Hello' }])
+  })
+
+  it('closes a crashed peer’s model, and opens a new one when it restarts', async () => {
+    const first = await show('ann')
+    const second = await show('bob')
+    second.swarm.faults.inject({ type: 'crash', node: bob, disk: 'synced' })
+    await wait()
+    expect([first.model()?.neighbors, second.model()]).toEqual([[], undefined])
+    second.swarm.faults.inject({ type: 'restart', node: bob })
+    await wait(1000)
+    expect([first.model()?.neighbors, second.model()?.neighbors]).toEqual([[bob], [ann]])
+  })
+})
