@@ -9,15 +9,7 @@ import { openFromAttributes } from '../lab/session/open-from-attributes.ts'
 import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 
-const classLabs = new WeakMap<SwarmLab, ClassLab>()
-
-/** Returns the same object for the same element, so that the service can tell when the page has a new lab. */
-export function classLabOf(lab: SwarmLab): ClassLab {
-  if (!classLabs.has(lab)) classLabs.set(lab, adapt(lab))
-  return classLabs.get(lab)!
-}
-
-const adapt = (lab: SwarmLab): ClassLab => ({
+export const classLabOf = (lab: SwarmLab): ClassLab => ({
   get session() {
     return lab.session
   },

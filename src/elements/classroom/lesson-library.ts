@@ -21,7 +21,8 @@ export interface ListedLesson {
 
 export class LessonLibrary {
   readonly #host: ReactiveControllerHost
-  readonly #lessons = new Map<string, ListedLesson | null>()
+  readonly #lessons = new Map<string, ListedLesson>()
+  readonly #downloads = new Map<string, Promise<ListedLesson>>()
 
   constructor(host: ReactiveControllerHost) {
     this.#host = host
@@ -29,14 +30,29 @@ export class LessonLibrary {
 
   /** Starts the download on the first call, and returns null until it has ended. */
   get(url: string): ListedLesson | null {
-    if (!this.#lessons.has(url)) {
-      this.#lessons.set(url, null)
-      void download(url).then(lesson => {
+    void this.#load(url)
+    return this.#lessons.get(url) ?? null
+  }
+
+  /** The first of these lessons that has this title. */
+  async find(urls: readonly string[], title: string): Promise<LessonPlan | null> {
+    for (const loading of urls.map(url => this.#load(url))) {
+      const { plan } = await loading
+      if (plan?.title === title) return plan
+    }
+    return null
+  }
+
+  #load(url: string): Promise<ListedLesson> {
+    const loading =
+      this.#downloads.get(url) ??
+      download(url).then(lesson => {
         this.#lessons.set(url, lesson)
         this.#host.requestUpdate()
+        return lesson
       })
-    }
-    return this.#lessons.get(url)!
+    this.#downloads.set(url, loading)
+    return loading
   }
 }
 
@@ -53,7 +69,7 @@ async function download(url: string): Promise<ListedLesson> {
 /** Parses a lesson and tries each of its labs, so that no step can fail in front of a class. Throws `LessonPlanError`. */
 export async function checkLesson(source: string): Promise<LessonPlan> {
   const plan = parseLessonPlan(source)
-  const { checkSubject } = await import('./class-labs.ts')
+  const { checkSubject } = await import('./lab-tools.ts')
   for (const [index, { title, subject }] of plan.steps.entries())
     await checkSubject(subject).catch(error => {
       const { message } = toError(error)

@@ -1,20 +1,18 @@
 // The instructor's console: the lesson's steps, the stage that the class sees, and a panel with notes and controls.
 
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { html, LitElement, nothing, type TemplateResult } from 'lit'
 import { assignmentLabPrefix, labTitleOf, labTopics } from '../../lab/catalog.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { Throttle } from '../../network/base/limits/throttle.ts'
 import { formatCode } from '../../network/room/roster/owner-key.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
-import { ActivityDirector } from '../../services/classroom/activity-director.ts'
 import { isPresent } from '../../services/classroom/attendance.ts'
 import { rolesIn } from '../../services/classroom/available-roles.ts'
 import type { SkippedGroups } from '../../services/classroom/group-faults.ts'
 import { isSplit } from '../../services/classroom/groups.ts'
+import type { InstructorControls } from '../../services/classroom/instructor-controls.ts'
 import type { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { isInLobby } from '../../services/classroom/lesson.ts'
 import { type LessonPlan, type PlanStep, parseLessonPlan, withStep } from '../../services/classroom/lesson-plan.ts'
-import { LessonPlayer } from '../../services/classroom/lesson-player.ts'
 import {
   feedProjector,
   projectorWindowName,
@@ -28,8 +26,7 @@ import { invitationStyles, renderPublicServerConsent } from '../room/invitation-
 import { baseStyles } from '../shared/base-styles.ts'
 import { renderAdmission } from './admission-view.ts'
 import { ClassController } from './class-controller.ts'
-import { ClassLabs, simulateStep } from './class-labs.ts'
-import { withDefaultTexts } from './class-words.ts'
+import { ClassLabs } from './class-labs.ts'
 import { listenForClicker } from './clicker.ts'
 import { renderConnectionCheck } from './connection-check.ts'
 import { consoleStyles } from './console-styles.ts'
@@ -47,8 +44,6 @@ import { renderStepPanel, type StepPanelOptions } from './step-panel.ts'
 import { classLabStyles, classroomStyles, projectedStyles, runSummaryStyles } from './styles.ts'
 import { renderRunWallet } from './wallet-view.ts'
 
-/** Every student's report redraws the overview. */
-const redrawIntervalMs = 200
 /** A live run changes without any change to the class. */
 const summaryIntervalMs = 500
 
@@ -68,10 +63,8 @@ export class SwarmClassConsole extends LitElement {
   static override readonly properties = {
     joined: { attribute: false },
     t: { attribute: false },
-    foundPlan: { attribute: false },
     offeredPlan: { attribute: false },
     panel: { state: true },
-    isLobbyOpen: { state: true },
     hasLabPanels: { state: true },
     skippedGroups: { state: true },
     errorText: { state: true },
@@ -81,24 +74,21 @@ export class SwarmClassConsole extends LitElement {
   /** Another class needs a new element. */
   declare joined: JoinedClass
   declare t: Translator
-  /** The plan of a class that was started on another device. */
-  declare foundPlan: LessonPlan | null
+  declare controls: InstructorControls
+  /** Resolves with the student whose view a rehearsal shows. */
+  declare rehearsal: Promise<JoinedClass> | null
   declare offeredPlan: LessonPlan | null
   declare leave: () => void
   declare private panel: Panel
-  declare private isLobbyOpen: boolean
   /** Null until the instructor chooses. An improvised lab needs its panels, and a planned one rarely does. */
   declare private hasLabPanels: boolean | null
   declare private skippedGroups: SkippedGroups | null
   declare private errorText: ((t: Translator) => string) | null
-  /** The student whose view a rehearsal shows. */
   declare private phone: JoinedClass | null
   readonly #seatMap = new SeatMap(this)
   readonly #linkedRun = new LinkedRun(this)
   #labs!: ClassLabs
-  #director!: ActivityDirector
-  #player!: LessonPlayer
-  #updateProjector!: () => void
+  #connection = new AbortController()
   /** The editor's text, which need not be valid. */
   #draft: string | null = null
   #isOfferTaken = false
@@ -107,75 +97,46 @@ export class SwarmClassConsole extends LitElement {
   constructor() {
     super()
     this.panel = 'step'
-    this.isLobbyOpen = false
     this.hasLabPanels = this.skippedGroups = this.errorText = this.phone = null
     new ClassController(this, () => this.joined)
   }
 
-  #start(): void {
-    const { joined } = this
-    const { room, session, records, classCode } = joined
-    const closed = new AbortController()
-    const redraws = new Throttle<'reports', true>(redrawIntervalMs, () => this.requestUpdate())
-    this.#labs = new ClassLabs(joined, () => this.t)
-    this.#director = new ActivityDirector({
-      room,
-      session,
-      isOverlayNeeded: () => this.#player.isOverlayNeeded,
-      onChange: () => redraws.receive('reports', true),
-    })
-    this.#player = new LessonPlayer({
-      session,
-      records,
-      director: this.#director,
-      synchronizer: this.#labs.synchronizer,
-      simulate: simulateStep,
-      withDefaults: settings => withDefaultTexts(settings, this.t),
-      onError: error =>
-        (this.errorText = t => t('This step could not be shown: {reason}', { reason: (error as Error).message })),
-    })
-    const state = () => ({ ...this.#stageState, summary: this.#labs.ownSummary })
-    this.#updateProjector = feedProjector({ classCode, signal: closed.signal, state, onCommand: this.#command })
-    const summaries = setInterval(() => this.#labs.synchronizer.run && this.#updateProjector(), summaryIntervalMs)
-    listenForClicker(this, this.#command, closed.signal)
-    joined.beforeLeave(() => {
-      clearInterval(summaries)
-      for (const part of [this.#player, this.#director]) part.close()
-      closed.abort()
-    })
-    if (joined.isRehearsal) this.#rehearse().catch(error => (this.errorText = t => lessonErrorText(error, t)))
+  override connectedCallback(): void {
+    super.connectedCallback()
+    this.#labs ??= new ClassLabs(this, this.joined, this.controls.labs)
+    this.#connection = new AbortController()
+    this.#feedProjector(this.#connection.signal)
+    listenForClicker(this, this.#command, this.#connection.signal)
+    this.rehearsal?.then(
+      phone => (this.phone = phone),
+      error => (this.errorText = t => lessonErrorText(error, t)),
+    )
   }
 
-  async #rehearse(): Promise<void> {
-    const [{ joinRehearsalStudents }] = await Promise.all([
-      import('./rehearsal.ts'),
-      loadElement('swarm-class-student'),
-    ])
-    this.phone = await joinRehearsalStudents(this.joined, () => this.t)
+  override disconnectedCallback(): void {
+    super.disconnectedCallback()
+    this.#connection.abort()
+  }
+
+  #feedProjector(signal: AbortSignal): void {
+    const { labs } = this.controls
+    const state = () => ({ ...this.#stageState, summary: labs.ownSummary })
+    const update = feedProjector({ classCode: this.joined.classCode, signal, state, onCommand: this.#command })
+    const summaries = setInterval(() => labs.run && update(), summaryIntervalMs)
+    signal.addEventListener('abort', () => clearInterval(summaries))
+    signal.addEventListener('abort', this.joined.subscribe(update))
   }
 
   readonly #command = (command: StageCommand): void => {
-    const { activity } = this.joined.session.lesson
     this.errorText = null
-    if (typeof command === 'number') {
-      if (activity === null) void this.#labs.synchronizer.project(command)
-      else this.#director.change({ projected: command })
-    } else if (command === 'restart') this.#director.restart()
-    else if (command === 'endVoting') this.#director.endVoting()
-    else if (command === 'toggleLobby') this.isLobbyOpen = !this.isLobbyOpen && !isInLobby(this.joined.session.lesson)
-    else if (this.isLobbyOpen) this.isLobbyOpen = false
-    else void this.#player[command]()
+    void this.controls.command(command)
   }
 
-  protected override willUpdate(changes: PropertyValues): void {
-    if (!this.hasUpdated) this.#start()
-    if (changes.has('foundPlan') && this.foundPlan !== null) void this.#player.revise(this.foundPlan)
-    this.#director.update()
+  protected override willUpdate(): void {
     const { number, isAside } = this.joined.session.lesson.step
     if (this.#position === `${number} ${isAside}`) return
     this.#position = `${number} ${isAside}`
     this.hasLabPanels = null
-    this.isLobbyOpen = false
     void this.updateComplete.then(() => this.#revealCurrentStep())
   }
 
@@ -186,11 +147,6 @@ export class SwarmClassConsole extends LitElement {
     if (list && step) list.scrollTop += step.top - list.getBoundingClientRect().top - list.clientHeight / 2
   }
 
-  protected override updated(): void {
-    this.#labs.update(this.renderRoot)
-    this.#updateProjector()
-  }
-
   get #stageState(): StageState {
     const { classCode, room, session, records, isRehearsal, nameOf } = this.joined
     return {
@@ -198,7 +154,7 @@ export class SwarmClassConsole extends LitElement {
       link: classLink(pageRoomOf(room)),
       address: typedAddress(pageRoomOf(room)),
       isRehearsal,
-      isLobbyOpen: this.isLobbyOpen,
+      isLobbyOpen: this.controls.isLobbyOpen,
       lesson: session.lesson,
       students: records.attendance.all.map(seat => ({
         id: seat.student,
@@ -207,7 +163,7 @@ export class SwarmClassConsole extends LitElement {
         codeStatus: session.codeStatusOf(seat.student),
       })),
       predictionCount: session.predictions.size,
-      reports: this.#director.reports,
+      reports: this.controls.director.reports,
       summary: null,
     }
   }
@@ -218,11 +174,11 @@ export class SwarmClassConsole extends LitElement {
       t: this.t,
       session,
       attendance: records.attendance,
-      labSynchronizer: this.#labs.synchronizer,
+      labSynchronizer: this.controls.labs,
       labTexts: this.#labs.texts,
       lab: this.#labs.lab,
-      player: this.#player,
-      director: this.#director,
+      player: this.controls.player,
+      director: this.controls.director,
       hasLabPanels: this.hasLabPanels ?? session.lesson.step.isAside,
       showLabPanels: isShown => (this.hasLabPanels = isShown),
       skippedGroups: this.skippedGroups,
@@ -289,24 +245,26 @@ export class SwarmClassConsole extends LitElement {
     const [{ t }, { classCode, session, records, isRehearsal }] = [this, this.joined]
     const [students, waiting] = [records.attendance.present.length, session.roster.waiting.length]
     const attendance = html`<span aria-live="polite">${t('{students, plural, one {1 student} other {{students} students}}', { students })}${waiting === 0 ? nothing : html` · ${t('{waiting} waiting to join', { waiting })}`}</span>`
-    const error = this.errorText?.(t) ?? this.#labs.errorText
+    const { stepError } = this.controls
+    const stepErrorText = stepError && t('This step could not be shown: {reason}', { reason: stepError.message })
+    const error = this.errorText?.(t) ?? stepErrorText ?? this.#labs.errorText
     return html`<header class="top">
       <h2>${session.lesson.step.lesson || t('Live class')}</h2>
-      <button type="button" class="code" part="button" aria-pressed=${this.isLobbyOpen} title=${t('Show the class code')}
+      <button type="button" class="code" part="button" aria-pressed=${this.controls.isLobbyOpen} title=${t('Show the class code')}
         @click=${() => this.#command('toggleLobby')}>${t('Class code')} <b>${formatCode(classCode)}</b></button>
       ${this.#renderOpener('seats', attendance, waiting === 0 ? '' : 'primary')}
       ${isRehearsal ? html`<button type="button" part="button" @click=${this.leave}>${t('End the rehearsal')}</button>` : html`<button type="button" part="button" @click=${this.#openProjector}>${t('Open projector window')}</button>`}
       ${this.#renderOpener('menu', '⋯', 'more', t('More'))}
       ${error === null ? nothing : html`<p class="error" role="alert">${error}</p>`}
       ${session.isLeading ? nothing : html`<div class="news row"><p role="status">${t('Another tab or device is leading this class, and the students are connected to it.')}</p><button type="button" @click=${() => session.roster.takeOver()}>${t('Lead from this tab')}</button></div>`}
-      ${this.#labs.synchronizer.isAwaitingRun ? html`<p class="news" role="status">${t('The live run will resume when its students reconnect. Moving to another step ends it.')}</p>` : nothing}
+      ${this.controls.labs.isAwaitingRun ? html`<p class="news" role="status">${t('The live run will resume when its students reconnect. Moving to another step ends it.')}</p>` : nothing}
       ${this.#renderOffer()}
     </header>`
   }
 
   /** The site that opened a tab can change its URL, so what a link asks for is offered rather than shown. */
   #renderOffer(): TemplateResult | typeof nothing {
-    const [{ t, offeredPlan: plan }, protocol, player] = [this, this.#linkedRun.protocol, this.#player]
+    const [{ t, offeredPlan: plan }, protocol, player] = [this, this.#linkedRun.protocol, this.controls.player]
     const offer = (labTitle: string, run: () => unknown) =>
       html`<div class="news row"><button type="button" @click=${run}>${t('Show “{labTitle}” to the class', { labTitle })}</button></div>`
     if (protocol !== null && labTopics.some(({ labs }) => labs.some(name => name === protocol)))
@@ -321,16 +279,16 @@ export class SwarmClassConsole extends LitElement {
 
   #renderSteps(): TemplateResult {
     const [{ t }, { number, isAside }] = [this, this.joined.session.lesson.step]
-    const steps = (this.#player.plan?.steps ?? []).map(step => [step.title, kindOf(step, t)])
+    const steps = (this.controls.player.plan?.steps ?? []).map(step => [step.title, kindOf(step, t)])
     const renderStep = ([title, kind]: readonly string[], index: number) =>
       html`<li><button type="button" class=${isAside && index + 1 === number ? 'left' : ''} aria-current=${!isAside && index + 1 === number ? 'step' : nothing}
-        @click=${() => this.#player.goTo(index + 1)}>${index + 1}. ${title}<small>${kind}</small></button></li>`
+        @click=${() => this.controls.player.goTo(index + 1)}>${index + 1}. ${title}<small>${kind}</small></button></li>`
     return html`<nav class="steps" aria-label=${t('Steps')}><ol>${[[t('Join', {}, 'step'), t('QR code')], ...steps].map(renderStep)}</ol>
       ${this.#renderOpener('add', t('+ Lab, question or activity'), 'add')}</nav>`
   }
 
   #renderMoves(): TemplateResult {
-    const [{ t }, player] = [this, this.#player]
+    const [{ t }, player] = [this, this.controls.player]
     const [{ number, isAside }, move] = [this.joined.session.lesson.step, player.nextMove]
     const labels = {
       reveal: t('Next: Show the predictions'),
@@ -341,7 +299,7 @@ export class SwarmClassConsole extends LitElement {
       return: t('Next: Return to the lesson'),
       end: player.plan === null ? t('Next') : t('Finish the lesson'),
     }
-    const isOver = move.type === 'end' && player.plan !== null && !this.isLobbyOpen
+    const isOver = move.type === 'end' && player.plan !== null && !this.controls.isLobbyOpen
     const isStuck =
       move.type === 'startClusters' ? this.joined.session.studentsWithCode.length === 0 : move.type === 'end' && !isOver
     const label = move.type === 'step' ? t('Next: {title}', { title: move.step.title }) : labels[move.type]
@@ -370,7 +328,7 @@ export class SwarmClassConsole extends LitElement {
     }
     const content = {
       seats: () => this.#renderSeats(options),
-      add: () => renderImprovisePanel(this.#player, t, close),
+      add: () => renderImprovisePanel(this.controls.player, t, close),
       menu: () => this.#renderMenu(),
       editor: () => this.#renderEditor(),
       finish: () => html`${this.#renderSaving()}${this.joined.isRehearsal ? nothing : this.#renderLeaving()}`,
@@ -383,7 +341,7 @@ export class SwarmClassConsole extends LitElement {
     const pageRoom = pageRoomOf(room)
     const names = this.joined.records.attendance.present.map(({ name }) => name)
     const hint =
-      this.#player.plan === null
+      this.controls.player.plan === null
         ? t('Once your students have joined, add a lab, a question or an activity.')
         : t('Once your students have joined, press Next. A presentation clicker works too.')
     if (isRehearsal)
@@ -391,7 +349,7 @@ export class SwarmClassConsole extends LitElement {
     return html`<p>${hint}</p>
       ${pageRoom.servers === 'none' ? html`<section><p class="no-relay"><b>${t('This site has no relay, so only tabs of this browser can join for now.')}</b></p>${renderPublicServerConsent(pageRoom, t)}</section>` : nothing}
       ${this.#renderConnectionCheck()}
-      ${this.#player.plan === null ? renderImprovisePanel(this.#player, t, () => {}) : nothing}
+      ${this.controls.player.plan === null ? renderImprovisePanel(this.controls.player, t, () => {}) : nothing}
       ${
         names.length === 0
           ? nothing
@@ -433,7 +391,7 @@ export class SwarmClassConsole extends LitElement {
 
   #renderMenu(): TemplateResult {
     const [{ t }, { session, recoveryCode, isRehearsal }] = [this, this.joined]
-    const [{ plan }, view] = [this.#player, stepSourceOfView(session.lesson, t)]
+    const [{ plan }, view] = [this.controls.player, stepSourceOfView(session.lesson, t)]
     const button = (label: string, run: () => unknown, isEnabled = true) =>
       html`<button type="button" ?disabled=${!isEnabled} @click=${run}>${label}</button>`
     return html`<div class="commands">
@@ -450,7 +408,7 @@ export class SwarmClassConsole extends LitElement {
 
   #renderSaving(): TemplateResult {
     const [{ t }, { classCode, session, records }] = [this, this.joined]
-    return renderSaving({ classCode, session, seats: records.attendance.all, recordings: this.#labs.synchronizer, t })
+    return renderSaving({ classCode, session, seats: records.attendance.all, recordings: this.controls.labs, t })
   }
 
   #renderLeaving(): TemplateResult {
@@ -468,9 +426,9 @@ export class SwarmClassConsole extends LitElement {
   /** The new step follows the current one. */
   #addStep(step: string): void {
     const { number } = this.joined.session.lesson.step
-    const source = this.#player.plan?.source ?? `# ${this.t('My lesson')}\n`
+    const source = this.controls.player.plan?.source ?? `# ${this.t('My lesson')}\n`
     try {
-      this.#player.adoptView(parseLessonPlan(withStep(source, number + 1, step)), number + 1)
+      this.controls.player.adoptView(parseLessonPlan(withStep(source, number + 1, step)), number + 1)
       this.#draft &&= withStep(this.#draft, number + 1, step)
       void this.#showPanel('step')
     } catch (error) {
@@ -482,11 +440,11 @@ export class SwarmClassConsole extends LitElement {
     void loadElement('swarm-lesson-editor')
     const { t } = this
     const apply = (plan: LessonPlan) => {
-      void this.#player.revise(plan)
+      void this.controls.player.revise(plan)
       this.#draft = null
       void this.#showPanel('step')
     }
-    const source = this.#draft ?? this.#player.plan?.source ?? `# ${t('My lesson')}\n\n## ${t('Welcome')}\n`
+    const source = this.#draft ?? this.controls.player.plan?.source ?? `# ${t('My lesson')}\n\n## ${t('Welcome')}\n`
     return html`<swarm-lesson-editor .t=${t} .source=${source} .actions=${[{ label: t('Apply'), run: apply }]} .keep=${(text: string) => (this.#draft = text)}></swarm-lesson-editor>`
   }
 }

@@ -12,7 +12,7 @@ import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { LabTextsController } from '../lab/view/texts-controller.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { classLabOf } from './class-lab.ts'
-import { labIn, renderLabElement } from './class-labs.ts'
+import { renderLabElement, watchLabIn } from './class-labs.ts'
 import { listenForClicker } from './clicker.ts'
 import { renderRunSummary } from './run-summary-view.ts'
 import { classLabStyles, classroomStyles, projectedStyles, runSummaryStyles } from './styles.ts'
@@ -43,20 +43,28 @@ export class SwarmClassProjector extends LitElement {
   #connection = new AbortController()
   #send: (command: StageCommand) => void = () => {}
   #protocol: string | null = null
+  #lab: SwarmLab | null = null
   #followed: { readonly lab: SwarmLab | null; readonly shown: string } = { lab: null, shown: '' }
   #isFollowing = false
 
   constructor() {
     super()
     this.state = null
+    watchLabIn(this, lab => {
+      this.#lab = lab
+      this.#follow().catch(reportError)
+    })
   }
 
   override connectedCallback(): void {
     super.connectedCallback()
     this.#connection = new AbortController()
-    this.#send = followConsole(state => (this.state = state), this.#connection.signal)
+    this.#send = followConsole(state => {
+      this.state = state
+      this.#follow().catch(reportError)
+    }, this.#connection.signal)
     listenForClicker(this, this.#send, this.#connection.signal)
-    void Promise.all([loadElement('swarm-class-stage'), loadElement('swarm-lab')]).then(() => this.requestUpdate())
+    void loadElement('swarm-class-stage').then(() => this.requestUpdate())
   }
 
   override disconnectedCallback(): void {
@@ -64,12 +72,9 @@ export class SwarmClassProjector extends LitElement {
     this.#connection.abort()
   }
 
-  protected override updated(): void {
-    this.#follow().catch(reportError)
-  }
-
   async #follow(): Promise<void> {
-    const [shown, lab] = [this.state?.lesson.shown, labIn(this.renderRoot)]
+    const shown = this.state?.lesson.shown
+    const lab = this.#lab
     const next = { lab, shown: JSON.stringify(shown ?? null) }
     if (!shown || this.#isFollowing || (lab === this.#followed.lab && next.shown === this.#followed.shown)) return
     this.#isFollowing = true
@@ -80,6 +85,7 @@ export class SwarmClassProjector extends LitElement {
       this.#followed = next
       this.#isFollowing = false
       this.requestUpdate()
+      this.#follow().catch(reportError) // The state or the lab may have changed in the meantime.
     }
   }
 
@@ -97,7 +103,7 @@ export class SwarmClassProjector extends LitElement {
   #renderLab({ lesson, summary }: StageState): TemplateResult | typeof nothing {
     const [{ shown }, { t, liveLab: lab }, labTexts] = [lesson, this, this.#labTexts.texts]
     this.#protocol = shown?.type === 'simulated' ? (this.#protocol ?? protocolOf(shown)) : null
-    const isReady = this.#followed.lab !== null && this.#followed.lab === labIn(this.renderRoot)
+    const isReady = this.#followed.lab !== null && this.#followed.lab === this.#lab
     if (this.#protocol !== null)
       return renderLabElement(this.#protocol, lesson, { isFree: false, hasPanels: false, isReady })
     if (shown === null) return nothing

@@ -15,7 +15,6 @@ import {
   nameLengthMax,
   replacementNameOf,
 } from '../../services/classroom/student-names.ts'
-import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
 import { setClientAlias } from '../../services/page/person.ts'
 import { reachablePeers } from '../../services/reachability.ts'
@@ -89,7 +88,10 @@ export class SwarmClassStudent extends LitElement {
   /** Null in a rehearsal. */
   declare leave: (() => void) | null
   readonly #wakeLock = new WakeLock()
-  readonly #labs = new Lazy(async () => new (await import('./class-labs.ts')).ClassLabs(this.joined, () => this.t))
+  readonly #labs = new Lazy(async () => {
+    const [{ ClassLabs }, synchronizer] = await Promise.all([import('./class-labs.ts'), this.joined.loadLabs()])
+    return new ClassLabs(this, this.joined, synchronizer)
+  })
   #labsState: 'unwanted' | 'wanted' | 'failed' = 'unwanted'
   #preloading: ReturnType<typeof setTimeout> | undefined
 
@@ -106,12 +108,10 @@ export class SwarmClassStudent extends LitElement {
   }
 
   protected override willUpdate(): void {
-    const { classCode, room, session, words } = this.joined
+    const { room, session, words } = this.joined
     const { revision, shown, generatedNameStems: stems } = session.lesson
     setClientAlias(generatedNameOf(stems.length > 0 ? stems : words().nameStems, room.self))
     if (revision === 0) return
-    // Only admitted students receive the lesson.
-    if (this.leave !== null && remembered('admitted class') !== classCode) remember('admitted class', classCode)
     this.#preloading ??= setTimeout(() => void this.#labs.load().catch(() => {}), preloadDelayMs)
     if (shown === null || this.#labsState !== 'unwanted') return
     this.#labsState = 'wanted'
@@ -122,9 +122,8 @@ export class SwarmClassStudent extends LitElement {
   }
 
   protected override updated(): void {
-    const labs = this.#labs.value
-    labs?.update(this.renderRoot)
-    this.#wakeLock.set(this.isConnected && (labs?.isHosting || this.joined.activity!.model !== null))
+    const { labs, activity } = this.joined
+    this.#wakeLock.set(this.isConnected && (labs?.isHosting === true || activity?.model != null))
   }
 
   protected override render(): TemplateResult {
@@ -151,11 +150,10 @@ export class SwarmClassStudent extends LitElement {
   }
 
   get #refusal(): ReturnType<typeof msg> | undefined {
-    const { room, session, classCode } = this.joined
+    const { room, session, wasAdmitted } = this.joined
     if (connectionStatusOf(room).isRoomFull && room.peers.size === 0) return fullMessage
     const standing = session.roster.standing ?? 'member'
-    // The roster lists a student who was never let in as removed too.
-    if (standing === 'removed' && remembered('admitted class') !== classCode)
+    if (standing === 'removed' && !wasAdmitted)
       return msg('The instructor has declined your request to join this class.')
     return refusalMessages[standing]
   }

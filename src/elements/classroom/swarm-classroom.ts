@@ -9,6 +9,7 @@ import type { Room } from '../../network/room/room.ts'
 import { ownerKey, parseOwnerId, shortIdOf } from '../../network/room/roster/owner-key.ts'
 import { type ClassRecords, emptyRecords, loadRecords } from '../../services/classroom/class-records.ts'
 import { classRoomName } from '../../services/classroom/class-session.ts'
+import type { InstructorControls } from '../../services/classroom/instructor-controls.ts'
 import { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { type LessonPlan, parseLessonPlan, stepSourceOf } from '../../services/classroom/lesson-plan.ts'
 import { isProjectorWindow } from '../../services/classroom/projector-link.ts'
@@ -35,7 +36,7 @@ import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
 import { ClassController } from './class-controller.ts'
-import { classWordsIn } from './class-words.ts'
+import { classPortsIn } from './class-ports.ts'
 import { ClassJoinedEvent } from './events.ts'
 import { initialClass } from './initial-class.ts'
 import { landingStyles, renderLanding } from './landing-view.ts'
@@ -140,6 +141,7 @@ export class SwarmClassroom extends LitElement {
   #opened: ListedLesson | null = null
   #connection = new AbortController()
   #hasClassEnded = false
+  #rehearsal: Promise<JoinedClass> | null = null
   /** An instructor who follows a link to another lesson rejoins the class in progress, and is offered that lesson. */
   #isFeaturedOffered = true
 
@@ -259,12 +261,21 @@ export class SwarmClassroom extends LitElement {
         return room
       })
       const views = recoveryCode === null ? ['swarm-class-student'] : ['swarm-class-console', 'swarm-class-stage']
-      const [room] = await Promise.all([joining, ...views.map(loadElement)])
+      // The instructor's labs download while the room connects.
+      const labs = recoveryCode === null ? null : import('./lab-tools.ts')
+      const [room] = await Promise.all([joining, labs, ...views.map(loadElement)])
       if (recoveryCode !== null) await keepClaim(recoveryCode, room.signal)
       attempt.signal.throwIfAborted()
       const opened = this.#openClass(room, keyHash, recoveryCode, records, isRehearsal)
       const joined = await attempt.hold(opened, () => opened.leave())
+      if (recoveryCode !== null) await joined.loadLabs()
       arrive(joined)
+      this.#rehearsal = isRehearsal ? this.#rehearse(joined) : null
+      attempt.signal.addEventListener(
+        'abort',
+        joined.subscribe(() => this.#leaveIfEnded(joined)),
+      )
+      joined.changed() // The class may have ended while the labs were loading.
       // A recovered class keeps its admission mode and its step, so only a new one is opened.
       if (start !== undefined) {
         const { session } = joined
@@ -282,21 +293,32 @@ export class SwarmClassroom extends LitElement {
     records: ClassRecords,
     isRehearsal: boolean,
   ): JoinedClass {
-    const words = () => classWordsIn(this.#language.t)
     // A rehearsal survives a reload, but must not greet the visitor in their next tab.
     const onSave = isRehearsal ? () => {} : saveClass
     const joined = new JoinedClass({
+      ...classPortsIn(() => this.#language.t),
+      findPlan: title => this.#library.find(this.#lessonUrls, title),
       room,
       keyHash,
       recoveryCode,
       records,
       isRehearsal,
       storage: tabStorage,
-      words,
       onSave,
     })
     connectionStatusOf(room).addEventListener('change', joined.changed)
     return joined
+  }
+
+  #leaveIfEnded(joined: JoinedClass): void {
+    if (!joined.session.lesson.hasEnded) return
+    this.#hasClassEnded = true
+    this.#leaveAndForget()
+  }
+
+  async #rehearse(instructor: JoinedClass): Promise<JoinedClass> {
+    const [rehearsal] = await Promise.all([import('./rehearsal.ts'), loadElement('swarm-class-student')])
+    return await rehearsal.joinRehearsalStudents(instructor, () => this.#language.t)
   }
 
   /** Leaves permanently, unlike a reload, which rejoins the class. */
@@ -307,8 +329,8 @@ export class SwarmClassroom extends LitElement {
     this.#membership.leave()
   }
 
-  get #listed(): readonly (ListedLesson | null)[] {
-    return (this.lessons.match(/\S+/g) ?? []).map(url => this.#library.get(url))
+  get #lessonUrls(): readonly string[] {
+    return this.lessons.match(/\S+/g) ?? []
   }
 
   /** The lesson that the attributes ask for. A lab becomes a lesson with one step. */
@@ -325,12 +347,6 @@ export class SwarmClassroom extends LitElement {
     } catch (error) {
       return { url: '', plan: null, error }
     }
-  }
-
-  protected override willUpdate(): void {
-    if (!this.joined?.session.lesson.hasEnded) return
-    this.#hasClassEnded = true
-    this.#leaveAndForget()
   }
 
   protected override updated(): void {
@@ -350,7 +366,10 @@ export class SwarmClassroom extends LitElement {
     const { state } = this.#membership
     if (isProjectorWindow()) return html`<swarm-class-projector .t=${t}></swarm-class-projector>`
     if (joined !== null)
-      return keyed(joined, joined.recoveryCode === null ? this.#renderStudent(joined) : this.#renderConsole(joined))
+      return keyed(
+        joined,
+        joined.controls === null ? this.#renderStudent(joined) : this.#renderConsole(joined, joined.controls),
+      )
     if (state.type === 'joining') return html`<p class="lead" role="status">${t(joiningMessages[state.intent])}</p>`
     return edited === null ? html`${renderSharedRun()}${this.#renderLanding()}` : this.#renderEditor(edited)
   }
@@ -362,7 +381,7 @@ export class SwarmClassroom extends LitElement {
       error: this.errorText?.(t) ?? null,
       hasClassEnded: this.#hasClassEnded,
       featured: this.#featured,
-      lessons: this.#listed,
+      lessons: this.#lessonUrls.map(url => this.#library.get(url)),
       hasCopy: plan => loadText('localStorage', copyKeyOf(plan)) !== '',
       teach: plan => void this.#start(plan, false),
       rehearse: plan => void this.#start(plan, true),
@@ -414,13 +433,9 @@ export class SwarmClassroom extends LitElement {
     return html`<swarm-class-student exportparts="button" .joined=${joined} .t=${this.#language.t} .setName=${setName} .leave=${this.#leaveAndForget}></swarm-class-student>`
   }
 
-  #renderConsole(joined: JoinedClass): TemplateResult {
-    const { step } = joined.session.lesson
-    // A class that is resumed on another device knows only the title of its lesson.
-    const isPlanMissing = joined.records.planSource === '' && step.lesson !== ''
-    const found = isPlanMissing ? this.#listed.find(lesson => lesson?.plan?.title === step.lesson)?.plan : null
+  #renderConsole(joined: JoinedClass, controls: InstructorControls): TemplateResult {
     const offered = this.#isFeaturedOffered ? this.#featured?.plan : null
-    return html`<swarm-class-console exportparts="button, lobby, qr, seats" .joined=${joined} .t=${this.#language.t} .foundPlan=${found ?? null}
+    return html`<swarm-class-console exportparts="button, lobby, qr, seats" .joined=${joined} .controls=${controls} .t=${this.#language.t} .rehearsal=${this.#rehearsal}
       .offeredPlan=${offered ?? null} .leave=${this.#leaveAndForget}></swarm-class-console>`
   }
 }

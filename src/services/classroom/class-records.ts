@@ -20,10 +20,12 @@ import {
 } from './lesson.ts'
 import { planBytesMax } from './lesson-plan.ts'
 
+type StorageKey = 'records' | 'prediction' | 'admitted class'
+
 /** Text that a tab keeps across reloads. */
 export interface ClassStorage {
-  get(key: 'records' | 'prediction'): string | null
-  set(key: 'records' | 'prediction', value: string): void
+  get(key: StorageKey): string | null
+  set(key: StorageKey, value: string): void
 }
 
 export interface ClassRecords {

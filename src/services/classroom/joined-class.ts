@@ -1,12 +1,15 @@
 // One page's part in a class, as its instructor or as a student: the lesson, the members, and the records that survive a reload.
-// It includes neither labs nor activities, so that a student can join before they have been downloaded.
+// It advances every part of the class after each change, whether or not a view shows it. Labs and activities load on
+// demand, so that a student can join before they have been downloaded.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
+import type { Lab } from '../../lab/define-lab.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { Room, RoomPeer } from '../../network/room/room.ts'
 import { shortIdOf } from '../../network/room/roster/owner-key.ts'
 import { SameBrowserPeers } from '../page/same-browser-peers.ts'
+import type { ActivitySettings } from './class-activity.ts'
 import {
   type ClassRecords,
   type ClassStorage,
@@ -15,10 +18,32 @@ import {
   storeRecords,
 } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
+import type { InstructorControls } from './instructor-controls.ts'
+import type { LabSynchronizer } from './lab-synchronizer.ts'
+import type { ShownRun } from './lesson.ts'
+import type { LabSubject, LessonPlan } from './lesson-plan.ts'
 import { StudentActivity } from './student-activity.ts'
 import { type ClassWords, rememberNames } from './student-names.ts'
+import type { DrawSummary } from './summarize-run.ts'
 
-export interface JoinedClassOptions {
+/** What a class needs from its page, because services import neither translations nor the labs' loaders. */
+export interface ClassPorts {
+  readonly words: () => ClassWords
+  /** Fills in the texts that a step has left out, in the instructor's language. */
+  readonly withDefaults: (settings: ActivitySettings) => ActivitySettings
+  readonly loadLabTools: () => Promise<LabTools>
+  /** Looks among the page's lessons for the one with this title. */
+  readonly findPlan?: (title: string) => Promise<LessonPlan | null>
+}
+
+export interface LabTools {
+  readonly loadLab: (name: string) => Promise<Lab>
+  /** Simulates the lab up to the step's moment. Rejects if the step is invalid. */
+  readonly simulate: (subject: LabSubject) => Promise<ShownRun>
+  readonly drawSummary: DrawSummary
+}
+
+export interface JoinedClassOptions extends ClassPorts {
   readonly room: Room
   /** Only a prefix of the hash if the student typed the class code. */
   readonly keyHash: string
@@ -28,8 +53,9 @@ export interface JoinedClassOptions {
   readonly records: ClassRecords
   /** The students run on the instructor's page, and no server is contacted. */
   readonly isRehearsal?: boolean
+  /** A simulated student shares a page with a person, and must not claim that person's code. */
+  readonly isSimulated?: boolean
   readonly storage: ClassStorage
-  readonly words: () => ClassWords
   /** The instructor's records have been written to `storage`. */
   readonly onSave: (recoveryCode: string) => void
 }
@@ -51,6 +77,10 @@ export class JoinedClass {
   readonly #sameBrowserPeers: SameBrowserPeers
   readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #leaveTasks: (() => Promise<void> | void)[] = []
+  #loadingLabs: Promise<LabSynchronizer> | null = null
+  #labs: LabSynchronizer | null = null
+  #controls: InstructorControls | null = null
+  #wasAdmitted: boolean
   #isOpen = false
   #isUpdateScheduled = false
 
@@ -64,6 +94,7 @@ export class JoinedClass {
     this.room = room
     this.records = options.records
     this.words = options.words
+    this.#wasAdmitted = storage.get('admitted class') === this.classCode
     this.session = new ClassSession({
       room,
       predictions: this.records.predictions,
@@ -80,6 +111,21 @@ export class JoinedClass {
     this.#isOpen = true
     this.changed()
     this.save()
+  }
+
+  /** Null until `loadLabs` has resolved. A view attaches its lab to this. */
+  get labs(): LabSynchronizer | null {
+    return this.#labs
+  }
+
+  /** Null for students, and until `loadLabs` has resolved. */
+  get controls(): InstructorControls | null {
+    return this.#controls
+  }
+
+  /** Whether this student has ever been let in. The roster lists a student who was declined as removed too. */
+  get wasAdmitted(): boolean {
+    return this.#wasAdmitted
   }
 
   /** The members who are present, except for this browser's other tabs. */
@@ -99,12 +145,21 @@ export class JoinedClass {
     queueMicrotask(() => {
       this.#isUpdateScheduled = false
       if (!this.#isOpen) return
-      const { session, records } = this
-      if (session.isInstructor) records.attendance.update(session.present, session.lesson, Date.now())
-      this.#replaceTakenNames()
-      this.activity?.update()
+      this.#update()
       this.#events.emit('change', undefined)
     })
+  }
+
+  /**
+   * Loads `labs`, and the instructor's `controls`. The class does this itself once it needs them, so call it only to load
+   * them early or to learn of a failure. A failed download is retried by the next call.
+   */
+  loadLabs(): Promise<LabSynchronizer> {
+    this.#loadingLabs ??= this.#openLabs().catch(error => {
+      this.#loadingLabs = null
+      throw error
+    })
+    return this.#loadingLabs
   }
 
   /** Does nothing on a student's page, or after `leave`, when the page may have forgotten the class. */
@@ -126,6 +181,38 @@ export class JoinedClass {
     this.activity?.close()
     await Promise.allSettled(this.#leaveTasks.splice(0).map(task => task()))
     await this.room.leave()
+  }
+
+  #update(): void {
+    const { session, records } = this
+    const { isInstructor, lesson } = session
+    if (isInstructor) records.attendance.update(session.present, lesson, Date.now())
+    // Only admitted students receive the lesson.
+    else if (lesson.revision > 0 && !this.#wasAdmitted) {
+      this.#wasAdmitted = true
+      this.#options.storage.set('admitted class', this.classCode)
+    }
+    this.#replaceTakenNames()
+    this.activity?.update()
+    this.#controls?.update()
+    this.#labs?.update()
+    if (this.#loadingLabs === null && (isInstructor || lesson.shown !== null)) this.loadLabs().catch(console.warn)
+  }
+
+  async #openLabs(): Promise<LabSynchronizer> {
+    const { room, session, words, changed } = this
+    const [tools, { LabSynchronizer }, instructor] = await Promise.all([
+      this.#options.loadLabTools(),
+      import('./lab-synchronizer.ts'),
+      session.isInstructor ? import('./instructor-controls.ts') : null,
+    ])
+    const reportsCode = !session.isInstructor && !this.#options.isSimulated
+    const labs = new LabSynchronizer({ ...tools, room, session, words, reportsCode, onChange: changed })
+    this.beforeLeave(() => labs.close())
+    this.#labs = labs
+    this.#controls = instructor && new instructor.InstructorControls(this, labs, { ...this.#options, ...tools })
+    changed()
+    return labs
   }
 
   /** Only the instructor's page sees every student's name. */

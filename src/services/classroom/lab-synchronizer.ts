@@ -5,6 +5,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { toError } from '../../engine/core/to-error.ts'
 import type { Lab } from '../../lab/define-lab.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
+import type { OwnCode } from '../../lab/own-code.ts'
 import { startInterval, startTimeout } from '../../network/base/async/unthrottled-timers.ts'
 import { randomId } from '../../network/base/identity/random-id.ts'
 import { Throttle } from '../../network/base/limits/throttle.ts'
@@ -12,10 +13,19 @@ import { type ClassCluster, chooseHosts, groupNodesFor } from './class-cluster.t
 import type { ClassSession } from './class-session.ts'
 import { faultsFor, type GroupFault, type SkippedGroups } from './group-faults.ts'
 import { groupSizeMax, groupSizeMin, groupsOf, isSplit, membersOf, splitIntoGroups, withLatecomers } from './groups.ts'
-import { isAwaitingCode, isHandedBack, type LessonGroup, type LiveRuns, mayUseLab, type ShownRun } from './lesson.ts'
+import {
+  isAwaitingCode,
+  isHandedBack,
+  type LessonGroup,
+  type LiveRuns,
+  mayMine,
+  mayUseLab,
+  type ShownRun,
+} from './lesson.ts'
 import type { DevicesSetup } from './lesson-plan.ts'
 import { isBeforeFirstQuestion } from './node-player.ts'
 import { OpenRuns, type OpenRunsOptions } from './open-runs.ts'
+import type { RunSummary } from './run-summary.ts'
 import {
   type ClassLab,
   followClassRun,
@@ -35,23 +45,25 @@ const retryMs = 5_000
 /** Error text can come from other members, so it is truncated. */
 const errorLengthMax = 300
 
-type RunError = 'runNotFound' | 'runNotOpened' | 'onlyInstructor' | 'runProblem'
+export type RunError = 'runNotFound' | 'runNotOpened' | 'onlyInstructor' | 'runProblem'
 
 export interface LabSynchronizerOptions extends Pick<OpenRunsOptions, 'room' | 'loadLab' | 'words'> {
   readonly session: ClassSession
-  /** Returns null until the page has the texts of `liveLab`. */
-  readonly summaryDrawer: () => DrawSummary | null
-  /** The page must redraw and then call `update`. */
+  readonly drawSummary: DrawSummary
+  /** Whether to tell the instructor the status of this page's code, for a lab in which students bring their own. */
+  readonly reportsCode: boolean
+  /** The joined class must then call `update`. */
   readonly onChange: () => void
-  /** Null withdraws the previous error. */
-  readonly onError: (error: RunError | null) => void
 }
 
 export class LabSynchronizer {
   readonly #options: LabSynchronizerOptions
   readonly #published: Throttle<'shown', ShownRun>
   readonly #stopRefreshing = startInterval(refreshIntervalMs, () => this.#refresh())
-  #lab: ClassLab | null = null
+  /** The subscriptions to this page's code, each with the function that ends it. */
+  readonly #watchedCode = new Map<OwnCode, () => void>()
+  #attachedLab: ClassLab | null = null
+  #error: RunError | null = null
   #liveLab: Lab | undefined
   /** The part of the lab's state that is shared in the lesson. */
   #shown: ShownRun | null = null
@@ -90,6 +102,31 @@ export class LabSynchronizer {
     return this.#liveLab
   }
 
+  /** What went wrong with the latest run. */
+  get error(): RunError | null {
+    return this.#error
+  }
+
+  /** Whether any node of the current run is on this page. */
+  get isHosting(): boolean {
+    return (this.#run?.nodesOf(this.#options.room.self).length ?? 0) > 0
+  }
+
+  /** Undefined unless the lesson's run needs each student's own code. */
+  get ownCode(): OwnCode | undefined {
+    const { shown } = this.#options.session.lesson
+    const lab = this.#liveLab
+    return shown?.type === 'live' && shown.attributes.protocol === lab?.name ? lab.onRealPeers?.ownCode : undefined
+  }
+
+  /** What the instructor's lab shows of a live run. A group's own summary would let a student write on the projector. */
+  get ownSummary(): RunSummary | null {
+    const run = this.#run
+    const lab = this.#lab
+    if (run === null || !isShownIn(lab, run) || !lab?.session?.history.length) return null
+    return summarizeRun(run, this.#options.drawSummary, !lab.isPlaying)
+  }
+
   /** Whether the page shows the summary of a live run in place of the lab. */
   get showsSummary(): boolean {
     const { room, session } = this.#options
@@ -124,7 +161,7 @@ export class LabSynchronizer {
 
   /** A new lab starts with its default scenario, which could be mistaken for the class's run or give away an answer. */
   get isLabReady(): boolean {
-    return this.#lab === this.#followingLab && !this.isJoiningRun
+    return this.#lab !== null && this.#lab === this.#followingLab && !this.isJoiningRun
   }
 
   /** A resumed run may have ended while the instructor was away, so the page joins it only once a student is back in it. */
@@ -145,17 +182,25 @@ export class LabSynchronizer {
     this.#options.onChange()
   }
 
-  /** Called after each update of the page. It has no lab while the lesson shows none, or while a student sees the summary. */
-  update(lab: ClassLab | null): void {
+  /** Shows the class's run in a view's lab, in place of any other. Live runs open and are summarized without one too. */
+  attach(lab: ClassLab | null): void {
+    if (lab === this.#attachedLab) return
+    this.#attachedLab = lab
+    if (lab !== null && this.#options.session.isInstructor) this.#watch(lab)
+    this.returnToLesson()
+  }
+
+  /** The joined class calls this after every change. */
+  update(): void {
     const { room, session } = this.#options
     const { isInstructor, isLeading, lesson } = session
-    if (isInstructor && lab !== null && lab !== this.#lab) this.#watch(lab)
-    this.#lab = lab
+    if (this.#options.reportsCode) this.#reportCode()
+    this.#run?.allowMining(mayMine(lesson, room))
     const runId = session.group?.runId ?? null
     const part = JSON.stringify(
       isInstructor
-        ? [lab === null, isLeading, session.hasAdoptedLesson]
-        : [lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
+        ? [isLeading, session.hasAdoptedLesson]
+        : [this.#lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
     )
     if (part !== this.#part) {
       this.#shown = null
@@ -170,6 +215,19 @@ export class LabSynchronizer {
     if (!isInstructor || this.#shown === null) void this.#follow()
     if (isInstructor) this.#applyLesson()
     this.#run?.player?.handBack(isHandedBack(lesson, this.#run.runId, room.self))
+  }
+
+  /** A student's summary takes the place of the lab, even before the view has detached it. */
+  get #lab(): ClassLab | null {
+    return this.showsSummary ? null : this.#attachedLab
+  }
+
+  #reportCode(): void {
+    const { session, onChange } = this.#options
+    const { ownCode, liveLab } = this
+    if (ownCode === undefined || liveLab === undefined) return
+    if (!this.#watchedCode.has(ownCode)) this.#watchedCode.set(ownCode, ownCode.subscribe(onChange))
+    session.reportCode({ lab: liveLab.name, status: ownCode.status })
   }
 
   #applyLesson(): void {
@@ -314,6 +372,7 @@ export class LabSynchronizer {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#stopRefreshing()
+    for (const unsubscribe of this.#watchedCode.values()) unsubscribe()
     this.#published.clear()
     await this.#keepRuns(null)
   }
@@ -329,7 +388,7 @@ export class LabSynchronizer {
         previous = opened
       },
       onChange: () => {
-        this.#publish(lab)
+        if (lab === this.#lab) this.#publish(lab)
         // The classroom controls depend on which lab is open.
         if (lab.session?.lab !== definition) this.#options.onChange()
         definition = lab.session?.lab
@@ -364,15 +423,16 @@ export class LabSynchronizer {
 
   /** The instructor's page summarizes a run for the whole class, and a group's first host summarizes the group's. */
   #summarize(): void {
-    const { session, summaryDrawer } = this.#options
-    const [run, lab, draw] = [this.#run, this.#lab, summaryDrawer()]
-    if (run === null || draw === null || this.isBusy) return
+    const { session, drawSummary } = this.#options
+    const run = this.#run
+    const lab = this.#lab
+    if (run === null || this.isBusy) return
     const isRecorder = isSplit(session.lesson)
       ? !session.isInstructor && run.isFirstHost
-      : session.isLeading && isShownIn(lab, run)
+      : session.isLeading && (lab === null || isShownIn(lab, run))
     if (!isRecorder) {
       session.withdrawSummary()
-      if (lab === null) run.stopRecording()
+      if (lab === null && !session.isInstructor) run.stopRecording()
       return
     }
     const recorded = run.startRecording().session
@@ -381,7 +441,7 @@ export class LabSynchronizer {
     const isPaused = lab?.session === recorded && !lab.isPlaying
     session.publishSummary(() => {
       const { atMs } = recorded
-      const summary = summarizeRun(run, draw, isPaused && session.isInstructor)
+      const summary = summarizeRun(run, drawSummary, isPaused && session.isInstructor)
       // A student who has rewound their own lab stays there, while the group sees the present.
       if (isPaused && !session.isInstructor) recorded.goToTime(atMs)
       return summary
@@ -462,7 +522,7 @@ export class LabSynchronizer {
   async #attempt(work: () => Promise<void>): Promise<boolean> {
     let finish = () => {}
     this.#work = new Promise<void>(resolve => (finish = resolve))
-    this.#options.onError(null)
+    this.#error = null
     this.#options.onChange()
     try {
       await work()
@@ -471,7 +531,7 @@ export class LabSynchronizer {
       if (isAbort(error)) return true
       const { name, message } = error as Error
       const isRunNotFound = name === 'ClusterError' || name === 'TimeoutError'
-      this.#options.onError(isRunNotFound ? 'runNotFound' : 'runNotOpened')
+      this.#error = isRunNotFound ? 'runNotFound' : 'runNotOpened'
       console.warn(message.slice(0, errorLengthMax))
       return false
     } finally {
@@ -482,7 +542,9 @@ export class LabSynchronizer {
   }
 
   #showRunProblem(why: string): void {
-    this.#options.onError(why.startsWith('fault: ') ? 'onlyInstructor' : 'runProblem')
+    const error = why.startsWith('fault: ') ? 'onlyInstructor' : 'runProblem'
+    if (error !== this.#error) this.#options.onChange()
+    this.#error = error
     console.warn(why.slice(0, errorLengthMax))
   }
 }

@@ -13,7 +13,6 @@ import { type ActivityKind, dhtKeyOf } from './class-activity.ts'
 import type { GroupVote } from './group-vote.ts'
 import type { JoinedClass } from './joined-class.ts'
 import { currentQuestionOf } from './lesson.ts'
-import type { NodePlayer } from './node-player.ts'
 
 /** Each student takes a little longer than this, so that they do not act in lockstep. */
 const turnMs = 2000
@@ -23,7 +22,6 @@ const stakedCoins = 100
 export interface SimulatedStudentOptions {
   /** A rumor to spread, or a value to store. */
   textFor(model: GossipModel | null): string
-  player(): NodePlayer | null | undefined
 }
 
 interface Turn extends SimulatedStudentOptions {
@@ -63,7 +61,7 @@ export function simulateStudent(joined: JoinedClass, options: SimulatedStudentOp
     const question = currentQuestionOf(lesson)
     if (question?.phase === 'open' && session.ownPrediction === null)
       session.predict(randomInteger(16) % question.options.length)
-    const player = options.player()
+    const player = joined.labs?.run?.player
     if (player?.question) player.answer(player.question, player.question.correctAnswers[0]!)
     if (lesson.activity === null || !activity?.model) return
     const { runId, starter, settings, crashed } = lesson.activity

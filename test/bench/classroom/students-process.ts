@@ -11,6 +11,8 @@ import '../../../src/services/activities/chains/miner-model.ts'
 import '../../../src/services/activities/chains/validator-model.ts'
 import '../../../src/services/activities/dht/dht-model.ts'
 import '../../../src/services/activities/gossip/gossip-model.ts'
+import '../../../src/services/classroom/lab-synchronizer.ts'
+import { fail } from 'node:assert'
 import type { Socket } from 'node:net'
 import { WebSocket } from 'ws'
 import { Semaphore } from '../../../src/network/base/async/semaphore.ts'
@@ -20,8 +22,7 @@ import ping from '../../../src/protocols/ping/lab.ts'
 import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
 import { emptyRecords } from '../../../src/services/classroom/class-records.ts'
 import { type ClassSession, classRoomName } from '../../../src/services/classroom/class-session.ts'
-import { JoinedClass } from '../../../src/services/classroom/joined-class.ts'
-import { LabSynchronizer } from '../../../src/services/classroom/lab-synchronizer.ts'
+import { JoinedClass, type LabTools } from '../../../src/services/classroom/joined-class.ts'
 import { currentQuestionOf, type Question } from '../../../src/services/classroom/lesson.ts'
 import { joinRoom } from '../../../src/services/join-room.ts'
 import { serve } from './child-process.ts'
@@ -41,6 +42,9 @@ const connecting = new Map<number, WebSocket>()
 const students = new Map<number, StudentInNode>()
 const sockets: Socket[] = []
 
+/** The site's lab loaders need Vite. Only the instructor simulates a step, and summarizes a run of the whole class. */
+const labTools: LabTools = { loadLab: async () => ping, simulate: () => fail(), drawSummary: () => fail() }
+
 class StudentInNode implements Student {
   readonly #joined: JoinedClass
   readonly #session: ClassSession
@@ -53,6 +57,8 @@ class StudentInNode implements Student {
       records: emptyRecords(),
       storage: { get: () => null, set() {} },
       words: () => ({ removedStudent: 'Removed student', reserved: [], nameStems: [] }),
+      withDefaults: settings => settings,
+      loadLabTools: async () => labTools,
       onSave() {},
     })
     this.#session = this.#joined.session
@@ -79,13 +85,7 @@ class StudentInNode implements Student {
   }
 
   async joinRun(): Promise<void> {
-    const { room, session, words, changed } = this.#joined
-    const options = { room, session, words, loadLab: async () => ping, summaryDrawer: () => null }
-    const labs = new LabSynchronizer({ ...options, onChange: changed, onError: why => why && console.warn(why) })
-    this.#joined.subscribe(() => labs.update(null))
-    this.#joined.beforeLeave(() => labs.close())
-    changed()
-    await this.#until('the summary', () => session.summary !== null)
+    await this.#until('the summary', () => this.#session.summary !== null)
   }
 
   seePause(isPaused: boolean): Promise<number> {

@@ -16,7 +16,7 @@ export interface Student {
   predict(option: number): Promise<void>
   /** The distribution of predictions that the student is shown. */
   counts(): Promise<readonly number[]>
-  /** Hosts a node of the instructor's run if it is given one, and waits for the run's summary. */
+  /** Waits for the summary of the instructor's run. */
   joinRun(): Promise<void>
   /** Waits until the summary has a paused node, or has none. */
   seePause(isPaused: boolean): Promise<number>

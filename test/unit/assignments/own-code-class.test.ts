@@ -10,9 +10,10 @@ import type { Program } from '../../../src/assignments/program.ts'
 import raft from '../../../src/assignments/raft/live.ts'
 import { labNameOf } from '../../../src/assignments/solution-protocol.ts'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
-import type { OwnCode } from '../../../src/lab/own-code.ts'
+import type { CodeStatus, OwnCode } from '../../../src/lab/own-code.ts'
 import { violationsOf } from '../../../src/lab/player-moments.ts'
 import { english } from '../../../src/locales/translator.ts'
+import { EventEmitter } from '../../../src/network/base/async/event-emitter.ts'
 import { groupsOf } from '../../../src/services/classroom/groups.ts'
 import { isAwaitingCode } from '../../../src/services/classroom/lesson.ts'
 import { ownCodeSubjectOf } from '../../../src/services/classroom/lesson-player.ts'
@@ -39,26 +40,38 @@ useClassPages()
 vi.setConfig({ testTimeout: 300_000 })
 beforeEach(batchTimers)
 
-const ownCode: OwnCode = { status: 'ready', subscribe: () => () => {}, render: () => null }
+/** The code on a page. Its class learns of a new status only by subscribing. */
+class LoadedCode implements OwnCode {
+  status: CodeStatus = 'missing'
+  readonly #events = new EventEmitter<{ change: undefined }>()
+  readonly subscribe = (listener: () => void) => this.#events.on('change', listener)
+  readonly render = () => null
+
+  load(status: CodeStatus): void {
+    this.status = status
+    this.#events.emit('change', undefined)
+  }
+}
 
 /** Opens the lobby. A student whose program is null has loaded no file. */
 async function openLobby(setup: LiveSetup, programs: readonly (Program | null)[], groupSize = 5) {
   const { instructor, students } = await openClass(programs.length)
   const name = labNameOf(setup.assignment)
   const noCode: Program = { createNode: () => expect.unreachable('This page has no code.') }
+  const codes = students.map(() => new LoadedCode())
   const [, ...runners] = [instructor, ...students].map((page, index) => {
     const runner = new LocalRunner(programs[index - 1] ?? noCode)
-    const lab = liveLabOf(setup, runner, ownCode)
+    const lab = liveLabOf(setup, runner, codes[index - 1] ?? new LoadedCode())
     page.loadLab = async () => lab
     return runner
   })
   const subject = { ...ownCodeSubjectOf(name), groupSize }
   const next = () => settled(instructor.synchronizer.startStep(subject, new AbortController().signal))
   await next()
-  for (const [index, { session }] of students.entries())
-    session.reportCode({ lab: name, status: programs[index] === null ? 'missing' : 'ready' })
   await wait(1000)
-  return { instructor, students, runners, next }
+  for (const [index, code] of codes.entries()) if (programs[index] !== null) code.load('ready')
+  await wait(1000)
+  return { instructor, students, runners, codes, next }
 }
 
 async function startClass(...lobby: Parameters<typeof openLobby>) {
@@ -94,8 +107,8 @@ it('opens a lobby, and then forms groups of the students who have loaded a solut
 })
 
 it('leaves out the solutions that failed the compatibility check, if the instructor chooses to', async () => {
-  const { instructor, students, next } = await openLobby(gossip, Array(3).fill(gossipInTypeScript))
-  students[1].session.reportCode({ lab: labNameOf(gossip.assignment), status: 'incompatible' })
+  const { instructor, codes, next } = await openLobby(gossip, Array(3).fill(gossipInTypeScript))
+  codes[1]!.load('incompatible')
   await wait(1000)
   expect(instructor.session.studentsWithCode).toHaveLength(3)
 

@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 import { classLabOf } from '../../../../src/elements/classroom/class-lab.ts'
-import { summaryDrawerFor } from '../../../../src/elements/classroom/class-texts.ts'
-import { classWordsIn } from '../../../../src/elements/classroom/class-words.ts'
+import { classPortsIn } from '../../../../src/elements/classroom/class-ports.ts'
+import { labToolsIn } from '../../../../src/elements/classroom/lab-tools.ts'
 import { openFromAttributes, requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../../../../src/elements/lab/swarm-lab.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -12,14 +12,14 @@ import type { OpenedSession } from '../../../../src/lab/experiment-from-attribut
 import type { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { serializeShareLink } from '../../../../src/lab/interactive/share-link.ts'
 import type { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
-import { englishLabTexts, type LabTexts } from '../../../../src/lab/texts.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
 import type { OwnerKey } from '../../../../src/network/room/roster/owner-key.ts'
 import type { NetworkAdapter } from '../../../../src/network/transport/network-adapter.ts'
-import { ActivityDirector } from '../../../../src/services/classroom/activity-director.ts'
-import { ClassSession } from '../../../../src/services/classroom/class-session.ts'
-import { LabSynchronizer } from '../../../../src/services/classroom/lab-synchronizer.ts'
+import { emptyRecords } from '../../../../src/services/classroom/class-records.ts'
+import type { ClassSession } from '../../../../src/services/classroom/class-session.ts'
+import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
+import type { LabSynchronizer } from '../../../../src/services/classroom/lab-synchronizer.ts'
 import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
@@ -63,51 +63,34 @@ class FakeLab {
   }
 }
 
-const labTexts = new Map<Lab, LabTexts>()
-const textsOf = (lab: Lab) => labTexts.get(lab) ?? labTexts.set(lab, englishLabTexts(lab)).get(lab)!
-
-/** Updates its synchronizer and director as the classroom's elements do. */
-export class ClassPage {
+/** A joined class with a lab attached. */
+export interface ClassPage {
+  readonly joined: JoinedClass
   readonly room: Room
   readonly session: ClassSession
   readonly synchronizer: LabSynchronizer
-  readonly lab = new FakeLab()
-  loadLab: (name: string) => Promise<Lab> = requireLab
-  readonly #director: ActivityDirector | null
-  #isUpdatePending = false
+  readonly lab: FakeLab
+  loadLab: (name: string) => Promise<Lab>
+}
 
-  constructor(room: Room, storedLesson: Lesson) {
-    this.room = room
-    this.session = new ClassSession({ room, storedLesson, changed: () => this.requestUpdate() })
-    this.synchronizer = new LabSynchronizer({
-      room,
-      session: this.session,
-      loadLab: name => this.loadLab(name),
-      words: () => classWordsIn(english),
-      summaryDrawer: () => summaryDrawerFor(textsOf(this.synchronizer.liveLab ?? raft.lab), english),
-      onChange: () => this.requestUpdate(),
-      onError: error => error === null || errors.push(`${room.self}: ${error}`),
-    })
-    this.#director = this.session.isInstructor
-      ? new ActivityDirector({ room, session: this.session, isOverlayNeeded: () => false, onChange: () => {} })
-      : null
-    room.onLeave(() => {
-      this.#director?.close()
-      this.session.close()
-      return this.synchronizer.close()
-    })
-  }
-
-  requestUpdate(): void {
-    if (this.#isUpdatePending) return
-    this.#isUpdatePending = true
-    queueMicrotask(() => {
-      this.#isUpdatePending = false
-      if (this.room.signal.aborted) return
-      this.#director?.update()
-      this.synchronizer.update(this.synchronizer.showsSummary ? null : classLabOf(this.lab as unknown as SwarmLab))
-    })
-  }
+async function openPage(room: Room, owner: OwnerKey | undefined, storedLesson: Lesson): Promise<ClassPage> {
+  const loader = { loadLab: requireLab }
+  const joined = new JoinedClass({
+    ...classPortsIn(() => english),
+    loadLabTools: async () => ({ ...labToolsIn(() => english), loadLab: name => loader.loadLab(name) }),
+    room,
+    keyHash: key.id,
+    recoveryCode: owner?.recoveryCode ?? null,
+    records: { ...emptyRecords(), storedLesson },
+    storage: { get: () => null, set() {} },
+    onSave() {},
+  })
+  const synchronizer = await joined.loadLabs()
+  const lab = new FakeLab()
+  const page = Object.assign(loader, { joined, room, session: joined.session, synchronizer, lab })
+  synchronizer.attach(classLabOf(lab as unknown as SwarmLab))
+  pages.push(page)
+  return page
 }
 
 export const raft = await openFromAttributes('raft', {})
@@ -119,6 +102,7 @@ let place: OwnedRoom
 /** Null in a small class, whose full mesh checks that the roster is also enforced on receipt. */
 let dialedLinks: DialedLinks | null
 let errors: string[]
+const pages: ClassPage[] = []
 /** The bytes sent over each link, in both directions together. */
 let traffic: Map<string, number>
 
@@ -126,13 +110,23 @@ let traffic: Map<string, number>
 export function useClassPages(): void {
   beforeEach(() => {
     vi.useFakeTimers()
+    // Every page stands for a device of its own.
+    vi.stubGlobal('BroadcastChannel', undefined)
     errors = []
+    // A run's errors are logged as warnings.
+    vi.spyOn(console, 'warn').mockImplementation(warning => errors.push(String(warning)))
   })
   afterEach(async () => {
-    await leaveRooms()
+    await leavePages()
+    vi.unstubAllGlobals()
     vi.restoreAllMocks()
     expect(errors).toEqual([])
   })
+}
+
+export async function leavePages(): Promise<void> {
+  await advanceTimeUntilSettled(Promise.all(pages.splice(0).map(({ joined }) => joined.leave())))
+  await leaveRooms()
 }
 
 export async function join(name: string, owner?: OwnerKey, storedLesson = emptyLesson): Promise<ClassPage> {
@@ -143,7 +137,7 @@ export async function join(name: string, owner?: OwnerKey, storedLesson = emptyL
     traffic.set(link, (traffic.get(link) ?? 0) + bytes.length)
     return inner.send(to, bytes)
   }
-  return new ClassPage(await place.join(name, owner, { adapter: { ...inner, send } }), storedLesson)
+  return await openPage(await place.join(name, owner, { adapter: { ...inner, send } }), owner, storedLesson)
 }
 
 export async function openClass(studentCount: number, protocol = 'raft', { isLarge = false } = {}) {

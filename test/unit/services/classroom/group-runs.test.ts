@@ -208,7 +208,7 @@ it('does not report a crashed node as running while a new recorder replays the p
     lastReadMs = Date.now()
     return { ...batch, entries: utf8Encode(allowed.join('\n')), watermarkMs: null }
   })
-  await settled(students[3]!.room.leave())
+  await settled(students[3]!.joined.leave())
   const reported = new Set<string | undefined>()
   await eventually(() => {
     const nodes = summariesOn(instructor)[1]?.nodes
@@ -222,10 +222,10 @@ it('keeps the groups when a recorder leaves and the instructor reloads', async (
   const { instructor, students } = await openGroups(6, 'ping', 3)
   await settled(instructor.synchronizer.project(1))
   const runIds = runIdsOn(instructor)
-  await settled(students[0].room.leave())
+  await settled(students[0].joined.leave())
   await eventually(() => expect(students[1].session.summary!.nodes[0]).toMatchObject({ isReachable: false }))
 
-  await settled(instructor.room.leave())
+  await settled(instructor.joined.leave())
   await wait(1000)
   const reloaded = await join('instructor', key)
   await eventually(() => {

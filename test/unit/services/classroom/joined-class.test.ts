@@ -1,6 +1,8 @@
 // A page takes part in a class without any element: it keeps names apart, and saves the instructor's records.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { classPortsIn } from '../../../../src/elements/classroom/class-ports.ts'
+import { english } from '../../../../src/locales/translator.ts'
 import { emptyRecords } from '../../../../src/services/classroom/class-records.ts'
 import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
@@ -18,6 +20,7 @@ async function join(id: string, name = id) {
   const isInstructor = id === 'instructor'
   const stored = new Map<string, string>()
   const joined = new JoinedClass({
+    ...classPortsIn(() => english),
     room: await place.join(id, isInstructor ? key : key.id, { name }),
     keyHash: key.id,
     recoveryCode: isInstructor ? key.recoveryCode : null,
@@ -26,6 +29,7 @@ async function join(id: string, name = id) {
     words: () => ({ removedStudent: 'Removed', reserved: ['Instructor'], nameStems: ['Elk'] }),
     onSave() {},
   })
+  if (isInstructor) await joined.loadLabs()
   await vi.advanceTimersByTimeAsync(2000)
   return { joined, stored }
 }

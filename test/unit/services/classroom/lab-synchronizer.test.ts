@@ -14,10 +14,18 @@ import { english } from '../../../../src/locales/translator.ts'
 import { awaitedNodesOf, isBeforeFirstQuestion } from '../../../../src/services/classroom/node-player.ts'
 import { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { Recording } from '../../../../src/services/cluster/recording/recording.ts'
-import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, peersOf } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
-import { type ClassPage, join, measureTraffic, openClass, raft, useClassPages, wait } from './class-pages.ts'
+import {
+  type ClassPage,
+  join,
+  leavePages,
+  measureTraffic,
+  openClass,
+  raft,
+  useClassPages,
+  wait,
+} from './class-pages.ts'
 
 useClassPages()
 
@@ -34,7 +42,7 @@ it('has one link per student and idle traffic that grows linearly', {
     const { links, bytesPerSecond } = await measureTraffic(60_000)
     expect(links).toBe(count)
     perStudent.push(bytesPerSecond / count)
-    await leaveRooms()
+    await leavePages()
     vi.useFakeTimers()
   }
   expect(Math.max(...perStudent)).toBeLessThan(Math.min(100, 1.1 * perStudent[0]!))
@@ -130,7 +138,7 @@ it('keeps the nodes running and the last summary without the instructor, who can
   const [host, , , viewer] = students
   await startRun(3)
   const [{ summary }, { run }] = [viewer.session, host.synchronizer]
-  await advanceTimeUntilSettled(instructor.room.leave())
+  await advanceTimeUntilSettled(instructor.joined.leave())
   await wait(1000)
   const { received } = run!.ownNode!
   await wait(5000)
@@ -151,7 +159,7 @@ it('rejoins the run from a reopened tab whose saved lesson is out of date', asyn
   const outdated = instructor.session.lesson
   await startRun(3)
   const { run } = students[0].synchronizer
-  await advanceTimeUntilSettled(instructor.room.leave())
+  await advanceTimeUntilSettled(instructor.joined.leave())
   await wait(1000)
   const reopened = await join('instructor', key, outdated)
   await wait(5000)

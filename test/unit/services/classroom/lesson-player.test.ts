@@ -184,7 +184,11 @@ it.each(['next', 'back'] as const)('returns from an improvised activity to the s
   })
   expect([currentQuestionOf(seen()), hall.player.nextMove]).toEqual([null, { type: 'return' }])
   await hall.delivered(hall.player[move]())
-  expect(seen()).toMatchObject({ step: before, shown: { link: 'protocol=gossip' }, activity: null })
+  expect(seen()).toMatchObject({
+    step: before,
+    shown: { link: expect.stringContaining('protocol=gossip') },
+    activity: null,
+  })
   expect(currentQuestionOf(seen())?.phase).toBe('open')
 })
 
@@ -224,11 +228,11 @@ it('moves to the last step when an edit removes the current one', async () => {
 })
 
 it('reports a step that cannot be shown, and stays where it was', async () => {
-  const { hall, seen } = await openAt(2, lessonOf('lab: raft', 'lab: missing', 'lab: paxos'))
+  const { hall, seen } = await openAt(2, lessonOf('lab: raft', 'lab: missing', 'lab: gossip'))
   await hall.next()
-  expect([takeErrors(), seen().step.number]).toEqual([['Error: no such lab'], 2])
+  expect([takeErrors(), seen().step.number]).toEqual([[expect.stringContaining('expected one of')], 2])
   await hall.delivered(hall.player.goTo(4))
-  expect(seen().shown).toMatchObject({ link: 'protocol=paxos' })
+  expect(seen().shown).toMatchObject({ link: expect.stringContaining('protocol=gossip') })
 })
 
 it('resumes at an open question after a reload, with its predictions and notes', async () => {
@@ -254,4 +258,48 @@ it('keeps an activity running while the instructor reloads, and continues it in 
   await hall.next()
   for (const [index, student] of hall.students.entries()) expect(modelOf(student)).toBe(models[index])
   expect(models[2]).toMatchObject({ settings: { fanout: 5 }, rumors: [{ text: 'Hello' }] })
+})
+
+it('plays a lab, a live run with a fault and an activity with Next alone, although no page has a view', async () => {
+  const live = 'devices: raft; nodes: 3'
+  const hall = await PlayingClass.open(
+    4,
+    lessonOf('lab: raft', live, `${live}; fault: crash-leader`, 'activity: gossip'),
+  )
+  const hosts = hall.students.slice(0, 3)
+  const viewer = hall.students[3]!
+  const nodes = () => viewer.session.summary?.nodes ?? []
+  expect(viewer.labs).toBeNull()
+  await hall.next()
+  expect(viewer.session.lesson.shown).toMatchObject({ link: expect.stringContaining('protocol=raft') })
+
+  await hall.next()
+  await until(() => nodes().some(({ role }) => role === 'leader'), 60_000)
+  expect(hosts.map(({ labs }) => labs?.run?.ownNode?.id)).toEqual(['n1', 'n2', 'n3'])
+  expect(viewer.labs?.isHosting).toBe(false)
+
+  await hall.next()
+  await until(() => nodes().some(({ status }) => status === 'down'))
+
+  await hall.next()
+  await hall.running()
+  expect(hosts.map(({ labs }) => labs?.run)).toEqual([null, null, null])
+  await until(() => hall.director.reports.size === 4)
+})
+
+it('hides the class code with the next press, and stays at the step', async () => {
+  const { hall, seen } = await openAt(2)
+  await hall.controls.command('toggleLobby')
+  expect(hall.controls.isLobbyOpen).toBe(true)
+  await hall.next()
+  expect([hall.controls.isLobbyOpen, seen().step.number]).toEqual([false, 2])
+})
+
+it('finds the lesson by its title when the instructor resumes on another device', async () => {
+  const { hall, seen } = await openAt(2)
+  hall.plans.push(parseLessonPlan('# Other\n## Step'), parseLessonPlan(source))
+  await hall.reloadInstructor({ keepsRecords: false })
+  await until(() => hall.player.plan !== null)
+  await hall.next()
+  expect(seen().step).toMatchObject({ lesson: 'Rumors', title: 'How many rounds?' })
 })

@@ -1,14 +1,18 @@
 // A class that plays a lesson on a virtual clock. Every device runs the real services, without any element.
 
 import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { classPortsIn } from '../../../../src/elements/classroom/class-ports.ts'
+import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { english } from '../../../../src/locales/translator.ts'
 import * as ownerKeys from '../../../../src/network/room/roster/owner-key.ts'
-import { ActivityDirector } from '../../../../src/services/classroom/activity-director.ts'
+import type { ActivityDirector } from '../../../../src/services/classroom/activity-director.ts'
 import { type ClassStorage, loadRecords } from '../../../../src/services/classroom/class-records.ts'
+import type { InstructorControls } from '../../../../src/services/classroom/instructor-controls.ts'
 import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
-import { parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
-import { LessonPlayer } from '../../../../src/services/classroom/lesson-player.ts'
+import { type LessonPlan, parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
+import type { LessonPlayer } from '../../../../src/services/classroom/lesson-player.ts'
 import { memoryStorage } from '../../../../src/storage/memory.ts'
 import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
@@ -25,6 +29,9 @@ await Promise.all([
   import('../../../../src/services/activities/document/document-model.ts'),
   import('../../../../src/services/activities/gossip/gossip-model.ts'),
   import('../../../../src/services/classroom/group-vote.ts'),
+  import('../../../../src/services/classroom/lab-synchronizer.ts'),
+  import('../../../../src/elements/classroom/lab-tools.ts'),
+  ...['gossip', 'raft'].map(requireLab),
 ])
 
 let clock: SimulatedClock
@@ -77,9 +84,10 @@ export const modelOf = <Model>({ activity }: JoinedClass) => activity!.model as 
 export class PlayingClass {
   readonly network = new OverlayNetwork()
   readonly students: JoinedClass[] = []
+  /** The lessons that the page lists. */
+  readonly plans: LessonPlan[] = []
   instructor!: JoinedClass
-  director!: ActivityDirector
-  player!: LessonPlayer
+  controls!: InstructorControls
   readonly #place = new OwnedRoom()
   readonly #storages = new Map<string, ClassStorage>()
   /** What each device's nodes have saved, which survives a reload. */
@@ -96,6 +104,14 @@ export class PlayingClass {
     await until(() => opened.instructor.session.students.length === studentCount)
     await until(() => !opened.instructor.session.isProvisional)
     return opened
+  }
+
+  get player(): LessonPlayer {
+    return this.controls.player
+  }
+
+  get director(): ActivityDirector {
+    return this.controls.director
   }
 
   get lesson(): Lesson {
@@ -122,8 +138,10 @@ export class PlayingClass {
     return await this.join(student.room.self)
   }
 
-  async reloadInstructor(): Promise<void> {
+  /** Without its records, the page knows as little as another device would. */
+  async reloadInstructor({ keepsRecords = true } = {}): Promise<void> {
     await settled(this.instructor.leave())
+    if (!keepsRecords) this.#storages.delete('instructor')
     await wait(1000)
     await this.#openConsole()
   }
@@ -135,7 +153,7 @@ export class PlayingClass {
   }
 
   next(): Promise<void> {
-    return this.delivered(this.player.next())
+    return this.delivered(this.controls.command('next'))
   }
 
   /** Resolves once every student runs a node and knows the rest of their group. */
@@ -158,43 +176,27 @@ export class PlayingClass {
     this.#disks.set(name, disk)
     const options = { adapter: this.network.adapter(peerId(name)), openGossip: openMemberList, storage: disk }
     return new JoinedClass({
+      ...classPortsIn(() => english),
+      findPlan: async title => this.plans.find(plan => plan.title === title) ?? null,
       room: await this.#place.join(name, isInstructor ? key : key.id, options),
       keyHash: key.id,
       recoveryCode: isInstructor ? key.recoveryCode : null,
       records: loadRecords(storage, ownerKeys.shortIdOf(key.id)),
       storage,
-      words: () => ({ removedStudent: 'Removed', reserved: [], nameStems: ['Elk'] }),
       onSave() {},
     })
   }
 
-  /** Wires the services together as `<swarm-class-console>` does. A lab's link only names its protocol. */
   async #openConsole(): Promise<void> {
     this.instructor = await this.#openPage('instructor')
-    const { room, session, records } = this.instructor
-    const isOverlayNeeded = () => player.isOverlayNeeded
-    const director = new ActivityDirector({ room, session, isOverlayNeeded, onChange() {} })
-    const player: LessonPlayer = new LessonPlayer({
-      session,
-      records,
-      director,
-      synchronizer: {
-        returnToLesson() {},
-        startStep: () => expect.unreachable(),
-        injectIntoGroups: () => expect.unreachable(),
-      },
-      simulate: async ({ protocol }) => {
-        if (protocol === 'missing') throw new Error('no such lab')
-        return { type: 'simulated', link: `protocol=${protocol}`, beside: null, isPlaying: false, isAtEnd: false }
-      },
-      withDefaults: settings => settings,
-      onError: error => errors.push(error),
+    await this.instructor.loadLabs()
+    const controls = this.instructor.controls!
+    let reported: Error | null = null
+    this.instructor.subscribe(() => {
+      if (controls.stepError !== null && controls.stepError !== reported) errors.push(controls.stepError)
+      reported = controls.stepError
     })
-    this.instructor.subscribe(() => director.update())
-    this.instructor.beforeLeave(() => {
-      for (const part of [player, director]) part.close()
-    })
-    Object.assign(this, { director, player })
+    this.controls = controls
   }
 }
 

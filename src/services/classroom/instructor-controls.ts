@@ -1,0 +1,104 @@
+// What only the instructor's page runs: the lesson's player, the activity's director, and the commands of the console and the projector.
+
+import { toError } from '../../engine/core/to-error.ts'
+import { Throttle } from '../../network/base/limits/throttle.ts'
+import { ActivityDirector } from './activity-director.ts'
+import type { ClassPorts, JoinedClass, LabTools } from './joined-class.ts'
+import type { LabSynchronizer } from './lab-synchronizer.ts'
+import { isInLobby } from './lesson.ts'
+import { LessonPlayer } from './lesson-player.ts'
+import type { StageCommand } from './projector-link.ts'
+
+/** Every student's report changes the overview. */
+const reportChangesMs = 200
+
+export class InstructorControls {
+  readonly player: LessonPlayer
+  readonly director: ActivityDirector
+  readonly labs: LabSynchronizer
+  readonly #joined: JoinedClass
+  readonly #ports: ClassPorts
+  #position = ''
+  #soughtTitle = ''
+  #isLobbyOpen = false
+  #stepError: Error | null = null
+
+  constructor(joined: JoinedClass, labs: LabSynchronizer, ports: ClassPorts & Pick<LabTools, 'simulate'>) {
+    const { room, session, records, changed } = joined
+    const reports = new Throttle<'reports', true>(reportChangesMs, changed)
+    this.#joined = joined
+    this.#ports = ports
+    this.labs = labs
+    this.director = new ActivityDirector({
+      room,
+      session,
+      isOverlayNeeded: () => this.player.isOverlayNeeded,
+      onChange: () => reports.receive('reports', true),
+    })
+    this.player = new LessonPlayer({
+      session,
+      records,
+      director: this.director,
+      synchronizer: labs,
+      simulate: ports.simulate,
+      withDefaults: ports.withDefaults,
+      onError: this.#showError,
+    })
+    joined.beforeLeave(() => {
+      this.player.close()
+      this.director.close()
+      reports.clear()
+    })
+  }
+
+  /** Whether the stage shows the class code in the middle of a lesson. */
+  get isLobbyOpen(): boolean {
+    return this.#isLobbyOpen
+  }
+
+  /** Why a step could not be shown. The next command clears it. */
+  get stepError(): Error | null {
+    return this.#stepError
+  }
+
+  /** Carries out a button of the console or the projector, or a clicker's key. */
+  async command(command: StageCommand): Promise<void> {
+    const { lesson } = this.#joined.session
+    this.#stepError = null
+    this.#joined.changed()
+    if (typeof command === 'number') {
+      if (lesson.activity === null) await this.labs.project(command)
+      else this.director.change({ projected: command })
+    } else if (command === 'restart') this.director.restart()
+    else if (command === 'endVoting') this.director.endVoting()
+    else if (command === 'toggleLobby') this.#isLobbyOpen = !this.#isLobbyOpen && !isInLobby(lesson)
+    else if (this.#isLobbyOpen) this.#isLobbyOpen = false
+    else await this.player[command]()
+  }
+
+  /** The joined class calls this after every change. */
+  update(): void {
+    const { number, isAside } = this.#joined.session.lesson.step
+    const position = `${number} ${isAside}`
+    if (position !== this.#position) this.#isLobbyOpen = false
+    this.#position = position
+    this.director.update()
+    this.#findPlan().catch(this.#showError)
+  }
+
+  readonly #showError = (error: unknown): void => {
+    this.#stepError = toError(error)
+    this.#joined.changed()
+  }
+
+  /** A class that is resumed on another device knows only the title of its lesson. */
+  async #findPlan(): Promise<void> {
+    const { session, room } = this.#joined
+    const title = session.lesson.step.lesson
+    if (this.player.plan !== null || title === '' || title === this.#soughtTitle) return
+    this.#soughtTitle = title
+    const plan = await this.#ports.findPlan?.(title)
+    const isStillMissing = this.player.plan === null && session.lesson.step.lesson === title
+    if (plan && isStillMissing && !room.signal.aborted) await this.player.revise(plan)
+  }
+}
