@@ -35,7 +35,7 @@ export class Chat {
 
   constructor(room: Room, { nameOf, onChange }: ChatOptions) {
     this.#onChange = onChange
-    this.#channel = room.channel('tabswarm chat', { message: textOf(chatMessageBytesMax) })
+    this.#channel = room.channel('tabswarm chat', { message: textOf(chatMessageBytesMax), reportsUndelivered: false })
     this.#channel.onMessage((from, text) => {
       const peer = room.peers.get(from)
       if (peer && this.#rate.take(from, 1, performance.now())) this.#append(nameOf(peer), text)

@@ -90,6 +90,7 @@ export class RoomGroup<Status> {
     const channel = this.#room.channel(`${this.#name}/${name}`, {
       mayBeBroadcast: () => false,
       isTransient: () => true,
+      reportsUndelivered: false,
       ...options,
     })
     return {

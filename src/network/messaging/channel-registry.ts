@@ -35,6 +35,7 @@ export class ChannelRegistry {
   readonly #options: ChannelRegistryOptions
   readonly #requestHandlers = new Map<string, PeerRequestHandler>()
   readonly #messageListeners = new EventEmitter<Record<string, Parameters<PeerMessageListener>>>()
+  readonly #unreportedChannels = new Set<string>()
 
   constructor(options: ChannelRegistryOptions) {
     this.#options = options
@@ -45,6 +46,8 @@ export class ChannelRegistry {
     options: ChannelOptions<Request, Response, Message, RequestInput, ResponseInput, MessageInput>,
   ): Channel<Request, Response, Message, RequestInput, ResponseInput, MessageInput> {
     assert(truncateText(name, nameBytesMax) === name, `a channel name has at most ${nameBytesMax} bytes`)
+    const { reportsUndelivered = true } = options
+    if (!reportsUndelivered) this.#unreportedChannels.add(name)
     const { charge, request, send, broadcast } = this.#options
     return new Channel(
       {
@@ -62,8 +65,13 @@ export class ChannelRegistry {
         mayBeBroadcast: options.mayBeBroadcast ?? (() => true),
         isTransient: options.isTransient ?? (() => false),
         isBackground: options.isBackground ?? (() => false),
+        reportsUndelivered,
       },
     )
+  }
+
+  reportsUndelivered(channel: string): boolean {
+    return !this.#unreportedChannels.has(channel)
   }
 
   requestHandlerOf(channel: string): PeerRequestHandler | undefined {

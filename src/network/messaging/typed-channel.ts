@@ -50,6 +50,8 @@ export interface ChannelOptions<
   readonly isTransient?: (message: MessageInput) => boolean
   /** Decides which messages are dropped unless a link is open anyway, and do not keep it open. @internal */
   readonly isBackground?: (message: MessageInput) => boolean
+  /** Built-in features set this to false, so that an application gets `undelivered` events only for its own channels. @internal */
+  readonly reportsUndelivered?: boolean
 }
 
 export type PeerRequestHandler = (from: PeerId, question: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>

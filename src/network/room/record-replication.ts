@@ -95,6 +95,7 @@ export class RecordReplication {
       mayBeBroadcast: () => false,
       isBackground: () => true,
       isTransient: ({ type }) => type === 'digest' || type === 'differs',
+      reportsUndelivered: false,
     })
     this.#channel.onMessage((from, message) => this.#receive(from, message))
     store.isPresent = author => room.peers.has(author)

@@ -43,8 +43,6 @@ export type { RoomEvents } from './events.ts'
 const changeIntervalMs = 50
 /** Of the channel that `send` and `broadcast` use. */
 const defaultChannelName = ''
-/** The channels of built-in features, which recover from losses by themselves. */
-const reservedChannelName = /^(tabswarm |cluster |vote |\p{Cc})/u
 
 /** What a room needs of `RoomServers`. Naming that class would make the published types depend on libp2p's. */
 interface Servers {
@@ -516,7 +514,7 @@ export class Room<Presence = unknown> {
       if (message?.type === 'message' || message?.type === 'broadcast')
         counts.set(message.channel, (counts.get(message.channel) ?? 0) + 1)
     for (const [channel, count] of counts)
-      if (!reservedChannelName.test(channel)) this.#events.emit('undelivered', { peer, channel, count, reason })
+      if (this.#channels.reportsUndelivered(channel)) this.#events.emit('undelivered', { peer, channel, count, reason })
   }
 
   #deliver(...[from, message]: Parameters<RoomMembershipOptions['received']>): void {

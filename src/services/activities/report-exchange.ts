@@ -43,6 +43,7 @@ export class ReportExchange<Report> {
       message: model.reportSchema,
       mayBeBroadcast: () => false,
       isTransient: () => true,
+      reportsUndelivered: false,
     })
     const sendAgain = (peer: PeerId) => {
       this.#sent.delete(peer)

@@ -108,6 +108,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       response: clusterResponse,
       message: clusterMessage,
       isTransient: ({ type }) => type === 'nodeMessage',
+      reportsUndelivered: false,
     })
     // First, because it throws if this peer has already opened the cluster.
     const stopAnswering = this.#channel.onRequest((request, context) => this.#answer(request, context))

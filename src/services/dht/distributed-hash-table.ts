@@ -51,6 +51,7 @@ export class DistributedHashTable {
       message: bytesOf(dhtMessageBytesMax),
       mayBeBroadcast: () => false,
       isTransient: () => true,
+      reportsUndelivered: false,
     })
     this.#open = loadOnce(async () => {
       const { RoomKademlia } = await import('./kademlia.ts')

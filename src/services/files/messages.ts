@@ -70,6 +70,7 @@ export const filesChannelOptions = {
   message: filesMessage,
   mayBeBroadcast: () => false,
   isTransient: ({ type }: FilesMessage) => type === 'have',
+  reportsUndelivered: false,
 }
 export type FilesChannel = Channel<PieceRequest, PieceResponse, FilesMessage>
 

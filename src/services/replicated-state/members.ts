@@ -59,6 +59,7 @@ export class Members {
       response: replicaResponse,
       mayBeBroadcast: ({ type }) => type !== 'raft',
       isTransient: ({ type }) => type !== 'goodbye',
+      reportsUndelivered: false,
     })
     this.#stops = [
       this.#channel.onRequest(({ to, operation }, { from }) => this.#answer(to, operation, from) as Promise<never>),

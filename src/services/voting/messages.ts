@@ -47,6 +47,7 @@ export const voteChannelSchemas = {
   message,
   // PBFT retransmits its own messages.
   isTransient: ({ type }: VoteMessage) => type !== 'opening',
+  reportsUndelivered: false,
 }
 export type VoteChannel = Channel<VoteRequest, VoteResponseMessage, VoteMessage>
 

@@ -65,6 +65,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
         message: bytesOf(introductionBytesMax),
         mayBeBroadcast: () => false, // Every neighbor of the recipient would forward a copy.
         isTransient: () => true, // Dials are retried, and sessions resend what a tunnel loses.
+        reportsUndelivered: false,
       })
       channel.onMessage((from, bytes) => forwarder?.receive(from, bytes))
       const update = () => {

@@ -90,6 +90,7 @@ export class Subroom implements RoomLike {
       mayBeBroadcast: ({ type }) => type === 'broadcast',
       isTransient: message => 'isTransient' in message && message.isTransient,
       isBackground: message => 'isBackground' in message && message.isBackground,
+      reportsUndelivered: false,
     })
     const stopAnswering = this.#transport.onRequest((request, context) => this.#answer(request, context))
     this.#channels = new ChannelRegistry({

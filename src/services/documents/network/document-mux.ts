@@ -111,8 +111,9 @@ class DocumentMux {
       response: documentResponse,
       isBackground,
       isTransient,
+      reportsUndelivered: false,
     })
-    this.updates = room.channel(compactUpdatesChannelName, { message: compactUpdate })
+    this.updates = room.channel(compactUpdatesChannelName, { message: compactUpdate, reportsUndelivered: false })
     this.alwaysOn = room.channel(alwaysOnChannelName, { request: alwaysOnRequest, response: alwaysOnResponse })
     const unsubscribes = [
       this.alwaysOn.onRequest(async ({ document, request }, { from }) => {

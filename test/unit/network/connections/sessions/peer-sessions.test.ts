@@ -9,6 +9,7 @@ import { encodeFrame } from '../../../../../src/network/connections/sessions/fra
 import { lingerTimeoutMs, peerSessions } from '../../../../../src/network/connections/sessions/peer-sessions.ts'
 import { Room } from '../../../../../src/network/room/room.ts'
 import { ownerKey } from '../../../../../src/network/room/roster/owner-key.ts'
+import { sessionTimeoutMs } from '../../../../../src/network/transport/network-adapter.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled } from '../../simulated-time.ts'
 import { SimulatedLinks } from './simulated-links.ts'
 
@@ -200,6 +201,17 @@ describe('delivery', () => {
     expect(c.received).toHaveLength(fittingCount + 1)
   })
 
+  it('reports undelivered messages by what their channel declares, whatever its name is', async () => {
+    const [a] = await joinPair()
+    const channels: string[] = []
+    a.room.on('undelivered', ({ channel }) => channels.push(channel))
+    network.silent.add(bob)
+    await a.room.channel('vote tally').send(bob, 'lost')
+    await a.room.channel('feature', { reportsUndelivered: false }).send(bob, 'lost')
+    await advance(sessionTimeoutMs + 5000)
+    expect(channels).toEqual(['vote tally'])
+  })
+
   it('gives a reloaded peer none of the messages for its earlier page', async () => {
     const [a] = await joinPair()
     network.silent.add(bob)
@@ -238,7 +250,6 @@ describe('failure detection', () => {
     const [a, b] = await joinPair()
     network.silent.add(bob)
     await a.room.send(bob, 'lost')
-    await a.room.channel('tabswarm internal').send(bob, 'not reported')
     expect(await timeUntil(() => a.events.length > 0)).toBeLessThanOrEqual(4000)
     await advance(40_000)
     expect(a.events).toEqual(['bob unreachable'])
