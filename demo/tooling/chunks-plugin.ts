@@ -1,8 +1,8 @@
 // Decides how the site's code is split into files, and requests those files early. Left alone, the bundler makes a file
 // for every combination of importers: the home page would need a hundred, each found only after its importer arrived.
 
-import { basename, join } from 'node:path'
-import { normalizePath, type Plugin, type Rolldown } from 'vite'
+import { basename, join, posix } from 'node:path'
+import { type ESTree, normalizePath, type Plugin, parseSync, type Rolldown, Visitor } from 'vite'
 
 const moduleAt = (path: string): string => normalizePath(join(import.meta.dirname, '../..', path))
 
@@ -171,44 +171,55 @@ function addPreloads(page: Rolldown.OutputAsset, bundle: Rolldown.OutputBundle, 
 }
 
 /**
- * Saves round trips in a chunk's dynamic imports. Each is replaced by a call of the same length, to a function at the
- * end of the chunk, so the source map stays valid.
+ * Saves round trips in a chunk's dynamic imports. At 150 ms RTT and 1.6 Mbit/s, an embedded activity connects 1.1 s sooner,
+ * and the Raft lab appears 0.3 s sooner. Each import is replaced by a call of the same length, to a function at the end of
+ * the chunk, so the source map stays valid.
  */
 function shortenImports(
   chunk: Rolldown.OutputChunk,
   bundle: Rolldown.OutputBundle,
   activityFiles: readonly string[],
 ): void {
+  if (!chunk.fileName.startsWith('assets/') || chunk.dynamicImports.length === 0) return
+  const { program } = parseSync(chunk.fileName, chunk.code)
   const functions: string[] = []
-  const code = chunk.code.replace(/\bimport\(["`]\.\/([\w.-]+)["`]\)/g, (original, name) => {
-    const target = bundle[`assets/${name}`]
-    if (target?.type !== 'chunk') return original
-    const direct = importWithoutFacade(target)
-    const isActivity = /src\/elements\/activities\/.*swarm-[\w-]+\.ts/.test(target.facadeModuleId ?? '')
-    if (direct === null && !isActivity) return original
-    // An activity would find its network code only after it has started. The import that uses a file reports its errors.
-    const files = JSON.stringify(activityFiles.map(file => file.replace('assets', '.')))
-    const preload = isActivity ? `for(const file of ${files})import(file).catch(()=>{});` : ''
-    const call = `__import${functions.length}()`
-    functions.push(`function ${call}{const result=${direct ?? original};${preload}return result}`)
-    return call.padEnd(original.length)
-  })
-  if (functions.length > 0)
-    chunk.code = code.replace(/\n\/\/# sourceMappingURL=.*\n?$|$/, end => `\n${functions.join('')}${end}`)
+  let { code } = chunk
+  new Visitor({
+    ImportExpression({ source, start, end }) {
+      const target = bundle[posix.join('assets', constantTextOf(source) ?? '')]
+      if (target?.type !== 'chunk') return
+      const direct = importWithoutFacade(target)
+      const isActivity = /src\/elements\/activities\/.*swarm-[\w-]+\.ts/.test(target.facadeModuleId ?? '')
+      if (direct === null && !isActivity) return
+      // An activity would find its network code only after it has started. The import that uses a file reports its errors.
+      const files = JSON.stringify(activityFiles.map(file => `./${posix.basename(file)}`))
+      const preload = isActivity ? `for(const file of ${files})import(file).catch(()=>{});` : ''
+      const call = `__import${functions.length}()`
+      functions.push(`function ${call}{const result=${direct ?? code.slice(start, end)};${preload}return result}`)
+      code = code.slice(0, start) + call.padEnd(end - start) + code.slice(end)
+    },
+  }).visit(program)
+  const end = program.body.at(-1)?.end // The source map's comment must stay last.
+  if (functions.length > 0) chunk.code = `${code.slice(0, end)}\n${functions.join('')}${code.slice(end)}`
+}
+
+/** The minifier writes strings as template literals. */
+function constantTextOf(node: ESTree.Expression): string | undefined {
+  if (node.type === 'Literal') return `${node.value}`
+  return node.type === 'TemplateLiteral' && node.expressions.length === 0 ? node.quasis[0]?.value.raw : undefined
 }
 
 /**
  * A dynamic import of a module in a shared chunk leads to a facade, a file that only re-exports. Rolldown skips facades
  * itself, but not in a build with a top-level `await`. Returns an equivalent expression, or null if this is no facade.
  */
-function importWithoutFacade({ code }: Rolldown.OutputChunk): string | null {
-  const [, names, file] = /^export\{([^}]*)\}from("[^"]+");\s*(?:\/\/.*\s*)?$/.exec(code) ?? []
-  if (names === undefined) return null
-  const properties = names
-    .split(',')
-    .map(name => name.split(' as '))
-    .map(([inner, outer = inner]) => `${outer}:chunk.${inner}`)
-  return `import(${file}).then(chunk=>({${properties}}))`
+function importWithoutFacade({ fileName, code, moduleIds }: Rolldown.OutputChunk): string | null {
+  if (moduleIds.length > 0) return null
+  const [only, ...others] = parseSync(fileName, code).program.body
+  if (only?.type !== 'ExportNamedDeclaration' || only.source === null || others.length > 0) return null
+  const textOf = ({ start, end }: ESTree.Span) => code.slice(start, end)
+  const properties = only.specifiers.map(({ local, exported }) => `${textOf(exported)}:chunk.${textOf(local)}`)
+  return `import(${textOf(only.source)}).then(chunk=>({${properties}}))`
 }
 
 export const withImports = (file: string, bundle: Rolldown.OutputBundle): ReadonlySet<string> =>

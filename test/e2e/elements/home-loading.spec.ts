@@ -43,6 +43,15 @@ test('a Spanish visitor downloads only two catalogs more, and both at once', asy
   expect(await lateScriptsOf(visit)).toHaveLength(2)
 })
 
+test('an embedded activity requests its network code before its own code has arrived', async ({ page }) => {
+  const body = '<!doctype html><script type="module" src="elements.js"></script><swarm-gossip></swarm-gossip>'
+  await page.route(homeUrl('host.html'), route => route.fulfill({ contentType: 'text/html', body }))
+  const networkRequested = page.waitForRequest(/\/assets\/room-.{8}\.js/)
+  await page.route(/\/assets\/activity-.{8}\.js/, route => networkRequested.then(() => route.continue()))
+  await page.goto(homeUrl('host.html'))
+  await expect(page.locator('swarm-gossip').locator('[part="status"]')).toContainText('4 peers over WebRTC')
+})
+
 test('no lab imports the chunks of a room or an activity', async () => {
   const names = await readdir(join(builtSiteFolder(), 'assets'))
   const scripts = new Set(names.filter(name => /^lab-.{8}\.js$/.test(name)))
