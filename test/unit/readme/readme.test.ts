@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, '../../..')
 const moduleReadmes = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
   .filter(path => path.endsWith('README.md'))
   .map(path => `src/${path}`)
-const readmes = ['README.md', 'CONTRIBUTING.md', ...moduleReadmes]
+const readmes = ['README.md', 'CONTRIBUTING.md', 'test/bench/README.md', ...moduleReadmes]
 /** The snippets of other READMEs are examples of their own. */
 const quotesCode = /^src\/(algorithms|engine\/(core|faults|trace|host|simulator)|lab|protocols)\//
 
