@@ -6,7 +6,7 @@ import { messageBudgetBytes } from '../../base/limits/unsent-bytes.ts'
 import type { Impairment } from './active-faults.ts'
 
 /** A lost copy of a reliable message costs this much, which is TCP's shortest retransmission timeout on Linux. */
-export const retransmissionMs = 200
+const retransmissionMs = 200
 /** Even a link that loses everything only delays reliable traffic. */
 const retransmissionsMax = 50
 const entryOverheadBytes = 256

@@ -16,12 +16,21 @@ export class SubroomSession {
   /** As of the latest event. Null while the member is cut off, or is not in the subroom. */
   peer: RoomPeer | null = null
   outages = 0
+  /** What injected delays add, on average. */
+  addedRoundTripMs = 0
   #ended = new AbortController()
 
   constructor(id: PeerId, inbox: Inbox, streams: ByteStreams) {
     this.id = id
     this.inbox = inbox
     this.streams = streams
+  }
+
+  /** Services stretch their timeouts by the round trip, as they would if the delay were real. */
+  withDelay(peer: RoomPeer): RoomPeer {
+    return this.addedRoundTripMs === 0
+      ? peer
+      : { ...peer, roundTripMs: (peer.roundTripMs ?? 0) + this.addedRoundTripMs }
   }
 
   /** Drops what is in flight, and fails the requests and streams in progress. */

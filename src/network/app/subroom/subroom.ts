@@ -125,7 +125,8 @@ export class Subroom implements RoomLike {
     const all = this.#parent.peers
     if (this.#snapshot?.of !== all) {
       const peers = new Map<PeerId, RoomPeer>()
-      for (const { id, peer } of this.#sessions.values()) if (peer) peers.set(id, this.#withDelay(all.get(id) ?? peer))
+      for (const session of this.#sessions.values())
+        if (session.peer) peers.set(session.id, session.withDelay(all.get(session.id) ?? session.peer))
       this.#snapshot = { of: all, peers }
     }
     return this.#snapshot.peers
@@ -144,7 +145,6 @@ export class Subroom implements RoomLike {
   update({ isMember = this.#isMember, faults = this.#faults }: SubroomRules): void {
     this.#isMember = isMember
     this.#faults = faults
-    this.#snapshot = null
     for (const session of [...this.#sessions.values()]) this.#applyRules(session)
   }
 
@@ -213,9 +213,10 @@ export class Subroom implements RoomLike {
       if (session.peer !== null) this.#end(session, session.outages + 1)
       return
     }
+    session.addedRoundTripMs = this.#meanDelayMs(this.self, id) + this.#meanDelayMs(id, this.self)
+    this.#snapshot = null
     if (session.peer === null) {
-      session.peer = this.#withDelay(peer)
-      this.#snapshot = null
+      session.peer = session.withDelay(peer)
       if (session.outages > 0) void this.#post(id, { type: 'hello', isBackground: true })
       this.#events.emit('peer-join', session.peer)
     }
@@ -239,17 +240,14 @@ export class Subroom implements RoomLike {
     const session = this.#sessions.get(id)
     const peer = this.#parent.peers.get(id)
     if (!session?.peer || peer === undefined) return
-    session.peer = this.#withDelay(peer)
+    session.peer = session.withDelay(peer)
     this.#checkRingSoon()
     this.#events.emit('peer-change', session.peer)
   }
 
-  /** Services stretch their timeouts by the round trip, as they would if the delay were real. */
-  #withDelay(peer: RoomPeer): RoomPeer {
-    const there = this.#faults.impairmentOf(this.self, peer.id)
-    const back = this.#faults.impairmentOf(peer.id, this.self)
-    const delayMs = (there.lowMs + there.highMs + back.lowMs + back.highMs) / 2
-    return delayMs === 0 ? peer : { ...peer, roundTripMs: (peer.roundTripMs ?? 0) + delayMs }
+  #meanDelayMs(from: PeerId, to: PeerId): number {
+    const { lowMs, highMs } = this.#faults.impairmentOf(from, to)
+    return (lowMs + highMs) / 2
   }
 
   /**
