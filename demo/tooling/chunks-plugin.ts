@@ -28,7 +28,7 @@ const studentModules = [
 ].map(moduleAt)
 
 const elementLoaders = moduleAt('src/elements/element-loaders.ts')
-const roomClass = moduleAt('src/network/room/room.ts')
+const roomClasses = ['src/network/room/room.ts', 'src/network/app/subroom/subroom.ts'].map(moduleAt)
 
 /** These only re-export, and the bundler skips whatever an importer does not use. */
 const barrels = [moduleAt('src/protocol.ts'), moduleAt('src/algorithms.ts')]
@@ -68,7 +68,8 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
   const network = importedBy(roots.network)
   const home = importedBy(...Object.values(roots), ...models)
   const elements = graph.getModuleInfo(elementLoaders)!.dynamicallyImportedIds
-  const beforeJoining = importedBy(roots.page, ...elements.filter(id => !importedBy(id).has(roomClass)))
+  const loadsRoom = (id: string) => roomClasses.some(room => importedBy(id).has(room))
+  const beforeJoining = importedBy(roots.page, ...elements.filter(id => !loadsRoom(id)))
   const student = [...importedBy(...studentModules)].filter(id => id.includes('/classroom/'))
   const usedByStudent = new Set(student.flatMap(importsOf).filter(id => !student.includes(id)))
 
@@ -81,6 +82,8 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     autoloader: [anywhere(/src\/elements\/autoloader\.ts/)],
     core: [
       anywhere(/src\/engine\/core\/|src\/services\/page\/(page-link|web-storage|person)\.ts/),
+      // Subrooms share it with the simulator.
+      anywhere(/src\/engine\/faults\/network-conditions\.ts/),
       // The few small parts of the network layer that elements need for their first paint.
       id => network.has(id) && beforeJoining.has(id) && !needs(id, /node_modules|src\/storage/),
     ],
@@ -96,11 +99,15 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     ],
     crypto: [atHome(/@noble\/(hashes|curves\/ed25519)|src\/(algorithms\/crypto|storage)\//)],
     // A document without peers still has a room.
-    room: [id => network.has(id) && !id.includes('node_modules') && !needs(id, /node_modules\/@?libp2p/)],
+    room: [
+      id => network.has(id) && !id.includes('node_modules') && !needs(id, /node_modules\/@?libp2p/),
+      // A class needs subrooms, but not the schema of every fault that a swarm's members can send.
+      anywhere(/src\/network\/app\/subroom\/(?!shared-faults)/),
+    ],
     'join-room': [id => id === roots.network],
     lab: [anywhere(/src\/elements\/lab\/lab-chunk\.ts/)],
     'page-room': [
-      atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm\.ts))/),
+      atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm(-faults)?\.ts))/),
       id => firstPaint.has(id) && id.includes('/src/services/'),
     ],
     activity: [id => id === roots.activity || id === roots.invite],
