@@ -37,8 +37,14 @@ export const classLabOf = (lab: SwarmLab): ClassLab => ({
     lab.openSession(isFromInstructor ? openRunOfInstructor(link) : openFromShareLink(link)),
   openLive: opened => lab.openSession(Promise.resolve(opened)),
   watch({ onRun, onChange }) {
-    lab.addEventListener('swarm-run', ({ detail }) => onRun(detail.session))
-    lab.addController({ hostUpdated: onChange })
+    const watching = new AbortController()
+    const controller = { hostUpdated: onChange }
+    lab.addEventListener('swarm-run', ({ detail }) => onRun(detail.session), { signal: watching.signal })
+    lab.addController(controller)
+    return () => {
+      watching.abort()
+      lab.removeController(controller)
+    }
   },
 })
 

@@ -14,6 +14,7 @@ import type { GroupFault, SkippedGroups } from '../../services/classroom/group-f
 import { groupSizeMax, groupSizeMin, groupsOf, isSplit, membersOf } from '../../services/classroom/groups.ts'
 import type { LabSynchronizer } from '../../services/classroom/lab-synchronizer.ts'
 import type { LessonGroup } from '../../services/classroom/lesson.ts'
+import type { RunControls } from '../../services/classroom/run-controls.ts'
 import type { RunSummary } from '../../services/classroom/run-summary.ts'
 import { studentNameOf } from '../../services/classroom/student-names.ts'
 import type { ClusterNode } from '../../services/cluster/cluster.ts'
@@ -26,6 +27,7 @@ import { renderProperties, statusMessages } from './run-summary-view.ts'
 export interface GroupsViewOptions {
   readonly session: ClassSession
   readonly labSynchronizer: LabSynchronizer
+  readonly runs: RunControls
   readonly attendance: Attendance
   /** The texts of the live run's lab. */
   readonly labTexts: LabTexts | null
@@ -91,12 +93,12 @@ export function renderGroups(options: GroupsViewOptions): TemplateResult | typeo
 }
 
 export function renderCommands(options: GroupsViewOptions & GroupCommandOptions): TemplateResult {
-  const { session, labSynchronizer, t } = options
+  const { session, labSynchronizer, runs, t } = options
   const forms = Object.values(labSynchronizer.liveLab?.requestForms ?? {})
   const hasLeader = forms.some(form => form.leaderKnownTo !== undefined)
   const commands = (Object.keys(faultMessages) as GroupFault[]).filter(name => hasLeader || name !== 'crashLeader')
   return html`<div class="commands" role="group" aria-labelledby="all-groups"><h3 id="all-groups">${isSplit(session.lesson) ? t('In every group:') : t('Faults')}</h3>
-      ${commands.map(command => html`<button type="button" @click=${() => options.reportSkipped(labSynchronizer.injectIntoGroups(command))}>${t(faultMessages[command])}</button>`)}
+      ${commands.map(command => html`<button type="button" @click=${() => options.reportSkipped(runs.injectIntoGroups(command))}>${t(faultMessages[command])}</button>`)}
     </div>
     <p class="news" role="status">${skippedText(options)}</p>`
 }
@@ -117,7 +119,7 @@ function skippedText({ session, skippedGroups, t }: GroupsViewOptions & GroupCom
 
 /** A student wrote the summary, so none of its text is shown here. It only selects among texts that this page has. */
 function renderGroup(group: LessonGroup, index: number, options: GroupsViewOptions): TemplateResult {
-  const { session, labSynchronizer, attendance, labTexts, t } = options
+  const { session, labSynchronizer, runs, attendance, labTexts, t } = options
   const [run, summary] = [labSynchronizer.runOf(group), session.summaryOf(group)]
   const isProjected = group === session.group
   const members = membersOf(group).filter(student => !session.roster.removed.includes(student))
@@ -139,8 +141,8 @@ function renderGroup(group: LessonGroup, index: number, options: GroupsViewOptio
     ${labTexts === null || properties.length === 0 ? nothing : renderProperties({ properties, isStalled: summary?.isStalled ?? false }, nodeNamesOf(run!, run!.cluster.members, t), labTexts, t)}
     <p class="row">
       <button type="button" aria-pressed=${isProjected} aria-disabled=${isBusy || run === null}
-        @click=${() => run !== null && labSynchronizer.project(index)}>${t('Project')}</button>
-      <button type="button" aria-disabled=${isBusy || !seats.some(isPresent)} @click=${() => labSynchronizer.restartGroup(index)}>${t('New run')}</button>
+        @click=${() => run !== null && runs.project(index)}>${t('Project')}</button>
+      <button type="button" aria-disabled=${isBusy || !seats.some(isPresent)} @click=${() => runs.restartGroup(index)}>${t('New run')}</button>
     </p>
   </div>`
 }

@@ -136,13 +136,13 @@ function renderLab(options: StepPanelOptions): TemplateResult {
 }
 
 /** Offers a restart when the run has lost its quorum, or when it would give a node to students who have none. */
-function renderNextRunOffer({ labSynchronizer, session, t }: StepPanelOptions): TemplateResult | typeof nothing {
+function renderNextRunOffer({ labSynchronizer, runs, session, t }: StepPanelOptions): TemplateResult | typeof nothing {
   const [{ run, isBusy }, { students }] = [labSynchronizer, session]
-  const next = run?.nextRunFor(labSynchronizer.candidatesFor(run.lab, students)) ?? null
+  const next = run?.nextRunFor(runs.candidatesFor(run.lab, students)) ?? null
   if (run === null || next === null) return nothing
   const offer = (style: string, text: string, label: string) =>
     html`<div class="${style} row"><p role="status">${text}</p>
-      <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.startRun(students, next.nodes)}>${label}</button></div>`
+      <button type="button" ?disabled=${isBusy} @click=${() => runs.startRun(students, next.nodes)}>${label}</button></div>`
   if (next.reason === 'lostQuorum')
     return offer('error', lostQuorumText(run.cluster, t), t('Restart with those who are here'))
   const text = t(
@@ -153,17 +153,16 @@ function renderNextRunOffer({ labSynchronizer, session, t }: StepPanelOptions): 
 }
 
 /** Offers to restart each group in which a student is waiting for a node. */
-function renderGroupRestartOffers({ labSynchronizer, session, t }: StepPanelOptions): unknown {
+function renderGroupRestartOffers({ labSynchronizer, runs, session, t }: StepPanelOptions): unknown {
   return groupsOf(session.lesson).map((group, index) => {
     const run = labSynchronizer.runOf(group)
     const members = membersOf(group).filter(member => session.students.includes(member))
-    const count =
-      run === null ? 0 : labSynchronizer.candidatesFor(run.lab, members).filter(one => !run.isHost(one)).length
+    const count = run === null ? 0 : runs.candidatesFor(run.lab, members).filter(one => !run.isHost(one)).length
     const values = { count, number: index + 1 }
     return count === 0
       ? nothing
       : html`<div class="next-run row"><p role="status">${t('{count, plural, one {1 student in group {number} has} other {# students in group {number} have}} no node.', values)}</p>
-          <button type="button" ?disabled=${labSynchronizer.isBusy} @click=${() => labSynchronizer.restartGroup(index)}>${t('Restart group {number}', values)}</button></div>`
+          <button type="button" ?disabled=${labSynchronizer.isBusy} @click=${() => runs.restartGroup(index)}>${t('Restart group {number}', values)}</button></div>`
   })
 }
 
@@ -184,7 +183,7 @@ function statusOf({ labSynchronizer: { run, isBusy }, session, t }: StepPanelOpt
 }
 
 function renderRunForm(options: StepPanelOptions): TemplateResult {
-  const { labSynchronizer, attendance, t, lab } = options
+  const { labSynchronizer, runs, attendance, t, lab } = options
   const { isBusy } = labSynchronizer
   const isLive = labSynchronizer.run !== null || labSynchronizer.isJoiningRun // joining covers a restart
   const shown = lab?.session
@@ -197,21 +196,21 @@ function renderRunForm(options: StepPanelOptions): TemplateResult {
     form.querySelector('details')?.removeAttribute('open')
     form.querySelector('summary')?.focus()
     const students = attendance.present.map(seat => seat.student)
-    if (data.has('split')) void labSynchronizer.startGroups(students, Number(data.get('size')))
-    else void labSynchronizer.startRun(students, nodes > 0 ? nodes : null)
+    if (data.has('split')) void runs.startGroups(students, Number(data.get('size')))
+    else void runs.startRun(students, nodes > 0 ? nodes : null)
   }
   const shownNodes = shown?.members.length ?? 0
   const nodes = isLive ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), automaticNodesMax)
   // Bind the attribute rather than the property, so that a number typed by the instructor is kept when students join.
   const input = keyed(lab?.protocol, html`<input name="nodes" type="number" min="1" max="128" value=${nodes || ''} />`)
-  const choosePlay = (isPlayed: boolean) => (labSynchronizer.playsNextRun = isPlayed)
-  const fields = html`${shown?.lab.exercises === undefined ? nothing : renderCheckbox(t('Play the node: students decide by hand'), labSynchronizer.playsNextRun, choosePlay)}
+  const choosePlay = (isPlayed: boolean) => (runs.playsNextRun = isPlayed)
+  const fields = html`${shown?.lab.exercises === undefined ? nothing : renderCheckbox(t('Play the node: students decide by hand'), runs.playsNextRun, choosePlay)}
     <div class="row">${hasNodePerStudent ? nothing : html`<label class="nodes">${t('Nodes')}${input}</label>`}
       <button ?disabled=${isBusy}>${isLive ? t('Restart for the whole class') : t('Run on student devices')}</button></div>
     ${renderSplitFields(options, lab)}`
   if (!isLive) return html`<form id="run" @submit=${start}>${fields}</form>`
   return html`<form id="run" @submit=${start}>
-    ${shown?.lab.onRealPeers?.ownCode ? nothing : html`<button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${t('Back to the simulation')}</button>`}
+    ${shown?.lab.onRealPeers?.ownCode ? nothing : html`<button type="button" ?disabled=${isBusy} @click=${() => runs.endRun()}>${t('Back to the simulation')}</button>`}
     <details class="restart"><summary>${t('Restart the run')}</summary>
       <p class="small">${t('Every node restarts with an empty disk. The current recording stays available under “Save” until the next restart.')}</p>
       ${fields}

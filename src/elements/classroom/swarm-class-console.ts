@@ -175,6 +175,7 @@ export class SwarmClassConsole extends LitElement {
       session,
       attendance: records.attendance,
       labSynchronizer: this.controls.labs,
+      runs: this.controls.runs,
       labTexts: this.#labs.texts,
       lab: this.#labs.lab,
       player: this.controls.player,

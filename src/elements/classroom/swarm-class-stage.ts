@@ -95,14 +95,15 @@ export class SwarmClassStage extends LitElement {
     if (groups.length < 2) return nothing
     const members = students.filter(({ id, isPresent }) => isPresent && groups[projected]?.includes(id))
     const labels = groups.map((_, index) => t('Group {number}', { number: index + 1 }))
-    const choose = ({ target }: Event) => this.command((target as HTMLSelectElement).selectedIndex)
+    const project = (index: number) => this.command({ type: 'project', index })
+    const choose = ({ target }: Event) => project((target as HTMLSelectElement).selectedIndex)
     return html`<div class="groups" role="group" aria-label=${t('Groups')}>
       ${
         groups.length > groupButtonsMax
           ? html`<select aria-label=${t('Projected group')} @change=${choose}>${labels.map((label, index) => html`<option .selected=${index === projected}>${label}</option>`)}</select>`
           : labels.map(
               (label, index) =>
-                html`<button type="button" aria-pressed=${index === projected} @click=${() => this.command(index)}>${label}</button>`,
+                html`<button type="button" aria-pressed=${index === projected} @click=${() => project(index)}>${label}</button>`,
             )
       }
       <span class="group-name">${members.length > namedMembersMax ? nothing : new Intl.ListFormat(t.language).format(members.map(({ name }) => name))}</span>

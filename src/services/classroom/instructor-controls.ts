@@ -1,4 +1,5 @@
-// What only the instructor's page runs: the lesson's player, the activity's director, and the commands of the console and the projector.
+// What only the instructor's page runs: the lesson's player, the activity's director, the live runs' controls, and the
+// commands of the console and the projector.
 
 import { toError } from '../../engine/core/to-error.ts'
 import { Throttle } from '../../network/base/limits/throttle.ts'
@@ -8,6 +9,7 @@ import type { LabSynchronizer } from './lab-synchronizer.ts'
 import { isInLobby } from './lesson.ts'
 import { LessonPlayer } from './lesson-player.ts'
 import type { StageCommand } from './projector-link.ts'
+import { RunControls } from './run-controls.ts'
 
 /** Every student's report changes the overview. */
 const reportChangesMs = 200
@@ -16,6 +18,7 @@ export class InstructorControls {
   readonly player: LessonPlayer
   readonly director: ActivityDirector
   readonly labs: LabSynchronizer
+  readonly runs: RunControls
   readonly #joined: JoinedClass
   readonly #ports: ClassPorts
   #position = ''
@@ -23,12 +26,13 @@ export class InstructorControls {
   #isLobbyOpen = false
   #stepError: Error | null = null
 
-  constructor(joined: JoinedClass, labs: LabSynchronizer, ports: ClassPorts & Pick<LabTools, 'simulate'>) {
+  constructor(joined: JoinedClass, labs: LabSynchronizer, ports: ClassPorts & LabTools) {
     const { room, session, records, changed } = joined
     const reports = new Throttle<'reports', true>(reportChangesMs, changed)
     this.#joined = joined
     this.#ports = ports
     this.labs = labs
+    this.runs = new RunControls(session, labs, ports.loadLab)
     this.director = new ActivityDirector({
       room,
       session,
@@ -40,6 +44,7 @@ export class InstructorControls {
       records,
       director: this.director,
       synchronizer: labs,
+      runs: this.runs,
       simulate: ports.simulate,
       withDefaults: ports.withDefaults,
       onError: this.#showError,
@@ -66,9 +71,9 @@ export class InstructorControls {
     const { lesson } = this.#joined.session
     this.#stepError = null
     this.#joined.changed()
-    if (typeof command === 'number') {
-      if (lesson.activity === null) await this.labs.project(command)
-      else this.director.change({ projected: command })
+    if (typeof command === 'object') {
+      if (lesson.activity === null) await this.runs.project(command.index)
+      else this.director.change({ projected: command.index })
     } else if (command === 'restart') this.director.restart()
     else if (command === 'endVoting') this.director.endVoting()
     else if (command === 'toggleLobby') this.#isLobbyOpen = !this.#isLobbyOpen && !isInLobby(lesson)

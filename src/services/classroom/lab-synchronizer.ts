@@ -1,28 +1,16 @@
 // Keeps a class on the same run. The instructor's lab is published as part of the lesson, and students' labs simulate it
 // too. During a live run, students see a summary of their group's cluster instead, and join it only if they take part.
 
-import type { PeerId } from '../../engine/core/ids.ts'
 import { toError } from '../../engine/core/to-error.ts'
 import type { Lab } from '../../lab/define-lab.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import type { OwnCode } from '../../lab/own-code.ts'
 import { startInterval, startTimeout } from '../../network/base/async/unthrottled-timers.ts'
-import { randomId } from '../../network/base/identity/random-id.ts'
 import { Throttle } from '../../network/base/limits/throttle.ts'
-import { type ClassCluster, chooseHosts, groupNodesFor } from './class-cluster.ts'
+import type { ClassCluster } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
-import { faultsFor, type GroupFault, type SkippedGroups } from './group-faults.ts'
-import { groupSizeMax, groupSizeMin, groupsOf, isSplit, membersOf, splitIntoGroups, withLatecomers } from './groups.ts'
-import {
-  isAwaitingCode,
-  isHandedBack,
-  type LessonGroup,
-  type LiveRuns,
-  mayMine,
-  mayUseLab,
-  type ShownRun,
-} from './lesson.ts'
-import type { DevicesSetup } from './lesson-plan.ts'
+import { groupsOf, isSplit, withLatecomers } from './groups.ts'
+import { isHandedBack, type LessonGroup, type LiveRuns, mayMine, mayUseLab, type ShownRun } from './lesson.ts'
 import { isBeforeFirstQuestion } from './node-player.ts'
 import { OpenRuns, type OpenRunsOptions } from './open-runs.ts'
 import type { RunSummary } from './run-summary.ts'
@@ -63,17 +51,16 @@ export class LabSynchronizer {
   /** The subscriptions to this page's code, each with the function that ends it. */
   readonly #watchedCode = new Map<OwnCode, () => void>()
   #attachedLab: ClassLab | null = null
+  #unwatchLab: (() => void) | null = null
   #error: RunError | null = null
   #liveLab: Lab | undefined
-  /** The part of the lab's state that is shared in the lesson. */
+  /** The part of the lab's state that is shared in the lesson. Null until the page has started to follow the lesson. */
   #shown: ShownRun | null = null
   readonly #runs: OpenRuns
   /** The open run that this page shows. */
   #run: ClassCluster | null = null
   #recording: LabSession | null = null
   #previousRecording: LabSession | null = null
-  #playsNextRun: boolean | null = null
-  /** Settles when the page has finished opening a run. */
   #work: Promise<unknown> | null = null
   /** The latest lab that has been made to show the lesson's run. */
   #followingLab: ClassLab | null = null
@@ -122,7 +109,7 @@ export class LabSynchronizer {
   /** What the instructor's lab shows of a live run. A group's own summary would let a student write on the projector. */
   get ownSummary(): RunSummary | null {
     const run = this.#run
-    const lab = this.#lab
+    const lab = this.lab
     if (run === null || !isShownIn(lab, run) || !lab?.session?.history.length) return null
     return summarizeRun(run, this.#options.drawSummary, !lab.isPlaying)
   }
@@ -137,7 +124,7 @@ export class LabSynchronizer {
 
   /** The recording of the latest live run, even if it has ended. Falls back to the lab's current session. */
   get recording(): LabSession | null {
-    return this.#recording ?? this.#lab?.session ?? null
+    return this.#recording ?? this.lab?.session ?? null
   }
 
   /** The recording of the live run before that. Only the instructor's page keeps it. */
@@ -145,14 +132,14 @@ export class LabSynchronizer {
     return this.#previousRecording
   }
 
-  /** Whether students will play their nodes in the next run. Until the instructor chooses, it follows the current run. */
-  get playsNextRun(): boolean {
-    const { shown } = this.#options.session.lesson
-    return this.#playsNextRun ?? (shown?.type === 'live' && shown.attributes.isPlayed)
+  /** The live runs that this page shows or is opening. It can be ahead of the lesson, whose updates are throttled. */
+  get liveRuns(): LiveRuns | null {
+    return this.#shown?.type === 'live' ? this.#shown : null
   }
 
-  set playsNextRun(isPlayed: boolean) {
-    this.#playsNextRun = isPlayed
+  /** Resolves when the page has finished opening a run. Null unless it is busy. */
+  get work(): Promise<unknown> | null {
+    return this.#work
   }
 
   get isBusy(): boolean {
@@ -161,7 +148,7 @@ export class LabSynchronizer {
 
   /** A new lab starts with its default scenario, which could be mistaken for the class's run or give away an answer. */
   get isLabReady(): boolean {
-    return this.#lab !== null && this.#lab === this.#followingLab && !this.isJoiningRun
+    return this.lab !== null && this.lab === this.#followingLab && !this.isJoiningRun
   }
 
   /** A resumed run may have ended while the instructor was away, so the page joins it only once a student is back in it. */
@@ -177,8 +164,7 @@ export class LabSynchronizer {
 
   /** Shows the lesson's run again, after a student has opened another one or the instructor has moved to another step. */
   returnToLesson(): void {
-    this.#shown = null
-    this.#published.clear()
+    this.#followAgain()
     this.#options.onChange()
   }
 
@@ -186,7 +172,8 @@ export class LabSynchronizer {
   attach(lab: ClassLab | null): void {
     if (lab === this.#attachedLab) return
     this.#attachedLab = lab
-    if (lab !== null && this.#options.session.isInstructor) this.#watch(lab)
+    this.#unwatchLab?.()
+    this.#unwatchLab = lab !== null && this.#options.session.isInstructor ? this.#watch(lab) : null
     this.returnToLesson()
   }
 
@@ -200,26 +187,30 @@ export class LabSynchronizer {
     const part = JSON.stringify(
       isInstructor
         ? [isLeading, session.hasAdoptedLesson]
-        : [this.#lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
+        : [this.lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
     )
-    if (part !== this.#part) {
-      this.#shown = null
-      this.#published.clear()
-    }
+    if (part !== this.#part || lesson.shown === null) this.#followAgain()
     this.#part = part
-    if (lesson.shown === null) this.#shown = null
     if (this.isAwaitingRun) return
-    // A run that the lesson no longer names may still be opening, which would hold up the next one.
-    if (!isInstructor || this.#shown === null) void this.#keepRuns(lesson.shown)
     // Once an instructor's lab shows the lesson's run, it leads instead of following.
-    if (!isInstructor || this.#shown === null) void this.#follow()
+    if (!isInstructor || this.#shown === null) {
+      // A run that the lesson no longer names may still be opening, which would hold up the next one.
+      void this.#keepRuns(lesson.shown)
+      void this.#follow()
+    }
     if (isInstructor) this.#applyLesson()
     this.#run?.player?.handBack(isHandedBack(lesson, this.#run.runId, room.self))
   }
 
   /** A student's summary takes the place of the lab, even before the view has detached it. */
-  get #lab(): ClassLab | null {
+  get lab(): ClassLab | null {
     return this.showsSummary ? null : this.#attachedLab
+  }
+
+  /** Makes the next update show the lesson's run from scratch, and drops any change that has not been published yet. */
+  #followAgain(): void {
+    this.#shown = null
+    this.#published.clear()
   }
 
   #reportCode(): void {
@@ -239,110 +230,15 @@ export class LabSynchronizer {
     }
     // An outdated lesson would send the hosts of the current run back to the audience.
     if (session.isProvisional) return
-    const [run, { lesson, group }] = [this.#run, session]
+    const run = this.#run
+    const { lesson, group } = session
     // After a reload, the lesson and the run come back from the hosts, so they must stay peers until both are here.
     if (isSplit(lesson)) session.assignPeers(() => false)
     else if (run !== null && run.runId === group?.runId) session.assignPeers(student => run.isHost(student))
   }
 
-  /** Starts the lab's current setup as a live run on the first of these students' devices. Instructor only. */
-  startRun(students: readonly PeerId[], nodes: number | null): Promise<void> {
-    return this.#startLab(students, (lab, attributes, hosts) => [wholeClass(lab, attributes, hosts, nodes)])
-  }
-
-  /**
-   * Splits these students into groups of about this size, and starts a run of the lab's current setup in each. Bots bring
-   * a smaller group up to that size. Instructor only.
-   */
-  startGroups(students: readonly PeerId[], size: number): Promise<void> {
-    return this.#startLab(students, (lab, attributes, hosts) => newGroups(lab, attributes, hosts, size))
-  }
-
-  /** Those of the students who can run a node of this lab. The others watch. */
-  candidatesFor(lab: Lab, students: readonly PeerId[]): readonly PeerId[] {
-    if (lab.onRealPeers?.ownCode === undefined) return students
-    const { studentsWithCode } = this.#options.session
-    return students.filter(student => studentsWithCode.includes(student))
-  }
-
-  /**
-   * Starts the live run of a lesson's step, unless the signal aborts first. If students bring their own code, the first call
-   * opens the lobby, and the second starts the run. Instructor only.
-   */
-  async startStep({ attributes, nodes, groupSize }: DevicesSetup, signal: AbortSignal): Promise<void> {
-    const lab = await this.#options.loadLab(attributes.protocol)
-    while (this.#work !== null) await this.#work
-    if (signal.aborted) return
-    const { session } = this.#options
-    const students = this.candidatesFor(lab, session.students)
-    const opensLobby =
-      lab.onRealPeers?.ownCode !== undefined && (!isAwaitingCode(session.lesson) || students.length === 0)
-    this.#playsNextRun = null
-    await this.#lead(() => {
-      if (opensLobby) return { type: 'live', attributes, groups: [], projected: 0, atMs: null }
-      const groups =
-        groupSize === null || students.length <= groupSize
-          ? [wholeClass(lab, attributes, students, nodes ?? groupSize)]
-          : newGroups(lab, attributes, students, groupSize)
-      return { type: 'live', attributes, groups, projected: 0, atMs: null }
-    })
-  }
-
-  /** Gives one group a new run, with a node for each of its students who is present. Instructor only. */
-  async restartGroup(index: number): Promise<void> {
-    const [shown, lab, students] = [this.#shown, this.#liveLab, this.#options.session.students]
-    if (shown?.type !== 'live' || lab === undefined) return
-    const members = membersOf(shown.groups[index]!).filter(member => this.candidatesFor(lab, students).includes(member))
-    if (members.length === 0) return
-    await this.#lead(() => {
-      const size = Math.min(...shown.groups.map(({ nodes }) => Number(nodes ?? groupSizeMin)))
-      const groups = shown.groups.with(index, newGroup(lab, shown.attributes, members, size))
-      return { ...shown, groups, atMs: index === shown.projected ? null : shown.atMs }
-    })
-  }
-
-  /** Carries out a command in these runs, or in every group's. Instructor only. */
-  injectIntoGroups(command: GroupFault, only?: readonly string[]): SkippedGroups {
-    const { session } = this.#options
-    const runIds: string[] = []
-    for (const group of groupsOf(session.lesson).filter(({ runId }) => only?.includes(runId) ?? true)) {
-      const cluster = this.runOf(group)?.cluster
-      const faults = cluster === undefined ? [] : faultsFor(command, cluster.nodes, session.summaryOf(group))
-      for (const fault of faults) cluster?.injectFault(fault)
-      if (faults.length === 0) runIds.push(group.runId)
-    }
-    return { command, runIds }
-  }
-
-  /** Shows a group's run in the instructor's lab, which records only that one. Instructor only. */
-  async project(index: number): Promise<void> {
-    const shown = this.#shown
-    if (shown?.type === 'live') await this.#lead(() => ({ ...shown, projected: index, atMs: null }))
-  }
-
-  async #startLab(
-    students: readonly PeerId[],
-    formGroups: (lab: Lab, attributes: LiveRuns['attributes'], hosts: readonly PeerId[]) => readonly LessonGroup[],
-  ): Promise<void> {
-    const [lab, current] = [this.#lab, this.#lab?.session]
-    if (lab === null || current == null) return
-    const hosts = this.candidatesFor(current.lab, students)
-    // Without any host, the nodes would run on this page, which has no student's code.
-    if (hosts.length === 0 && current.lab.onRealPeers?.ownCode !== undefined) return
-    const { protocol, mutant, options } = lab.attributes
-    const isPlayed = this.playsNextRun && current.lab.exercises !== undefined
-    const attributes = { protocol, scenario: current.run.header.scenario, mutant, options, isPlayed }
-    await this.#lead(() => ({
-      type: 'live',
-      attributes,
-      groups: formGroups(current.lab, attributes, hosts),
-      projected: 0,
-      atMs: null,
-    }))
-  }
-
-  /** Moves the class to the planned runs, and creates those that are new. */
-  async #lead(plan: () => LiveRuns): Promise<void> {
+  /** Moves the class to the planned runs, and creates those that are new. It does nothing while the page is busy. */
+  async lead(plan: () => LiveRuns): Promise<void> {
     const { session } = this.#options
     if (this.isBusy) return
     await this.#attempt(async () => {
@@ -364,23 +260,19 @@ export class LabSynchronizer {
     this.#options.session.change({ shown, sides: [] })
   }
 
-  /** Ends the live run and returns to a simulation of the same scenario. Instructor only. */
-  async endRun(): Promise<void> {
-    if (this.#run !== null) await this.#lab?.openSimulation(this.#run.attributes)
-  }
-
   async close(): Promise<void> {
     this.#isClosed = true
     this.#stopRefreshing()
+    this.#unwatchLab?.()
     for (const unsubscribe of this.#watchedCode.values()) unsubscribe()
     this.#published.clear()
     await this.#keepRuns(null)
   }
 
-  #watch(lab: ClassLab): void {
+  #watch(lab: ClassLab): () => void {
     let previous = ''
     let definition = lab.session?.lab
-    lab.watch({
+    return lab.watch({
       onRun: session => {
         const { protocol, scenario, backend } = session.run.header
         const opened = `${protocol} ${scenario} ${backend}`
@@ -388,7 +280,7 @@ export class LabSynchronizer {
         previous = opened
       },
       onChange: () => {
-        if (lab === this.#lab) this.#publish(lab)
+        if (lab === this.lab) this.#publish(lab)
         // The classroom controls depend on which lab is open.
         if (lab.session?.lab !== definition) this.#options.onChange()
         definition = lab.session?.lab
@@ -425,7 +317,7 @@ export class LabSynchronizer {
   #summarize(): void {
     const { session, drawSummary } = this.#options
     const run = this.#run
-    const lab = this.#lab
+    const lab = this.lab
     if (run === null || this.isBusy) return
     const isRecorder = isSplit(session.lesson)
       ? !session.isInstructor && run.isFirstHost
@@ -462,7 +354,7 @@ export class LabSynchronizer {
     const isDone = await this.#attempt(() => this.#show(shown))
     if (!isDone)
       startTimeout(retryMs, () => {
-        if (this.#shown === shown || (this.#shown?.type === 'live' && this.#run === null)) this.#shown = null
+        if (this.#shown === shown || (this.#shown?.type === 'live' && this.#run === null)) this.#followAgain()
         this.#options.onChange()
       })
     else void this.#follow() // the lesson may have changed in the meantime
@@ -472,7 +364,7 @@ export class LabSynchronizer {
     const { onChange, session } = this.#options
     if (shown.type === 'simulated') {
       await this.#keepRuns(shown)
-      const lab = this.#lab
+      const lab = this.lab
       if (lab !== null) await followSimulatedRun(lab, shown, session.isInstructor)
       this.#followingLab = lab
       return
@@ -487,7 +379,7 @@ export class LabSynchronizer {
     if (shown.groups[index] === undefined) return
     const run = await this.#runs.open(shown, index)
     if (run !== this.#run) this.#switchTo(run)
-    const lab = this.#lab
+    const lab = this.lab
     if (lab === null) return
     const isShown = isShownIn(lab, run)
     if (!isShown) await showRun(lab, run)
@@ -547,27 +439,6 @@ export class LabSynchronizer {
     this.#error = error
     console.warn(why.slice(0, errorLengthMax))
   }
-}
-
-/** Like the next two functions, this throws if the attributes are invalid. */
-function wholeClass(
-  lab: Lab,
-  attributes: LiveRuns['attributes'],
-  students: readonly PeerId[],
-  size: number | null,
-): LessonGroup {
-  const nodes = size?.toString() ?? null
-  return { runId: randomId(), hosts: chooseHosts(lab, { ...attributes, nodes }, students), latecomers: [], nodes }
-}
-
-const newGroups = (lab: Lab, attributes: LiveRuns['attributes'], students: readonly PeerId[], size: number) =>
-  splitIntoGroups(students, size).map(members => newGroup(lab, attributes, members, size))
-
-function newGroup(lab: Lab, attributes: LiveRuns['attributes'], members: readonly PeerId[], size: number): LessonGroup {
-  const candidates = members.slice(0, groupSizeMax)
-  const nodes = groupNodesFor(lab, attributes, Math.max(candidates.length, size))
-  const hosts = chooseHosts(lab, { ...attributes, nodes }, candidates)
-  return { runId: randomId(), hosts, latecomers: members.slice(hosts.length), nodes }
 }
 
 /** An abort only means that the lesson has moved on. */

@@ -29,6 +29,7 @@ import {
   parseLessonPlan,
   stepNumberOf,
 } from './lesson-plan.ts'
+import type { RunControls } from './run-controls.ts'
 
 type Subject = PlanStep['subject']
 
@@ -44,7 +45,8 @@ export interface LessonPlayerOptions {
   readonly session: ClassSession
   readonly records: Pick<ClassRecords, 'planSource'>
   readonly director: ActivityDirector
-  readonly synchronizer: Pick<LabSynchronizer, 'returnToLesson' | 'startStep' | 'injectIntoGroups'>
+  readonly synchronizer: Pick<LabSynchronizer, 'returnToLesson'>
+  readonly runs: Pick<RunControls, 'startStep' | 'injectIntoGroups'>
   /** Simulates the lab up to the step's moment. Rejects if the step is invalid. */
   simulate(subject: LabSubject): Promise<ShownRun>
   /** Fills in the texts that a step has left out, in the instructor's language. */
@@ -283,19 +285,19 @@ export class LessonPlayer {
   }
 
   async #startOnDevices(subject: DevicesSubject, signal: AbortSignal): Promise<void> {
-    await this.#options.synchronizer.startStep(subject, signal)
+    await this.#options.runs.startStep(subject, signal)
     await this.#changeFault(null, subject.fault, signal)
   }
 
   /** Lasts until the next step, so that a group that is restarted during this one gets its fault too. */
   async #changeFault(from: DevicesSubject['fault'], to: DevicesSubject['fault'], signal: AbortSignal): Promise<void> {
-    const { synchronizer } = this.#options
+    const { runs } = this.#options
     const runIds = () => groupsOf(this.#lesson).map(({ runId }) => runId)
     const affected = new Set(from === to ? runIds() : [])
-    if (from !== null && from !== to) synchronizer.injectIntoGroups(faultCommands[from][1])
+    if (from !== null && from !== to) runs.injectIntoGroups(faultCommands[from][1])
     while (to !== null && !signal.aborted) {
       const pending = runIds().filter(runId => !affected.has(runId))
-      const skipped = synchronizer.injectIntoGroups(faultCommands[to][0], pending).runIds
+      const skipped = runs.injectIntoGroups(faultCommands[to][0], pending).runIds
       for (const runId of pending) if (!skipped.includes(runId)) affected.add(runId)
       await sleep(faultRetryMs, signal)
     }

@@ -33,8 +33,14 @@ export interface StageState {
   readonly summary: RunSummary | null
 }
 
-/** A number chooses the group to project. */
-export type StageCommand = 'next' | 'back' | 'restart' | 'endVoting' | 'toggleLobby' | number
+/** `project` chooses the group that the stage shows. */
+export type StageCommand =
+  | 'next'
+  | 'back'
+  | 'restart'
+  | 'endVoting'
+  | 'toggleLobby'
+  | { readonly type: 'project'; readonly index: number }
 
 type Message =
   | { readonly type: 'console-opened' | 'console-closed' | 'projector-opened' | 'projector-closed' }

@@ -22,8 +22,8 @@ export interface ClassLab {
   /** `isFromInstructor` attributes the run's manual actions to the instructor rather than to the user. */
   openLink(link: string, isFromInstructor: boolean): Promise<void>
   openLive(opened: OpenedSession): Promise<void>
-  /** `onRun` is called when the session is replaced, and `onChange` after any change to the lab. */
-  watch(listeners: { onRun(session: LabSession): void; onChange(): void }): void
+  /** `onRun` is called when the session is replaced, and `onChange` after any change. Returns a function that unsubscribes. */
+  watch(listeners: { onRun(session: LabSession): void; onChange(): void }): () => void
 }
 
 /**

@@ -19,7 +19,14 @@ import { isAwaitingCode } from '../../../src/services/classroom/lesson.ts'
 import { ownCodeSubjectOf } from '../../../src/services/classroom/lesson-player.ts'
 import { advanceTimeUntilSettled as settled } from '../network/simulated-time.ts'
 import { batchTimers } from '../services/classroom/batch-timers.ts'
-import { type ClassPage, eventually, openClass, useClassPages, wait } from '../services/classroom/class-pages.ts'
+import {
+  type ClassPage,
+  eventually,
+  openClass,
+  runsOf,
+  useClassPages,
+  wait,
+} from '../services/classroom/class-pages.ts'
 import { loadSolution, referenceOf } from './grading.ts'
 import { LocalRunner } from './local-runner.ts'
 import { editedReference } from './test-solutions.ts'
@@ -66,7 +73,7 @@ async function openLobby(setup: LiveSetup, programs: readonly (Program | null)[]
     return runner
   })
   const subject = { ...ownCodeSubjectOf(name), groupSize }
-  const next = () => settled(instructor.synchronizer.startStep(subject, new AbortController().signal))
+  const next = () => settled(runsOf(instructor).startStep(subject, new AbortController().signal))
   await next()
   await wait(1000)
   for (const [index, code] of codes.entries()) if (programs[index] !== null) code.load('ready')
@@ -131,7 +138,7 @@ it('replicates one log across Raft solutions in Python and TypeScript, through a
   }
   await commit('first', students)
 
-  instructor.synchronizer.injectIntoGroups('crashLeader')
+  runsOf(instructor).injectIntoGroups('crashLeader')
   await eventually(() => expect(students.filter(statusOf)).toHaveLength(4))
   await commit('second', students.filter(statusOf))
   expect(violationsOn(instructor)).toEqual([])

@@ -21,6 +21,7 @@ import type { ClassSession } from '../../../../src/services/classroom/class-sess
 import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import type { LabSynchronizer } from '../../../../src/services/classroom/lab-synchronizer.ts'
 import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
+import type { RunControls } from '../../../../src/services/classroom/run-controls.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
@@ -53,6 +54,10 @@ class FakeLab {
     this.#updateSoon()
   }
 
+  removeController(): void {
+    this.#controller = undefined
+  }
+
   #setPlaying(isPlaying: boolean): void {
     this.playback.isPlaying = isPlaying
     this.#updateSoon()
@@ -72,6 +77,8 @@ export interface ClassPage {
   readonly lab: FakeLab
   loadLab: (name: string) => Promise<Lab>
 }
+
+export const runsOf = (instructor: ClassPage): RunControls => instructor.joined.controls!.runs
 
 async function openPage(room: Room, owner: OwnerKey | undefined, storedLesson: Lesson): Promise<ClassPage> {
   const loader = { loadLab: requireLab }
@@ -161,7 +168,7 @@ export async function openClass(studentCount: number, protocol = 'raft', { isLar
   if (isLarge) await showLab()
   const startRun = async (nodes: number | null, order = students) => {
     const ids = order.map(({ room }) => room.self)
-    await advanceTimeUntilSettled(instructor.synchronizer.startRun(ids, nodes))
+    await advanceTimeUntilSettled(runsOf(instructor).startRun(ids, nodes))
     await wait(5000)
   }
   return { instructor, students: students as [ClassPage, ClassPage, ClassPage, ClassPage, ...ClassPage[]], startRun }

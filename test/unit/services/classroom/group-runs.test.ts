@@ -18,7 +18,7 @@ import { key, peersOf } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import { put } from '../cluster/live-raft.ts'
 import { batchTimers } from './batch-timers.ts'
-import { type ClassPage, eventually, join, openClass, useClassPages, wait } from './class-pages.ts'
+import { type ClassPage, eventually, join, openClass, runsOf, useClassPages, wait } from './class-pages.ts'
 
 useClassPages()
 
@@ -31,7 +31,7 @@ const membersOn = ({ session }: ClassPage) => groupsOf(session.lesson).map(group
 const runIdsOn = ({ session }: ClassPage) => groupsOf(session.lesson).map(({ runId }) => runId)
 const statusesOn = (page: ClassPage) =>
   summariesOn(page).map(summary => summary?.nodes.map(node => node.status).join(' '))
-const inject = ({ synchronizer }: ClassPage, command: GroupFault) => synchronizer.injectIntoGroups(command)
+const inject = (instructor: ClassPage, command: GroupFault) => runsOf(instructor).injectIntoGroups(command)
 
 function ownStateOf({ synchronizer }: ClassPage) {
   const { cluster } = synchronizer.run!
@@ -44,7 +44,7 @@ function ask({ synchronizer }: ClassPage, request: object) {
 }
 
 async function split(instructor: ClassPage, students: readonly ClassPage[], size: number): Promise<void> {
-  await settled(instructor.synchronizer.startGroups(idsOf(students), size))
+  await settled(runsOf(instructor).startGroups(idsOf(students), size))
   await eventually(() => expect(summariesOn(instructor)).not.toContain(null))
 }
 
@@ -124,7 +124,7 @@ it('injects faults into every group, and records only the projected one', async 
   })
 
   const [runs, stop] = [students.map(page => page.synchronizer.run), vi.spyOn(Recording.prototype, 'stop')]
-  await settled(instructor.synchronizer.project(1))
+  await settled(runsOf(instructor).project(1))
   await wait(1000)
   expect(instructor.lab.session!.hostOf(instructor.lab.session!.members[0]!)).toMatchObject({ name: 's4' })
   expect(stop).toHaveBeenCalledOnce()
@@ -154,13 +154,13 @@ it('follows the Raft lesson plan in a tiny class: two leaders, at least one of t
   const sellers = () => cluster.members.filter(id => JSON.stringify(cluster.node(id).machine).includes('seat H'))
   await eventually(() => expect(sellers()).toHaveLength(3))
 
-  await settled(instructor.synchronizer.restartGroup(0))
+  await settled(runsOf(instructor).restartGroup(0))
   expect(groupsOf(instructor.session.lesson).map(({ nodes }) => nodes)).toEqual(['5', '5'])
 })
 
 it('reports the groups that have no leader to crash', async () => {
   const { instructor, students } = await openClass(2)
-  instructor.synchronizer.playsNextRun = true // The first election is then at least ten seconds away.
+  runsOf(instructor).playsNextRun = true // The first election is then at least ten seconds away.
   await split(instructor, students, 3)
   expect(inject(instructor, 'crashLeader').runIds).toEqual(runIdsOn(instructor))
   expect(inject(instructor, 'crashNode').runIds).toEqual([])
@@ -187,7 +187,7 @@ it('replaces a removed recorder, places a latecomer in its group, and restarts o
   expect(peersOf(latecomer.room)).toEqual(['instructor', 's5', 's6'])
 
   const { run } = students[0].synchronizer
-  await settled(instructor.synchronizer.restartGroup(1))
+  await settled(runsOf(instructor).restartGroup(1))
   await eventually(() => expect(latecomer.session.summary!.nodes.map(({ name }) => name)).toEqual(['s5', 's6', 'late']))
   expect(students[0].synchronizer.run).toBe(run)
 })
@@ -220,7 +220,7 @@ it('does not report a crashed node as running while a new recorder replays the p
 
 it('keeps the groups when a recorder leaves and the instructor reloads', async () => {
   const { instructor, students } = await openGroups(6, 'ping', 3)
-  await settled(instructor.synchronizer.project(1))
+  await settled(runsOf(instructor).project(1))
   const runIds = runIdsOn(instructor)
   await settled(students[0].joined.leave())
   await eventually(() => expect(students[1].session.summary!.nodes[0]).toMatchObject({ isReachable: false }))

@@ -23,6 +23,7 @@ import {
   measureTraffic,
   openClass,
   raft,
+  runsOf,
   useClassPages,
   wait,
 } from './class-pages.ts'
@@ -75,7 +76,7 @@ it('makes peers of the hosts only, and shows everyone the summary of a single re
   })
   expect(students[1].synchronizer.run!.ownNode).toMatchObject({ id: 'n2', status: 'paused' })
 
-  await advanceTimeUntilSettled(instructor.synchronizer.endRun())
+  await advanceTimeUntilSettled(runsOf(instructor).endRun())
   await wait(2000)
   expect(students.map(({ room, synchronizer }) => [peersOf(room), synchronizer.run])).toEqual(
     students.map(() => [['instructor'], null]),
@@ -92,6 +93,13 @@ it('shows the past while the instructor has paused the recording', async () => {
   instructor.lab.playback.play()
   await wait(1500)
   expect(leadersIn(students[3])).toHaveLength(1)
+})
+
+it('stops watching a lab once it has been detached', async () => {
+  const { instructor } = await openClass(1)
+  const removeController = vi.spyOn(instructor.lab, 'removeController')
+  instructor.synchronizer.attach(null)
+  expect(removeController).toHaveBeenCalledOnce()
 })
 
 it('swaps hosts and audience when the next run has other hosts', async () => {
@@ -171,7 +179,7 @@ it('rejoins the run from a reopened tab whose saved lesson is out of date', asyn
 it('counts down to the first question, and then tells the instructor who is asked and who was wrong', async () => {
   const { instructor, students, startRun } = await openClass(1)
   const [{ room, synchronizer }] = students
-  instructor.synchronizer.playsNextRun = true
+  runsOf(instructor).playsNextRun = true
   await startRun(1)
   const run = instructor.synchronizer.run!
   const progress = () => instructor.session.progressOf(room.self)
@@ -193,7 +201,7 @@ it('counts down to the first question, and then tells the instructor who is aske
   await wait(2000)
   expect(progress()).toMatchObject({ isWaiting: false, answerCount: 1, wrongCount: 1 })
 
-  instructor.synchronizer.playsNextRun = false
+  runsOf(instructor).playsNextRun = false
   await startRun(1)
   expect(progress()).toBeNull()
   expect(captions.ofIdleLiveRun(instructor.lab.session!, englishLabTexts(raft.lab))).toContain('Sell a seat')
@@ -203,7 +211,7 @@ it('names the node that the class is waiting for, and hands it back to the proto
   const { instructor, students, startRun } = await openClass(1)
   const [{ room, synchronizer }] = students
   const awaited = () => awaitedNodesOf(instructor.synchronizer.run!, instructor.session)
-  instructor.synchronizer.playsNextRun = true
+  runsOf(instructor).playsNextRun = true
   await startRun(1)
   await wait(30_000)
   expect(awaited()).toEqual(['n1'])
