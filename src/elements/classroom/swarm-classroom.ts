@@ -22,7 +22,7 @@ import {
 } from '../../services/classroom/saved-class.ts'
 import { remember, remembered } from '../../services/classroom/tab-storage.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
-import { type JoinSteps, Membership, type MembershipState } from '../../services/page/membership.ts'
+import { Joiner, type JoinState, type JoinSteps } from '../../services/page/joiner.ts'
 import { isReturnVisit, onPageLinkChange, pageLinkFields, shareLinkPrefix } from '../../services/page/page-link.ts'
 import { rename } from '../../services/page/person.ts'
 import { loadText, saveText } from '../../services/page/web-storage.ts'
@@ -134,7 +134,7 @@ export class SwarmClassroom extends LitElement {
   declare private edited: LessonPlan | null
   declare private errorText: ((t: Translator) => string) | null
   readonly #language = new LocalizeController(this, 'labs/shared') // It has the labs' titles.
-  readonly #membership = new Membership<JoinedClass>(state => this.#stateChanged(state))
+  readonly #joiner = new Joiner<JoinedClass>(state => this.#stateChanged(state))
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
   readonly #library = new LessonLibrary(this)
   /** The lesson file that the user has opened. */
@@ -154,7 +154,7 @@ export class SwarmClassroom extends LitElement {
   }
 
   private get joined(): JoinedClass | null {
-    return this.#membership.value
+    return this.#joiner.value
   }
 
   override connectedCallback(): void {
@@ -172,7 +172,7 @@ export class SwarmClassroom extends LitElement {
     if (this.code !== '' || linked === null) return
     if (shortIdOf(linked) === this.joined?.classCode) return remember('followed class', pageLinkFields().get('owner'))
     this.#storeRecords()
-    this.#membership.leave()
+    this.#joiner.leave()
     this.#enter(false)
   }
 
@@ -186,7 +186,7 @@ export class SwarmClassroom extends LitElement {
     }
   }
 
-  #stateChanged(state: MembershipState<JoinedClass>): void {
+  #stateChanged(state: JoinState<JoinedClass>): void {
     if (state.type === 'failed') this.#showJoinError(state.error)
     if (state.type === 'joining') {
       this.errorText = null
@@ -210,13 +210,13 @@ export class SwarmClassroom extends LitElement {
     this.#connection.abort()
     removeEventListener('pagehide', this.#storeRecords)
     this.#storeRecords()
-    this.#membership.leave()
+    this.#joiner.leave()
   }
 
   readonly #storeRecords = (): void => this.joined?.save()
 
   #resume(): void {
-    void this.#membership.resume(hasSavedClass, async (attempt, arrive) => {
+    void this.#joiner.resume(hasSavedClass, async (attempt, arrive) => {
       const recoveryCode = await restoreSavedClass()
       attempt.signal.throwIfAborted()
       if (recoveryCode !== null) await this.#stepsToLead(recoveryCode)(attempt, arrive)
@@ -225,11 +225,11 @@ export class SwarmClassroom extends LitElement {
 
   #start(plan: LessonPlan | null, isRehearsal: boolean): Promise<void> {
     this.#isFeaturedOffered = false
-    return this.#membership.join(this.#stepsToLead(ownerKey().recoveryCode, { plan, isRehearsal }), 'start')
+    return this.#joiner.join(this.#stepsToLead(ownerKey().recoveryCode, { plan, isRehearsal }), 'start')
   }
 
   #join(keyHash: string, recoveryCode: string | null): void {
-    void this.#membership.join(this.#stepsToJoin(keyHash, recoveryCode), recoveryCode === null ? 'join' : 'resume')
+    void this.#joiner.join(this.#stepsToJoin(keyHash, recoveryCode), recoveryCode === null ? 'join' : 'resume')
   }
 
   #stepsToLead(recoveryCode: string, start?: NewClass): JoinSteps<JoinedClass> {
@@ -326,7 +326,7 @@ export class SwarmClassroom extends LitElement {
     if (this.joined?.recoveryCode) void forgetClass(this.joined.recoveryCode)
     remember('class code', null)
     remember('prediction', null)
-    this.#membership.leave()
+    this.#joiner.leave()
   }
 
   get #lessonUrls(): readonly string[] {
@@ -363,7 +363,7 @@ export class SwarmClassroom extends LitElement {
   #renderView(): unknown {
     const { t } = this.#language
     const { joined, edited } = this
-    const { state } = this.#membership
+    const { state } = this.#joiner
     if (isProjectorWindow()) return html`<swarm-class-projector .t=${t}></swarm-class-projector>`
     if (joined !== null)
       return keyed(
@@ -388,7 +388,7 @@ export class SwarmClassroom extends LitElement {
       edit: plan => (this.edited = plan),
       openFile: () => void this.#openFile(),
       join: classCode => this.#join(classCode, null),
-      recover: recoveryCode => void this.#membership.join(this.#stepsToLead(recoveryCode), 'resume'),
+      recover: recoveryCode => void this.#joiner.join(this.#stepsToLead(recoveryCode), 'resume'),
       showError: text => (this.errorText = text),
     })
   }

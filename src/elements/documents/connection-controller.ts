@@ -8,7 +8,7 @@ import type { Translator } from '../../locales/translator.ts'
 import type { DocumentStatus, DocumentWarning } from '../../services/documents/public-types.ts'
 import type { WritePermit } from '../../services/documents/write-permission.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
-import { Membership, type MembershipState } from '../../services/page/membership.ts'
+import { Joiner, type JoinState } from '../../services/page/joiner.ts'
 import { authorIn, onProfileChange } from '../../services/page/person.ts'
 import { hasUnsentEdits, trackUnsentEdits } from '../../services/page/unsent-edits.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
@@ -64,7 +64,7 @@ export class DocumentConnectionController implements ReactiveController {
   readonly notice: ConnectionNotice
   readonly #host: DocumentConnectionHost
   readonly #visibility: VisibilityController
-  readonly #membership = new Membership<DocumentHandle>(state => this.#stateChanged(state))
+  readonly #joiner = new Joiner<DocumentHandle>(state => this.#stateChanged(state))
   #reference: DocumentReference | null = null
   #addressKey = ''
   #permitKey = ''
@@ -87,7 +87,7 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   get handle(): DocumentHandle | null {
-    return this.#membership.value
+    return this.#joiner.value
   }
 
   /** The status to show, while the document is open. */
@@ -114,20 +114,20 @@ export class DocumentConnectionController implements ReactiveController {
 
   /** The current error in the user's language; empty if there is none. */
   get warning(): string {
-    const { state } = this.#membership
+    const { state } = this.#joiner
     if (state.type === 'failed') return this.#openingErrorText(state.error)
     const warning = this.handle?.shownWarning()
     return warning ? warningText(warning, this.#host.language.t) : ''
   }
 
   hostDisconnected(): void {
-    this.#membership.leave()
+    this.#joiner.leave()
   }
 
   hostUpdate(): void {
     const { room, password, relays, meet, document, owner, storageKey } = this.#host
     const addressKey = JSON.stringify([room, password, relays, meet, document, owner, storageKey])
-    if (addressKey !== this.#addressKey && this.#membership.state.type !== 'outside') this.#membership.leave()
+    if (addressKey !== this.#addressKey && this.#joiner.state.type !== 'outside') this.#joiner.leave()
     this.#addressKey = addressKey
     if (this.#host.name !== this.#publishedName && this.handle !== null) this.#publishProfile(this.handle)
     this.#publishedName = this.#host.name
@@ -138,10 +138,10 @@ export class DocumentConnectionController implements ReactiveController {
 
   hostUpdated(): void {
     const permitKey = JSON.stringify(this.#host.permit)
-    if (permitKey !== this.#permitKey && this.#membership.state.type !== 'outside') this.#changePermit()
+    if (permitKey !== this.#permitKey && this.#joiner.state.type !== 'outside') this.#changePermit()
     this.#permitKey = permitKey
     const isWanted = this.#visibility.isVisible || (this.#host.loading === 'eager' && this.#host.isConnected)
-    if (this.#membership.state.type === 'outside' && isWanted) void this.#open()
+    if (this.#joiner.state.type === 'outside' && isWanted) void this.#open()
   }
 
   /** Announces a text once to screen readers. */
@@ -152,16 +152,16 @@ export class DocumentConnectionController implements ReactiveController {
 
   /** Changes the permit in place, which preserves the room, the undo history and unsaved edits. */
   #changePermit(): void {
-    if (this.#reference === null) return this.#membership.leave()
+    if (this.#reference === null) return this.#joiner.leave()
     try {
       this.#reference.setPermit(this.#host.permit ?? null)
     } catch {
-      this.#membership.leave() // the next attempt to open reports the invalid permit
+      this.#joiner.leave() // the next attempt to open reports the invalid permit
     }
   }
 
   #open(): Promise<void> {
-    return this.#membership.join(async (attempt, arrive) => {
+    return this.#joiner.join(async (attempt, arrive) => {
       const reference = await attempt.hold(this.#acquireReference(), ({ release }) => release())
       attempt.signal.throwIfAborted()
       this.#reference = reference
@@ -171,7 +171,7 @@ export class DocumentConnectionController implements ReactiveController {
     })
   }
 
-  #stateChanged(state: MembershipState<DocumentHandle>): void {
+  #stateChanged(state: JoinState<DocumentHandle>): void {
     this.#host.requestUpdate()
     if (state.type === 'joined') return
     this.#reference = null

@@ -2,7 +2,7 @@
 
 import type { Translator } from '../../locales/translator.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
-import type { JoinAttempt } from '../../services/page/membership.ts'
+import type { JoinAttempt } from '../../services/page/joiner.ts'
 import { PageRoom, type PageRoomSettings } from '../../services/page/page-room.ts'
 import { profileIn, showNameIn } from '../../services/page/person.ts'
 import { animalsIn } from '../shared/animal-names.ts'

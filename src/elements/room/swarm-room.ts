@@ -9,7 +9,7 @@ import type { RoomPeer } from '../../network/room/room.ts'
 import { Chat, type ChatMessage, chatMessageLengthMax } from '../../services/chat.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import { connectionStatusOf } from '../../services/page/connection-status.ts'
-import { Membership, type MembershipState } from '../../services/page/membership.ts'
+import { Joiner, type JoinState } from '../../services/page/joiner.ts'
 import { onPageLinkChange, pageLinkFor } from '../../services/page/page-link.ts'
 import { pageRoomOf } from '../../services/page/page-room.ts'
 import { profileIn, rename } from '../../services/page/person.ts'
@@ -95,7 +95,7 @@ export class SwarmRoom extends LitElement {
   declare private announcement: string
   readonly #language = new LocalizeController(this)
   readonly #invitation = new InvitationController(this)
-  readonly #membership = new Membership<Joined>(state => this.#stateChanged(state))
+  readonly #joiner = new Joiner<Joined>(state => this.#stateChanged(state))
   #chat: Chat | null = null
   #link: RoomAddress | null = null
   #connection = new AbortController()
@@ -147,7 +147,7 @@ export class SwarmRoom extends LitElement {
     const ignoresLink = room !== this.#link?.room
     this.room = room
     this.password = password
-    void this.#membership.join(async (attempt, arrive) => {
+    void this.#joiner.join(async (attempt, arrive) => {
       const { relays, meet } = this
       const joined = await joinRoomOfElement(attempt, { purpose: 'room', room, password, relays, meet, ignoresLink })
       if (isRenamed) {
@@ -163,7 +163,7 @@ export class SwarmRoom extends LitElement {
     })
   }
 
-  #stateChanged(state: MembershipState<Joined>): void {
+  #stateChanged(state: JoinState<Joined>): void {
     this.linkError = null
     this.requestUpdate()
     if (state.type !== 'failed') return
@@ -218,8 +218,8 @@ export class SwarmRoom extends LitElement {
   }
 
   #leave(): void {
-    const joined = this.#membership.value
-    this.#membership.leave()
+    const joined = this.#joiner.value
+    this.#joiner.leave()
     if (joined !== null) dispatchRoomEvent(this, 'swarm-left', { name: joined.roomName })
     this.peers = []
     this.chatMessages = []
@@ -242,7 +242,7 @@ export class SwarmRoom extends LitElement {
 
   /** Leaves if the page changes the room or the password, since the user has not agreed to join the new room. */
   protected override willUpdate(): void {
-    const joined = this.#membership.value
+    const joined = this.#joiner.value
     if (joined !== null && (joined.roomName !== this.room || joined.password !== this.password)) this.#leave()
   }
 
@@ -252,7 +252,7 @@ export class SwarmRoom extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const joined = this.#membership.value
+    const joined = this.#joiner.value
     return html`<section class="card" part="card">
       ${joined === null ? this.#renderJoinForm() : this.#renderRoom(joined)}
       <p class="unseen" aria-live="polite">${this.announcement}</p>
@@ -261,7 +261,7 @@ export class SwarmRoom extends LitElement {
 
   #renderJoinForm(): TemplateResult {
     const { t } = this
-    const { state } = this.#membership
+    const { state } = this.#joiner
     const error = this.linkError ?? (state.type === 'failed' ? state.error : null)
     const isJoining = state.type === 'joining'
     const link = this.#link

@@ -1,6 +1,6 @@
 // Shares a room or a document among all the elements on a page that use it, and closes it when the last one releases it.
 
-import { JoinAttempt } from './membership.ts'
+import { JoinAttempt } from './joiner.ts'
 
 export interface CountedReference<T> {
   readonly value: T

@@ -13,8 +13,8 @@ import type { ActionReport } from '../../../services/live-lab/action-feed.ts'
 import { type LiveActionOptions, performLiveAction } from '../../../services/live-lab/live-action.ts'
 import type { LiveLabSession } from '../../../services/live-lab/live-lab-session.ts'
 import { liveNodesMax, TooManyNodesError } from '../../../services/live-lab/too-many-nodes-error.ts'
+import { type JoinAttempt, Joiner, type JoinState } from '../../../services/page/joiner.ts'
 import { KnownNames, nameLengthMax } from '../../../services/page/known-names.ts'
-import { type JoinAttempt, Membership, type MembershipState } from '../../../services/page/membership.ts'
 import { onPageLinkChange, pageLinkFields } from '../../../services/page/page-link.ts'
 import type { PageRoom } from '../../../services/page/page-room.ts'
 import { claimTabName, nameOfTabIn, onProfileChange, rename, showNameIn } from '../../../services/page/person.ts'
@@ -107,7 +107,7 @@ export class SwarmLiveCluster extends LitElement {
   declare private isConfirmingRestart: boolean
   readonly #language = new LocalizeController(this)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.#joined?.live.room)
-  readonly #membership = new Membership<Joined>(state => this.#stateChanged(state))
+  readonly #joiner = new Joiner<Joined>(state => this.#stateChanged(state))
   /** Stays open while this page is in its room or waiting to enter it. */
   #pageRoom: PageRoom | null = null
   /** Null if the user asked for the restart with this element's own button. */
@@ -130,11 +130,11 @@ export class SwarmLiveCluster extends LitElement {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
-    this.#membership.leave()
+    this.#joiner.leave()
   }
 
   get #joined(): Joined | null {
-    return this.#membership.value
+    return this.#joiner.value
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -243,7 +243,7 @@ export class SwarmLiveCluster extends LitElement {
 
   #join(): Promise<void> {
     this.error = null
-    return this.#membership.join(async (attempt, arrive) => {
+    return this.#joiner.join(async (attempt, arrive) => {
       const pageRoom = await this.#openRoom(attempt)
       await attempt.askUser(pageRoom)
       const joined = await this.#open(attempt, pageRoom)
@@ -252,7 +252,7 @@ export class SwarmLiveCluster extends LitElement {
     })
   }
 
-  #stateChanged(state: MembershipState<Joined>): void {
+  #stateChanged(state: JoinState<Joined>): void {
     if (state.type === 'failed') this.#showFailure('join', state.error)
     this.#cancelRestart()
     this.requestUpdate()
@@ -365,7 +365,7 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   #renderJoining(t: Translator): TemplateResult {
-    const { state } = this.#membership
+    const { state } = this.#joiner
     if (state.type === 'consent') return renderPublicServerConsent(state.pageRoom, t)
     if (state.type === 'failed')
       return html`<p><button type="button" @click=${() => void this.#join()}>${t('Try again')}</button></p>`

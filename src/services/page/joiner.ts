@@ -3,6 +3,7 @@
 
 import { toError } from '../../engine/core/to-error.ts'
 import { CleanupStack } from '../../network/base/async/cleanup-stack.ts'
+import { raceWithSignal } from '../../network/base/async/deadline.ts'
 import type { RoomWithServices } from '../join-room.ts'
 import type { PageRoom } from './page-room.ts'
 
@@ -12,7 +13,7 @@ type JoinIntent = 'start' | 'join' | 'resume'
 /** `password` and `consent` wait for the user before anything is contacted. */
 type Question = { readonly type: 'password' } | { readonly type: 'consent'; readonly pageRoom: PageRoom }
 
-export type MembershipState<T> =
+export type JoinState<T> =
   | { readonly type: 'outside' }
   | { readonly type: 'joining'; readonly intent: JoinIntent }
   | Question
@@ -23,16 +24,16 @@ export type MembershipState<T> =
 export type JoinSteps<T> = (attempt: JoinAttempt, arrive: (value: T) => void) => Promise<void>
 
 /** Runs one attempt at a time. An attempt that has ended can no longer change the state. */
-export class Membership<T> {
-  readonly #onChange: (state: MembershipState<T>) => void
-  #state: MembershipState<T> = { type: 'outside' }
+export class Joiner<T> {
+  readonly #onChange: (state: JoinState<T>) => void
+  #state: JoinState<T> = { type: 'outside' }
   #attempt = new JoinAttempt()
 
-  constructor(onChange: (state: MembershipState<T>) => void) {
+  constructor(onChange: (state: JoinState<T>) => void) {
     this.#onChange = onChange
   }
 
-  get state(): MembershipState<T> {
+  get state(): JoinState<T> {
     return this.#state
   }
 
@@ -58,7 +59,7 @@ export class Membership<T> {
 
   async #run(steps: JoinSteps<T>, intent: JoinIntent, isSaved: (() => Promise<boolean>) | null): Promise<void> {
     const joining = { type: 'joining', intent } as const
-    const advance = (state: MembershipState<T>) => {
+    const advance = (state: JoinState<T>) => {
       attempt.signal.throwIfAborted()
       this.#state = state
       this.#onChange(state)
@@ -78,7 +79,7 @@ export class Membership<T> {
   }
 
   /** The state changes first, because cleaning up can dispatch events whose listeners read it, or even join again. */
-  #restart(state: MembershipState<T>, ask?: (question: Question | null) => void): JoinAttempt {
+  #restart(state: JoinState<T>, ask?: (question: Question | null) => void): JoinAttempt {
     const previous = this.#attempt
     const attempt = new JoinAttempt(previous.released, ask)
     this.#attempt = attempt
@@ -144,11 +145,12 @@ export class JoinAttempt {
    */
   async askUser(pageRoom: PageRoom): Promise<void> {
     while (pageRoom.needsPassword || pageRoom.needsConsent) {
-      await new Promise((resolve, reject) => {
-        pageRoom.subscribe(() => resolve(null))
-        this.signal.addEventListener('abort', () => reject(this.signal.reason))
+      let unsubscribe = () => {}
+      const changed = new Promise<void>(resolve => {
+        unsubscribe = pageRoom.subscribe(resolve)
         this.#ask(pageRoom.needsPassword ? { type: 'password' } : { type: 'consent', pageRoom })
       })
+      await raceWithSignal(this.signal, changed).finally(unsubscribe)
     }
     this.#ask(null)
   }

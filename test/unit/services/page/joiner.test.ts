@@ -2,7 +2,7 @@
 
 import { EventEmitter } from 'node:events'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type JoinSteps, Membership } from '../../../../src/services/page/membership.ts'
+import { Joiner, type JoinSteps } from '../../../../src/services/page/joiner.ts'
 import { forgetPageLink } from '../../../../src/services/page/page-link.ts'
 import { PageRoom, type PageRoomSettings } from '../../../../src/services/page/page-room.ts'
 import { ReferenceCountedMap } from '../../../../src/services/page/reference-counted.ts'
@@ -48,9 +48,9 @@ function visit(fragment: string): void {
 
 function element() {
   const states: string[] = []
-  const membership = new Membership<string>(state => states.push(state.type))
-  onTestFinished(() => membership.leave())
-  return { membership, states }
+  const joiner = new Joiner<string>(state => states.push(state.type))
+  onTestFinished(() => joiner.leave())
+  return { joiner, states }
 }
 
 function steps(more: Partial<PageRoomSettings> = {}, session: Promise<string> | string = 'session'): JoinSteps<string> {
@@ -62,7 +62,7 @@ function steps(more: Partial<PageRoomSettings> = {}, session: Promise<string> | 
   }
 }
 
-function askedRoom({ state }: Membership<string>): PageRoom {
+function askedRoom({ state }: Joiner<string>): PageRoom {
   if (state.type !== 'consent') throw new Error(`The state is ${state.type}.`)
   return state.pageRoom
 }
@@ -78,20 +78,20 @@ beforeEach(() => {
 
 describe('leaving', () => {
   it('closes the session before the room', async () => {
-    const { membership } = element()
-    await membership.join(steps())
-    expect(membership.value).toBe('session')
-    membership.leave()
-    expect(membership.state).toEqual({ type: 'outside' })
+    const { joiner } = element()
+    await joiner.join(steps())
+    expect(joiner.value).toBe('session')
+    joiner.leave()
+    expect(joiner.state).toEqual({ type: 'outside' })
     await settle()
     expect(log).toEqual(['closed session', 'left'])
     expect(PageRoom.prototype.close).toHaveBeenCalledOnce()
   })
 
   it('closes a page room that was still opening, and contacts nobody', async () => {
-    const { membership, states } = element()
-    const joining = membership.join(steps())
-    membership.leave()
+    const { joiner, states } = element()
+    const joining = joiner.join(steps())
+    joiner.leave()
     await joining
     expect(states).toEqual(['joining', 'outside'])
     expect(PageRoom.prototype.close).toHaveBeenCalledOnce()
@@ -103,10 +103,10 @@ describe('leaving', () => {
     { question: 'consent', link: '#room=seminar&meet=anywhere' },
   ])('stops waiting for the $question', async ({ question, link }) => {
     visit(link)
-    const { membership, states } = element()
-    const joining = membership.join(steps())
+    const { joiner, states } = element()
+    const joining = joiner.join(steps())
     await settle()
-    membership.leave()
+    joiner.leave()
     await joining
     expect(states).toEqual(['joining', question, 'outside'])
     expect(PageRoom.prototype.close).toHaveBeenCalledOnce()
@@ -116,16 +116,16 @@ describe('leaving', () => {
   it('leaves the room however closely it races with the completed join', async () => {
     const interrupted = new Set<string>()
     for (let microtasks = 0; microtasks < 30; microtasks++) {
-      const { membership, states } = element()
+      const { joiner, states } = element()
       const room = fakeRoom()
       const network = gate<typeof room>()
       joinRoom.mockReturnValueOnce(network.opened)
-      const joining = membership.join(steps())
+      const joining = joiner.join(steps())
       await settle()
       network.open(room)
       for (let count = 0; count < microtasks; count++) await null
-      interrupted.add(membership.state.type)
-      membership.leave()
+      interrupted.add(joiner.state.type)
+      joiner.leave()
       await joining
       await settle()
       expect(room.signal.aborted, `after ${microtasks} microtasks`).toBe(true)
@@ -135,150 +135,150 @@ describe('leaving', () => {
   })
 
   it('does not wait for a session that is still opening, and closes it when it arrives', async () => {
-    const { membership } = element()
+    const { joiner } = element()
     const session = gate<string>()
-    const joining = membership.join(steps({}, session.opened))
+    const joining = joiner.join(steps({}, session.opened))
     await settle()
-    membership.leave()
+    joiner.leave()
     await settle()
     expect(log).toEqual(['left'])
     session.open('late')
     await joining
     expect(log).toEqual(['left', 'closed late'])
-    expect(membership.state).toEqual({ type: 'outside' })
+    expect(joiner.state).toEqual({ type: 'outside' })
   })
 })
 
 describe('joining again', () => {
   it.each(['joining', 'joined'])('waits until a room has been left that was %s', async type => {
-    const { membership } = element()
+    const { joiner } = element()
     const leaving = gate()
     const network = gate()
     joinRoom.mockReturnValueOnce(network.opened.then(() => fakeRoom(leaving.opened)))
     if (type === 'joined') network.open()
-    void membership.join(steps({}, 'first'))
+    void joiner.join(steps({}, 'first'))
     await settle()
-    expect(membership.state.type).toBe(type)
-    membership.leave()
-    const joining = membership.join(steps({}, 'second'))
+    expect(joiner.state.type).toBe(type)
+    joiner.leave()
+    const joining = joiner.join(steps({}, 'second'))
     network.open()
     await settle()
     expect(joinRoom).toHaveBeenCalledOnce()
     leaving.open()
     await joining
-    expect(membership.value).toBe('second')
+    expect(joiner.value).toBe('second')
   })
 
   it('ignores the failure of the earlier attempt', async () => {
-    const { membership, states } = element()
+    const { joiner, states } = element()
     const failure = gate()
-    const first = membership.join(() => failure.opened.then(() => Promise.reject(new Error('Too late.'))))
-    await membership.join(steps())
+    const first = joiner.join(() => failure.opened.then(() => Promise.reject(new Error('Too late.'))))
+    await joiner.join(steps())
     failure.open()
     await first
-    expect(membership.value).toBe('session')
+    expect(joiner.value).toBe('session')
     expect(states).not.toContain('failed')
   })
 
   it('lets a listener that runs while leaving join again', async () => {
-    const { membership, states } = element()
-    await membership.join(async (attempt, arrive) => {
-      attempt.signal.addEventListener('abort', () => void membership.join(steps()))
+    const { joiner, states } = element()
+    await joiner.join(async (attempt, arrive) => {
+      attempt.signal.addEventListener('abort', () => void joiner.join(steps()))
       arrive('first')
     })
-    membership.leave()
+    joiner.leave()
     await settle()
-    expect(membership.value).toBe('session')
+    expect(joiner.value).toBe('session')
     expect(states).not.toContain('outside')
   })
 })
 
 describe('consent', () => {
   it('contacts nobody until the user allows public servers', async () => {
-    const { membership, states } = element()
-    const joining = membership.join(steps({ publicServers: 'ask' }))
+    const { joiner, states } = element()
+    const joining = joiner.join(steps({ publicServers: 'ask' }))
     await settle()
     expect(joinRoom).not.toHaveBeenCalled()
-    askedRoom(membership).allowPublicServers()
+    askedRoom(joiner).allowPublicServers()
     await joining
     expect(states).toEqual(['joining', 'consent', 'joining', 'joined'])
     expect(joinRoom.mock.calls).toMatchObject([[{ meet: 'anywhere' }]])
   })
 
   it('joins without any server if the user keeps the room private instead', async () => {
-    const { membership } = element()
-    const joining = membership.join(steps({ publicServers: 'ask' }))
+    const { joiner } = element()
+    const joining = joiner.join(steps({ publicServers: 'ask' }))
     await settle()
-    askedRoom(membership).makePrivate()
+    askedRoom(joiner).makePrivate()
     await joining
-    expect(membership.value).toBe('session')
+    expect(joiner.value).toBe('session')
     expect(joinRoom.mock.calls).toMatchObject([[{ relays: [] }]])
     expect(joinRoom.mock.lastCall?.[0]).not.toHaveProperty('meet')
   })
 
   it('joins once the password has been entered', async () => {
     visit('#room=seminar&protected=1')
-    const { membership } = element()
-    void membership.join(steps())
+    const { joiner } = element()
+    void joiner.join(steps())
     await settle()
-    expect(membership.state).toEqual({ type: 'password' })
-    await membership.join(steps({ password: 'secret' }))
+    expect(joiner.state).toEqual({ type: 'password' })
+    await joiner.join(steps({ password: 'secret' }))
     expect(joinRoom.mock.calls).toMatchObject([[{ password: 'secret' }]])
   })
 })
 
 describe('failure', () => {
   it('reports the error, and joins on the next try', async () => {
-    const { membership } = element()
+    const { joiner } = element()
     const error = new Error('Offline.')
     joinRoom.mockRejectedValueOnce(error)
-    await membership.join(steps())
-    expect(membership.state).toEqual({ type: 'failed', error })
+    await joiner.join(steps())
+    expect(joiner.state).toEqual({ type: 'failed', error })
     expect(PageRoom.prototype.close).toHaveBeenCalledOnce()
-    await membership.join(steps())
-    expect(membership.value).toBe('session')
+    await joiner.join(steps())
+    expect(joiner.value).toBe('session')
   })
 
   it('leaves the room if a later step fails, and forgets the error on leaving', async () => {
-    const { membership } = element()
-    await membership.join(async attempt => {
+    const { joiner } = element()
+    await joiner.join(async attempt => {
       await attempt.enter(await attempt.open(PageRoom.open(settings)))
       throw new Error('No such lab.')
     })
     await settle()
-    expect(membership.state.type).toBe('failed')
+    expect(joiner.state.type).toBe('failed')
     expect(log).toEqual(['left'])
-    membership.leave()
-    expect(membership.state).toEqual({ type: 'outside' })
+    joiner.leave()
+    expect(joiner.state).toEqual({ type: 'outside' })
   })
 })
 
 describe('resuming', () => {
   it('rejoins after a reload without asking for consent again', async () => {
     const before = element()
-    const joining = before.membership.join(steps({ publicServers: 'ask' }))
+    const joining = before.joiner.join(steps({ publicServers: 'ask' }))
     await settle()
-    askedRoom(before.membership).allowPublicServers()
+    askedRoom(before.joiner).allowPublicServers()
     await joining
-    const { membership, states } = element()
-    const resuming = membership.resume(async () => true, steps({ publicServers: 'ask' }))
+    const { joiner, states } = element()
+    const resuming = joiner.resume(async () => true, steps({ publicServers: 'ask' }))
     await null
-    expect(membership.state).toEqual({ type: 'joining', intent: 'resume' })
+    expect(joiner.state).toEqual({ type: 'joining', intent: 'resume' })
     await resuming
-    expect(membership.value).toBe('session')
+    expect(joiner.value).toBe('session')
     expect(states).not.toContain('consent')
     expect(joinRoom.mock.lastCall).toMatchObject([{ meet: 'anywhere' }])
   })
 
   it('stays outside if nothing is saved', async () => {
-    const { membership, states } = element()
-    await membership.resume(async () => false, steps())
+    const { joiner, states } = element()
+    await joiner.resume(async () => false, steps())
     expect(states).toEqual(['outside'])
   })
 
   it('returns outside if the steps find nothing to join', async () => {
-    const { membership, states } = element()
-    await membership.resume(
+    const { joiner, states } = element()
+    await joiner.resume(
       async () => true,
       async () => {},
     )
@@ -286,13 +286,13 @@ describe('resuming', () => {
   })
 
   it('yields to what the user joins while it is still looking', async () => {
-    const { membership } = element()
+    const { joiner } = element()
     const isSaved = gate<boolean>()
-    const resuming = membership.resume(() => isSaved.opened, steps({}, 'saved'))
-    await membership.join(steps({}, 'chosen'))
+    const resuming = joiner.resume(() => isSaved.opened, steps({}, 'saved'))
+    await joiner.join(steps({}, 'chosen'))
     isSaved.open(true)
     await resuming
-    expect(membership.value).toBe('chosen')
+    expect(joiner.value).toBe('chosen')
     expect(joinRoom).toHaveBeenCalledOnce()
   })
 })
