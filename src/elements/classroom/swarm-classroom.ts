@@ -5,12 +5,11 @@ import { keyed } from 'lit/directives/keyed.js'
 import { msg } from '../../engine/core/text.ts'
 import { labTitleOf } from '../../lab/catalog.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { Room } from '../../network/room/room.ts'
 import { ownerKey, parseOwnerId, shortIdOf } from '../../network/room/roster/owner-key.ts'
-import { type ClassRecords, emptyRecords, loadRecords } from '../../services/classroom/class-records.ts'
+import { emptyRecords, loadRecords } from '../../services/classroom/class-records.ts'
 import { classRoomName } from '../../services/classroom/class-session.ts'
 import type { InstructorControls } from '../../services/classroom/instructor-controls.ts'
-import { JoinedClass } from '../../services/classroom/joined-class.ts'
+import { type ClassPorts, JoinedClass, type JoinedClassOptions } from '../../services/classroom/joined-class.ts'
 import { type LessonPlan, parseLessonPlan, stepSourceOf } from '../../services/classroom/lesson-plan.ts'
 import { isProjectorWindow } from '../../services/classroom/projector-link.ts'
 import {
@@ -248,7 +247,6 @@ export class SwarmClassroom extends LitElement {
     remember('class code', keyHash)
     return async (attempt, arrive) => {
       const records = recoveryCode === null ? emptyRecords() : loadRecords(tabStorage, classCode)
-      if (start?.plan) records.planSource = start.plan.source
       await this.#language.loaded
       const { relays, meet } = this
       const owner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
@@ -266,54 +264,30 @@ export class SwarmClassroom extends LitElement {
       const [room] = await Promise.all([joining, labs, ...views.map(loadElement)])
       if (recoveryCode !== null) await keepClaim(recoveryCode, room.signal)
       attempt.signal.throwIfAborted()
-      const opened = this.#openClass(room, keyHash, recoveryCode, records, isRehearsal)
+      const opened = this.#openClass({ room, keyHash, recoveryCode, records, isRehearsal, start })
       const joined = await attempt.hold(opened, () => opened.leave())
       if (recoveryCode !== null) await joined.loadLabs()
       arrive(joined)
       this.#rehearsal = isRehearsal ? this.#rehearse(joined) : null
-      attempt.signal.addEventListener(
-        'abort',
-        joined.subscribe(() => this.#leaveIfEnded(joined)),
-      )
-      joined.changed() // The class may have ended while the labs were loading.
-      // A recovered class keeps its admission mode and its step, so only a new one is opened.
-      if (start !== undefined) {
-        const { session } = joined
-        session.setAdmission('open')
-        session.change({ step: { ...session.lesson.step, lesson: start.plan?.title ?? '' } })
-      }
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     }
   }
 
-  #openClass(
-    room: Room,
-    keyHash: string,
-    recoveryCode: string | null,
-    records: ClassRecords,
-    isRehearsal: boolean,
-  ): JoinedClass {
-    // A rehearsal survives a reload, but must not greet the visitor in their next tab.
-    const onSave = isRehearsal ? () => {} : saveClass
+  #openClass(options: Omit<JoinedClassOptions, keyof ClassPorts | 'storage' | 'onSave'>): JoinedClass {
     const joined = new JoinedClass({
       ...classPortsIn(() => this.#language.t),
       findPlan: title => this.#library.find(this.#lessonUrls, title),
-      room,
-      keyHash,
-      recoveryCode,
-      records,
-      isRehearsal,
+      ...options,
       storage: tabStorage,
-      onSave,
+      // A rehearsal survives a reload, but must not greet the visitor in their next tab.
+      onSave: options.isRehearsal ? () => {} : saveClass,
+      onEnd: () => {
+        this.#hasClassEnded = true
+        this.#leaveAndForget(options.recoveryCode)
+      },
     })
-    connectionStatusOf(room).addEventListener('change', joined.changed)
+    connectionStatusOf(options.room).addEventListener('change', joined.changed)
     return joined
-  }
-
-  #leaveIfEnded(joined: JoinedClass): void {
-    if (!joined.session.lesson.hasEnded) return
-    this.#hasClassEnded = true
-    this.#leaveAndForget()
   }
 
   async #rehearse(instructor: JoinedClass): Promise<JoinedClass> {
@@ -322,8 +296,8 @@ export class SwarmClassroom extends LitElement {
   }
 
   /** Leaves permanently, unlike a reload, which rejoins the class. */
-  readonly #leaveAndForget = (): void => {
-    if (this.joined?.recoveryCode) void forgetClass(this.joined.recoveryCode)
+  #leaveAndForget(recoveryCode: string | null): void {
+    if (recoveryCode !== null) void forgetClass(recoveryCode)
     remember('class code', null)
     remember('prediction', null)
     this.#joiner.leave()
@@ -430,13 +404,13 @@ export class SwarmClassroom extends LitElement {
       rename(joined.room, name)
       joined.changed()
     }
-    return html`<swarm-class-student exportparts="button" .joined=${joined} .t=${this.#language.t} .setName=${setName} .leave=${this.#leaveAndForget}></swarm-class-student>`
+    return html`<swarm-class-student exportparts="button" .joined=${joined} .t=${this.#language.t} .setName=${setName} .leave=${() => this.#leaveAndForget(joined.recoveryCode)}></swarm-class-student>`
   }
 
   #renderConsole(joined: JoinedClass, controls: InstructorControls): TemplateResult {
     const offered = this.#isFeaturedOffered ? this.#featured?.plan : null
     return html`<swarm-class-console exportparts="button, lobby, qr, seats" .joined=${joined} .controls=${controls} .t=${this.#language.t} .rehearsal=${this.#rehearsal}
-      .offeredPlan=${offered ?? null} .leave=${this.#leaveAndForget}></swarm-class-console>`
+      .offeredPlan=${offered ?? null} .leave=${() => this.#leaveAndForget(joined.recoveryCode)}></swarm-class-console>`
   }
 }
 

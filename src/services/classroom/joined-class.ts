@@ -51,6 +51,8 @@ export interface JoinedClassOptions extends ClassPorts {
   readonly recoveryCode: string | null
   /** Empty unless the instructor is resuming the class. */
   readonly records: ClassRecords
+  /** Opens a new class. A resumed class has none, because it keeps its admission mode and its step. */
+  readonly start?: { readonly plan: LessonPlan | null } | undefined
   /** The students run on the instructor's page, and no server is contacted. */
   readonly isRehearsal?: boolean
   /** A simulated student shares a page with a person, and must not claim that person's code. */
@@ -58,6 +60,8 @@ export interface JoinedClassOptions extends ClassPorts {
   readonly storage: ClassStorage
   /** The instructor's records have been written to `storage`. */
   readonly onSave: (recoveryCode: string) => void
+  /** The instructor has ended the class, which this page then leaves by itself. */
+  readonly onEnd?: () => void
 }
 
 export class JoinedClass {
@@ -78,6 +82,7 @@ export class JoinedClass {
   readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #leaveTasks: (() => Promise<void> | void)[] = []
   #loadingLabs: Promise<LabSynchronizer> | null = null
+  #leaving: Promise<void> | null = null
   #labs: LabSynchronizer | null = null
   #controls: InstructorControls | null = null
   #wasAdmitted: boolean
@@ -85,7 +90,7 @@ export class JoinedClass {
   #isUpdateScheduled = false
 
   constructor(options: JoinedClassOptions) {
-    const { room, storage } = options
+    const { room, storage, start } = options
     this.#options = options
     this.classCode = shortIdOf(options.keyHash)
     this.keyHash = options.keyHash
@@ -108,6 +113,7 @@ export class JoinedClass {
     this.activity = this.session.isInstructor ? null : new StudentActivity(room, this.session, this.changed)
     this.#sameBrowserPeers = new SameBrowserPeers(this.changed).add(room.self)
     room.onLeave(() => this.#sameBrowserPeers.close())
+    if (start !== undefined) this.#start(start.plan)
     this.#isOpen = true
     this.changed()
     this.save()
@@ -147,6 +153,9 @@ export class JoinedClass {
       if (!this.#isOpen) return
       this.#update()
       this.#events.emit('change', undefined)
+      if (!this.session.lesson.hasEnded) return
+      this.#options.onEnd?.()
+      this.leave().catch(console.warn)
     })
   }
 
@@ -175,7 +184,20 @@ export class JoinedClass {
     else void task()
   }
 
-  async leave(): Promise<void> {
+  /** A later call waits for the first, so that it cannot disconnect while the tasks are running. */
+  leave(): Promise<void> {
+    this.#leaving ??= this.#leave()
+    return this.#leaving
+  }
+
+  #start(plan: LessonPlan | null): void {
+    const { session, records } = this
+    records.planSource = plan?.source ?? ''
+    session.setAdmission('open')
+    session.change({ step: { ...session.lesson.step, lesson: plan?.title ?? '' } })
+  }
+
+  async #leave(): Promise<void> {
     this.#isOpen = false
     this.session.close()
     this.activity?.close()

@@ -80,7 +80,7 @@ export interface ClassPage {
 
 export const runsOf = (instructor: ClassPage): RunControls => instructor.joined.controls!.runs
 
-async function openPage(room: Room, owner: OwnerKey | undefined, storedLesson: Lesson): Promise<ClassPage> {
+async function openPage(room: Room, owner: OwnerKey | undefined, storedLesson: Lesson | null): Promise<ClassPage> {
   const loader = { loadLab: requireLab }
   const joined = new JoinedClass({
     ...classPortsIn(() => english),
@@ -88,7 +88,8 @@ async function openPage(room: Room, owner: OwnerKey | undefined, storedLesson: L
     room,
     keyHash: key.id,
     recoveryCode: owner?.recoveryCode ?? null,
-    records: { ...emptyRecords(), storedLesson },
+    records: { ...emptyRecords(), storedLesson: storedLesson ?? emptyLesson },
+    start: storedLesson === null ? { plan: null } : undefined,
     storage: { get: () => null, set() {} },
     onSave() {},
   })
@@ -136,7 +137,12 @@ export async function leavePages(): Promise<void> {
   await leaveRooms()
 }
 
-export async function join(name: string, owner?: OwnerKey, storedLesson = emptyLesson): Promise<ClassPage> {
+/** A null `storedLesson` starts a new class. */
+export async function join(
+  name: string,
+  owner?: OwnerKey,
+  storedLesson: Lesson | null = emptyLesson,
+): Promise<ClassPage> {
   const adapter = place.network.adapter(peerId(name))
   const inner = dialedLinks?.wrap(adapter) ?? adapter
   const send: NetworkAdapter['send'] = (to, bytes) => {
@@ -151,8 +157,7 @@ export async function openClass(studentCount: number, protocol = 'raft', { isLar
   place = new OwnedRoom()
   traffic = new Map()
   dialedLinks = isLarge ? new DialedLinks() : null
-  const instructor = await join('instructor', key)
-  instructor.session.setAdmission('open')
+  const instructor = await join('instructor', key, null)
   const showLab = async () => {
     const session = await openFromAttributes(protocol, {})
     await instructor.lab.openSession(Promise.resolve({ session, attributes: {} }))

@@ -1,10 +1,11 @@
-// A page takes part in a class without any element: it keeps names apart, and saves the instructor's records.
+// A page takes part in a class without any element: it opens and ends the class, keeps names apart, and saves records.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { classPortsIn } from '../../../../src/elements/classroom/class-ports.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import { emptyRecords } from '../../../../src/services/classroom/class-records.ts'
 import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
+import { parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/room/roster/owned-rooms.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
@@ -19,6 +20,7 @@ afterEach(leaveRooms)
 async function join(id: string, name = id) {
   const isInstructor = id === 'instructor'
   const stored = new Map<string, string>()
+  const onEnd = vi.fn()
   const joined = new JoinedClass({
     ...classPortsIn(() => english),
     room: await place.join(id, isInstructor ? key : key.id, { name }),
@@ -27,12 +29,32 @@ async function join(id: string, name = id) {
     records: emptyRecords(),
     storage: { get: key => stored.get(key) ?? null, set: (key, value) => stored.set(key, value) },
     words: () => ({ removedStudent: 'Removed', reserved: ['Instructor'], nameStems: ['Elk'] }),
+    start: isInstructor ? { plan: parseLessonPlan('# Clocks\n\n## Welcome') } : undefined,
     onSave() {},
+    onEnd,
   })
   if (isInstructor) await joined.loadLabs()
   await vi.advanceTimersByTimeAsync(2000)
-  return { joined, stored }
+  return { joined, stored, onEnd }
 }
+
+test('opens a new class with its lesson, and lets students into the audience', async () => {
+  const { joined: instructor } = await join('instructor')
+  const { session } = (await join('ann')).joined
+  expect(instructor.controls!.player.plan?.title).toBe('Clocks')
+  expect([session.roster.standing, session.lesson.step.lesson]).toEqual(['audience', 'Clocks'])
+})
+
+test('leaves on every page once the instructor has ended the class', async () => {
+  const instructor = await join('instructor')
+  const student = await join('ann')
+  instructor.joined.session.change({ hasEnded: true })
+  await vi.advanceTimersByTimeAsync(2000)
+  for (const { joined, onEnd } of [instructor, student]) {
+    expect(onEnd).toHaveBeenCalledOnce()
+    expect(joined.room.signal.aborted).toBe(true)
+  }
+})
 
 test('replaces the name of a student who has chosen a classmate’s name', async () => {
   const { joined: instructor } = await join('instructor')

@@ -9,7 +9,7 @@ import * as ownerKeys from '../../../../src/network/room/roster/owner-key.ts'
 import type { ActivityDirector } from '../../../../src/services/classroom/activity-director.ts'
 import { type ClassStorage, loadRecords } from '../../../../src/services/classroom/class-records.ts'
 import type { InstructorControls } from '../../../../src/services/classroom/instructor-controls.ts'
-import { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
+import { JoinedClass, type JoinedClassOptions } from '../../../../src/services/classroom/joined-class.ts'
 import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { type LessonPlan, parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
 import type { LessonPlayer } from '../../../../src/services/classroom/lesson-player.ts'
@@ -97,9 +97,7 @@ export class PlayingClass {
   static async open(studentCount: number, source: string): Promise<PlayingClass> {
     const opened = new PlayingClass()
     classes.push(opened)
-    await opened.#openConsole()
-    opened.instructor.session.setAdmission('open')
-    await opened.player.start(parseLessonPlan(source))
+    await opened.#openConsole({ plan: parseLessonPlan(source) })
     for (let number = 1; number <= studentCount; number++) await opened.join(`s${number}`)
     await until(() => opened.instructor.session.students.length === studentCount)
     await until(() => !opened.instructor.session.isProvisional)
@@ -167,7 +165,7 @@ export class PlayingClass {
     await until(() => this.students.every(isReady), msMax)
   }
 
-  async #openPage(name: string): Promise<JoinedClass> {
+  async #openPage(name: string, start?: JoinedClassOptions['start']): Promise<JoinedClass> {
     const isInstructor = name === 'instructor'
     const stored = new Map<string, string>()
     const storage = this.#storages.get(name) ?? { get: key => stored.get(key) ?? null, set: stored.set.bind(stored) }
@@ -182,13 +180,14 @@ export class PlayingClass {
       keyHash: key.id,
       recoveryCode: isInstructor ? key.recoveryCode : null,
       records: loadRecords(storage, ownerKeys.shortIdOf(key.id)),
+      start,
       storage,
       onSave() {},
     })
   }
 
-  async #openConsole(): Promise<void> {
-    this.instructor = await this.#openPage('instructor')
+  async #openConsole(start?: JoinedClassOptions['start']): Promise<void> {
+    this.instructor = await this.#openPage('instructor', start)
     await this.instructor.loadLabs()
     const controls = this.instructor.controls!
     let reported: Error | null = null
