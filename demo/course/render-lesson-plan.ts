@@ -2,7 +2,7 @@
 
 import { labTitleOf } from '../../src/lab/catalog.ts'
 import type { Translator } from '../../src/locales/translator.ts'
-import { activityTitles } from '../../src/services/classroom/class-activity.ts'
+import { activities } from '../../src/services/activities/catalog.ts'
 import {
   durationOf,
   type LabSubject,
@@ -54,7 +54,7 @@ function renderSubject(subject: NonNullable<PlanStep['subject']>, t: Translator)
     return `<a href="${escapeHtml(labLinkOf(subject, t))}">${escapeHtml(label)}</a>`
   }
   const title =
-    subject.type === 'devices' ? labTitleOf(subject.attributes.protocol) : activityTitles[subject.settings.kind]
+    subject.type === 'devices' ? labTitleOf(subject.attributes.protocol) : activities[subject.settings.kind].title
   return escapeHtml(t('On students’ devices: {title}', { title }))
 }
 

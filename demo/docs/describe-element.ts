@@ -1,21 +1,37 @@
-// Writes an element's API as Markdown, from its entry in the custom elements manifest.
+// Writes reference tables as Markdown: an element's API from its entry in the custom elements manifest, and the settings of
+// a lesson step from the activities' definitions.
 
-import type { ClassField, CustomElement } from 'custom-elements-manifest/schema.js'
+import type { ClassField, ClassMethod, CustomElement, Event } from 'custom-elements-manifest/schema.js'
+import { activities } from '../../src/services/activities/catalog.ts'
+import {
+  type ActivityDefinition,
+  defaultOf,
+  formatSetting,
+  type Setting,
+  settingsIn,
+} from '../../src/services/activities/definition.ts'
 
-type Element = Omit<CustomElement, 'members'> & { readonly members?: readonly ClassField[] }
+type Element = Omit<CustomElement, 'members'> & { readonly members?: readonly (ClassField | ClassMethod)[] }
 type Field = Pick<ClassField, 'name' | 'type' | 'default' | 'description'>
 
 export function describeElement(element: Element): string {
   const { attributes = [], members = [], events = [], slots = [], cssParts = [] } = element
   const hasAttribute = ({ name }: Field) => attributes.some(({ fieldName }) => fieldName === name)
-  const mirrored = members.filter(hasAttribute)
+  const fields = members.filter(member => member.kind === 'field')
+  const methods = members.filter(member => member.kind === 'method')
+  const mirrored = fields.filter(hasAttribute)
   const sections = {
     Attributes: [table(['Attribute', 'Type', 'Description'], attributes.map(fieldRow))],
     Properties: [
-      table(['Property', 'Type', 'Description'], members.filter(member => !hasAttribute(member)).map(fieldRow)),
+      table(['Property', 'Type', 'Description'], fields.filter(field => !hasAttribute(field)).map(fieldRow)),
       mirrored.length > 0 && `You can also set these attributes as properties: ${list(mirrored)}.`,
     ],
-    Events: [table(['Event', 'Description'], events.map(describedRow))],
+    Methods: [
+      table(['Method', 'Options', 'Description'], methods.map(methodRow)),
+      methods.length > 0 &&
+        'Each method waits until the peers have connected, and returns a promise. `peer` names the peer on this page that acts. By default, that is the first one that is online.',
+    ],
+    Events: [table(['Event', 'Description'], events.map(eventRow))],
     Slots: [table(['Slot', 'Description'], slots.map(describedRow))],
     'CSS parts': [
       cssParts.length > 0 && `Style these parts with \`${element.tagName}::part(name)\`: ${list(cssParts)}.`,
@@ -27,10 +43,43 @@ export function describeElement(element: Element): string {
     .join('\n\n')
 }
 
+export function describeLessonSettings(): string {
+  const rows = Object.values(activities).flatMap((definition: ActivityDefinition) =>
+    [
+      ...settingsIn(definition, 'class').map(([name, setting]) => [code(name), describeSetting(setting)]),
+      ...Object.entries(definition.classActions).map(([name, { description }]) => [code(`${name}: yes`), description]),
+    ].map(row => [code(definition.kind), ...row]),
+  )
+  return table(['Activity', 'Setting', 'Meaning'], rows)
+}
+
+function describeSetting(setting: Setting): string {
+  const { domain, name } = setting.schema
+  const initial = formatSetting(defaultOf(setting, 'class'))
+  const sentences = [
+    setting.description,
+    domain?.type === 'integer' && `From ${name}.`,
+    domain?.type === 'choice' && `One of ${domain.choices.join(', ')}.`,
+    initial !== '' && `Default: ${initial}.`,
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
+
 const code = (text: string): string => `\`${text}\``
 const list = (items: readonly Field[]): string => items.map(({ name }) => code(name)).join(', ')
 
 const describedRow = ({ name, description = '' }: Field) => [name ? code(name) : '(default)', description]
+
+const methodRow = ({ name, parameters = [], description = '' }: ClassMethod) => [
+  code(`${name}()`),
+  code(parameters[0]?.type?.text ?? ''),
+  description,
+]
+
+function eventRow({ name, type, description = '' }: Event): string[] {
+  const [, detail] = /^CustomEvent<(\{.*\})>$/.exec(type?.text ?? '') ?? []
+  return [code(name), detail === undefined ? description : `${description} The detail is ${code(detail)}.`]
+}
 
 function fieldRow({ name, type, default: initial, description = '' }: Field): string[] {
   const isUnset = initial === undefined || /^(''|null|undefined|false|\[\])$/.test(initial)

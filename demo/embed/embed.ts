@@ -7,10 +7,14 @@ import { isElementName } from '../../src/elements/element-loaders.ts'
 import { matchLanguage } from '../../src/locales/languages.ts'
 import { siteMetaName, siteOfPage } from '../../src/network/discovery/site.ts'
 import { linkFields } from '../../src/network/room/link.ts'
+import { activities } from '../../src/services/activities/catalog.ts'
 import { setLabFromUrl } from '../labs/lab-url-parameters.ts'
 
 /** A URL cannot set `relays` or `meet`, or its author could make the page contact any server. */
-const urlAttributes = ['theme', 'peers', 'autoplay', 'no-invite', 'question', 'options', 'document', 'compact', 'slide']
+const urlAttributes = ['theme', 'peers', 'no-invite', 'document', 'compact', 'slide']
+
+const activityOf = ({ localName }: Element) =>
+  Object.values(activities).find(({ kind }) => localName === `swarm-${kind}`)
 
 function elementFromUrl(): HTMLElement {
   const parameters = new URL(location.href).searchParams
@@ -19,7 +23,9 @@ function elementFromUrl(): HTMLElement {
   const root = document.documentElement
   root.lang = matchLanguage(parameters.get('lang') ?? navigator.language)
   root.dataset.theme = parameters.get('theme') ?? ''
-  for (const name of urlAttributes) if (parameters.has(name)) element.setAttribute(name, parameters.get(name)!)
+  const settings = Object.keys(activityOf(element)?.settings ?? {})
+  for (const name of [...urlAttributes, ...settings])
+    if (parameters.has(name)) element.setAttribute(name, parameters.get(name)!)
   if (kind === 'lab') setLabFromUrl(element)
   // The other elements follow the page's link by themselves.
   const room = linkFields(location.href).get('room')
@@ -29,7 +35,7 @@ function elementFromUrl(): HTMLElement {
 
 /** Each frame or file is an exercise of its own. As part of a shared swarm, all but the first would get a single peer. */
 function useOwnSwarm(element: Element): void {
-  if (!/^swarm-(gossip|dht|document|proof-of-\w+|vote)$/.test(element.localName)) return
+  if (activityOf(element) === undefined) return
   const content = `${siteOfPage()} ${element.localName} ${element.getAttribute('peers') ?? ''}`
   const isPreview = new URL(location.href).searchParams.has('preview')
   const site = { name: siteMetaName, content: isPreview ? `${content} preview` : content }

@@ -9,13 +9,15 @@ import { msg } from '../../src/engine/core/text.ts'
 import { loadTranslator } from '../../src/locales/load-translator.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { splitFragment, withLinkFields } from '../../src/network/room/link.ts'
-import type { ActivityKind } from '../../src/services/classroom/class-activity.ts'
+import type { ActivityKind } from '../../src/services/activities/catalog.ts'
+import type { EventsOf } from '../../src/services/activities/definition.ts'
+import type { voteActivity } from '../../src/services/activities/vote/definition.ts'
 import { onPageLinkChange } from '../../src/services/page/page-link.ts'
 import { language } from '../shared/page-language.ts'
 
 /**
- * The key is the widget's `kind`, and its tag is `swarm-KIND`. These repeat the classroom's `activityTitles`, so that the
- * tabs appear without waiting for the classroom's code or the elements' catalog.
+ * The key is the widget's `kind`, and its tag is `swarm-KIND`. These repeat the titles in the activities' definitions, so
+ * that the tabs appear without waiting for those or for the elements' catalog.
  */
 const titles: Readonly<Record<string, ReturnType<typeof msg>>> = {
   gossip: msg('Gossip'),
@@ -82,7 +84,8 @@ export async function showWidgetTabs(t: Translator): Promise<void> {
   }
 
   // The vote's panel, or this whole tab, may be hidden when another peer starts a vote.
-  container.addEventListener('swarm-ballot-request', ({ detail: { chair } }) => {
+  container.addEventListener('swarm-ballot-request', event => {
+    const { chair } = (event as CustomEvent<EventsOf<typeof voteActivity>['ballot-request']>).detail
     voteNotice = chair === null ? '' : t('{chair} started a vote', { chair })
     updateTitle()
     renderSwitch()

@@ -10,6 +10,7 @@ const moduleAt = (path: string): string => normalizePath(join(import.meta.dirnam
 const roots = {
   page: moduleAt('demo/home/front-page.ts'),
   activity: moduleAt('src/elements/activities/gossip/swarm-gossip.ts'),
+  model: moduleAt('src/services/activities/gossip/gossip-model.ts'),
   invite: moduleAt('src/elements/activities/frame/swarm-invite.ts'),
   swarm: moduleAt('src/services/page/swarm.ts'),
   network: moduleAt('src/services/join-room.ts'),
@@ -63,10 +64,9 @@ type Layer = (typeof layers)[number]
 function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>> {
   const importsOf = (id: string) => (barrels.includes(id) ? [] : graph.getModuleInfo(id)!.importedIds)
   const importedBy = (...ids: string[]) => reachableFrom(ids, importsOf)
-  const models = graph.getModuleInfo(roots.activity)!.dynamicallyImportedIds.filter(id => id.includes('/src/services/'))
   const firstPaint = importedBy(roots.page, roots.activity, roots.invite)
   const network = importedBy(roots.network)
-  const home = importedBy(...Object.values(roots), ...models)
+  const home = importedBy(...Object.values(roots))
   const elements = graph.getModuleInfo(elementLoaders)!.dynamicallyImportedIds
   const loadsRoom = (id: string) => roomClasses.some(room => importedBy(id).has(room))
   const beforeJoining = importedBy(roots.page, ...elements.filter(id => !loadsRoom(id)))
@@ -108,10 +108,10 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     lab: [anywhere(/src\/elements\/lab\/lab-chunk\.ts/)],
     'page-room': [
       atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm(-faults)?\.ts))/),
-      id => firstPaint.has(id) && id.includes('/src/services/'),
+      id => firstPaint.has(id) && /src\/services\/(?!activities\/)/.test(id),
     ],
     activity: [id => id === roots.activity || id === roots.invite],
-    swarm: [id => id === roots.swarm || models.includes(id)],
+    swarm: [id => id === roots.swarm || id === roots.model],
     // Each of these gets a file of its own, so that a lab does not have to load the classroom to share one.
     'used-by-student': [id => usedByStudent.has(id)],
     student: [id => student.includes(id)],

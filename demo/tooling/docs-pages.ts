@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { extname, join } from 'node:path'
 import { analyzeElements } from '../../src/tooling/manifest/custom-elements-manifest.ts'
-import { describeElement } from '../docs/describe-element.ts'
+import { describeElement, describeLessonSettings } from '../docs/describe-element.ts'
 import { docsFolder, renderDocsLayout, type SidebarSection, sidebarOf } from '../docs/render-layout.ts'
 import { renderMarkdown, titleOf } from '../docs/render-markdown.ts'
 import { renderRedirect } from '../shared/site-page.ts'
@@ -39,7 +39,8 @@ export const docs = generatePages(docsFolder, () => {
 
   async function render(slug: string, path: string): Promise<string> {
     const element = slug.startsWith('swarm-') ? elements().find(({ tagName }) => tagName === slug) : undefined
-    const article = renderMarkdown(`${includeFiles(sources.get(slug)!)}\n${element ? describeElement(element) : ''}`)
+    const source = includeFiles(sources.get(slug)!).replace('<!-- activity settings -->', describeLessonSettings)
+    const article = renderMarkdown(`${source}\n${element ? describeElement(element) : ''}`)
     return renderDocsLayout({
       path,
       article,

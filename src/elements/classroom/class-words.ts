@@ -1,7 +1,8 @@
 // The words of a class that depend on the page's language.
 
 import { english, type Translator } from '../../locales/translator.ts'
-import { type ActivityKind, type ActivitySettings, activityTitles } from '../../services/classroom/class-activity.ts'
+import { type ActivityKind, activities } from '../../services/activities/catalog.ts'
+import type { ActivitySettings } from '../../services/classroom/class-activity.ts'
 import type { ClassWords } from '../../services/classroom/student-names.ts'
 import { animalsIn } from '../shared/animal-names.ts'
 
@@ -11,12 +12,12 @@ export const classWordsIn = (t: Translator): ClassWords => ({
   nameStems: animalsIn(t),
 })
 
-export const activityTitleOf = (kind: ActivityKind, t: Translator): string => t(activityTitles[kind])
+export const activityTitleOf = (kind: ActivityKind, t: Translator): string => t(activities[kind].title)
 
 /** A vote needs a question, even if its step names none. */
 export function withDefaultTexts(settings: ActivitySettings, t: Translator): ActivitySettings {
-  if (settings.kind !== 'vote' || (settings.text !== '' && settings.choices.length > 0)) return settings
-  if (settings.text !== '') return { ...settings, choices: [t('Yes'), t('No')] }
-  if (settings.choices.length > 0) return { ...settings, text: settings.choices.join(' / ') }
-  return { ...settings, text: t('Tabs or spaces?'), choices: [t('Tabs', {}, 'indentation'), t('Spaces')] }
+  if (settings.kind !== 'vote' || (settings.question !== '' && settings.choices.length > 0)) return settings
+  if (settings.question !== '') return { ...settings, choices: [t('Yes'), t('No')] }
+  if (settings.choices.length > 0) return { ...settings, question: settings.choices.join(' / ') }
+  return { ...settings, question: t('Tabs or spaces?'), choices: [t('Tabs', {}, 'indentation'), t('Spaces')] }
 }

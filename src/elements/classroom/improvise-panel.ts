@@ -6,7 +6,9 @@ import { assignmentLabPrefix, classAssignments, labTitleOf, labTopics } from '..
 import { hasLabLoader } from '../../lab/registered-labs.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { randomId } from '../../network/base/identity/random-id.ts'
-import { activityKinds, defaultSettings } from '../../services/classroom/class-activity.ts'
+import { activityKinds } from '../../services/activities/catalog.ts'
+import { voteOptions } from '../../services/activities/vote/vote-options.ts'
+import { defaultClassSettings } from '../../services/classroom/class-activity.ts'
 import { groupSizeMax, groupSizeMin } from '../../services/classroom/groups.ts'
 import {
   currentQuestionOf,
@@ -18,7 +20,6 @@ import {
 } from '../../services/classroom/lesson.ts'
 import { type LabSubject, type PlanStep, stepSourceOf } from '../../services/classroom/lesson-plan.ts'
 import { type LessonPlayer, ownCodeSubjectOf } from '../../services/classroom/lesson-player.ts'
-import { voteOptions } from '../activities/vote/vote-options.ts'
 import { activityTitleOf } from './class-words.ts'
 
 /** A UTF-8 character takes up to four bytes. */
@@ -54,9 +55,9 @@ export function renderImprovisePanel(player: LessonPlayer, t: Translator, done: 
   const activities = activityKinds.map(kind => {
     const subject = {
       type: 'activity',
-      settings: { kind, ...defaultSettings },
+      settings: defaultClassSettings(kind),
       fault: null,
-      isRevealed: false,
+      actions: [],
       firstStep: 0,
     } as const
     return html`<button type="button" @click=${() => show(subject)}>${activityTitleOf(kind, t)}</button>`
@@ -111,7 +112,7 @@ export function stepSourceOfView(lesson: Lesson, t: Translator): string | null {
 function subjectOfView({ activity, shown, sides }: Lesson): PlanStep['subject'] {
   if (activity !== null) {
     const fault = sides.length > 0 ? 'partition' : activity.crashed.length > 0 ? 'crash' : null
-    return { type: 'activity', settings: activity.settings, fault, isRevealed: false, firstStep: 0 }
+    return { type: 'activity', settings: activity.settings, fault, actions: [], firstStep: 0 }
   }
   if (shown?.type !== 'live') return shown && labSubjectOf(protocolOf(shown), shown.link, shown.beside)
   if (shown.groups[0] === undefined) return ownCodeSubjectOf(shown.attributes.protocol)

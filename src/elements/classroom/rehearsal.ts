@@ -2,11 +2,11 @@
 
 import type { Translator } from '../../locales/translator.ts'
 import type { GossipModel } from '../../services/activities/gossip/gossip-model.ts'
+import { suggestedRumor } from '../../services/activities/gossip/rumors.ts'
 import { emptyRecords } from '../../services/classroom/class-records.ts'
 import { classRoomName } from '../../services/classroom/class-session.ts'
 import { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { simulateStudent } from '../../services/classroom/simulated-student.ts'
-import { suggestedRumor } from '../activities/gossip/card.ts'
 import { openPageRoom } from '../room/room-from-attributes.ts'
 import { classPortsIn } from './class-ports.ts'
 

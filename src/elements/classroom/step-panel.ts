@@ -3,14 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import { live } from 'lit/directives/live.js'
-import { fanoutMax, pacesMs } from '../../services/activities/gossip/report.ts'
+import { activities } from '../../services/activities/catalog.ts'
 import type { ActivityDirector } from '../../services/classroom/activity-director.ts'
-import {
-  type ActivitySettings,
-  type ClassActivity,
-  isVoting,
-  revelation,
-} from '../../services/classroom/class-activity.ts'
+import { type ClassActivity, classActionsOf, classSettingsOf } from '../../services/classroom/class-activity.ts'
 import { groupsOf, isSplit, membersOf } from '../../services/classroom/groups.ts'
 import {
   currentQuestionOf,
@@ -20,6 +15,7 @@ import {
 } from '../../services/classroom/lesson.ts'
 import type { LessonPlayer } from '../../services/classroom/lesson-player.ts'
 import { automaticNodesMax } from '../../services/live-lab/cluster-config.ts'
+import { renderSettingControl } from '../activities/frame/setting-control.ts'
 import { lostQuorumText } from '../lab/live-cluster/node-labels.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { type GroupCommandOptions, type GroupsViewOptions, renderCommands, renderSplitFields } from './groups-view.ts'
@@ -78,10 +74,9 @@ function renderActivity(activity: ClassActivity, options: StepPanelOptions): Tem
     session.change({ sides: sides.length > 0 ? [] : director.withFault(activity, 'partition').sides })
   const toggleCrash = () =>
     session.change({ activity: director.withFault(activity, crashed.length > 0 ? null : 'crash').activity })
-  const hasText = ['gossip', 'dht', 'document'].includes(settings.kind)
+  const hasText = activities[settings.kind].hasFreeText
   return html`<section class="activity"><h3>${t('This activity')}</h3>
-    ${settings.kind === 'gossip' ? [renderGossipSettings(settings, options), button(t('Pick a student to start'), () => director.pickStarter())] : nothing}
-    ${settings.kind === 'vote' ? renderVoteControls(activity, options) : nothing}
+    ${renderSettings(activity, options)} ${renderActions(activity, options)}
     ${button(sides.length > 0 ? t('Heal the partition') : t('Partition the room'), togglePartition)}
     ${button(crashed.length > 0 ? t('Restart crashed nodes') : t('Crash a third'), toggleCrash)}
     ${button(t('Clear and restart'), () => director.restart())}
@@ -90,27 +85,21 @@ function renderActivity(activity: ClassActivity, options: StepPanelOptions): Tem
   </section>`
 }
 
-/** The buttons stay in place, so that they keep the focus and a double click cannot reveal the traitors. */
-function renderVoteControls(activity: ClassActivity, { director, t }: StepPanelOptions): TemplateResult {
-  const isOpen = isVoting(activity)
-  return html`<button type="button" class=${isOpen ? 'primary' : ''} aria-disabled=${!isOpen} @click=${() => director.endVoting()}>${isOpen ? t('End voting now') : t('Voting has ended')}</button>
-    <button type="button" aria-disabled=${activity.isRevealed} @click=${() => director.change(revelation)}>${t('Reveal the traitors')}</button>`
+function renderSettings({ settings }: ClassActivity, { director, t }: StepPanelOptions): TemplateResult[] {
+  return classSettingsOf(settings.kind).flatMap(([name, setting]) => {
+    if (!setting.isLive || setting.label === undefined) return []
+    const change = (value: unknown) => director.change({ settings: { ...settings, [name]: value } })
+    return renderSettingControl({ t, setting, label: t(setting.label), value: Reflect.get(settings, name), change })
+  })
 }
 
-function renderGossipSettings(settings: ActivitySettings, { director, t }: StepPanelOptions): TemplateResult {
-  const [name, { fanout, paceMs }] = [t('Fanout'), settings]
-  const change = (changes: Partial<ActivitySettings>) => director.change({ settings: { ...settings, ...changes } })
-  const step = (sign: string, label: string, next: number) => {
-    const isAllowed = next >= 1 && next <= fanoutMax
-    return html`<button type="button" aria-label=${label} aria-disabled=${!isAllowed} @click=${() => isAllowed && change({ fanout: next })}>${sign}</button>`
-  }
-  const paceText = (ms: number) => (ms === 0 ? t('Full speed') : t('{seconds} s per hop', { seconds: ms / 1000 }))
-  return html`<div class="stepper"><span aria-hidden="true">${name}</span>
-      ${step('−', t('Decrease {setting}', { setting: name }), fanout - 1)}
-      <output class="number" aria-label=${name}>${fanout}</output>
-      ${step('+', t('Increase {setting}', { setting: name }), fanout + 1)}</div>
-    <label>${t('Pace')}<select @change=${({ target }: Event) => change({ paceMs: pacesMs[(target as HTMLSelectElement).selectedIndex]! })}>
-      ${pacesMs.map(ms => html`<option .selected=${live(ms === paceMs)}>${paceText(ms)}</option>`)}</select></label>`
+/** The buttons stay in place, so that they keep the focus and a double click cannot perform the next action. */
+function renderActions(activity: ClassActivity, { director, t }: StepPanelOptions): TemplateResult[] {
+  return classActionsOf(activity.settings.kind).map(([name, { label, doneLabel }]) => {
+    const isDone = director.effectOf(name, activity) === null
+    return html`<button type="button" class=${doneLabel && !isDone ? 'primary' : ''} aria-disabled=${isDone}
+      @click=${() => director.perform(name)}>${t((isDone && doneLabel) || label)}</button>`
+  })
 }
 
 const renderCodeHints = ({ t }: StepPanelOptions): TemplateResult =>

@@ -123,7 +123,7 @@ export class SwarmClassStudent extends LitElement {
 
   protected override updated(): void {
     const { labs, activity } = this.joined
-    this.#wakeLock.set(this.isConnected && (labs?.isHosting === true || activity?.model != null))
+    this.#wakeLock.set(this.isConnected && (labs?.isHosting === true || activity?.session != null))
   }
 
   protected override render(): TemplateResult {

@@ -2,8 +2,8 @@
 // report, from which an overview draws the whole swarm.
 
 import type { Schema } from '../../engine/core/schema.ts'
-import type { ActiveFaults, SubroomFault } from '../../network/app/subroom/active-faults.ts'
 import type { RoomLike } from '../../network/room/room-like.ts'
+import type { SwarmFaults } from '../page/swarm-faults.ts'
 
 export interface ActivityModel<Report> {
   /** Validates and bounds the reports of other peers. */
@@ -14,20 +14,13 @@ export interface ActivityModel<Report> {
   readonly instance?: string
 }
 
-export interface FaultControls {
-  readonly active: ActiveFaults
-  /** Returns false if this peer may not inject it. */
-  inject(fault: SubroomFault): boolean
-  subscribe(listener: () => void): () => void
-}
-
 export interface ModelOptions {
   /** A subroom: the page's swarm, or a group in a class. */
   readonly room: RoomLike
   /** Absent in a class, where the instructor injects the faults. */
-  readonly faults?: FaultControls
+  readonly faults?: Pick<SwarmFaults, 'active' | 'subscribe'> | undefined
   /** Every member of the room takes part, as in a class, so nobody has to announce that. */
-  readonly includesEveryone?: boolean
+  readonly includesEveryone?: boolean | undefined
   /** Closes the model. */
   readonly signal: AbortSignal
   /** Called whenever the report, or anything else that a card shows, may have changed. */

@@ -1,18 +1,21 @@
 // The instructor's side of an activity: starts it, disturbs it, keeps its students connected, and collects their reports.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
 import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import { randomElement, randomId, randomInteger } from '../../network/base/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { ReportExchange } from '../activities/report-exchange.ts'
-import { classModels } from './activity-models.ts'
+import { classSessions } from './activities/class-host.ts'
 import {
   type ActivitySettings,
+  type ClassActionName,
   type ClassActivity,
+  classActionsOf,
   formGroups,
   instanceOf,
   placeLatecomers,
-  reportIntervalMs,
+  reportingOf,
 } from './class-activity.ts'
 import type { ClassSession } from './class-session.ts'
 import type { LessonContent } from './lesson.ts'
@@ -50,15 +53,16 @@ export class ActivityDirector {
   create(settings: ActivitySettings): ClassActivity {
     const { students } = this.#options.session
     const groups = formGroups(settings, students)
+    const traitorCount = settings.kind === 'vote' ? settings.traitors : 0
     const traitorsOf = (members: readonly PeerId[]) =>
-      shuffled(members).slice(0, Math.max(0, Math.min(settings.traitorCount, members.length - 1)))
+      shuffled(members).slice(0, Math.max(0, Math.min(traitorCount, members.length - 1)))
     return {
       runId: randomId(),
       settings,
       groups,
       crashed: [],
       starter: (settings.kind === 'gossip' && randomElement(students)) || null,
-      traitors: settings.kind === 'vote' ? groups.flatMap(traitorsOf) : [],
+      traitors: groups.flatMap(traitorsOf),
       isRevealed: false,
       projected: 0,
       hasVotingEnded: false,
@@ -76,15 +80,20 @@ export class ActivityDirector {
     if (session.lesson.activity) session.change({ activity: { ...session.lesson.activity, ...change } })
   }
 
-  endVoting(): void {
-    this.change({ hasVotingEnded: true })
+  /** Does nothing if the action is already in effect. */
+  perform(action: ClassActionName): void {
+    const { activity } = this.#options.session.lesson
+    const change = activity && this.effectOf(action, activity)
+    if (change !== null) this.change(change)
   }
 
-  /** Gives the turn to another student, if there is one. */
-  pickStarter(): void {
-    const { activity } = this.#options.session.lesson
-    const candidates = this.#running.filter(student => student !== activity?.starter)
-    if (candidates.length > 0) this.change({ starter: randomElement(candidates)! })
+  /** What one of the activity's class actions would change. Null if it would change nothing. */
+  effectOf(action: ClassActionName, activity: ClassActivity): Partial<ClassActivity> | null {
+    const [, declared] = classActionsOf(activity.settings.kind).find(([name]) => name === action) ?? []
+    const change = declared?.effect(activity, other =>
+      randomElement(this.#running.filter(student => student !== other)),
+    )
+    return change === undefined || deepEqual({ ...activity, ...change }, activity) ? null : change
   }
 
   /** The sides and the crashed students that a step's fault calls for. Every group is affected alike. */
@@ -132,9 +141,9 @@ export class ActivityDirector {
   async #watch(): Promise<void> {
     const { room, session, onChange } = this.#options
     const { instance, closed, reports } = this.#watched
-    const reportSchema = await classModels[session.lesson.activity!.settings.kind].reportSchema()
+    const reportSchema = await (await classSessions[session.lesson.activity!.settings.kind]()).loadReportSchema()
     if (closed.signal.aborted) return
-    const options = { name: `class ${instance}`, signal: closed.signal, intervalMs: reportIntervalMs }
+    const options = { ...reportingOf(instance), signal: closed.signal }
     const onReport = (student: PeerId, report: unknown) => {
       reports.set(student, report)
       onChange()
@@ -156,7 +165,7 @@ export class ActivityDirector {
   #maintain(activity: ClassActivity): void {
     const groups = placeLatecomers(activity, this.#options.session.students)
     if (groups !== null) this.change({ groups })
-    if (activity.settings.kind === 'gossip' && !this.#running.includes(activity.starter!)) this.pickStarter()
+    if (activity.settings.kind === 'gossip' && !this.#running.includes(activity.starter!)) this.perform('pick-starter')
   }
 }
 

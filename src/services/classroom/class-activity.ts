@@ -1,55 +1,68 @@
 // An activity as the instructor publishes it: its settings, its groups, and what the instructor has done to them.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { bool, enumOf, type Infer, intBetween, list, nullable, peer, record, textOf } from '../../engine/core/schema.ts'
-import { msg, type Text } from '../../engine/core/text.ts'
+import {
+  bool,
+  type Infer,
+  intBetween,
+  list,
+  nullable,
+  peer,
+  record,
+  type Schema,
+  textOf,
+  variantOf,
+} from '../../engine/core/schema.ts'
 import { listedMax } from '../../network/room/roster/roster-state.ts'
-import { fanoutMax, pacesMs } from '../activities/gossip/report.ts'
-import { committeeMax, optionBytesMax } from '../voting/limits.ts'
+import { type ActivityKind, activities, activityKinds } from '../activities/catalog.ts'
+import { type ActivityDefinition, defaultOf, settingsIn } from '../activities/definition.ts'
 
-export const activityKinds = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'] as const
-export type ActivityKind = (typeof activityKinds)[number]
-
-export const activityTitles: Readonly<Record<ActivityKind, Text>> = {
-  gossip: msg('Gossip'),
-  dht: msg('DHT lookup'),
-  document: msg('Shared document'),
-  'proof-of-work': msg('Proof of work'),
-  'proof-of-stake': msg('Proof of stake'),
-  vote: msg('Byzantine vote'),
+type ClassSettingsOf<Settings extends ActivityDefinition['settings']> = {
+  readonly [Name in keyof Settings as Settings[Name]['only'] extends 'page' ? never : Name]: Infer<
+    Settings[Name]['schema']
+  >
 }
 
-export const activityTextBytesMax = 200
-export const traitorsMax = 3
+/** An activity's kind, and the settings that its definition declares for classes. */
+export type ActivitySettings<Kind extends ActivityKind = ActivityKind> = {
+  [One in Kind]: { readonly kind: One } & ClassSettingsOf<(typeof activities)[One]['settings']>
+}[Kind]
 
-const activitySettings = record({
-  kind: enumOf(...activityKinds),
-  /** Gossip only. These two can change without a restart. */
-  fanout: intBetween(1, fanoutMax),
-  paceMs: intBetween(0, Math.max(...pacesMs)),
-  /** For the document and the vote. */
-  groupSize: intBetween(2, committeeMax),
-  /** The text that a document starts with, or the question of a vote. */
-  text: textOf(activityTextBytesMax),
-  /** A traitor signs one ballot for each of the two. */
-  choices: list(textOf(optionBytesMax), 2),
-  traitorCount: intBetween(0, traitorsMax),
-})
-export type ActivitySettings = Infer<typeof activitySettings>
+export type ClassActionName = { [Kind in ActivityKind]: keyof (typeof activities)[Kind]['classActions'] }[ActivityKind]
 
-export const defaultSettings = {
-  fanout: 3,
-  paceMs: 2000,
-  groupSize: 4,
-  text: '',
-  choices: [],
-  traitorCount: 1,
-} as const
+export const classSettingsOf = (kind: ActivityKind) => settingsIn(activities[kind], 'class')
+
+export const classActionsOf = (kind: ActivityKind) =>
+  Object.entries(activities[kind].classActions) as [ClassActionName, ActivityDefinition['classActions'][string]][]
+
+export const defaultClassSettings = <Kind extends ActivityKind>(kind: Kind) =>
+  Object.fromEntries([
+    ['kind', kind],
+    ...classSettingsOf(kind).map(([name, setting]) => [name, defaultOf(setting, 'class')]),
+  ]) as ActivitySettings<Kind>
+
+const variants = variantOf(
+  Object.fromEntries(
+    activityKinds.map(kind => [
+      kind,
+      Object.fromEntries(classSettingsOf(kind).map(([name, { schema }]) => [name, schema])),
+    ]),
+  ),
+)
+const toVariant = ({ kind, ...settings }: ActivitySettings) => ({ type: kind, ...settings })
+const fromVariant = ({ type, ...settings }: Infer<typeof variants>) => ({ kind: type, ...settings }) as ActivitySettings
+
+const activitySettings: Schema<ActivitySettings> = {
+  name: variants.name,
+  check: (value, path) => fromVariant(variants.check(toVariant(Object(value)), path)),
+  write: (value, to) => variants.write(toVariant(value), to),
+  read: from => fromVariant(variants.read(from)),
+  sample: random => fromVariant(variants.sample(random)),
+}
 
 const students = list(peer, listedMax)
 
-/** Class records of version 2 hold only these. */
-export const firstActivityFields = {
+export const activityFields = {
   /** A restart changes it, and so discards everything that students have typed. */
   runId: textOf(16),
   settings: activitySettings,
@@ -63,16 +76,12 @@ export const firstActivityFields = {
   isRevealed: bool,
   /** The index of the group that the projector shows. */
   projected: intBetween(0, listedMax),
-}
-
-export const classActivity = record({
-  ...firstActivityFields,
   /** The groups count the ballots that they have. Revealing the traitors implies this. */
   hasVotingEnded: bool,
-})
-export type ClassActivity = Infer<typeof classActivity>
+}
 
-export const revelation = { isRevealed: true, hasVotingEnded: true } as const
+export const classActivity = record(activityFields)
+export type ClassActivity = Infer<typeof classActivity>
 
 export const isVoting = (activity: ClassActivity | null): boolean =>
   activity?.settings.kind === 'vote' && !activity.hasVotingEnded
@@ -81,20 +90,17 @@ export const isVoting = (activity: ClassActivity | null): boolean =>
 export const chainSizeMax = 36
 
 /** The most students in one group, or null if the activity is for the whole class. */
-function groupSizeMaxOf({ kind, groupSize }: ActivitySettings): number | null {
-  if (kind === 'gossip' || kind === 'dht') return null
-  return kind === 'document' || kind === 'vote' ? 2 * groupSize - 1 : chainSizeMax
+export function groupSizeMaxOf(settings: ActivitySettings): number | null {
+  if ('groups' in settings) return 2 * settings.groups - 1
+  return settings.kind === 'gossip' || settings.kind === 'dht' ? null : chainSizeMax
 }
 
-/** Groups differ by at most one student. None is smaller than `groupSize` unless the class is, so four tolerate a traitor. */
+/** Groups differ by at most one student. None is smaller than the `groups` setting unless the class is, so four tolerate a traitor. */
 export function formGroups(settings: ActivitySettings, present: readonly PeerId[]): PeerId[][] {
   const sizeMax = groupSizeMaxOf(settings)
   if (sizeMax === null) return []
   const { length } = present
-  const count = Math.max(
-    1,
-    sizeMax === chainSizeMax ? Math.ceil(length / sizeMax) : Math.floor(length / settings.groupSize),
-  )
+  const count = Math.max(1, 'groups' in settings ? Math.floor(length / settings.groups) : Math.ceil(length / sizeMax))
   const startOf = (index: number) => Math.ceil((index * length) / count)
   return Array.from({ length: count }, (_, index) => present.slice(startOf(index), startOf(index + 1)))
 }
@@ -121,8 +127,8 @@ export const groupIndexOf = ({ groups }: ClassActivity, student: PeerId): number
 /** Names one group's part of one run of an activity. */
 export const instanceOf = ({ runId }: ClassActivity, groupIndex: number): string => `${runId} ${groupIndex}`
 
-/** The instructor's page gets a report from every student that it projects, at most this often. */
-export const reportIntervalMs = 500
+/** The instructor's page gets a report from every student that it projects, at most twice a second. */
+export const reportingOf = (instance: string) => ({ name: `class ${instance}`, intervalMs: 500 })
 
 /** A student's key in the DHT. It does not contain their name, which the instructor may change. */
 export const dhtKeyOf = (student: PeerId): string => `key-${student.slice(-4)}`

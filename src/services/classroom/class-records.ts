@@ -2,12 +2,24 @@
 // The records are written to disk, so students are stored by peer ID and never by a name that they chose.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { bool, type Infer, list, nullable, peer, record, text, textOf, uint } from '../../engine/core/schema.ts'
+import {
+  bool,
+  enumOf,
+  type Fields,
+  type Infer,
+  list,
+  nullable,
+  peer,
+  record,
+  text,
+  textOf,
+  uint,
+} from '../../engine/core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../../network/base/encoding/base64url.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import { StorageError } from '../../storage/storage.ts'
 import { Attendance, seatsMax } from './attendance.ts'
-import { firstActivityFields } from './class-activity.ts'
+import { type ActivitySettings, activityFields } from './class-activity.ts'
 import { type Prediction, prediction } from './class-session.ts'
 import {
   contentOf,
@@ -50,8 +62,22 @@ const firstFields = {
 }
 const firstRecords = record(firstFields)
 const storedFields = { ...firstFields, lesson: lessonContent, planSource: textOf(planBytesMax) }
-const secondLesson = record({ ...lessonFields, activity: nullable(record(firstActivityFields)) })
-const secondRecords = record({ ...storedFields, lesson: secondLesson })
+/** Up to version 3, all activities shared one list of settings. */
+const sharedSettings = record({
+  kind: enumOf('gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'),
+  fanout: uint,
+  paceMs: uint,
+  groupSize: uint,
+  text,
+  choices: list(text),
+  traitorCount: uint,
+})
+const thirdActivityFields = { ...activityFields, settings: sharedSettings }
+const { hasVotingEnded: _, ...secondActivityFields } = thirdActivityFields
+const recordsWith = <const Activity extends Fields>(activity: Activity) =>
+  record({ ...storedFields, lesson: record({ ...lessonFields, activity: nullable(record(activity)) }) })
+const secondRecords = recordsWith(secondActivityFields)
+const thirdRecords = recordsWith(thirdActivityFields)
 const storedRecords = record(storedFields)
 type StoredRecords = Infer<typeof storedRecords>
 
@@ -63,13 +89,27 @@ const fromFirstVersion = (saved: Infer<typeof firstRecords>): StoredRecords => (
 
 function fromSecondVersion({ lesson, ...saved }: Infer<typeof secondRecords>): StoredRecords {
   const activity = lesson.activity && { ...lesson.activity, hasVotingEnded: lesson.activity.isRevealed }
+  return fromThirdVersion({ ...saved, lesson: { ...lesson, activity } })
+}
+
+function fromThirdVersion({ lesson, ...saved }: Infer<typeof thirdRecords>): StoredRecords {
+  const activity = lesson.activity && { ...lesson.activity, settings: ownSettingsOf(lesson.activity.settings) }
   return { ...saved, lesson: { ...lesson, activity } }
 }
 
+function ownSettingsOf(shared: Infer<typeof sharedSettings>): ActivitySettings {
+  const { kind, fanout, paceMs, groupSize: groups, text, choices, traitorCount: traitors } = shared
+  const pace = (['0', '1', '2'] as const).find(seconds => 1000 * Number(seconds) >= paceMs) ?? '4'
+  if (kind === 'gossip') return { kind, fanout, pace }
+  if (kind === 'document') return { kind, groups, text }
+  return kind === 'vote' ? { kind, groups, question: text, choices, traitors } : { kind }
+}
+
 /** @public */
-export const recordsFormat = new SavedFormat('class record', 3, storedRecords, {
+export const recordsFormat = new SavedFormat('class record', 4, storedRecords, {
   1: from => fromFirstVersion(firstRecords.read(from)),
   2: from => fromSecondVersion(secondRecords.read(from)),
+  3: from => fromThirdVersion(thirdRecords.read(from)),
 })
 
 export function storeRecords(storage: ClassStorage, classCode: string, records: ClassRecords, latest: Lesson): void {

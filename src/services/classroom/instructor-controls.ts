@@ -75,7 +75,7 @@ export class InstructorControls {
       if (lesson.activity === null) await this.runs.project(command.index)
       else this.director.change({ projected: command.index })
     } else if (command === 'restart') this.director.restart()
-    else if (command === 'endVoting') this.director.endVoting()
+    else if (command === 'endVoting') this.director.perform('end-voting')
     else if (command === 'toggleLobby') this.#isLobbyOpen = !this.#isLobbyOpen && !isInLobby(lesson)
     else if (this.#isLobbyOpen) this.#isLobbyOpen = false
     else await this.player[command]()

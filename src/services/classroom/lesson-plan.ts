@@ -2,16 +2,18 @@
 // format. The same plan is played in a class and printed in the course.
 
 import { utf8Length } from '../../engine/core/bytes.ts'
+import { bool, enumOf, intBetween, type Schema, textOf } from '../../engine/core/schema.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
 import { msg, type Text } from '../../engine/core/text.ts'
 import { assignmentLabPrefix, classAssignments } from '../../lab/catalog.ts'
-import { fanoutMax, pacesMs } from '../activities/gossip/report.ts'
-import { optionBytesMax as choiceBytesMax, committeeMax } from '../voting/limits.ts'
+import { type ActivityKind, activityKinds } from '../activities/catalog.ts'
+import { formatSetting, parseSetting, parseValue, SettingError } from '../activities/definition.ts'
 import {
   type ActivitySettings,
-  activityKinds,
-  activityTextBytesMax,
-  defaultSettings,
-  traitorsMax,
+  type ClassActionName,
+  classActionsOf,
+  classSettingsOf,
+  defaultClassSettings,
 } from './class-activity.ts'
 import { groupSizeMax, groupSizeMin } from './groups.ts'
 import {
@@ -87,7 +89,8 @@ export interface ActivitySubject extends Running {
   readonly type: 'activity'
   readonly settings: ActivitySettings
   readonly fault: 'partition' | 'crash' | null
-  readonly isRevealed: boolean
+  /** What the instructor does at the start of the step. */
+  readonly actions: readonly ClassActionName[]
 }
 
 export class LessonPlanError extends Error {
@@ -241,39 +244,26 @@ function devicesOf(protocol: string, fields: Fields, previous: DevicesSubject | 
   return { type: 'devices', ...setup, fault, firstStep: isKept ? previous.firstStep : index }
 }
 
+/** A step inherits the settings of the step before it, and keeps its run going unless it changes one that is not live. */
 function activityOf(
-  kind: ActivitySettings['kind'],
+  kind: ActivityKind,
   fields: Fields,
   previous: ActivitySubject | null,
   index: number,
 ): ActivitySubject {
-  const inherited = previous?.settings ?? { kind, ...defaultSettings }
-  const [isGossip, isDocument, isVote] = [kind === 'gossip', kind === 'document', kind === 'vote']
-  const setup = {
-    groupSize: (isDocument || isVote ? fields.number('groups', 2, committeeMax) : null) ?? inherited.groupSize,
-    text:
-      (isDocument || isVote ? fields.text(isVote ? 'question' : 'text', activityTextBytesMax) : null) ?? inherited.text,
-    choices: (isVote ? fields.pair('choices', choiceBytesMax) : null) ?? inherited.choices,
-    traitorCount: (isVote ? fields.number('traitors', 0, traitorsMax) : null) ?? inherited.traitorCount,
+  const settings: Record<string, unknown> = { ...(previous?.settings ?? defaultClassSettings(kind)) }
+  let firstStep = previous?.firstStep ?? index
+  for (const [name, setting] of classSettingsOf(kind)) {
+    const value = fields.parse(name, text => parseSetting(name, setting, text)) ?? settings[name]
+    if (!setting.isLive && !deepEqual(value, settings[name])) firstStep = index
+    settings[name] = value
   }
-  const pace = isGossip
-    ? fields.word(
-        'pace',
-        pacesMs.map(ms => `${ms / 1000}`),
-      )
-    : null
-  const isKept = previous !== null && JSON.stringify({ ...inherited, ...setup }) === JSON.stringify(inherited)
   return {
     type: 'activity',
-    settings: {
-      ...inherited,
-      ...setup,
-      fanout: (isGossip ? fields.number('fanout', 1, fanoutMax) : null) ?? inherited.fanout,
-      paceMs: pace === null ? inherited.paceMs : 1000 * Number(pace),
-    },
+    settings: settings as ActivitySettings,
     fault: fields.word('fault', ['partition', 'crash']),
-    isRevealed: isVote && fields.isYes('reveal') === true,
-    firstStep: isKept ? previous.firstStep : index,
+    actions: classActionsOf(kind).flatMap(([name]) => (fields.isYes(name) ? name : [])),
+    firstStep,
   }
 }
 
@@ -292,39 +282,35 @@ class Fields {
     }
   }
 
-  text(name: string, bytesMax: number): string | null {
-    const value = this.#unread.get(name) ?? null
+  parse<Value>(name: string, parse: (text: string) => Value): Value | null {
+    const text = this.#unread.get(name)
     this.#unread.delete(name)
-    if (value !== null && utf8Length(value) > bytesMax) this.#fail(msg('The value of “{name}” is too long.', { name }))
-    return value
+    try {
+      return text === undefined ? null : parse(text)
+    } catch (error) {
+      if (!(error instanceof SettingError)) throw error
+      return this.#fail(error.text)
+    }
+  }
+
+  text(name: string, bytesMax: number): string | null {
+    return this.#value(name, textOf(bytesMax))
   }
 
   word<const Word extends string>(name: string, words: readonly Word[]): Word | null {
-    const value = this.text(name, planBytesMax) as Word | null
-    if (value === null || words.includes(value)) return value
-    return this.#fail(msg('“{name}” must be one of these: {words}.', { name, words: words.join(', ') }))
+    return this.#value(name, enumOf(...words))
   }
 
   isYes(name: string): boolean | null {
-    const value = this.word(name, ['yes', 'no'])
-    return value === null ? null : value === 'yes'
+    return this.#value(name, bool)
   }
 
   number(name: string, min: number, max: number): number | null {
-    const value = this.text(name, planBytesMax)
-    if (value === null) return null
-    if (/^\d+$/.test(value) && Number(value) >= min && Number(value) <= max) return Number(value)
-    return this.#fail(msg('“{name}” must be a whole number from {min} to {max}.', { name, min, max }))
+    return this.#value(name, intBetween(min, max))
   }
 
-  pair(name: string, bytesMax: number): readonly string[] | null {
-    const values = this.text(name, planBytesMax)
-      ?.split(',')
-      .map(value => value.trim())
-    if (values === undefined) return null
-    const isValid = new Set(values).size === 2 && values.every(value => value && utf8Length(value) <= bytesMax)
-    if (isValid && values.length === 2) return values
-    return this.#fail(msg('“{name}” needs two short, different values with a comma between them.', { name }))
+  #value<Value>(name: string, schema: Schema<Value>): Value | null {
+    return this.parse(name, text => parseValue(name, schema, text))
   }
 
   expectNoOthers(): void {
@@ -378,14 +364,12 @@ function settingsOf(subject: NonNullable<PlanStep['subject']>): Record<string, s
       fault,
     }
   }
-  const { kind, fanout, paceMs, groupSize, text, choices, traitorCount } = subject.settings
+  const { kind, ...settings } = subject.settings
   return {
     activity: kind,
     restart: 'yes',
-    ...(kind === 'gossip' && { fanout, pace: paceMs / 1000 }),
-    ...(kind === 'document' && { groups: groupSize, text }),
-    ...(kind === 'vote' && { groups: groupSize, question: text, choices: choices.join(', '), traitors: traitorCount }),
+    ...Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, formatSetting(value)])),
     fault: subject.fault,
-    reveal: subject.isRevealed ? 'yes' : null,
+    ...Object.fromEntries(subject.actions.map(action => [action, 'yes'])),
   }
 }

@@ -5,7 +5,7 @@ import { deepEqual } from '../../engine/core/state-value.ts'
 import { sleep } from '../../network/base/async/sleep.ts'
 import { hashOf } from '../../network/room/records/store.ts'
 import type { ActivityDirector } from './activity-director.ts'
-import { type ActivitySettings, isVoting, revelation } from './class-activity.ts'
+import { type ActivitySettings, groupSizeMaxOf, isVoting } from './class-activity.ts'
 import type { ClassRecords } from './class-records.ts'
 import { countPredictions } from './class-report.ts'
 import type { ClassSession } from './class-session.ts'
@@ -107,7 +107,7 @@ export class LessonPlayer {
     const upcoming = this.#plan?.steps
       .slice(number - 1)
       .find(({ subject }) => subject && subject.type !== 'lab')?.subject
-    return number > 1 && upcoming?.type === 'activity' && ['gossip', 'dht'].includes(upcoming.settings.kind)
+    return number > 1 && upcoming?.type === 'activity' && groupSizeMaxOf(upcoming.settings) === null
   }
 
   /** Begins another plan at its first step. */
@@ -145,7 +145,7 @@ export class LessonPlayer {
       if (move.type === 'answer') this.#revealAnswer()
       if (move.type === 'closeQuestion') this.#options.session.change({ questions: this.#withQuestionOf(this.step) })
       if (move.type === 'startClusters') this.#leaveLobby()
-      if (move.type === 'endVoting') this.#options.director.endVoting()
+      if (move.type === 'endVoting') this.#options.director.perform('end-voting')
       if (move.type === 'return' || move.type === 'step') await this.#enter(number + Number(move.type === 'step'))
     })
   }
@@ -266,10 +266,11 @@ export class LessonPlayer {
    * Continues the activity of the `previous` step, or starts a new one if that is null. If both steps have the same fault,
    * it affects the same students, even if others have joined or left in between.
    */
-  #activityFor({ settings, fault, isRevealed }: ActivitySubject, previous: ActivitySubject | null) {
+  #activityFor({ settings, fault, actions }: ActivitySubject, previous: ActivitySubject | null) {
     const [{ director, withDefaults }, { sides, activity: running }] = [this.#options, this.#lesson]
     const current = (previous && running) || director.create(withDefaults(settings))
-    const activity = { ...current, settings: withDefaults(settings), ...(isRevealed && revelation) }
+    const activity = { ...current, settings: withDefaults(settings) }
+    for (const action of actions) Object.assign(activity, director.effectOf(action, activity))
     const isInEffect = fault === 'partition' ? sides.length > 0 : fault === 'crash' && current.crashed.length > 0
     return previous?.fault === fault && isInEffect ? { activity, sides } : director.withFault(activity, fault)
   }

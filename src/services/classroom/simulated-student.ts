@@ -2,22 +2,24 @@
 
 import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import { randomElement, randomInteger } from '../../network/base/identity/random-id.ts'
+import type { ActivityKind } from '../activities/catalog.ts'
 import type { ChainModel } from '../activities/chains/chain-model.ts'
-import type { MinerModel } from '../activities/chains/miner-model.ts'
-import type { ValidatorModel } from '../activities/chains/validator-model.ts'
-import type { DhtModel } from '../activities/dht/dht-model.ts'
-import type { DocumentModel } from '../activities/document/document-model.ts'
+import { usualStake } from '../activities/chains/voter-stakes.ts'
+import type { DhtSession } from '../activities/dht/session.ts'
+import type { DocumentSession } from '../activities/document/session.ts'
 import { words } from '../activities/document/words.ts'
 import type { GossipModel } from '../activities/gossip/gossip-model.ts'
-import { type ActivityKind, dhtKeyOf } from './class-activity.ts'
-import type { GroupVote } from './group-vote.ts'
+import type { GossipSession } from '../activities/gossip/session.ts'
+import type { ProofOfStakeSession } from '../activities/proof-of-stake/session.ts'
+import type { ProofOfWorkSession } from '../activities/proof-of-work/session.ts'
+import type { ClassVoteSession } from './activities/vote.ts'
+import { dhtKeyOf } from './class-activity.ts'
 import type { JoinedClass } from './joined-class.ts'
 import { currentQuestionOf } from './lesson.ts'
 
 /** Each student takes a little longer than this, so that they do not act in lockstep. */
 const turnMs = 2000
 const paidCoins = 10
-const stakedCoins = 100
 
 export interface SimulatedStudentOptions {
   /** A rumor to spread, or a value to store. */
@@ -30,22 +32,24 @@ interface Turn extends SimulatedStudentOptions {
   readonly count: number
 }
 
-const moves: Readonly<Record<ActivityKind, (model: any, turn: Turn) => unknown>> = {
-  gossip: (model: GossipModel, { joined, count, textFor }) =>
-    count === 1 && joined.session.lesson.activity?.starter === joined.room.self && model.send(textFor(model)),
-  dht(model: DhtModel, { count, textFor }) {
-    const classmate = randomElement(model.peers)
-    if (model.report.operation === null) return model.put(dhtKeyOf(model.self), textFor(null))
-    return count % 5 === 2 && classmate && model.get(dhtKeyOf(classmate))
+/** Each acts on the model, as a student's card does. */
+const moves: Readonly<Record<ActivityKind, (session: any, turn: Turn) => unknown>> = {
+  gossip: ({ actor }: GossipSession, { joined, count, textFor }) =>
+    count === 1 && joined.session.lesson.activity?.starter === joined.room.self && actor.send(textFor(actor)),
+  dht({ actor }: DhtSession, { count, textFor }) {
+    const classmate = randomElement(actor.peers)
+    if (actor.report.operation === null) return actor.put(dhtKeyOf(actor.self), textFor(null))
+    return count % 5 === 2 && classmate && actor.get(dhtKeyOf(classmate))
   },
-  document: (model: DocumentModel, { count }) => count === 1 && model.insertWord(randomElement(words)!),
-  'proof-of-work': (model: MinerModel, { count }) =>
-    model.isMining ? payNowAndThen(model, count) : model.setMining(true),
-  'proof-of-stake': (model: ValidatorModel, { count }) =>
-    model.account?.status === 'unstaked' && model.balance >= stakedCoins
-      ? model.stake(stakedCoins)
-      : payNowAndThen(model, count),
-  vote: (model: GroupVote) => model.decide({ choice: model.isTraitor ? 0 : randomInteger(1), faces: [] }),
+  document: ({ actor }: DocumentSession, { count }) => count === 1 && actor.insertWord(randomElement(words)!),
+  'proof-of-work': ({ actor }: ProofOfWorkSession, { count }) =>
+    actor.isMining ? payNowAndThen(actor, count) : actor.setMining(true),
+  'proof-of-stake': ({ actor }: ProofOfStakeSession, { count }) =>
+    actor.account?.status === 'unstaked' && actor.balance >= usualStake
+      ? actor.stake(usualStake)
+      : payNowAndThen(actor, count),
+  vote: ({ groupVote }: ClassVoteSession) =>
+    groupVote?.decide({ choice: groupVote.isTraitor ? 0 : randomInteger(1), faces: [] }),
 }
 
 function payNowAndThen(model: ChainModel, count: number): unknown {
@@ -63,12 +67,12 @@ export function simulateStudent(joined: JoinedClass, options: SimulatedStudentOp
       session.predict(randomInteger(16) % question.options.length)
     const player = joined.labs?.run?.player
     if (player?.question) player.answer(player.question, player.question.correctAnswers[0]!)
-    if (lesson.activity === null || !activity?.model) return
+    if (lesson.activity === null || !activity?.session) return
     const { runId, starter, settings, crashed } = lesson.activity
     const current = JSON.stringify([runId, starter, settings, crashed, lesson.sides])
     count = current === situation ? count + 1 : 0
     situation = current
-    void moves[settings.kind](activity.model, { ...options, joined, count })
+    void moves[settings.kind](activity.session, { ...options, joined, count })
   }
   joined.beforeLeave(startInterval(turnMs + randomInteger(10), takeTurn))
 }

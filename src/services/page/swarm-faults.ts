@@ -15,7 +15,6 @@ import {
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { Records } from '../../network/room/records/records.ts'
 import type { Room } from '../../network/room/room.ts'
-import type { FaultControls } from '../activities/activity-model.ts'
 
 /** A swarm has no runs, so its faults always have the same scope. */
 const scope = ''
@@ -27,7 +26,7 @@ interface Publisher {
 }
 
 /** One object serves all the peers of a page, so a fault takes effect on them at once. */
-export class SwarmFaults implements FaultControls {
+export class SwarmFaults {
   active = ActiveFaults.none
   readonly #isPrivate: boolean
   readonly #events = new EventEmitter<{ change: undefined }>()

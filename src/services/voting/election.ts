@@ -16,10 +16,9 @@ import { bool, bytesOf, type Infer, intBetween, list, peer, record, textOf } fro
 import { controlCharacters } from '../../network/base/encoding/control-characters.ts'
 import { addAsLatest } from '../../network/base/limits/least-recently-used.ts'
 import { truncateText } from '../../network/messaging/messages.ts'
-import { committeeMax, optionBytesMax, optionsMax } from './limits.ts'
+import { committeeMax, optionBytesMax, optionsMax, questionBytesMax } from './limits.ts'
 
 export const votersMax = 30
-export const questionBytesMax = 256
 export const voterNameBytesMax = 64
 const drawBytes = 16
 /** ECMA-262 §21.4.1.1. */

@@ -2,6 +2,7 @@
 
 import { faultyMax } from '../../protocols/shared/byzantine-replicas/decision-functions.ts'
 
+export const questionBytesMax = 256
 export const optionsMax = 10
 export const optionBytesMax = 64
 /** With more voters than this, the committee is drawn by lot. Seven replicas tolerate two faults. */

@@ -17,12 +17,11 @@ import {
   isAcceptedBy,
   isPossibleElection,
   type OwnVoter,
-  questionBytesMax,
   type SignedElection,
   type Voter,
   votersMax,
 } from './election.ts'
-import { committeeMax, optionBytesMax, optionsMax } from './limits.ts'
+import { committeeMax, optionBytesMax, optionsMax, questionBytesMax } from './limits.ts'
 import { responseBytesMax, type VoteChannel, type VoteRequest, type VoteResponseMessage } from './messages.ts'
 
 /** A member that does not respond within this time is left out. */

@@ -17,12 +17,12 @@ import {
   electionIdOf,
   isPossibleElection,
   type OwnVoter,
-  questionBytesMax,
   type SignedElection,
   type Voter,
   visibleText,
 } from './election.ts'
 import { createJoinRequest, executeAsLatecomer, isJoinRequestOf, Latecomers } from './latecomers.ts'
+import { questionBytesMax } from './limits.ts'
 import {
   responseBytesMax,
   type VoteChannel,

@@ -1,12 +1,14 @@
 // Describes the public elements for editors and other tools: a Custom Elements Manifest, and VS Code's custom HTML data.
 // The standard analyzer reads each class's Lit properties and JSDoc tags (`@tag`, `@fires`, `@slot` and `@csspart`).
+// An activity's definition adds to them.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as analyzer from '@custom-elements-manifest/analyzer'
 import { litPlugin } from '@custom-elements-manifest/analyzer/src/features/framework-plugins/lit/lit.js'
-import type { ClassField, CustomElement, Package } from 'custom-elements-manifest/schema.js'
+import type { ClassField, ClassMethod, CustomElement, Package } from 'custom-elements-manifest/schema.js'
 import { labNames } from '../lab-names.ts'
+import { activityApiOf } from './activity-api.ts'
 
 /** The package documents these two exports, but its type declarations omit them. */
 const { create, ts } = analyzer as unknown as {
@@ -17,7 +19,10 @@ const { create, ts } = analyzer as unknown as {
 const source = join(import.meta.dirname, '../..')
 const themes = ['light', 'dark']
 
-export type ElementDeclaration = Omit<CustomElement, 'members'> & { kind: 'class'; members?: ClassField[] }
+export type ElementDeclaration = Omit<CustomElement, 'members'> & {
+  kind: 'class'
+  members?: (ClassField | ClassMethod)[]
+}
 
 export function analyzeElements(): ElementDeclaration[] {
   const modules = readdirSync(join(source, 'elements'), { recursive: true, encoding: 'utf8' })
@@ -30,7 +35,22 @@ export function analyzeElements(): ElementDeclaration[] {
   return create({ modules, plugins: [...litPlugin(), publicPropertiesOnly] })
     .modules.flatMap(module => module.declarations as ElementDeclaration[])
     .filter(declaration => declaration.tagName !== undefined)
-    .map(element => ({ ...element, attributes: [...(element.attributes ?? []), themeAttribute], cssProperties }))
+    .map(element => {
+      const { attributes, members, events } = activityApiOf(element.tagName)
+      return {
+        ...element,
+        attributes: [...attributes, ...(element.attributes ?? []), themeAttribute],
+        members: [...members, ...(element.members ?? [])],
+        events: [...events, ...(element.events ?? [])],
+        cssProperties,
+      }
+    })
+}
+
+/** Such as `spread(options: { text: string }): Promise<void>`. */
+export function signatureOf({ name, parameters = [], return: result }: ClassMethod): string {
+  const list = parameters.map(({ name, optional, type }) => `${name}${optional ? '?' : ''}: ${type?.text}`)
+  return `${name}(${list.join(', ')}): ${result?.type?.text}`
 }
 
 const isInternal = (member: { getFullText(): string }): boolean => member.getFullText().includes('@internal')

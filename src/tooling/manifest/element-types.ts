@@ -1,7 +1,8 @@
 // The types of our elements for TypeScript, made from the manifest: of their DOM interfaces, and of their tags in JSX. The
 // build of the package makes them part of `tabswarm/elements`.
 
-import { analyzeElements, type ElementDeclaration } from './custom-elements-manifest.ts'
+import { activityApiOf } from './activity-api.ts'
+import { analyzeElements, type ElementDeclaration, signatureOf } from './custom-elements-manifest.ts'
 
 /** Where the types of properties are declared that no attribute can hold. Paths start in `src/elements`. */
 const propertyTypes = {
@@ -21,7 +22,6 @@ import type { ClassroomEventMap } from './classroom/events.ts'
 import type { DocumentEventMap } from './documents/events.ts'
 import type { LabEventMap } from './lab/events.ts'
 import type { RoomEventMap } from './room/events.ts'
-import type { VoteEventMap } from './activities/vote/events.ts'
 
 export type { LabSession } from '../lab/interactive/session.ts'
 export type { ViolatedProperty } from './lab/events.ts'
@@ -30,8 +30,12 @@ export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
 export { configureRooms, type PageRoomOptions } from './room/page-room-options.ts'
 
+interface ActivityEventMap {
+${elements.flatMap(({ tagName }) => activityApiOf(tagName).events.map(({ name, type }) => `  readonly '${name}': ${type.text}`)).join('\n')}
+}
+
 /** The events of all elements, by name. */
-export type SwarmEventMap = Omit<LabEventMap, keyof RoomEventMap> & DocumentEventMap & RoomEventMap & ClassroomEventMap & VoteEventMap
+export type SwarmEventMap = Omit<LabEventMap, keyof RoomEventMap> & DocumentEventMap & RoomEventMap & ClassroomEventMap & ActivityEventMap
 
 ${elements.map(interfaceOf).join('\n\n')}
 
@@ -73,8 +77,13 @@ const eventNames = ({ events = [] }: ElementDeclaration): string =>
 const interfaceOf = ({ name, description, members = [] }: ElementDeclaration): string =>
   `/** ${description} */
 export interface ${interfaceName(name)} extends HTMLElement {
-${members.map(({ name, type, description }) => `${description ? `  /** ${description} */\n` : ''}  ${name}: ${type!.text}`).join('\n')}
+${members.map(memberOf).join('\n')}
 }`
+
+function memberOf(member: NonNullable<ElementDeclaration['members']>[number]): string {
+  const comment = member.description ? `  /** ${member.description} */\n` : ''
+  return `${comment}  ${member.kind === 'method' ? signatureOf(member) : `${member.name}: ${member.type?.text}`}`
+}
 
 /** Attributes that have no property of the same name. */
 function extraAttributes({ attributes = [] }: ElementDeclaration): string {

@@ -4,11 +4,12 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { activityTitleOf } from '../../../src/elements/classroom/class-words.ts'
 import { english } from '../../../src/locales/translator.ts'
 import { Semaphore } from '../../../src/network/base/async/semaphore.ts'
+import type { ActivityKind } from '../../../src/services/activities/catalog.ts'
 import type { MinerReport } from '../../../src/services/activities/chains/miner-model.ts'
 import type { StakeReport } from '../../../src/services/activities/chains/stake-report.ts'
 import type { DhtReport } from '../../../src/services/activities/dht/report.ts'
 import type { GossipReport } from '../../../src/services/activities/gossip/report.ts'
-import { type ActivityKind, chainSizeMax } from '../../../src/services/classroom/class-activity.ts'
+import { chainSizeMax } from '../../../src/services/classroom/class-activity.ts'
 import { median } from '../processor-time.ts'
 import { type Lesson, percentile95, stallsMs, withCpuTimes } from './lesson.ts'
 import { footprintMegabytesOf, press } from './pages.ts'
@@ -37,7 +38,7 @@ export const measureGossip = (lesson: Lesson): Promise<Figure[]> =>
     const reachedMs: number[] = []
     for (let number = 0; number < rumorCount; number++) {
       const [text, startMs] = [`Rumor ${number}`, Date.now()]
-      await lesson.students[Math.floor((number * lesson.size) / rumorCount)]!.act('send', text)
+      await lesson.students[Math.floor((number * lesson.size) / rumorCount)]!.act('spread', { text })
       await activity.secondsUntilEach(({ newest }) => newest?.text === text)
       const heardMs = ({ newest }: GossipReport) => (newest?.text === text ? newest.copies[0]!.atMs : Infinity)
       reachedMs.push(percentile95((await activity.reports()).map(heardMs)) - startMs)
@@ -55,7 +56,7 @@ export const measureDht = (lesson: Lesson): Promise<Figure[]> =>
     const inTurns = (act: (student: Student, index: number) => Promise<void>) =>
       Promise.all(lesson.students.map((student, index) => operations.run(() => act(student, index))))
     await delay(explainingMs)
-    await inTurns((student, number) => student.act('put', `key ${number}`, `value ${number}`))
+    await inTurns((student, number) => student.act('put', { key: `key ${number}`, value: `value ${number}` }))
     lesson.step('a tenth leave')
     lesson.students = students.filter((_, number) => number % 10 !== 5)
     await Promise.all(students.map(student => lesson.students.includes(student) || student.leave()))
@@ -64,7 +65,7 @@ export const measureDht = (lesson: Lesson): Promise<Figure[]> =>
     for (let round = 1; round <= lookupsPerStudent; round++) {
       lesson.step(`lookups, round ${round} of ${lookupsPerStudent}`)
       const ownerFor = (index: number) => (index + 7 * round) % size
-      await inTurns((student, index) => student.act('get', `key ${ownerFor(index)}`))
+      await inTurns((student, index) => student.act('get', { key: `key ${ownerFor(index)}` }))
       for (const [index, { operation }] of (await activity.reports()).entries())
         lookups.push({ isFound: operation!.value === `value ${ownerFor(index)}`, tookMs: operation!.tookMs })
     }
@@ -77,7 +78,7 @@ export const measureDht = (lesson: Lesson): Promise<Figure[]> =>
 
 export const measureProofOfWork = (lesson: Lesson): Promise<Figure[]> =>
   measure<MinerReport>(lesson, 'proof-of-work', async activity => {
-    const setMining = (isMining: boolean) => Promise.all(lesson.students.map(one => one.act('setMining', isMining)))
+    const setMining = (isMining: boolean) => Promise.all(lesson.students.map(one => one.act('setMining', { isMining })))
     await setMining(true)
     await delay(miningMs)
     await setMining(false)
@@ -86,7 +87,7 @@ export const measureProofOfWork = (lesson: Lesson): Promise<Figure[]> =>
       if (isOnePerChain(reports.map(({ runId, blocks }) => `${runId} ${blocks[0]?.hash}`))) return true
       if (isOnePerChain(reports.map(({ runId, work }) => `${runId} ${work}`)))
         for (const index of new Map(reports.map(({ runId }, index) => [runId, index])).values())
-          await lesson.students[index]!.act('mineBlock')
+          await lesson.students[index]!.act('mine', {})
       return false
     })
     const heights = (await activity.reports()).map(({ blocks }) => blocks[0]?.height ?? 0)
@@ -103,7 +104,7 @@ export const measureProofOfStake = (lesson: Lesson): Promise<Figure[]> =>
     )
     const reports = await activity.reports()
     for (const [index, student] of lesson.students.entries())
-      if (!reports[index]!.chain?.isVoter) student.act('stake', stakedCoins).catch(console.warn)
+      if (!reports[index]!.chain?.isVoter) student.act('stake', { amount: stakedCoins }).catch(console.warn)
     const stakedSeconds = await activity.secondsUntilEach(({ chain }) => chain?.isVoter === true)
     const slots = (await activity.reports()).map(({ chain }) => chain?.slot ?? 0)
     const finalizedOf = ({ chain }: StakeReport) => chain?.slots.find(({ slot }) => slot === chain.finalizedSlot)

@@ -19,7 +19,7 @@ import { Semaphore } from '../../../src/network/base/async/semaphore.ts'
 import type { Room } from '../../../src/network/room/room.ts'
 import type { WebSocketLike } from '../../../src/network/transport/message-ports/web-socket.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
-import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
+import type { ActivityKind } from '../../../src/services/activities/catalog.ts'
 import { emptyRecords } from '../../../src/services/classroom/class-records.ts'
 import { type ClassSession, classRoomName } from '../../../src/services/classroom/class-session.ts'
 import { JoinedClass, type LabTools } from '../../../src/services/classroom/joined-class.ts'
@@ -97,7 +97,7 @@ class StudentInNode implements Student {
     return statusOf(this.#joined, kind)
   }
 
-  act(...call: [string, ...unknown[]]): Promise<void> {
+  act(...call: [string, object]): Promise<void> {
     return act(this.#joined, call)
   }
 

@@ -1,7 +1,7 @@
 // The benchmark's students: tabs of the real page, and clients in Node that do the same without a screen.
 
 import type { Page } from '@playwright/test'
-import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
+import type { ActivityKind } from '../../../src/services/activities/catalog.ts'
 import type { JoinedClass } from '../../../src/services/classroom/joined-class.ts'
 import type { Question } from '../../../src/services/classroom/lesson.ts'
 import type { ChildProcess } from './child-process.ts'
@@ -22,8 +22,8 @@ export interface Student {
   seePause(isPaused: boolean): Promise<number>
   /** Null unless the student's node of this activity is running. */
   status(kind: ActivityKind): Promise<ActivityStatus | null>
-  /** Calls a method of the activity's model, as its card would. */
-  act(method: string, ...args: unknown[]): Promise<void>
+  /** Performs one of the activity's actions. */
+  act(action: string, parameters: object): Promise<void>
   leave(): Promise<void>
 }
 
@@ -35,12 +35,15 @@ export interface ActivityStatus<Report = unknown> {
 
 /** This and the next function also run in a tab, so they must refer to nothing outside themselves. */
 export function statusOf({ activity, session, room }: JoinedClass, kind: ActivityKind): ActivityStatus | null {
-  if (!activity?.model || session.lesson.activity?.settings.kind !== kind) return null
-  return { report: activity.model.report, peerCount: [...room.peers.values()].filter(peer => peer.isReachable).length }
+  if (!activity?.session || session.lesson.activity?.settings.kind !== kind) return null
+  return {
+    report: activity.session.actor.report,
+    peerCount: [...room.peers.values()].filter(peer => peer.isReachable).length,
+  }
 }
 
-export async function act({ activity }: JoinedClass, [method, ...args]: [string, ...unknown[]]): Promise<void> {
-  await Reflect.apply(Reflect.get(activity!.model!, method), activity!.model, args)
+export async function act({ activity }: JoinedClass, [action, parameters]: [string, object]): Promise<void> {
+  await activity!.session!.perform(action, parameters as never)
 }
 
 export interface ClassAddress {

@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { builtSiteFolder } from '../build-pages.ts'
+import { embedCode } from '../embedding/embed-dialog.ts'
 import {
   activityOn,
   captionOn,
@@ -33,6 +34,7 @@ test.beforeAll(async () => {
   const deck = '<script src="./router.js"></script><swarm-lab protocol="ping"></swarm-lab>'
   await writeFile(join(builtSiteFolder(), 'deck.html'), pageWith(deck))
   for (const tag of tags) await writeFile(join(builtSiteFolder(), `${tag}.html`), pageWith(`<${tag}></${tag}>`))
+  await writeFile(join(builtSiteFolder(), 'settings.html'), pageWith('<swarm-gossip fanout="3"></swarm-gossip>'))
   site = await serveSite()
 })
 test.afterAll(() => site.close())
@@ -62,6 +64,34 @@ test('all six activities work without attributes, and share one swarm', async ({
   await selectPeer(page, 'Fox')
   await page.getByRole('button', { name: 'Close Fox' }).click()
   await expect(statusesOn(page)).toHaveText(tags.map(() => '3 peers over WebRTC'))
+  expect(errors).toEqual([])
+})
+
+test('an activity’s definition gives its element attributes, methods and events', async ({ page }) => {
+  const errors = collectErrors(page)
+  await fixGeneratedName(page.context())
+  await page.goto(`${site.origin}settings.html`)
+  const gossip = page.locator('swarm-gossip')
+  const detail = await gossip.evaluate(async (element: any) => {
+    await customElements.whenDefined('swarm-gossip')
+    const rumor = new Promise<any>(resolve => document.addEventListener('swarm-rumor', resolve))
+    await element.spread({ text: 'Hello', peer: 'Fox' })
+    return (await rumor).detail
+  })
+  expect(detail).toMatchObject({ text: 'Hello', author: 'Fox' })
+  const fanout = gossip.getByRole('status', { name: 'Fanout' })
+  await expect(fanout).toHaveText('3')
+
+  await gossip.evaluate(element => element.setAttribute('fanout', '9'))
+  await expect(gossip.getByRole('alert')).toHaveText('“fanout” must be a whole number from 1 to 6.')
+  await gossip.evaluate(element => element.setAttribute('fanout', '4'))
+  await expect(fanout).toHaveText('4')
+  await expect(gossip.getByRole('alert')).toHaveCount(0)
+
+  await gossip.getByRole('button', { name: 'Increase Fanout' }).click()
+  await gossip.getByRole('button', { name: 'Embed' }).click()
+  expect(await embedCode(page, 'Web page')).toContain('<swarm-gossip fanout="5" peers="4"')
+  await expect(page.frameLocator('.preview iframe').locator('output')).toHaveText('5')
   expect(errors).toEqual([])
 })
 

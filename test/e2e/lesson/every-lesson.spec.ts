@@ -8,7 +8,7 @@ import { expect as baseExpect, type Locator, type Page, test } from '@playwright
 import { playableLessons } from '../../../demo/course/chapters.ts'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { assignmentLabPrefix } from '../../../src/lab/catalog.ts'
-import type { ActivityKind } from '../../../src/services/classroom/class-activity.ts'
+import type { ActivityKind } from '../../../src/services/activities/catalog.ts'
 import { type PlanStep, parseLessonPlan } from '../../../src/services/classroom/lesson-plan.ts'
 import { type Devices, type Student, teachTo, useRelay } from './class-devices.ts'
 import { attendanceOn, loadSolutionFile, next, ownNodeOn, press } from './class-steps.ts'
@@ -111,7 +111,7 @@ const unnamedActions: Partial<Record<ActivityKind, (turn: Turn) => Promise<void>
     await expect(reader!.page.locator('.cm-content')).toContainText(text)
   },
   async vote({ instructor, running, step }) {
-    const isRevealed = step.subject?.type === 'activity' && step.subject.isRevealed
+    const isRevealed = step.subject?.type === 'activity' && step.subject.actions.includes('reveal')
     if (isRevealed) return await expect(running[0]!.page.locator('.revelation')).toContainText('The traitor was')
     const traitor = await studentWith('Send', running)
     const honest = running.filter(student => student !== traitor)

@@ -66,7 +66,8 @@ function elementSections(): string[] {
       [
         `### \`<${tagName}>\`\n`,
         ...list('attribute', namesOf(attributes)),
-        ...list('property', namesOf(members)),
+        ...list('property', namesOf(members?.filter(({ kind }) => kind === 'field'))),
+        ...list('method', namesOf(members?.filter(({ kind }) => kind === 'method'))),
         ...list('event', namesOf(events)),
         ...list('slot', namesOf(slots)),
         ...list('part', namesOf(cssParts)),

@@ -23,7 +23,7 @@ import proofOfWork from '../../../src/protocols/proof-of-work/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
 import type { Raft } from '../../../src/protocols/raft/schemas.ts'
 import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
-import { fanoutMax, pacesMs } from '../../../src/services/activities/gossip/report.ts'
+import { fanoutMax, gossipActivity } from '../../../src/services/activities/gossip/definition.ts'
 import { pieceBytesMax, pieceBytesOf } from '../../../src/services/files/pieces.ts'
 import {
   dhtOptions,
@@ -77,6 +77,7 @@ const range = (count: number): number[] => Array.from({ length: count }, (_, ind
 const servers = memberIds(5)
 const [n1] = servers as [PeerId]
 const slowestTimeoutMs = 800
+const pacesMs = Object.keys(gossipActivity.settings.pace.choiceLabels).map(seconds => 1000 * Number(seconds))
 const pacedGossip = pacesMs.filter(paceMs => paceMs > 0).map(pacedGossipOptions)
 
 /** A group starts with one voter, gains learners and then voters. Each server keeps changing its election timeout. */

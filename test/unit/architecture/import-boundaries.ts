@@ -44,6 +44,8 @@ const browser = [
   'lab',
   'services',
   'lab services',
+  'activities',
+  'activity definitions',
   'locales',
   'diagrams',
   'diagram model',
@@ -98,7 +100,41 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'lab services',
     path: /^src\/services\/(classroom|live-lab)\//,
-    mayImport: ['core', 'faults', 'trace', 'storage', 'network', 'services', 'lab'],
+    mayImport: [
+      'core',
+      'faults',
+      'trace',
+      'storage',
+      'network',
+      'services',
+      'lab',
+      'locales',
+      'activities',
+      'activity definitions',
+    ],
+  },
+  // Tools and lessons read these, and must not load an activity's code with them.
+  {
+    name: 'activity definitions',
+    path: /^src\/services\/(activities\/(catalog|groups-setting|(.*\/)?definition)|voting\/limits)\.ts$/,
+    mayImport: ['core', 'locales', 'state machine'],
+  },
+  // They write captions, so they need a translator.
+  {
+    name: 'activities',
+    path: 'src/services/activities',
+    mayImport: [
+      ...base,
+      'storage',
+      'network',
+      'services',
+      'state machine',
+      'protocol options',
+      'locales',
+      'diagram model',
+      'activity definitions',
+    ],
+    packages: ['arithmetic'],
   },
   {
     name: 'protocol options',
@@ -121,6 +157,7 @@ const codeModules: readonly CodeModule[] = [
       'network',
       'state machine',
       'protocol options',
+      'activity definitions',
     ],
     packages: ['platform', 'arithmetic'],
   },
@@ -134,7 +171,7 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'tooling',
     path: 'src/tooling',
-    mayImport: ['lab', 'assignments', 'cli', 'server', 'locales', 'libp2p build data'],
+    mayImport: ['lab', 'assignments', 'cli', 'server', 'locales', 'libp2p build data', 'core', 'activity definitions'],
     packages: ['platform'],
   },
   {

@@ -165,8 +165,11 @@ const structureOf = ({ minutes, subject, question }: PlanStep) => ({
           ...subject,
           settings: {
             ...subject.settings,
-            text: subject.settings.text !== '',
-            choices: subject.settings.choices.length,
+            ...('text' in subject.settings && { text: subject.settings.text !== '' }),
+            ...('question' in subject.settings && {
+              question: subject.settings.question !== '',
+              choices: subject.settings.choices.length,
+            }),
           },
         }
       : subject,

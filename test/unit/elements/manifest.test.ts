@@ -1,8 +1,10 @@
 // The custom elements manifest comes from JSDoc tags, so these tests check that the tags match the code.
 
 import { readFileSync } from 'node:fs'
+import type { LitElement } from 'lit'
 import { describe, expect, test } from 'vitest'
 import { elementNames } from '../../../src/elements/element-loaders.ts'
+import { activities } from '../../../src/services/activities/catalog.ts'
 import {
   analyzeElements,
   customElementsManifest,
@@ -26,16 +28,17 @@ test('the manifest defines exactly the elements that have loaders', () => {
 })
 
 describe.each(elements)('<$tagName>', ({ tagName, name, description, attributes = [], members = [] }) => {
-  test('lists the attributes that its class observes', async () => {
+  test('lists the attributes that its class observes, and only methods that it has', async () => {
     const path = Object.keys(modules).find(path => path.endsWith(`/${tagName}.ts`))!
-    const element = (await modules[path]!())[name] as { readonly observedAttributes: readonly string[] }
+    const element = (await modules[path]!())[name] as typeof LitElement
     expect(namesOf(attributes)).toEqual([...element.observedAttributes, 'theme'].sort())
+    expect(members.filter(({ kind, name }) => kind === 'method' && !(name in element.prototype))).toEqual([])
   })
 
   test('has a description, described attributes and typed properties', () => {
     expect(description).toMatch(/^[A-Z].{20,}\.$/s)
     expect(namesOf(attributes.filter(attribute => !attribute.description))).toEqual([])
-    expect(namesOf(members.filter(member => !member.type?.text))).toEqual([])
+    expect(namesOf(members.filter(member => member.kind === 'field' && !member.type?.text))).toEqual([])
   })
 })
 
@@ -51,7 +54,9 @@ test('every public event is documented, and every documented event exists', () =
     .flatMap(([, text]) => text.match(/swarm-[\w-]+(?=':)/g) ?? [])
   expect(declared).toContain('swarm-run')
   expect(declared.filter(name => !documented.includes(name))).toEqual([])
-  expect(documented.filter(name => !code.includes(`'${name}'`))).toEqual([])
+  const defined = Object.values(activities).flatMap(({ events }) => Object.keys(events).map(name => `swarm-${name}`))
+  expect(defined.filter(name => declared.includes(name) || !documented.includes(name))).toEqual([])
+  expect(documented.filter(name => !code.includes(`'${name}'`) && !defined.includes(name))).toEqual([])
 })
 
 test('default and inherited slots are listed', () => {

@@ -6,7 +6,7 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { Payment, Spending } from '../../../services/activities/chains/chain-model.ts'
-import type { PeerDirectory } from '../frame/scene.ts'
+import type { PeerDirectory } from '../../../services/activities/scene.ts'
 
 export const payFormStyles = css`
   .pay .row { gap: var(--space-1); white-space: nowrap; }

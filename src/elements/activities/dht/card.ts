@@ -4,7 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { DhtModel } from '../../../services/activities/dht/dht-model.ts'
 import { bitsOf, type DhtCall, type DhtOperation } from '../../../services/activities/dht/report.ts'
-import type { Card, CardContext, Content } from '../frame/scene.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
+import type { Card, Content } from '../frame/content.ts'
 
 interface CardOptions {
   readonly mode: DhtOperation['type']

@@ -2,8 +2,8 @@
 // the right, and each peer gets a row.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
+import type { Size } from '../frame/content.ts'
 import type { Point } from '../frame/drawing.ts'
-import type { Size } from '../frame/scene.ts'
 
 export const lineHeight = 17
 export const legendLineHeight = 20

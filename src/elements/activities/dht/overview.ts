@@ -3,12 +3,16 @@
 import { nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
+import { stepText } from '../../../services/activities/dht/captions.ts'
+import { heightOf, type IdTree, idTreeOf } from '../../../services/activities/dht/id-tree.ts'
 import { bitsOf, type DhtReport } from '../../../services/activities/dht/report.ts'
-import { fitText, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
-import type { Replay } from '../frame/replay.ts'
-import type { Scene, Size } from '../frame/scene.ts'
-import { stepText } from './captions.ts'
-import { heightOf, type IdTree, idTreeOf } from './id-tree.ts'
+import { hasReplica, type Step, type Story } from '../../../services/activities/dht/story.ts'
+import { fitText } from '../../../services/activities/fit-text.ts'
+import type { ReplayState } from '../../../services/activities/replay.ts'
+import type { Scene } from '../../../services/activities/scene.ts'
+import type { Snapshot } from '../../../services/activities/session.ts'
+import type { Size } from '../frame/content.ts'
+import { type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
 import {
   bitWidth,
   type ColumnLayout,
@@ -19,22 +23,17 @@ import {
   lineHeight,
   type RowLayout,
 } from './layout.ts'
-import { hasReplica, type Step, type Story } from './story.ts'
 
-type Progress = Pick<Replay<Step>, 'position' | 'frame'>
-
-interface View extends Scene<DhtReport>, Progress {
+interface View extends Scene<DhtReport>, ReplayState {
   readonly story: Story
   readonly size: Size
 }
 
 export function renderDhtOverview(
-  scene: Scene<DhtReport>,
+  { scene, picture: story, replay }: Snapshot<DhtReport, Story>,
   size: Size,
-  story: Story,
-  progress: Progress,
 ): TemplateResult {
-  const view: View = { ...scene, story, size, position: progress.position, frame: progress.frame }
+  const view: View = { ...scene, ...replay, story, size }
   const { t, peers } = scene
   const tree = idTreeOf([...new Set([...peers.members.map(({ id }) => id), ...story.named])])
   const layout = layOut(tree.peers, story.named, labelWidthsOf(view), size)

@@ -1,7 +1,7 @@
 // The styles of the DHT activity that the frame does not provide.
 
 import { css } from 'lit'
-import { stepDurationMs } from '../frame/replay.ts'
+import { stepDurationMs } from '../../../services/activities/replay.ts'
 
 const overviewStyles = css`
   .branches, .key-path { fill: none; stroke-linecap: round; stroke-linejoin: round; }

@@ -4,8 +4,9 @@ import { css, html, type TemplateResult } from 'lit'
 import { ref } from 'lit/directives/ref.js'
 import type { Translator } from '../../../locales/translator.ts'
 import type { DocumentModel } from '../../../services/activities/document/document-model.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
 import { codeMirrorStyles } from '../../documents/editor/codemirror-styles.ts'
-import type { Card, CardContext } from '../frame/scene.ts'
+import type { Card } from '../frame/content.ts'
 import type { EditorContext } from './editor.ts'
 
 export const cardStyles = css`

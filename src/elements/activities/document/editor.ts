@@ -2,10 +2,10 @@
 // keyboard's unfinished word intact when a remote edit arrives. It is large, so it loads only once a card is shown.
 
 import type { DocumentModel } from '../../../services/activities/document/document-model.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
 import { type Collaborator, Collaborators } from '../../documents/collaborators.ts'
 import type { AuthorLook } from '../../documents/editor/author-colors.ts'
 import { CodeMirrorEditor } from '../../documents/editor/codemirror-editor.ts'
-import type { CardContext } from '../frame/scene.ts'
 
 export type EditorContext = CardContext & { readonly isReadOnly?: boolean }
 

@@ -6,6 +6,7 @@ import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { controlCharacters } from '../../../network/base/encoding/control-characters.ts'
+import type { Fork, History, Line, Replicas } from '../../../services/activities/document/history.ts'
 import {
   type DocumentReport,
   type StoredItem,
@@ -13,9 +14,11 @@ import {
   type Version,
   windowStart,
 } from '../../../services/activities/document/report.ts'
-import { stepDurationMs } from '../frame/replay.ts'
-import { type Content, namedPeersMax, type Scene, type Size } from '../frame/scene.ts'
-import { type Fork, type History, historyOf, type Line, type ReplayState, type Replicas, replayed } from './history.ts'
+import type { DocumentPicture } from '../../../services/activities/document/session.ts'
+import { stepDurationMs } from '../../../services/activities/replay.ts'
+import { namedPeersMax, type Scene } from '../../../services/activities/scene.ts'
+import type { Snapshot } from '../../../services/activities/session.ts'
+import type { Content, Size } from '../frame/content.ts'
 
 export const overviewStyles = css`
   .replicas { display: flex; flex-direction: column; block-size: 100%; padding: 0.75em; line-height: 1.3; }
@@ -92,17 +95,19 @@ interface Wire {
   readonly isMoving: boolean
 }
 
-export function renderOverview(scene: Scene<DocumentReport>, size: Size, replay: ReplayState): Content {
-  const live = historyOf(scene)
-  if (live === null) return nothing
-  const history = replayed(live, replay)
+export function renderOverview(
+  { scene, picture, replay }: Snapshot<DocumentReport, DocumentPicture>,
+  size: Size,
+): Content {
+  const { history, isMoving } = picture
+  if (history === null) return nothing
   const isShort = size.height < 340
   const canvas: Canvas = {
     ...scene,
     width: size.width - (isShort ? 8 : 24),
     isShort,
     isWide: size.width >= 600,
-    frame: history === live ? null : replay.frame,
+    frame: isMoving ? replay.frame : null,
   }
   return html`<div class="replicas ${isShort ? 'short' : ''}" data-phase=${history.phase}>
     <div class="history">${history.phase === 'line' ? renderLine(history, canvas) : renderFork(history, canvas)}</div>

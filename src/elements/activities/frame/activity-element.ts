@@ -1,5 +1,5 @@
-// The base class of the six activities. It draws the frame: a top bar, the overview, one peer's card, and a caption next to a
-// button that performs the next experiment. A subclass supplies the model and those parts.
+// The base class of the six activities. It runs the activity's tour on the page's swarm, and draws the frame: a top bar, the
+// overview, one peer's card, and a caption next to a button that performs the next experiment.
 
 import {
   type CSSResultGroup,
@@ -12,11 +12,12 @@ import {
 } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { Translator } from '../../../locales/translator.ts'
-import type { ActivityModel, ModelOptions } from '../../../services/activities/activity-model.ts'
-import { PageActivity } from '../../../services/activities/page-activity.ts'
+import { type ActivityDefinition, settingsIn } from '../../../services/activities/definition.ts'
+import type { SnapshotOf } from '../../../services/activities/session.ts'
+import type { Tour, TourOptions } from '../../../services/activities/tour.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
-import type { LocalPeer, SwarmMember } from '../../../services/page/swarm-members.ts'
+import type { LocalPeer } from '../../../services/page/swarm-members.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { openEmbedDialog } from '../../embed/embed-button.ts'
 import { withTerms } from '../../lab/glossary/with-terms.ts'
@@ -28,31 +29,48 @@ import { siteUrl } from '../../shared/site-url.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { VisibilityController } from '../../shared/visibility-controller.ts'
 import { renderConnections } from './connections.ts'
-import { type Experiment, ExperimentRunner } from './experiments.ts'
-import { type Notice, Notices } from './notices.ts'
+import type { Card, Content, Size } from './content.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
 import { renderChips, renderPresence } from './peer-controls.ts'
-import { type Card, type CardContext, type Content, PeerDirectory, type Scene, type Size } from './scene.ts'
+import { attributesFor, propertyFor, SettingsController } from './settings-controller.ts'
 import { frameStyles } from './styles.ts'
 import { type Panel, TopBar } from './top-bar.ts'
 
-/** One message makes every peer on the page change within a few milliseconds. They share a redraw. */
-const redrawIntervalMs = 100
 /** Narrower frames have no room for a setting in the top bar. */
 const wideFrameMin = 600
 
 /** The elements that have a swarm, whether they run their activity or wait for a copy of it to stop. */
-const attached = new Set<ActivityElement<any, any>>()
-/** A departure is news only once, so the first activity that shows it is the only one. */
-const departureReporters = new WeakMap<SwarmMember, ActivityElement<any, any>>()
+const attached = new Set<ActivityElement<any>>()
 
-export abstract class ActivityElement<Model extends ActivityModel<Report>, Report> extends LitElement {
+/** What a subclass draws from. */
+export type View<ItsTour extends Tour> = SnapshotOf<ItsTour['session']> & {
+  readonly t: Translator
+  readonly tour: ItsTour
+  readonly session: ItsTour['session']
+}
+
+export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   static override readonly styles: CSSResultGroup = [baseStyles, invitationStyles, frameStyles]
   static override readonly properties: PropertyDeclarations = {
     room: textAttribute,
     peers: { type: Number },
     joinedRoom: { attribute: false },
     noInvite: { type: Boolean, attribute: 'no-invite' },
+  }
+
+  protected static definition: ActivityDefinition
+
+  /** Gives a subclass an attribute for each of the activity's settings, and a method for each action. */
+  protected static implement(element: typeof ActivityElement<any>, definition: ActivityDefinition): void {
+    element.definition = definition
+    for (const [name, setting] of settingsIn(definition, 'page')) {
+      element.createProperty(name, propertyFor(setting))
+      element.addInitializer(instance => Reflect.set(instance, name, setting.default))
+    }
+    for (const name of Object.keys(definition.actions))
+      Reflect.set(element.prototype, name, function (this: ActivityElement<any>, parameters = {}) {
+        return this.#perform(name, parameters)
+      })
   }
 
   /** Puts all visitors with the same room name into one swarm. By default, the swarm is private to the browser. */
@@ -63,29 +81,21 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
   declare joinedRoom: RoomWithServices | null
   /** Hides the Invite button. Use it if the page has its own `<swarm-invite>`. */
   declare noInvite: boolean
-  /** Identifies the activity to the other members. The tag is `swarm-KIND`. */
-  protected abstract readonly kind: string
-  /** The lab that explains the protocol. */
-  protected abstract readonly lab: string
-  /** IDs of the glossary terms that captions explain. */
-  protected readonly terms: readonly string[] = []
   protected readonly language = new LocalizeController(this)
+  readonly #definition = (this.constructor as typeof ActivityElement).definition
+  readonly #settings = new SettingsController(this, this.#definition, changes => this.#applySettings(changes))
   readonly #connection = new PageSwarmController(this, this.language, () => this.#followSwarm())
-  readonly #experiments = new ExperimentRunner(this)
   readonly #topBar = new TopBar(this)
-  readonly #notices = new Notices(() => this.requestUpdate())
   readonly #visibility = new VisibilityController(this)
   readonly #resizeObserver = new ResizeObserver(() => this.#measure())
-  #activity: PageActivity<Model, Report> | null = null
-  /** The `instance` that `#activity` was opened for. */
+  #tour: ItsTour | null = null
+  /** The settings' `instance` that `#tour` was opened for. */
   #openedInstance = ''
-  #scene: Scene<Report> | null = null
-  #selected: LocalPeer | null = null
+  /** Wakes the actions that were requested before the swarm had loaded. */
+  readonly #waiting: (() => void)[] = []
   #size: Size = { width: 0, height: 0 }
   #isNarrow = false
   #hasSettled = false
-  #redrawTimer: ReturnType<typeof setTimeout> | null = null
-  #redrawnMs = 0
 
   constructor() {
     super()
@@ -94,153 +104,31 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     this.noInvite = false
   }
 
-  protected abstract titleText(): string
-  /** Called once per local peer. */
-  protected abstract openModel(options: ModelOptions, peer: LocalPeer): Promise<Model>
-  protected abstract renderOverview(size: Size): Content
-  protected abstract renderCard(model: Model, context: CardContext): Card
-  /** Says what has just happened and why. About 150 characters fit. */
-  protected abstract caption(): string
-  /** Derive it from the swarm's state, so that it still makes sense after the visitor has done something else. */
-  protected abstract nextExperiment(): Experiment
+  protected abstract openTour(swarm: PageSwarm, options: TourOptions<ItsTour['session']>): ItsTour
+  protected abstract renderOverview(view: View<ItsTour>, size: Size): Content
+  protected abstract renderCard(model: ItsTour['session']['actor'], view: View<ItsTour>): Card
 
   /** The one setting or fact that is worth showing next to the title. A narrow frame moves it into the menu. */
-  protected renderSetting(): Content {
+  protected renderSetting(_view: View<ItsTour>): Content {
     return nothing
   }
 
   /** Secondary controls. A click on a top-level button closes the menu. */
-  protected renderMenu(): Content {
+  protected renderMenu(_view: View<ItsTour>): Content {
     return nothing
-  }
-
-  /** Each replaces the caption for a while, or until the visitor's next click. */
-  protected notices(): Notice[] {
-    const { departedHosts } = this.swarm!
-    for (const host of departedHosts) if (!departureReporters.has(host)) departureReporters.set(host, this)
-    return departedHosts
-      .filter(host => departureReporters.get(host) === this)
-      .map(({ id, name }) => ({
-        key: id,
-        text: this.t('{name}’s page has left the swarm, along with all the peers that ran on it.', { name }),
-      }))
-  }
-
-  /** What the Embed dialog publishes, apart from the number of peers. */
-  protected embeddedAttributes(): Record<string, string> {
-    return {}
-  }
-
-  /** Called before a redraw with the latest reports, even while the element is hidden. */
-  protected sceneChanged(): void {}
-
-  /** Elements of one kind can run side by side if this differs between them. */
-  protected get instance(): string {
-    return ''
   }
 
   protected get isHidden(): boolean {
     return this.#visibility.isHidden
   }
 
-  protected get t(): Translator {
-    return this.language.t
-  }
-
-  /** Null until the swarm's code has loaded. */
-  protected get swarm(): PageSwarm | null {
-    return this.#connection.swarm
-  }
-
-  /** The open models, the visitor's first. The methods that render are only called if there is at least one. */
-  protected get models(): ReadonlyMap<LocalPeer, Model> {
-    return this.#activity?.models ?? new Map()
-  }
-
-  protected get scene(): Scene<Report> {
-    const { swarm, t } = this
-    this.#scene ??= {
-      t,
-      peers: new PeerDirectory(swarm?.view.members.filter(({ widgets }) => widgets.includes(this.kind)) ?? [], t, id =>
-        swarm?.nameOf(id),
-      ),
-      reports: this.#activity?.reports ?? new Map(),
-    }
-    return this.#scene
-  }
-
-  /** The peer that the card operates. */
-  protected get selected(): LocalPeer | undefined {
-    const peers = this.swarm?.peers ?? []
-    return peers.find(peer => peer === this.#selected) ?? peers[0]
-  }
-
-  protected select(peer: LocalPeer): void {
-    this.#selected = peer
-    this.requestUpdate()
-  }
-
   /** Covers the overview until the visitor closes the panel. */
-  protected showPanel(panel: Panel): void {
-    this.#topBar.showPanel(panel)
+  protected showPanel(title: string, render: (view: View<ItsTour>) => Content): void {
+    this.#topBar.showPanel({ title, render: () => (this.#view === null ? nothing : render(this.#view)) })
   }
 
   protected closePanel(): void {
     this.#topBar.closePanel()
-  }
-
-  /** Resolves once the condition holds. It is checked after every change. */
-  protected waitFor(condition: () => boolean, signal: AbortSignal): Promise<void> {
-    return this.#experiments.waitFor(condition, signal)
-  }
-
-  /** The experiment that takes one of this page's peers offline, or reconnects it. */
-  protected presenceExperiment(peer: LocalPeer, isOnline: boolean): Experiment {
-    const { t } = this
-    const { name, isVisitor } = peer
-    const labels = isVisitor
-      ? [t('Take yourself offline'), t('Go back online')]
-      : [t('Take {name} offline', { name }), t('Reconnect {name}', { name })]
-    return { label: labels[Number(isOnline)]!, run: () => this.swarm!.setOnline(peer, isOnline) }
-  }
-
-  /** The experiment that reconnects these peers of the page. */
-  protected reconnectExperiment(offline: readonly LocalPeer[]): Experiment {
-    const count = offline.length
-    return {
-      label:
-        count === 1
-          ? this.presenceExperiment(offline[0]!, true).label
-          : this.t('{count, plural, =2 {Reconnect both} other {Reconnect # peers}}', { count }),
-      run: signal => {
-        for (const peer of offline) this.swarm!.setOnline(peer, true)
-        return this.waitFor(() => this.isSettled, signal)
-      },
-    }
-  }
-
-  /** Adds peers to this page until it runs `count` of them, if it can, and waits until they have joined the activity. */
-  protected async growTo(count: number, signal: AbortSignal): Promise<void> {
-    const swarm = this.swarm!
-    await this.waitFor(() => !swarm.isStarting, signal)
-    for (let missing = count - swarm.peers.length; missing > 0; missing--) swarm.addPeer()
-    await this.waitFor(() => this.isSettled, signal)
-  }
-
-  /** Whether all of this page's peers have their model, and those that are online are connected to each other. */
-  protected get isSettled(): boolean {
-    const { swarm } = this
-    if (swarm === null || swarm.isStarting || this.models.size < swarm.peers.length) return false
-    const online = swarm.peers.filter(({ isOnline }) => isOnline)
-    return online.every(({ id, room }) =>
-      online.every(other => other.id === id || room.peers.get(other.id)?.isReachable),
-    )
-  }
-
-  /** Call this when an attribute that the models depend on has changed. */
-  protected reopenModels(): void {
-    this.#stop()
-    this.#followSwarm()
   }
 
   override connectedCallback(): void {
@@ -255,45 +143,41 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     this.#resizeObserver.disconnect()
   }
 
-  protected override willUpdate(changes: PropertyValues): void {
-    super.willUpdate(changes)
+  protected override update(changes: PropertyValues): void {
     this.#followSwarm()
-    if (this.#activity !== null && this.isHidden) this.#wakeCopies()
-    this.#activity?.setShowsOverview(this.#isDrawn)
-    if (this.models.size > 0) this.sceneChanged()
+    if (this.#tour !== null && this.isHidden) this.#wakeCopies()
+    this.#tour?.setShown(this.#isDrawn)
+    this.#tour?.session.setTranslator(this.language.t)
+    super.update(changes)
   }
 
   protected override render(): TemplateResult {
-    const { t, swarm } = this
-    const isLive = this.models.size > 0 && this.#isDrawn
+    const { t } = this.language
+    const { swarm } = this.#connection
+    const { title, lab } = this.#definition
+    const view = this.#view
     const panel = this.#topBar.renderPanel(t)
-    return html`<div class="frame ${panel === nothing ? '' : 'has-panel'}" part="frame" @click=${this.#notices.dismiss}>
+    return html`${this.#settings.problems.map(problem => html`<p class="problem" role="alert">${t(problem)}</p>`)}
+    <div class="frame ${panel === nothing ? '' : 'has-panel'}" part="frame" @click=${() => this.#tour?.dismissNotice()}>
       ${this.#topBar.render({
         t,
         swarm,
-        title: this.titleText(),
+        title: t(title),
         hasFailed: this.#connection.error !== null,
         isNarrow: this.#isNarrow,
-        setting: isLive ? this.renderSetting() : nothing,
-        renderMenu: () => (isLive ? this.renderMenu() : nothing),
+        setting: view ? this.renderSetting(view) : nothing,
+        renderMenu: () => (view ? this.renderMenu(view) : nothing),
         invitationRoom: this.noInvite || this.joinedRoom ? null : this.room,
-        labUrl: siteUrl(`demo/lab.html?protocol=${this.lab}${t.language === 'en' ? '' : `&lang=${t.language}`}`),
-        connections: () => ({
-          title: t('Connections'),
-          render: () => (this.swarm ? renderConnections(this.swarm, this.#size, this.t) : nothing),
-        }),
-        embed: () =>
-          openEmbedDialog(this, {
-            title: this.titleText(),
-            attributes: { ...this.embeddedAttributes(), peers: `${this.peers || 4}` },
-          }),
+        labUrl: siteUrl(`demo/lab.html?protocol=${lab}${t.language === 'en' ? '' : `&lang=${t.language}`}`),
+        connections: () => this.#connectionsPanel(),
+        embed: () => this.#embed(),
       })}
-      <div class="overview" part="overview">${this.#renderPlaceholder() ?? (isLive ? this.renderOverview(this.#size) : nothing)}</div>
+      <div class="overview" part="overview">${this.#renderPlaceholder() ?? (view ? this.renderOverview(view, this.#size) : nothing)}</div>
       ${panel}
-      <div class="side">${this.#isDrawn && this.#activity !== null ? this.#renderSide() : nothing}</div>
+      <div class="side">${this.#isDrawn && this.#tour !== null ? this.#renderSide(this.#tour) : nothing}</div>
       <div class="caption-bar">
-        <p class="caption" part="caption" aria-live="polite">${isLive ? this.#renderCaption() : nothing}</p>
-        ${isLive ? this.#experiments.renderButton(this.nextExperiment()) : nothing}
+        <p class="caption" part="caption" aria-live="polite">${view ? this.#renderCaption(view.tour) : nothing}</p>
+        ${view ? renderExperiment(view.tour) : nothing}
       </div>
     </div>`
   }
@@ -302,40 +186,65 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     return this.#size.width > 0 && !this.isHidden
   }
 
+  /** Null until a model is open, and while the element is hidden. */
+  get #view(): View<ItsTour> | null {
+    const tour = this.#tour
+    const snapshot = tour?.session.snapshot as SnapshotOf<ItsTour['session']> | null | undefined
+    if (!tour || !snapshot || !this.#isDrawn || tour.session.models.size === 0) return null
+    return { ...snapshot, t: this.language.t, tour, session: tour.session }
+  }
+
+  #connectionsPanel(): Panel {
+    const render = () => {
+      const { swarm } = this.#connection
+      return swarm === null ? nothing : renderConnections(swarm, this.#size, this.language.t)
+    }
+    return { title: this.language.t('Connections'), render }
+  }
+
+  #embed(): Promise<void> {
+    const settings = attributesFor(this.#definition, this.#tour?.session.settings ?? this.#settings.values)
+    const attributes = { ...settings, peers: `${this.peers || 4}` }
+    return openEmbedDialog(this, { title: this.language.t(this.#definition.title), attributes })
+  }
+
   #renderPlaceholder(): TemplateResult | null {
-    const { t, swarm } = this
-    const { error } = this.#connection
+    const { t } = this.language
+    const { swarm, error } = this.#connection
+    const tour = this.#tour
     const notice = (content: Content) => html`<div class="notice">${content}</div>`
     if (swarm?.pageRoom?.needsConsent && !this.noInvite) return notice(renderPublicServerConsent(swarm.pageRoom, t))
-    if (this.models.size > 0) return null
+    if (tour?.session.snapshot) return null
     if (error !== null) return notice(this.#renderError(error))
     if (this.#runningCopy !== undefined)
       return notice(html`<div class="stack"><p>${t('This activity is already running elsewhere on this page.')}</p>
         <button type="button" @click=${() => this.#takeOver()}>${t('Run it here')}</button></div>`)
-    const hasFailed = this.selected !== undefined && this.#activity?.errorOf(this.selected) !== undefined
+    const hasFailed = tour?.selected !== undefined && tour.session.errorOf(tour.selected) !== undefined
     return hasFailed ? null : notice(html`<p class="quiet">${t('Starting peers…')}</p>`)
   }
 
   #renderError(error: unknown): TemplateResult {
-    const { t } = this
+    const { t } = this.language
     return html`<p class="problem" role="alert">${t('Could not start: {reason}', { reason: joinErrorText(error, t) })}</p>`
   }
 
-  #renderCaption(): unknown {
-    const text = this.#experiments.failureText(this.t) ?? this.#notices.choose(this.notices()) ?? this.caption()
+  #renderCaption({ caption, session }: Tour): unknown {
     // The glossary must not compete with the code that the swarm needs to start.
-    this.#hasSettled ||= this.isSettled
-    return withTerms({ terms: this.#hasSettled ? this.terms : [] }, this.language.code, markTerms => markTerms(text))
+    this.#hasSettled ||= session.isSettled
+    const terms = this.#hasSettled ? this.#definition.terms : []
+    return withTerms({ terms }, this.language.code, markTerms => markTerms(caption))
   }
 
-  #renderSide(): Content {
-    const { swarm, selected, t } = this
-    if (swarm === null || selected === undefined) return nothing
-    const model = this.models.get(selected)
-    const error = this.#activity?.errorOf(selected) ?? (this.models.size > 0 ? this.#connection.error : null)
-    const { main, details } = model ? this.renderCard(model, this.scene) : { main: nothing, details: nothing }
-    const { peers } = this.scene
-    const controls = { t, swarm, peers, selected, select: (peer: LocalPeer) => this.select(peer) }
+  #renderSide(tour: ItsTour): Content {
+    const { t } = this.language
+    const { swarm, session, selected } = tour
+    if (selected === undefined) return nothing
+    const view = this.#view
+    const model = session.models.get(selected)
+    const error = session.errorOf(selected) ?? (view === null ? null : this.#connection.error)
+    const { main, details } = model && view ? this.renderCard(model, view) : { main: nothing, details: nothing }
+    const peers = view?.scene.peers ?? tour.directory(t)
+    const controls = { t, swarm, peers, selected, select: (peer: LocalPeer) => tour.select(peer) }
     const card = html`<div class="card ${peers.hueOf(selected.id)}" part="card" role="group" aria-label=${peers.nameOf(selected.id)}>
       <div class="main stack">${model || error ? main : html`<p class="quiet">${t('Starting…')}</p>`}</div>
       <div class="details stack">${error ? this.#renderError(error) : nothing}${details}</div>
@@ -351,61 +260,71 @@ export abstract class ActivityElement<Model extends ActivityModel<Report>, Repor
     this.requestUpdate()
   }
 
+  async #perform(action: string, { peer, ...parameters }: { readonly peer?: string }): Promise<void> {
+    while (this.#tour === null) {
+      if (this.#connection.error !== null) throw this.#connection.error
+      if (this.#runningCopy !== undefined) this.#takeOver()
+      else await new Promise<void>(resolve => this.#waiting.push(resolve))
+    }
+    await this.#tour.session.perform(action, parameters, peer)
+  }
+
+  #applySettings(changes: Readonly<Record<string, unknown>>): void {
+    if (this.#settings.instance === this.#openedInstance) this.#tour?.session.configure(changes)
+    else this.#stop()
+  }
+
   #followSwarm(): void {
-    const { swarm } = this
-    this.#scene = null
+    const { swarm } = this.#connection
+    for (const wake of this.#waiting.splice(0)) wake()
     if (swarm === null) attached.delete(this)
     else attached.add(this)
-    if ((this.#activity?.swarm ?? null) === swarm) return
+    if ((this.#tour?.swarm ?? null) === swarm) return
     this.#stop()
-    if (swarm === null) return
     const copy = this.#runningCopy
     if (copy === undefined || (copy.isHidden && this.#isDrawn)) this.#takeOver()
   }
 
   /** A peer can run an activity only once, but a deck may show it on two slides, or copy its slides for an overview. */
-  get #runningCopy() {
-    const { swarm, kind, instance } = this
-    return [...attached].find(
-      other =>
-        other !== this && other.#activity?.swarm === swarm && other.kind === kind && other.#openedInstance === instance,
-    )
+  get #runningCopy(): ActivityElement<any> | undefined {
+    const isCopy = (other: ActivityElement<any>) =>
+      other.#definition === this.#definition && other.#openedInstance === this.#settings.instance
+    return [...attached].find(other => other !== this && other.#tour?.swarm === this.#connection.swarm && isCopy(other))
   }
 
   #wakeCopies(): void {
-    for (const other of attached) if (other.#activity === null) other.requestUpdate()
+    for (const other of attached) if (other.#tour === null) other.requestUpdate()
   }
 
   #stop(): void {
-    if (this.#activity === null) return
-    this.#activity.close()
-    this.#activity = null
+    if (this.#tour === null) return
+    this.#tour.close()
+    this.#tour = null
     this.#wakeCopies()
   }
 
   #takeOver(): void {
+    const { swarm } = this.#connection
+    if (swarm === null) return
     const copy = this.#runningCopy
     if (copy !== undefined) copy.#stop()
-    this.#openedInstance = this.instance
-    this.requestUpdate()
-    this.#activity = new PageActivity(this.swarm!, {
-      kind: this.kind,
-      openModel: (options, peer) => this.openModel(options, peer),
-      onChange: () => this.#redrawSoon(),
-    })
-    this.#activity.setShowsOverview(this.#isDrawn)
+    const tour = this.openTour(swarm, { settings: this.#settings.values, t: this.language.t } as TourOptions<any>)
+    this.#tour = tour
+    this.#openedInstance = this.#settings.instance
+    tour.setShown(this.#isDrawn)
+    tour.session.subscribe(() => this.requestUpdate())
+    for (const name of Object.keys(this.#definition.events))
+      tour.session.on(name, detail =>
+        this.dispatchEvent(new CustomEvent(`swarm-${name}`, { detail, bubbles: true, composed: true })),
+      )
     if (!this.noInvite) void loadElement('swarm-invite')
   }
+}
 
-  #redrawSoon(): void {
-    this.#scene = null
-    this.#redrawTimer ??= setTimeout(
-      () => {
-        this.#redrawTimer = null
-        this.#redrawnMs = performance.now()
-        this.requestUpdate()
-      },
-      this.#redrawnMs + redrawIntervalMs - performance.now(),
-    )
-  }
+/** A busy button is not `disabled`, which would take the keyboard's focus away from it. */
+function renderExperiment(tour: Tour): Content {
+  const { experiment } = tour
+  if (experiment === null) return nothing
+  return html`<button type="button" class="next" part="next" aria-disabled=${experiment.isBusy} aria-busy=${experiment.isBusy}
+    @click=${() => tour.runExperiment()}>${experiment.label}</button>`
 }

@@ -2,10 +2,11 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit'
 import type { Translator } from '../../../locales/translator.ts'
+import { namedPeersMax, PeerDirectory } from '../../../services/activities/scene.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { SwarmLink, SwarmView } from '../../../services/page/swarm-members.ts'
+import type { Size } from './content.ts'
 import { renderDrawing, renderPeer, ringLayout } from './drawing.ts'
-import { namedPeersMax, PeerDirectory, type Size } from './scene.ts'
 
 /** More labels than this would cover each other. */
 const timedLinksMax = 5

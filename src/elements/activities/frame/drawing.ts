@@ -3,18 +3,15 @@
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
 import { abbreviateName } from '../../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { stepDurationMs } from './replay.ts'
-import type { PeerDirectory, Size } from './scene.ts'
+import { characterWidth } from '../../../services/activities/fit-text.ts'
+import { stepDurationMs } from '../../../services/activities/replay.ts'
+import type { PeerDirectory } from '../../../services/activities/scene.ts'
+import type { Size } from './content.ts'
 
 export interface Point {
   readonly x: number
   readonly y: number
 }
-
-/** The average width of a character in a label, rounded up. */
-const characterWidth = 7.4
-/** Most fonts give an ellipsis a whole em. */
-const ellipsisWidth = 13
 
 export const drawingStyles = css`
   .drawing { display: block; inline-size: 100%; block-size: 100%; }
@@ -48,13 +45,6 @@ export const drawingStyles = css`
 /** `label` says what the drawing shows, for a reader who cannot see it. */
 export const renderDrawing = ({ width, height }: Size, label: string, body: unknown): TemplateResult =>
   html`<svg class="drawing" viewBox="0 0 ${width} ${height}" role="group" aria-label=${label}>${body}</svg>`
-
-/** Shortens a label that would be wider than `width`. */
-export function fitText(text: string, width: number): string {
-  const characters = [...text]
-  const countIn = (room: number) => Math.max(1, Math.floor(room / characterWidth))
-  return characters.length <= countIn(width) ? text : `${characters.slice(0, countIn(width - ellipsisWidth)).join('')}…`
-}
 
 export interface PeerOptions extends Point {
   readonly radius: number

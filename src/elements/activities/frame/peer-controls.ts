@@ -3,9 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import { live } from 'lit/directives/live.js'
 import { repeat } from 'lit/directives/repeat.js'
+import type { CardContext } from '../../../services/activities/scene.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'
-import type { CardContext } from './scene.ts'
 
 /** More chips would take a third row from the card. */
 const chipsMax = 7

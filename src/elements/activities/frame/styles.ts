@@ -56,7 +56,7 @@ export const frameStyles = css`
   }
   .top { grid-area: top; display: flex; gap: var(--space-2); align-items: center; padding-inline: var(--space-3) var(--space-2); border-block-end: 1px solid var(--line); font-size: var(--control-text); white-space: nowrap; }
   .top h2 { margin-inline-end: var(--space-2); overflow: hidden; font-size: var(--text); text-overflow: ellipsis; }
-  .setting { display: flex; gap: var(--space-1); align-items: center; }
+  .setting, .stepper { display: flex; gap: var(--space-1); align-items: center; }
   .top button.quiet-button { min-inline-size: 2.25em; padding-inline: var(--space-2); border-color: transparent; font-weight: 400; }
   .status { display: flex; gap: var(--space-2); align-items: center; margin-inline-start: auto; }
   .status .dot { --hue: var(--field); }

@@ -6,7 +6,7 @@ import type { Translator } from '../../../locales/translator.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { isSingleFile } from '../../shared/site-url.ts'
 import { connectedCountOf, limitationsText, statusText } from './connections.ts'
-import type { Content } from './scene.ts'
+import type { Content } from './content.ts'
 
 export interface Panel {
   readonly title: string

@@ -1,28 +1,16 @@
 // One peer's card in the gossip activity: start a rumor, and see who told you the latest one and whom you told.
 
 import { css, html, nothing, type TemplateResult } from 'lit'
-import type { Translator } from '../../../locales/translator.ts'
 import type { GossipModel, Rumor } from '../../../services/activities/gossip/gossip-model.ts'
-import type { Card, CardContext } from '../frame/scene.ts'
+import { suggestedRumor } from '../../../services/activities/gossip/rumors.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
+import type { Card } from '../frame/content.ts'
 
 export const gossipCardStyles = css`
   @container (width < 37.5em) {
     .rumor-form { grid-template-columns: minmax(0, 1fr) auto; }
   }
 `
-
-export const presetRumors = (t: Translator): readonly string[] => [
-  t('The exam is on Friday'),
-  t('Free pizza at noon'),
-  t('The lab has moved'),
-  t('No homework this week'),
-]
-
-/** With the same text every time, a peer that missed a rumor would look as if it had heard it. */
-export function suggestedRumor({ rumors }: GossipModel, t: Translator): string {
-  const texts = presetRumors(t)
-  return texts[(texts.indexOf(rumors.at(-1)?.text ?? '') + 1) % texts.length]!
-}
 
 export function renderGossipCard(model: GossipModel, context: CardContext): Card {
   const { t } = context

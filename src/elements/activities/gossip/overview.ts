@@ -6,11 +6,14 @@ import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
+import { fitText } from '../../../services/activities/fit-text.ts'
+import type { GossipPicture } from '../../../services/activities/gossip/picture.ts'
 import type { GossipReport } from '../../../services/activities/gossip/report.ts'
-import { fitText, type PeerOptions, renderArrow, renderDrawing, renderPeer, ringLayout } from '../frame/drawing.ts'
-import type { Replay } from '../frame/replay.ts'
-import { namedPeersMax, type PeerDirectory, type Scene, type Size } from '../frame/scene.ts'
-import type { Arrival, Spread } from './spread.ts'
+import type { Arrival } from '../../../services/activities/gossip/spread.ts'
+import { namedPeersMax, type PeerDirectory, type Scene } from '../../../services/activities/scene.ts'
+import type { Snapshot } from '../../../services/activities/session.ts'
+import type { Size } from '../frame/content.ts'
+import { type PeerOptions, renderArrow, renderDrawing, renderPeer, ringLayout } from '../frame/drawing.ts'
 
 /** With more peers, a line between every two of them would hide the arrows. */
 const linkedPeersMax = 6
@@ -24,56 +27,50 @@ export const gossipOverviewStyles = css`
   .ring .member { transition: transform 0.5s; }
 `
 
-/** The replay's first step shows the rumor at its author, and each later one shows one of the spread's steps. */
-export type ReplayState = Pick<Replay<unknown>, 'position' | 'frame'>
-
-interface Picture extends Scene<GossipReport> {
-  readonly spread: Spread | null
-  readonly replay: ReplayState
-  /** The copies that the replay has got to. */
-  readonly shown: readonly Arrival[]
-  /** How each peer first heard the rumor, even if the replay has yet to show it. */
-  readonly firsts: ReadonlyMap<PeerId, Arrival>
-}
+type Picture = Scene<GossipReport> & GossipPicture & { readonly frame: number }
 
 export function renderGossipOverview(
-  scene: Scene<GossipReport>,
+  { scene, picture: moment, replay }: Snapshot<GossipReport, GossipPicture>,
   size: Size,
-  spread: Spread | null,
-  replay: ReplayState,
 ): TemplateResult {
-  const steps = spread?.steps ?? []
-  const firsts = new Map(steps.flat().flatMap(arrival => (arrival.index === 0 ? [[arrival.to, arrival] as const] : [])))
-  const picture = { ...scene, spread, replay, shown: steps.slice(0, replay.position).flat(), firsts }
+  const picture = { ...scene, ...moment, frame: replay.frame }
   const area = { width: size.width, height: size.height - legendHeight }
   const isNamed = scene.peers.members.length <= namedPeersMax
   const body = svg`${isNamed ? renderRing(picture, area) : renderHops(picture, area)}${renderLegend(picture, size, isNamed)}`
   return renderDrawing(size, scene.t('How the rumor spread'), body)
 }
 
-function knows({ spread, firsts, shown }: Picture, id: PeerId): boolean {
-  if (spread === null || !spread.holders.has(id)) return false
-  return !firsts.has(id) || shown.includes(firsts.get(id)!)
+function knows({ standings }: Picture, id: PeerId): boolean {
+  const type = standings.get(id)?.type
+  return type !== undefined && type !== 'waiting' && type !== 'silent'
 }
 
 /** Peers that the first wave missed come last, so a repair moves nobody. */
-function hopOf({ spread, firsts }: Picture, id: PeerId): number {
-  const first = firsts.get(id)
+function hopOf({ spread }: Picture, id: PeerId): number {
+  const first = spread?.firsts.get(id)
   return id === spread?.author ? 0 : first?.wave === 0 ? first.hop : Number.MAX_SAFE_INTEGER
 }
 
-function noteOf(picture: Picture, id: PeerId): string {
-  const { t, spread, firsts, peers } = picture
-  if (spread === null) return ''
-  if (!knows(picture, id)) return peers.get(id)?.isOnline ? t('not yet') : ''
-  if (id === spread.author) return t('started it')
-  const first = firsts.get(id)
-  if (first === undefined) return ''
-  return first.wave > 0 ? t('caught up') : t('hop {hop}', { hop: first.hop })
+function noteOf({ t, standings, peers }: Picture, id: PeerId): string {
+  const standing = standings.get(id)
+  switch (standing?.type) {
+    case 'silent':
+      return t('no report')
+    case 'waiting':
+      return peers.get(id)?.isOnline ? t('not yet') : ''
+    case 'author':
+      return t('started it')
+    case 'pushed':
+      return t('hop {hop}', { hop: standing.hop })
+    case 'repaired':
+      return t('caught up')
+    default:
+      return ''
+  }
 }
 
 function renderRing(picture: Picture, size: Size): SVGTemplateResult {
-  const { peers, spread, shown, replay } = picture
+  const { peers, spread, shown, frame } = picture
   const ids = peers.members.map(({ id }) => id)
   // On a crowded ring, the notes of neighbors would touch.
   const slots = [...ringLayout(ids, size, ids.length <= (size.height < 300 ? 6 : size.width / 48)).values()]
@@ -89,11 +86,11 @@ function renderRing(picture: Picture, size: Size): SVGTemplateResult {
     const isHollow = spread !== null && !knows(picture, id)
     return renderPeer(peers, id, { ...places.get(id)!, isHollow, notes: [noteOf(picture, id)] })
   }
-  return svg`<g class="ring">${renderLinks(picture, places)}${keyed(replay.frame, arrows)}${repeat(ids, id => id, renderMember)}</g>`
+  return svg`<g class="ring">${renderLinks(picture, places)}${keyed(frame, arrows)}${repeat(ids, id => id, renderMember)}</g>`
 }
 
 function renderArrival(
-  { t, peers, spread, replay }: Picture,
+  { t, peers, spread, traveling }: Picture,
   arrival: Arrival,
   places: ReadonlyMap<PeerId, PeerOptions>,
 ): SVGTemplateResult {
@@ -103,7 +100,7 @@ function renderArrival(
     style: arrival.index > 0 ? 'muted' : isRepair ? 'repair' : peers.hueOf(spread!.author!),
     gap: from.radius + 5,
     offset: arrival.index > 0 ? from.radius / 3 : 0,
-    isMoving: spread!.steps[replay.position - 1]?.includes(arrival) ?? false,
+    isMoving: traveling?.includes(arrival) ?? false,
     label: isRepair && arrival.wave === spread!.steps.at(-1)![0]!.wave ? t('anti-entropy') : '',
   })
 }
@@ -174,10 +171,10 @@ function hopTitle(hop: number, lastHop: number, t: Translator): string {
   return t('hop {hop}', { hop: hop === lastHop ? `${hop}+` : hop })
 }
 
-function renderLegend({ t, peers, spread, firsts }: Picture, { width, height }: Size, hasArrows: boolean): unknown {
+function renderLegend({ t, peers, spread }: Picture, { width, height }: Size, hasArrows: boolean): unknown {
   if (spread?.author == null) return nothing
   const y = height - 16
-  const firstWave = [...firsts.values()].filter(({ wave }) => wave === 0)
+  const firstWave = [...spread.firsts.values()].filter(({ wave }) => wave === 0)
   const isTimed = firstWave.length > 0 && shareClock([spread.author, ...firstWave.map(({ to }) => to)], peers)
   const duration = Math.max(1, ...firstWave.map(({ sinceAuthorMs }) => sinceAuthorMs))
   const timing =

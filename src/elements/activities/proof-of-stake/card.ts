@@ -3,13 +3,13 @@
 import { css, html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../../locales/translator.ts'
 import type { StakeAccount, ValidatorModel } from '../../../services/activities/chains/validator-model.ts'
+import { usualStake } from '../../../services/activities/chains/voter-stakes.ts'
+import { percentText } from '../../../services/activities/proof-of-stake/consensus.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
 import { refusalText, renderPayForm } from '../chains/pay-form.ts'
-import type { Card, CardContext } from '../frame/scene.ts'
-import { percentText } from './consensus.ts'
+import type { Card } from '../frame/content.ts'
 
 /** As much as a founder has staked. */
-export const usualStake = 100
-
 export const cardStyles = css`
   .payment { min-block-size: 1lh; }
   .stake { min-block-size: 2lh; }

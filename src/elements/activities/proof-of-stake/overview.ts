@@ -4,9 +4,11 @@ import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { SlotEntry, Voter } from '../../../services/activities/chains/stake-report.ts'
 import { stakeOf } from '../../../services/activities/chains/voter-stakes.ts'
-import { fitText, renderDrawing } from '../frame/drawing.ts'
-import { type CardContext, namedPeersMax, type Size } from '../frame/scene.ts'
-import { type Consensus, isSupermajority, percentText } from './consensus.ts'
+import { fitText } from '../../../services/activities/fit-text.ts'
+import { type Consensus, isSupermajority, percentText } from '../../../services/activities/proof-of-stake/consensus.ts'
+import { type CardContext, namedPeersMax } from '../../../services/activities/scene.ts'
+import type { Size } from '../frame/content.ts'
+import { renderDrawing } from '../frame/drawing.ts'
 
 export const overviewStyles = css`
   .slot rect { fill: var(--ground); stroke: var(--hue, var(--field)); stroke-width: 2; }

@@ -2,7 +2,7 @@
 
 import { AsyncDirective, directive } from 'lit/async-directive.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { Consensus } from './consensus.ts'
+import type { Consensus } from '../../../services/activities/proof-of-stake/consensus.ts'
 
 /** Validators vote a third of the way into a two-second slot, so the full bar shows for about half a second. */
 const stepMs = 270

@@ -3,8 +3,9 @@
 import { css, html, nothing, type TemplateResult } from 'lit'
 import { live } from 'lit/directives/live.js'
 import type { MinerModel } from '../../../services/activities/chains/miner-model.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
 import { renderPayForm } from '../chains/pay-form.ts'
-import type { Card, CardContext } from '../frame/scene.ts'
+import type { Card } from '../frame/content.ts'
 
 export const cardStyles = css`
   .miner { display: flex; flex-wrap: wrap; gap: var(--space-2); align-items: center; }

@@ -4,9 +4,12 @@ import { css, nothing, type SVGTemplateResult, svg } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { MinerReport, ReportedBlock, ReportedPayments } from '../../../services/activities/chains/miner-model.ts'
-import { fitText, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
-import { type CardContext, type Content, namedPeersMax, type Scene, type Size } from '../frame/scene.ts'
-import { type BlockTree, blockTreeOf } from './block-tree.ts'
+import { fitText } from '../../../services/activities/fit-text.ts'
+import type { BlockTree } from '../../../services/activities/proof-of-work/block-tree.ts'
+import { type CardContext, namedPeersMax } from '../../../services/activities/scene.ts'
+import type { Snapshot } from '../../../services/activities/session.ts'
+import type { Content, Size } from '../frame/content.ts'
+import { type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
 import { layOutTree, type PlacedBlock, type TreeLayout } from './tree-layout.ts'
 
 const shortHeightMax = 340
@@ -29,8 +32,11 @@ export const overviewStyles = css`
 `
 
 /** A class leaves the ledger out, because it has a leaderboard. */
-export function renderOverview(scene: Scene<MinerReport>, size: Size, hasLedger = true): Content {
-  const tree = blockTreeOf(scene)
+export function renderOverview(
+  { scene, picture: tree }: Snapshot<MinerReport, BlockTree | null>,
+  size: Size,
+  hasLedger = true,
+): Content {
   if (tree === null) return nothing
   const hasOneRow = tree.reports.size <= balanceColumnsMax(size)
   const ledgerHeight = size.height < shortHeightMax ? (hasOneRow ? 72 : 88) : hasOneRow ? 102 : 124

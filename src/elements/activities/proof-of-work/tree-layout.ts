@@ -2,9 +2,10 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { ReportedBlock } from '../../../services/activities/chains/miner-model.ts'
+import { type BlockTree, type Branch, includes } from '../../../services/activities/proof-of-work/block-tree.ts'
+import { namedPeersMax } from '../../../services/activities/scene.ts'
+import type { Size } from '../frame/content.ts'
 import type { Point } from '../frame/drawing.ts'
-import { namedPeersMax, type Size } from '../frame/scene.ts'
-import { type BlockTree, type Branch, includes } from './block-tree.ts'
 
 /** Points are centers. */
 export interface PlacedBlock extends Point {

@@ -4,10 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import { live } from 'lit/directives/live.js'
 import { repeat } from 'lit/directives/repeat.js'
+import type { CardContext } from '../../../services/activities/scene.ts'
 import type { Question, VoteModel } from '../../../services/activities/vote/vote-model.ts'
 import type { CurrentVote } from '../../../services/voting/current-vote.ts'
 import { optionsMax } from '../../../services/voting/limits.ts'
-import type { Card, CardContext, Content } from '../frame/scene.ts'
+import type { Card, Content } from '../frame/content.ts'
 import { outcomeText } from './result-view.ts'
 
 export interface VoteCardContext extends CardContext {
@@ -18,16 +19,10 @@ export interface VoteCardContext extends CardContext {
   readonly extras?: Content
 }
 
-/** The next vote repeats the question of the current one. */
-export function questionOf({ session }: VoteModel, firstQuestion: Question): Question {
-  const { question, options, isSecret } = session.vote?.election ?? firstQuestion
-  return { question, options, isSecret }
-}
-
 export function renderCard(model: VoteModel, context: VoteCardContext): Card {
   const { t } = context
   const { vote } = model.session
-  const question = questionOf(model, context.firstQuestion)
+  const question = model.nextQuestion(context.firstQuestion)
   const toggle = ({ target }: Event) => model.setTraitor((target as HTMLInputElement).checked)
   return {
     main: renderBallot(model, question, context.canStart),

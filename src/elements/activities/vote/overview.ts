@@ -5,29 +5,23 @@ import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { msg } from '../../../engine/core/text.ts'
+import { fitText } from '../../../services/activities/fit-text.ts'
+import { namedPeersMax, type Scene } from '../../../services/activities/scene.ts'
+import type { Snapshot } from '../../../services/activities/session.ts'
+import { proposalText, tallyOf } from '../../../services/activities/vote/captions.ts'
 import type { Proposal, VoteReport } from '../../../services/activities/vote/report.ts'
-import { committeeMax } from '../../../services/voting/limits.ts'
-import { fitText, renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
-import { type Content, namedPeersMax, type Scene, type Size } from '../frame/scene.ts'
-import { proposalText, tallyOf } from './captions.ts'
+import type { VotePicture } from '../../../services/activities/vote/session.ts'
 import {
   agreementPhases,
   ballotCountOf,
   type Column,
   isForked,
   type Story,
-  storyOf,
-  summarize,
   type VoteSummary,
-} from './summary.ts'
-
-export interface VoteReplay {
-  /** The round that the viewer has chosen, or null for the one that tells the story. */
-  readonly chosenKey: string | null
-  /** The step that is playing. Beyond the last, the overview shows the results. */
-  readonly position: number
-  readonly frame: number
-}
+} from '../../../services/activities/vote/summary.ts'
+import { committeeMax } from '../../../services/voting/limits.ts'
+import type { Content, Size } from '../frame/content.ts'
+import { renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
 
 const phaseMeanings = {
   'PRE-PREPARE': msg('The primary proposes a ballot.'),
@@ -69,9 +63,9 @@ interface Picture {
   readonly playing: Column | undefined
 }
 
-export function renderOverview(scene: Scene<VoteReport>, size: Size, replay: VoteReplay): TemplateResult {
-  const summary = summarize(scene)
-  const story = summary && storyOf(summary, replay.chosenKey)
+export function renderOverview(snapshot: Snapshot<VoteReport, VotePicture>, size: Size): TemplateResult {
+  const { scene, replay } = snapshot
+  const { summary, story } = snapshot.picture
   const picture: Picture = {
     scene,
     summary,

@@ -5,14 +5,20 @@ import { live } from 'lit/directives/live.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
+import { proposalText } from '../../../services/activities/vote/captions.ts'
+import {
+  agreementPhases,
+  type Phase,
+  type Round,
+  type VoteSummary,
+  viewChangePhases,
+} from '../../../services/activities/vote/summary.ts'
 import type { VoteModel } from '../../../services/activities/vote/vote-model.ts'
 import type { CurrentVote } from '../../../services/voting/current-vote.ts'
 import { downloadFile } from '../../shared/download-file.ts'
-import type { CardContext } from '../frame/scene.ts'
-import { proposalText } from './captions.ts'
 import { renderProblem } from './card.ts'
 import { renderResult } from './result-view.ts'
-import { agreementPhases, type Phase, type Round, type VoteSummary, viewChangePhases } from './summary.ts'
 
 export interface DraftContext extends CardContext {
   /** Whether the element's attribute fixes the question. */

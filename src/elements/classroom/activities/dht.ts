@@ -6,19 +6,14 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { DhtModel } from '../../../services/activities/dht/dht-model.ts'
-import type { DhtReport } from '../../../services/activities/dht/report.ts'
+import type { ClassDhtSession } from '../../../services/classroom/activities/dht.ts'
 import { dhtKeyOf } from '../../../services/classroom/class-activity.ts'
-import { captionOf } from '../../activities/dht/captions.ts'
 import { renderInternals, renderResult } from '../../activities/dht/card.ts'
 import { renderDhtOverview } from '../../activities/dht/overview.ts'
-import { type Focus, type Step, storyOf } from '../../activities/dht/story.ts'
 import { dhtStyles } from '../../activities/dht/styles.ts'
-import { Replay } from '../../activities/frame/replay.ts'
 import type { ActivityViews, StudentContext } from './activity-views.ts'
 import { onSubmit, renderTextField } from './text-field.ts'
 
-/** Operations arrive faster than they can be replayed, so the finished picture stays this long. */
-const lingerMs = 2500
 const totalsHeight = 28
 
 const styles = css`
@@ -31,9 +26,9 @@ const styles = css`
 
 const presetValues = (t: Translator) => [t('Friday 10:00'), t('Room 204'), t('Bring a laptop')]
 
-export const views: ActivityViews<DhtModel, DhtReport> = {
+export const views: ActivityViews<ClassDhtSession> = {
   styles: [...dhtStyles, styles],
-  createCard: () => (model, context) => {
+  renderCard({ actor: model }, context) {
     const { t, peers, self, lesson } = context
     const key = dhtKeyOf(self)
     const classmates = peers.members.filter(({ id }) => id !== self)
@@ -58,44 +53,17 @@ export const views: ActivityViews<DhtModel, DhtReport> = {
       details: renderInternals(model, context),
     }
   },
-  createOverview(redraw) {
-    const replay = new Replay<Step>(redraw)
-    /** When each student's latest operation ended, by their clock. */
-    const seen = new Map<PeerId, number>()
-    const totals = { lookups: 0, found: 0, hops: 0 }
-    let [focus, next]: (Focus | null)[] = [null, null]
-    let freeAtMs = 0
-    return (scene, size) => {
-      const { t, reports } = scene
-      for (const [caller, { operation }] of reports) {
-        if (operation === null || seen.get(caller) === operation.endedAtMs) continue
-        seen.set(caller, operation.endedAtMs)
-        if (next?.operation.type !== 'get' || operation.type === 'get') next = { caller, operation }
-        if (operation.type === 'put') continue
-        totals.lookups++
-        totals.found += Number(operation.source !== null)
-        totals.hops += operation.source?.hops ?? 0
-      }
-      if (replay.isPlaying) freeAtMs = Number.POSITIVE_INFINITY
-      else if (freeAtMs === Number.POSITIVE_INFINITY) {
-        freeAtMs = performance.now() + lingerMs
-        setTimeout(redraw, lingerMs + 50)
-      }
-      if (next && performance.now() >= freeAtMs) [focus, next] = [next, null]
-      const story = storyOf(scene, focus ?? dhtKeyOf(scene.peers.members[0]!.id))
-      replay.follow(JSON.stringify([focus?.operation.endedAtMs, story.steps]), story.steps)
-      const keys = new Set([...reports.values()].flatMap(({ replicas }) => replicas.map(({ key }) => key))).size
-      const stored = t('{keys, plural, one {# key stored} other {# keys stored}}', { keys })
-      const found = t('{found} of {lookups} lookups succeeded, in {hops} hops on average', {
-        ...totals,
-        hops: (totals.hops / (totals.found || 1)).toLocaleString(t.language, { maximumFractionDigits: 1 }),
-      })
-      return {
-        picture: html`<p class="totals">${totals.lookups === 0 ? stored : `${stored} · ${found}`}</p>
-          ${renderDhtOverview(scene, { width: size.width, height: size.height - totalsHeight }, story, replay)}`,
-        caption: captionOf(story, replay.isPlaying, scene),
-      }
-    }
+  renderOverview(snapshot, size) {
+    const { t, reports } = snapshot.scene
+    const { totals } = snapshot.picture
+    const keys = new Set([...reports.values()].flatMap(({ replicas }) => replicas.map(({ key }) => key))).size
+    const stored = t('{keys, plural, one {# key stored} other {# keys stored}}', { keys })
+    const found = t('{found} of {lookups} lookups succeeded, in {hops} hops on average', {
+      ...totals,
+      hops: (totals.hops / (totals.found || 1)).toLocaleString(t.language, { maximumFractionDigits: 1 }),
+    })
+    return html`<p class="totals">${totals.lookups === 0 ? stored : `${stored} · ${found}`}</p>
+      ${renderDhtOverview(snapshot, { width: size.width, height: size.height - totalsHeight })}`
   },
 }
 

@@ -4,13 +4,17 @@ import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } 
 import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { GossipModel, Rumor } from '../../../services/activities/gossip/gossip-model.ts'
+import { fitText } from '../../../services/activities/fit-text.ts'
+import type { Rumor } from '../../../services/activities/gossip/gossip-model.ts'
 import type { GossipReport } from '../../../services/activities/gossip/report.ts'
-import { fitText, type Point, renderDrawing } from '../../activities/frame/drawing.ts'
-import type { Size } from '../../activities/frame/scene.ts'
-import { presetRumors, suggestedRumor } from '../../activities/gossip/card.ts'
-import { type Arrival, type Spread, traceSpread } from '../../activities/gossip/spread.ts'
-import type { ActivityViews, ClassScene, StudentContext } from './activity-views.ts'
+import { presetRumors, suggestedRumor } from '../../../services/activities/gossip/rumors.ts'
+import type { Arrival, Spread } from '../../../services/activities/gossip/spread.ts'
+import type { Scene } from '../../../services/activities/scene.ts'
+import type { ClassGossipSession } from '../../../services/classroom/activities/gossip.ts'
+import type { ClassActivity } from '../../../services/classroom/class-activity.ts'
+import type { Size } from '../../activities/frame/content.ts'
+import { type Point, renderDrawing } from '../../activities/frame/drawing.ts'
+import type { ActivityViews, StudentContext } from './activity-views.ts'
 import { onSubmit, renderTextField } from './text-field.ts'
 
 /** In a larger class, only the author and the first hop are named. */
@@ -35,38 +39,26 @@ const styles = css`
   .drawing .curve { fill: none; stroke: var(--blue); stroke-width: 3; stroke-linejoin: round; }
 `
 
-export const views: ActivityViews<GossipModel, GossipReport> = {
+export const views: ActivityViews<ClassGossipSession> = {
   styles: [styles],
-  createCard() {
-    let earlier = { round: '', id: '', wasPartitioned: false }
-    return (model, context) => {
-      const { t, peers, self, lesson, activity } = context
-      const newest = model.rumors.at(-1)
-      // The next rumor could not turn a screen green that is green already.
-      const round = JSON.stringify([activity.starter, activity.settings, activity.crashed.length])
-      const isPartitioned = lesson.sides.length > 0
-      const isNextRound =
-        earlier.round !== '' && (round !== earlier.round || (isPartitioned && !earlier.wasPartitioned))
-      earlier = { round, id: isNextRound ? (newest?.id ?? '') : earlier.id, wasPartitioned: isPartitioned }
-      const isFresh = newest !== undefined && newest.id !== earlier.id
-      const form = html`<form class="stack" @submit=${onSubmit('text', text => model.send(text))}>
+  renderCard(session, context) {
+    const { t, peers, self, lesson, activity } = context
+    const model = session.actor
+    const fresh = session.freshRumorOf(model)
+    const form = html`<form class="stack" @submit=${onSubmit('text', text => session.perform('spread', { text }))}>
         <label>${t('It is your turn to start a rumor.')}${renderTextField(lesson, presetRumors(t), suggestedRumor(model, t))}</label>
         <button class="primary">${t('Spread')}</button>
       </form>`
-      const waiting = html`<div class="rumor"><p class="big">${newest ? t('Waiting for the next rumor') : t('No rumors yet')}</p>
+    const waiting = html`<div class="rumor"><p class="big">${model.rumors.length > 0 ? t('Waiting for the next rumor') : t('No rumors yet')}</p>
         ${activity.starter === null ? nothing : t('{name} will start it.', { name: peers.nameOf(activity.starter) })}</div>`
-      return {
-        main: html`${activity.starter === self ? form : nothing}
-          <div class="stack" role="status">${isFresh ? keyed(newest.id, renderRumor(newest, context)) : activity.starter === self ? nothing : waiting}</div>`,
-        details: html`<p>${t('Your node pushes each new rumor once, to {fanout, plural, one {# random neighbor} other {# random neighbors}}. It also compares rumors with a neighbor now and then, which is called anti-entropy.', { fanout: activity.settings.fanout })}</p>
+    return {
+      main: html`${activity.starter === self ? form : nothing}
+          <div class="stack" role="status">${fresh ? keyed(fresh.id, renderRumor(fresh, context)) : activity.starter === self ? nothing : waiting}</div>`,
+      details: html`<p>${t('Your node pushes each new rumor once, to {fanout, plural, one {# random neighbor} other {# random neighbors}}. It also compares rumors with a neighbor now and then, which is called anti-entropy.', { fanout: session.settings.fanout })}</p>
           <ul>${model.rumors.toReversed().map(({ text }) => html`<li>“${text}”</li>`)}</ul>`,
-      }
     }
   },
-  createOverview: () => (scene, size) => {
-    const spread = traceSpread(scene)
-    return { picture: renderSpread(scene, spread, size), caption: captionOf(scene, spread) }
-  },
+  renderOverview: ({ scene, picture }, size, activity) => renderSpread(scene, picture.spread, size, activity),
 }
 
 function renderRumor({ text, copies, told, hop }: Rumor, { t, peers }: StudentContext): TemplateResult {
@@ -82,47 +74,38 @@ function renderRumor({ text, copies, told, hop }: Rumor, { t, peers }: StudentCo
     ${duplicates.length === 0 ? nothing : html`<p class="quiet">${t('{count, plural, one {# duplicate} other {# duplicates}}, from {names}', { count: duplicates.length, names })}</p>`}`
 }
 
-const firstsOf = (spread: Spread | null): Arrival[] => spread?.steps.flat().filter(({ index }) => index === 0) ?? []
+const firstsOf = (spread: Spread | null): Arrival[] => [...(spread?.firsts.values() ?? [])]
 
-function captionOf({ t, peers, activity, lesson }: ClassScene<GossipReport>, spread: Spread | null): string {
-  const { starter, settings } = activity
-  if (spread === null)
-    return starter === null ? '' : t('{name} is about to start a rumor.', { name: peers.nameOf(starter) })
-  const firsts = firstsOf(spread)
-  if (peers.members.every(({ id, isOnline }) => !isOnline || spread.holders.has(id)))
-    return t(
-      'Every running node has it. {duplicates, plural, one {# copy was a duplicate} other {# copies were duplicates}}.{repairs, plural, =0 {} one { Anti-entropy reached # student whom the pushes had missed.} other { Anti-entropy reached # students whom the pushes had missed.}}',
-      {
-        duplicates: spread.steps.flat().length - firsts.length,
-        repairs: firsts.filter(({ via }) => via === 'anti-entropy').length,
-      },
-    )
-  return lesson.sides.length > 0
-    ? t('The rumor cannot cross the partition. Anti-entropy will carry it over once the partition heals.')
-    : t(
-        'Each student pushes the rumor to {fanout, plural, one {# neighbor} other {# neighbors}}. Anti-entropy, drawn dashed, reaches those whom the pushes miss.',
-        { fanout: settings.fanout },
-      )
-}
-
-function renderSpread(scene: ClassScene<GossipReport>, spread: Spread | null, size: Size): TemplateResult {
+function renderSpread(
+  scene: Scene<GossipReport>,
+  spread: Spread | null,
+  size: Size,
+  activity: ClassActivity,
+): TemplateResult {
   const { t } = scene
   const top = 40
   const sideWidth = Math.min(250, size.width * 0.38)
   const tree = { width: size.width - sideWidth - 16, height: size.height - top }
   const body = svg`<text class="quote start" y="26">${spread === null ? t('No rumors yet') : `“${fitText(spread.text, size.width / 1.7)}”`}</text>
-    <g transform="translate(${tree.width / 2} ${top + tree.height / 2})">${renderTree(scene, spread, tree)}</g>
+    <g transform="translate(${tree.width / 2} ${top + tree.height / 2})">${renderTree(scene, spread, tree, activity)}</g>
     <g transform="translate(${size.width - sideWidth} ${top})">${renderTally(scene, spread, { width: sideWidth, height: tree.height })}</g>`
   return renderDrawing(size, t('How the rumor spread'), body)
 }
 
 /** One ring per hop, ordered so that each student is near the one who told them. */
-function renderTree({ peers, activity }: ClassScene<GossipReport>, spread: Spread | null, { width, height }: Size) {
-  const [author, firsts] = [spread === null ? activity.starter : spread.author, firstsOf(spread)]
+function renderTree(
+  { peers }: Scene<GossipReport>,
+  spread: Spread | null,
+  { width, height }: Size,
+  { starter, settings }: ClassActivity,
+) {
+  const author = spread === null ? starter : spread.author
+  const firsts = firstsOf(spread)
+  const fanout = 'fanout' in settings ? settings.fanout : 1
   if (author === null) return nothing
   const count = peers.members.length
   const lastHop = Math.max(0, ...firsts.map(({ hop }) => hop))
-  const ringCount = Math.max(lastHop, Math.ceil(Math.log(count) / Math.log(activity.settings.fanout + 1)), 1)
+  const ringCount = Math.max(lastHop, Math.ceil(Math.log(count) / Math.log(fanout + 1)), 1)
   const radius = Math.max(3, Math.min(12, 70 / Math.sqrt(count)))
   const places = new Map<PeerId, Point & { angle: number; hop: number }>([[author, { x: 0, y: 0, angle: 0, hop: 0 }]])
   for (let hop = 1; hop <= lastHop; hop++) {
@@ -153,7 +136,7 @@ function renderTree({ peers, activity }: ClassScene<GossipReport>, spread: Sprea
 
 /** The count, a dot for each student who has not heard the rumor, and the informed students by hop. */
 function renderTally(
-  { t, peers }: ClassScene<GossipReport>,
+  { t, peers, silent }: Scene<GossipReport>,
   spread: Spread | null,
   { width, height }: Size,
 ): SVGTemplateResult {
@@ -167,7 +150,7 @@ function renderTally(
   const columns = Math.floor(width / pitch)
   const dots = missing.map(
     ({ id, isOnline }, index) =>
-      svg`<g class="uninformed ${isOnline ? '' : 'away'}"><title>${peers.labelOf(id)}</title>
+      svg`<g class="uninformed ${isOnline && !silent.includes(id) ? '' : 'away'}"><title>${peers.labelOf(id)}</title>
         <circle r=${pitch * 0.34} cx=${((index % columns) + 0.5) * pitch} cy=${dotsTop + (Math.floor(index / columns) + 0.5) * pitch}></circle></g>`,
   )
   const curve = Array.from({ length: spread?.author ? hops + 1 : 0 }, (_, hop) => {

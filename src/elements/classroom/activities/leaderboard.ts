@@ -2,7 +2,8 @@
 
 import { css, html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { CardContext, Content, Size } from '../../activities/frame/scene.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
+import type { Content, Size } from '../../activities/frame/content.ts'
 
 const width = 176
 const rowHeight = 26

@@ -1,19 +1,24 @@
 // One run of an activity in a class: a student's card, or the overview on the projector. Another run needs a new element.
 
-import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
+import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import type { Translator } from '../../../locales/translator.ts'
-import { type ActivityKind, groupIndexOf } from '../../../services/classroom/class-activity.ts'
+import type { ActivityKind } from '../../../services/activities/catalog.ts'
+import type { AnySession } from '../../../services/activities/session.ts'
+import { ClassDirectory, membersOf } from '../../../services/classroom/activities/class-directory.ts'
+import { openClassSession } from '../../../services/classroom/activities/class-host.ts'
+import { Projection } from '../../../services/classroom/activities/projection.ts'
+import { groupIndexOf } from '../../../services/classroom/class-activity.ts'
 import type { JoinedClass } from '../../../services/classroom/joined-class.ts'
 import { isAsking } from '../../../services/classroom/lesson.ts'
 import type { StageState } from '../../../services/classroom/projector-link.ts'
 import { canReach } from '../../../services/reachability.ts'
+import type { Size } from '../../activities/frame/content.ts'
 import { drawingStyles } from '../../activities/frame/drawing.ts'
-import type { Size } from '../../activities/frame/scene.ts'
 import { controlStyles } from '../../activities/frame/styles.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { adoptStyles } from '../../shared/lazy-loading.ts'
 import { personColorStyles } from '../../shared/person-colors.ts'
-import { type ActivityViews, ClassDirectory, membersOf } from './activity-views.ts'
+import type { ActivityViews } from './activity-views.ts'
 
 const viewLoaders: Readonly<Record<ActivityKind, () => Promise<{ readonly views: ActivityViews }>>> = {
   gossip: () => import('./gossip.ts'),
@@ -52,40 +57,59 @@ export class SwarmClassActivity extends LitElement {
   declare stage: StageState | undefined
   declare t: Translator
   readonly #resizeObserver = new ResizeObserver(() => this.#measure())
-  #card: ReturnType<ActivityViews['createCard']> | undefined
-  #overview: ReturnType<ActivityViews['createOverview']> | undefined
+  #views: ActivityViews | null = null
+  #overview: { readonly projection: Projection; readonly session: AnySession } | null = null
   #size: Size = { width: 0, height: 0 }
   #hasFailed = false
-  #unsubscribe: (() => void) | undefined
+  #connection = new AbortController()
 
   override connectedCallback(): void {
     super.connectedCallback()
+    this.#connection = new AbortController()
+    const { signal } = this.#connection
     this.requestUpdate()
-    void this.updateComplete.then(() => this.#start())
+    void this.updateComplete.then(() => this.#start(signal))
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
     this.#resizeObserver.disconnect()
-    this.#unsubscribe?.()
+    this.#connection.abort()
   }
 
-  async #start(): Promise<void> {
-    const activity = (this.stage ?? this.joined?.session)?.lesson.activity
-    if (!this.isConnected || !activity) return
-    const redraw = () => this.requestUpdate()
-    this.#unsubscribe = this.joined?.subscribe(redraw)
-    if (this.stage) this.#resizeObserver.observe(this.renderRoot.querySelector('.picture')!)
+  protected override willUpdate(changes: PropertyValues): void {
+    if (this.stage && changes.has('stage')) this.#overview?.projection.show(this.stage)
+    this.#overview?.session.setTranslator(this.t)
+  }
+
+  async #start(signal: AbortSignal): Promise<void> {
+    const { stage, joined } = this
+    const activity = (stage ?? joined?.session)?.lesson.activity
+    if (signal.aborted || !activity) return
+    if (joined)
+      signal.addEventListener(
+        'abort',
+        joined.subscribe(() => this.requestUpdate()),
+      )
+    if (stage) this.#resizeObserver.observe(this.renderRoot.querySelector('.picture')!)
     try {
-      const { views } = await viewLoaders[activity.settings.kind]()
+      const projecting = stage && this.#project(new Projection(activity, stage), signal)
+      const [{ views }] = await Promise.all([viewLoaders[activity.settings.kind](), projecting])
       for (const sheet of views.styles) adoptStyles(this, sheet)
-      this.#card ??= views.createCard(redraw)
-      this.#overview ??= views.createOverview(redraw)
+      this.#views = views
     } catch (error) {
+      if (signal.aborted) return
       console.error(error)
       this.#hasFailed = true
     }
-    redraw()
+    this.requestUpdate()
+  }
+
+  async #project(projection: Projection, signal: AbortSignal): Promise<void> {
+    const session = await openClassSession(projection, this.t, signal)
+    if (this.stage) projection.show(this.stage) // It may have changed during the download.
+    session.subscribe(() => this.requestUpdate())
+    this.#overview = { projection, session }
   }
 
   #measure(): void {
@@ -101,15 +125,13 @@ export class SwarmClassActivity extends LitElement {
       ${this.stage ? this.#renderOverview(this.stage) : this.joined && !hasFailed ? this.#renderCard(this.joined) : nothing}`
   }
 
-  #renderOverview({ lesson, students, reports }: StageState): TemplateResult {
-    const [{ t }, activity] = [this, lesson.activity!]
-    const names = new Map(students.map(({ id, name }) => [id, name]))
-    const shown = students.filter(({ id, isPresent }) => isPresent && groupIndexOf(activity, id) === activity.projected)
-    const peers = new ClassDirectory(membersOf(shown, lesson, null), lesson, t, id => names.get(id))
-    const isDrawn = this.#size.width > 0 && shown.length > 0
-    const overview = isDrawn ? this.#overview?.({ t, peers, reports, lesson, activity }, this.#size) : undefined
-    const caption = shown.length === 0 ? t('The activity starts as soon as students join.') : overview?.caption
-    return html`<div class="picture ${isAsking(lesson) ? 'asking' : ''}">${overview?.picture}</div>
+  #renderOverview({ lesson }: StageState): TemplateResult {
+    const { projection, session } = this.#overview ?? {}
+    const snapshot = session?.snapshot
+    const isDrawn = projection && snapshot && this.#size.width > 0
+    const picture = isDrawn ? this.#views?.renderOverview(snapshot, this.#size, projection.activity) : nothing
+    const caption = snapshot === null ? this.t('The activity starts as soon as students join.') : snapshot?.caption
+    return html`<div class="picture ${isAsking(lesson) ? 'asking' : ''}">${picture}</div>
       <p class="caption" aria-live="polite">${isAsking(lesson) ? nothing : caption}</p>`
   }
 
@@ -119,13 +141,13 @@ export class SwarmClassActivity extends LitElement {
     if (activity.crashed.includes(self))
       return html`<p class="result bad" role="status"><b>${t('Your node has crashed.')}</b><br>
         ${t('It sends and receives nothing until the instructor restarts it. Watch how the others cope.')}</p>`
-    if (!own?.model || this.#card === undefined)
+    if (!own?.session || this.#views === null)
       return html`<p class="quiet" role="status">${t('Connecting to your classmates…')}</p>`
     const group = activity.groups[groupIndexOf(activity, self)]
     const ids = group ?? [self, ...room.peers.keys()].filter(id => !lesson.instructors.includes(id))
     const students = ids.map(id => ({ id, name: nameOf(id), isPresent: canReach(room, id) }))
     const peers = new ClassDirectory(membersOf(students, lesson, self), lesson, t, nameOf)
-    const { main, details } = this.#card(own.model, { t, peers, self, lesson, activity })
+    const { main, details } = this.#views.renderCard(own.session, { t, peers, self, lesson, activity })
     return html`<div class="card stack ${peers.hueOf(self)}">${main}</div>
       <details class="inside"><summary>${t('Inside your node')}</summary><div class="stack">${details}</div></details>`
   }

@@ -2,18 +2,14 @@
 
 import { css, html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { VoteReport } from '../../../services/activities/vote/report.ts'
-import type { GroupVote } from '../../../services/classroom/group-vote.ts'
-import { colorCount } from '../../../services/page/person.ts'
+import type { GroupVote } from '../../../services/classroom/activities/group-vote.ts'
+import type { ClassVoteSession } from '../../../services/classroom/activities/vote.ts'
 import { toleranceOf } from '../../../services/voting/limits.ts'
-import { Replay } from '../../activities/frame/replay.ts'
-import { type Content, PeerDirectory } from '../../activities/frame/scene.ts'
-import { voteCaption } from '../../activities/vote/captions.ts'
+import type { Content } from '../../activities/frame/content.ts'
 import { renderOverview } from '../../activities/vote/overview.ts'
 import { outcomeText } from '../../activities/vote/result-view.ts'
 import { voteStyles } from '../../activities/vote/styles.ts'
-import { type Column, storyOf, summarize } from '../../activities/vote/summary.ts'
-import type { ActivityViews, ClassScene, StudentContext } from './activity-views.ts'
+import type { ActivityViews, StudentContext } from './activity-views.ts'
 
 const styles = css`
   .faces { margin: 0; padding: 0; border: 0; }
@@ -21,9 +17,10 @@ const styles = css`
   .faces select { flex: none; inline-size: 50%; }
 `
 
-export const views: ActivityViews<GroupVote, VoteReport> = {
+export const views: ActivityViews<ClassVoteSession> = {
   styles: [voteStyles, styles],
-  createCard: () => (model, context) => {
+  renderCard({ groupVote: model }, context) {
+    if (model === null) return { main: nothing, details: nothing }
     const { t, peers, activity } = context
     const { vote, isTraitor, secondsLeft: seconds } = model
     const { n, f } = toleranceOf(vote?.committee.length ?? peers.members.length)
@@ -31,7 +28,7 @@ export const views: ActivityViews<GroupVote, VoteReport> = {
     const isDisguised = vote?.phase === 'closed' && !activity.isRevealed
     const action = isTraitor && !isDisguised ? renderTreason(model, context) : renderBallot(model, context)
     return {
-      main: html`<p id="question" class="long">${activity.settings.text}</p>${action}
+      main: html`<p id="question" class="long">${model.question.question}</p>${action}
         <div class="stack" role="status">${renderStatus(model, context)}
           ${activity.isRevealed ? renderRevelation(context) : nothing}</div>
         ${seconds > 0 ? html`<p class="quiet small" role="timer">${vote === null ? t('At most {seconds} s until the vote starts', { seconds }) : t('At most {seconds} s until voting ends', { seconds })}</p>` : nothing}`,
@@ -39,43 +36,12 @@ export const views: ActivityViews<GroupVote, VoteReport> = {
         ${vote?.phase === 'closed' ? html`<p>${t('Check code: {code}', { code: vote.checkCode })}</p>` : nothing}`,
     }
   },
-  createOverview(redraw) {
-    const replay = new Replay<Column>(redraw)
-    return (named, size) => {
-      const { t, activity } = named
-      const summary = summarize(named)
-      const scene = activity.isRevealed ? named : withoutNames(named, summary?.vote.replicas ?? [])
-      const story = summary && storyOf(summary)
-      replay.follow(`${summary?.vote.id} ${story?.key}`, story?.steps ?? [])
-      const { position, frame, isPlaying } = replay
-      const ending = activity.hasVotingEnded
-        ? t('Voting has ended, so it will close without them.')
-        : t('The instructor can choose “End voting now”.')
-      return {
-        picture: renderOverview(scene, size, { chosenKey: null, position, frame }),
-        caption:
-          summary === null
-            ? t('The group is choosing its ballots: “{question}”', { question: activity.settings.text })
-            : voteCaption(summary, scene, isPlaying, ending),
-      }
-    }
-  },
-}
-
-/** The colors and the order of the students would give the traitor away too. */
-function withoutNames(scene: ClassScene<VoteReport>, replicas: readonly PeerId[]): ClassScene<VoteReport> {
-  const { t, peers } = scene
-  const ids = [...new Set([...replicas, ...peers.members.map(({ id }) => id)])]
-  const members = ids.flatMap((id, index) => {
-    const member = peers.get(id)
-    return member === undefined ? [] : { ...member, color: index % colorCount, place: 'unknown' as const }
-  })
-  return { ...scene, peers: new PeerDirectory(members, t, id => `R${ids.indexOf(id) + 1}`) }
+  renderOverview,
 }
 
 function renderBallot(model: GroupVote, { activity }: StudentContext): TemplateResult {
   const isOpen = model.decision === null && !activity.hasVotingEnded && (model.vote?.phase ?? 'voting') === 'voting'
-  return html`<div class="choices" role="group" aria-labelledby="question">${activity.settings.choices.map(
+  return html`<div class="choices" role="group" aria-labelledby="question">${model.question.options.map(
     (option, choice) =>
       html`<button type="button" class="choice ${isOpen ? 'primary' : ''}" aria-pressed=${choice === model.decision?.choice}
         aria-disabled=${!isOpen} @click=${() => isOpen && model.decide({ choice, faces: [] })}>${option}</button>`,
@@ -83,9 +49,9 @@ function renderBallot(model: GroupVote, { activity }: StudentContext): TemplateR
 }
 
 function renderTreason(model: GroupVote, { t, peers, activity }: StudentContext): TemplateResult {
-  const { settings, traitors, isRevealed } = activity
+  const { traitors, isRevealed } = activity
   const honest = peers.members.map(({ id }) => id).filter(id => !traitors.includes(id))
-  const options = [...settings.choices, t('Nothing', {}, 'ballot')]
+  const options = [...model.question.options, t('Nothing', {}, 'ballot')]
   const role = html`<p class="result bad"><b>${t('You are a traitor.')}</b> ${isRevealed ? nothing : t('Your group does not know.')}</p>`
   if (model.decision !== null) {
     if (model.mustBeHonest)

@@ -5,7 +5,6 @@ import { type BlockHeader, hashOfHeader } from '../../../algorithms/blockchain/b
 import { targetOf } from '../../../algorithms/blockchain/difficulty.ts'
 import { findNonce } from '../../../algorithms/blockchain/nonce-search.ts'
 import { amount, type Payment, paymentId } from '../../../algorithms/blockchain/transaction.ts'
-import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool, type Infer, intBetween, list, nullable, peer, record, uint } from '../../../engine/core/schema.ts'
 import { startInterval } from '../../../network/base/async/unthrottled-timers.ts'
 import { branchFrom } from '../../../protocols/proof-of-work/blockchain.ts'
@@ -116,10 +115,6 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     return this.#stopMiner !== null
   }
 
-  get isPartitioned(): boolean {
-    return this.#side !== null
-  }
-
   /** The largest valid hash for the next block, in hexadecimal. */
   get target(): string | null {
     const header = this.#nextHeader()
@@ -139,22 +134,12 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     this.options.onChange()
   }
 
-  /** Cuts these peers off from all others. They become the second side. */
-  partition(peers: readonly PeerId[]): void {
-    this.options.faults?.inject({ type: 'partition', groups: [[], peers] })
-  }
-
-  /** Ends the partition. Peers that are offline stay so. */
-  heal(): void {
-    this.partition([])
-  }
-
   get #side(): number | null {
     return this.options.faults?.active.sideOf(this.cluster.self) ?? null
   }
 
   #followPartition(): void {
-    if (this.isPartitioned) this.#reorganization = null
+    if (this.#side !== null) this.#reorganization = null
     this.options.onChange()
   }
 

@@ -7,3 +7,6 @@ export const stakeOf = (voters: readonly Voter[]): number => voters.reduce((sum,
 /** Nodes follow the slot that a third of the stake has reached. With less, there are no more slots, and no inactivity leak. */
 export const canAdvanceSlots = (some: readonly Voter[], all: readonly Voter[]): boolean =>
   stakeOf(some) > 0 && 3 * stakeOf(some) >= stakeOf(all)
+
+/** What a card suggests, and what a tour or a simulated student stakes. */
+export const usualStake = 100

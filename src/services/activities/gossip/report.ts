@@ -1,21 +1,9 @@
 // What each gossiping peer reports. A peer sees only the copies that reach it, so the path of a rumor has to be pieced together
 // from everyone's report.
 
-import {
-  enumOf,
-  type Infer,
-  intBetween,
-  list,
-  nullable,
-  peer,
-  record,
-  textOf,
-  uint,
-} from '../../../engine/core/schema.ts'
+import { enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
+import { gossipActivity } from './definition.ts'
 
-export const fanoutMax = 6
-/** How long a peer in a class may hold a rumor before it passes it on, so that people can watch it spread. */
-export const pacesMs = [0, 1000, 2000, 4000] as const
 export const textBytesMax = 256
 export const copiesMax = 32
 export const meshPeersMax = 128
@@ -23,8 +11,8 @@ export const meshPeersMax = 128
 /** `fanout` is the mesh degree D when the router is gossipsub. The highest version applies to the whole group. */
 export const gossipSettings = record({
   version: uint,
-  router: enumOf('rumors', 'gossipsub'),
-  fanout: intBetween(1, fanoutMax),
+  router: gossipActivity.settings.router.schema,
+  fanout: gossipActivity.settings.fanout.schema,
 })
 export type GossipSettings = Infer<typeof gossipSettings>
 

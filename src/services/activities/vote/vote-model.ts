@@ -146,6 +146,12 @@ export class VoteModel implements ActivityModel<VoteReport> {
     return areTraitorsSilent(vote.committee, vote.election.traitors)
   }
 
+  /** The next vote repeats the latest one's question. */
+  nextQuestion(firstQuestion: Question): Question {
+    const { question, options, isSecret } = this.session.vote?.election ?? firstQuestion
+    return { question, options, isSecret }
+  }
+
   canReach(member: PeerId): boolean {
     return canReach(this.#room, member)
   }

@@ -4,11 +4,14 @@
 
 import { describe, expect, it } from 'vitest'
 import { memberIds } from '../../../../src/engine/core/ids.ts'
+import { english } from '../../../../src/locales/translator.ts'
 import type { ValidatorModel } from '../../../../src/services/activities/chains/validator-model.ts'
 import type { DhtModel } from '../../../../src/services/activities/dht/dht-model.ts'
 import type { DocumentModel } from '../../../../src/services/activities/document/document-model.ts'
 import type { GossipModel } from '../../../../src/services/activities/gossip/gossip-model.ts'
-import { chainSizeMax, defaultSettings, formGroups } from '../../../../src/services/classroom/class-activity.ts'
+import { openClassSession } from '../../../../src/services/classroom/activities/class-host.ts'
+import { Projection } from '../../../../src/services/classroom/activities/projection.ts'
+import { chainSizeMax, defaultClassSettings, formGroups } from '../../../../src/services/classroom/class-activity.ts'
 import type { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import { lessonOf, modelOf, PlayingClass, settled, until, usePlayingClasses, wait } from './playing-class.ts'
 
@@ -29,6 +32,57 @@ async function start(studentCount: number, ...steps: readonly string[]): Promise
   await hall.running()
   return hall
 }
+
+describe('the projector', () => {
+  /** Runs the projector's session on the stage that the console would send it. */
+  async function project(hall: PlayingClass) {
+    const { instructor, director } = hall
+    const stage = () => ({
+      lesson: hall.lesson,
+      students: idsOf(hall.students).map(id => ({ id, name: id, isPresent: true, codeStatus: 'missing' as const })),
+      reports: director.reports,
+    })
+    const projection = new Projection(hall.lesson.activity!, stage())
+    instructor.subscribe(() => projection.show(stage()))
+    const session = await openClassSession(projection, english, instructor.room.signal)
+    await until(() => session.snapshot?.scene.silent.length === 0)
+    return { session, captionHas: (text: string) => until(() => session.snapshot!.caption.includes(text)) }
+  }
+
+  it('follows a rumor and the instructor’s settings, which reach the students’ nodes too', async () => {
+    const hall = await start(4, 'activity: gossip; pace: 4; fanout: 1', 'activity: gossip; fanout: 2')
+    const { captionHas } = await project(hall)
+    await captionHas('is about to start a rumor')
+    await hall.next()
+    await settled(hall.students[0]!.activity!.session!.perform('spread', { text: 'Hello' } as never))
+    await captionHas('Each student pushes the rumor to 2 neighbors.')
+    await captionHas('Every running node has it.')
+    expect(hall.students.map(student => modelOf<GossipModel>(student).settings.fanout)).toEqual([2, 2, 2, 2])
+  })
+
+  it('replays lookups one after the other, and counts them all', async () => {
+    const hall = await start(4, 'activity: dht')
+    const { session, captionHas } = await project(hall)
+    const [first, second, third] = hall.students.map(modelOf<DhtModel>)
+    await settled(first!.put('key', 'value'))
+    await captionHas('Before “key” can be stored')
+    await settled(Promise.all([second!.get('key'), third!.get('other')]))
+    await captionHas('“key” is stored on')
+    await until(() => /found/.test(session.snapshot!.caption))
+    expect(session.snapshot!.picture.totals).toMatchObject({ lookups: 2, found: 1 })
+  })
+
+  it('names no voter until the instructor reveals the traitors', async () => {
+    const hall = await start(4, 'activity: vote; question: Go?; choices: Yes, No')
+    const { session } = await project(hall)
+    const labels = () => idsOf(hall.students).map(id => session.snapshot!.scene.peers.labelOf(id))
+    expect(labels()).toEqual(['R1', 'R2', 'R3', 'R4'])
+    await hall.delivered(hall.director.perform('reveal'))
+    await wait(500)
+    expect(labels()).toEqual(['s1', 's2', 's3', 's4'])
+    expect(hall.director.effectOf('end-voting', hall.lesson.activity!)).toBeNull()
+  })
+})
 
 describe('faults', () => {
   it('keeps a rumor on one side of a partition until it heals, while both sides still report', async () => {
@@ -162,7 +216,7 @@ describe('groups', () => {
 
   it.each(['proof-of-work', 'proof-of-stake'] as const)('splits a class that is too large for one chain: %s', kind => {
     const sizesFor = (count: number) =>
-      formGroups({ kind, ...defaultSettings }, memberIds(count)).map(({ length }) => length)
+      formGroups(defaultClassSettings(kind), memberIds(count)).map(({ length }) => length)
     expect([30, chainSizeMax, chainSizeMax + 1, 100].map(sizesFor)).toEqual([[30], [36], [19, 18], [34, 33, 33]])
   })
 

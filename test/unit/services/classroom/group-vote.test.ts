@@ -3,20 +3,23 @@
 // @module-tag ci
 
 import { beforeEach, describe, expect, it } from 'vitest'
-import { choosingMs, type GroupVote } from '../../../../src/services/classroom/group-vote.ts'
+import { choosingMs, type GroupVote } from '../../../../src/services/classroom/activities/group-vote.ts'
+import type { ClassVoteSession } from '../../../../src/services/classroom/activities/vote.ts'
 import type { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import { shareVerifications } from '../voting/in-memory-votes.ts'
-import { lessonOf, modelOf, PlayingClass, settled, until, usePlayingClasses, wait } from './playing-class.ts'
+import { lessonOf, PlayingClass, settled, until, usePlayingClasses, wait } from './playing-class.ts'
 
 usePlayingClasses()
 beforeEach(shareVerifications)
+
+const groupVoteOf = ({ activity }: JoinedClass) => (activity!.session as ClassVoteSession).groupVote!
 
 async function openVote(traitorCount = 1, nextStep = 'activity: vote; reveal: yes') {
   const step = `activity: vote; question: Attack?; choices: Attack, Retreat; traitors: ${traitorCount}`
   const hall = await PlayingClass.open(4, lessonOf(step, nextStep))
   await hall.next()
   await hall.running()
-  const voters = hall.students.map(modelOf<GroupVote>)
+  const voters = hall.students.map(groupVoteOf)
   const honest = voters.filter(({ isTraitor }) => !isTraitor)
   expect(honest).toHaveLength(4 - traitorCount)
   return { hall, voters, honest, traitor: voters.find(({ isTraitor }) => isTraitor)! }
@@ -31,8 +34,8 @@ function lie(traitor: GroupVote, honest: readonly GroupVote[], ...faces: readonl
 }
 
 /** Which of its own ballots the traitor has proposed to each of these voters. */
-function ballotsSent({ report, model }: GroupVote, honest: readonly GroupVote[]): (number | null)[][] {
-  const { broadcasts, replicas } = report.vote!
+function ballotsSent({ model }: GroupVote, honest: readonly GroupVote[]): (number | null)[][] {
+  const { broadcasts, replicas } = model.report.vote!
   const own = broadcasts.filter(({ proposal }) => proposal?.type === 'vote' && proposal.voter === model.id)
   return honest.map(voter =>
     own.filter(({ to }) => to.includes(replicas.indexOf(voter.model.id))).map(({ proposal }) => proposal!.choice),
@@ -79,7 +82,7 @@ it('counts the honest ballots when the traitor stays silent', async () => {
   choose(honest, 0, 1, 1)
   lie(traitor, honest, null, null, null)
   expect(await agreedCounts(honest)).toEqual([1, 2])
-  expect(traitor.report.vote!.broadcasts).toEqual([])
+  expect(traitor.model.report.vote!.broadcasts).toEqual([])
 })
 
 it('splits the others evenly for a traitor who has not chosen after 20 s', async () => {
@@ -129,9 +132,9 @@ describe.each([
         const { hall } = await openVote()
         const ids = hall.lesson.activity!.groups[0]!
         await hall.delivered(hall.director.change({ traitors: [ids[traitor]!] }))
-        const voters = ids.slice(1, 3).map(id => modelOf<GroupVote>(hall.student(id)))
+        const voters = ids.slice(1, 3).map(id => groupVoteOf(hall.student(id)))
         choose(voters, 1, 1)
-        lie(modelOf(hall.student(ids[traitor]!)), voters, 0, 1)
+        lie(groupVoteOf(hall.student(ids[traitor]!)), voters, 0, 1)
         await wait(afterMs)
         await beAbsent(hall, hall.student(ids[idle]!))
         if (instructor === 'presses Next') await hall.player.next()
@@ -164,7 +167,7 @@ it('waits for the instructor while most of the group has not voted, and ends wit
   lie(traitor, honest, 0, 0, 0)
   await wait(120_000)
   expect(honest.map(({ vote }) => vote?.phase)).toEqual(Array(3).fill('voting'))
-  hall.director.endVoting()
+  hall.director.perform('end-voting')
   expect(await agreedCounts(honest)).toEqual([1, 1])
   expect(hall.lesson.activity!.isRevealed).toBe(false)
 })
@@ -185,5 +188,5 @@ it('remembers a student’s choice across a reload', async () => {
   await hall.reload(hall.students[0]!)
   await hall.running()
   choose(voters.slice(1), 0, 0, 0)
-  expect(await agreedCounts(hall.students.map(modelOf<GroupVote>))).toEqual([3, 1])
+  expect(await agreedCounts(hall.students.map(groupVoteOf))).toEqual([3, 1])
 })

@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest'
 import { createTranslator } from '../../../../src/locales/translator.ts'
-import { activityTextBytesMax } from '../../../../src/services/classroom/class-activity.ts'
 import {
   optionBytesMax,
   optionsMax,
@@ -82,15 +81,15 @@ describe('a run', () => {
 
   test('continues when the fanout or pace changes', () => {
     expect(subjectsOf(['activity: gossip', 'fanout: 1'], ['activity: gossip', 'pace: 4'])[1]).toMatchObject({
-      settings: { fanout: 1, paceMs: 4000 },
+      settings: { fanout: 1, pace: '4' },
       firstStep: 0,
     })
   })
 
   test('continues when the traitors are revealed', () => {
     expect(subjectsOf(['activity: vote', 'choices: A, B'], ['activity: vote', 'reveal: yes'])).toMatchObject([
-      { isRevealed: false },
-      { isRevealed: true, settings: { choices: ['A', 'B'] }, firstStep: 0 },
+      { actions: [] },
+      { actions: ['reveal'], settings: { choices: ['A', 'B'] }, firstStep: 0 },
     ])
   })
 
@@ -100,7 +99,7 @@ describe('a run', () => {
       firstStep: 1,
     })
     expect(subjectsOf(['activity: document', 'text: Hi'], ['activity: document', 'groups: 2'])[1]).toMatchObject({
-      settings: { text: 'Hi', groupSize: 2 },
+      settings: { text: 'Hi', groups: 2 },
       firstStep: 1,
     })
   })
@@ -154,7 +153,7 @@ describe('a limit', () => {
     ['a step’s text', null, stepTextBytesMax - 2, size => lessonOf(letters(size))],
     ['options', 2, optionsMax, optionsOf],
     ['an option', 1, optionBytesMax, size => lessonOf(`- [ ] A\n- [ ] ${letters(size)}`)],
-    ['a starter text', 1, activityTextBytesMax, size => withSettings('activity: document', `text: ${letters(size)}`)],
+    ['a starter text', 1, 200, size => withSettings('activity: document', `text: ${letters(size)}`)],
     ['minutes', 0, 180, count => withSettings(`minutes: ${count}`)],
     ['a lab’s groups', 3, 7, size => withSettings('devices: raft', `groups: ${size}`)],
     ['an activity’s groups', 2, 7, size => withSettings('activity: vote', `groups: ${size}`)],

@@ -4,7 +4,7 @@
 
 import { expect, it } from 'vitest'
 import type { GossipModel } from '../../../../src/services/activities/gossip/gossip-model.ts'
-import { defaultSettings } from '../../../../src/services/classroom/class-activity.ts'
+import { defaultClassSettings } from '../../../../src/services/classroom/class-activity.ts'
 import { currentQuestionOf, isAsking, isInLobby } from '../../../../src/services/classroom/lesson.ts'
 import { parseLessonPlan } from '../../../../src/services/classroom/lesson-plan.ts'
 import {
@@ -52,9 +52,9 @@ restart: yes
 const [questionStep, gossipStep, lastStep] = [3, 4, 6]
 const aside = {
   type: 'activity',
-  settings: { kind: 'dht', ...defaultSettings },
+  settings: defaultClassSettings('dht'),
   fault: null,
-  isRevealed: false,
+  actions: [],
   firstStep: 0,
 } as const
 

@@ -28,7 +28,7 @@ await Promise.all([
   import('../../../../src/services/activities/dht/dht-model.ts'),
   import('../../../../src/services/activities/document/document-model.ts'),
   import('../../../../src/services/activities/gossip/gossip-model.ts'),
-  import('../../../../src/services/classroom/group-vote.ts'),
+  import('../../../../src/services/classroom/activities/group-vote.ts'),
   import('../../../../src/services/classroom/lab-synchronizer.ts'),
   import('../../../../src/elements/classroom/lab-tools.ts'),
   ...['gossip', 'raft'].map(requireLab),
@@ -79,7 +79,7 @@ export function usePlayingClasses(): void {
 export const lessonOf = (...steps: readonly string[]): string =>
   ['# Lesson', ...steps.map(step => `## ${step}\n\`\`\`step\n${step.replaceAll('; ', '\n')}\n\`\`\``)].join('\n')
 
-export const modelOf = <Model>({ activity }: JoinedClass) => activity!.model as Model
+export const modelOf = <Model>({ activity }: JoinedClass) => (activity!.session?.actor ?? null) as Model
 
 export class PlayingClass {
   readonly network = new OverlayNetwork()
@@ -159,7 +159,7 @@ export class PlayingClass {
     const isReady = ({ room, activity }: JoinedClass) => {
       const all = this.students.map(student => student.room.self)
       const group = this.lesson.activity!.groups.find(members => members.includes(room.self)) ?? all
-      return activity!.model !== null && group.every(id => id === room.self || room.peers.get(id)?.isReachable)
+      return activity!.session !== null && group.every(id => id === room.self || room.peers.get(id)?.isReachable)
     }
     await this.delivered()
     await until(() => this.students.every(isReady), msMax)

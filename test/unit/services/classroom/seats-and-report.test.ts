@@ -117,6 +117,19 @@ test('opens records of version 1 as a class without a lesson plan', () => {
 })
 
 test.each([
+  [{ kind: 'gossip', fanout: 5, pace: '4' }, 'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyAAWgHwQAAAEAAAAAAAABAQAAAAAA'],
+  [{ kind: 'dht' }, 'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyAQPQDwQAAAEAAAAAAAABAQAAAAAA'],
+  [{ kind: 'document', groups: 3, text: 'Hi' }, 'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyAgPQDwMCSGkAAQAAAAAAAAEBAAAAAAA'],
+  [
+    { kind: 'vote', groups: 4, question: 'Go?', choices: ['Y', 'N'], traitors: 2 },
+    'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyBQPQDwQDR28_AgFZAU4CAAAAAAAAAQEAAAAAAA',
+  ],
+])('keeps the settings of an activity that version 3 saved: %j', (settings, saved) => {
+  const { activity } = loadRecords(storageWith(saved), 'code').storedLesson
+  expect([activity?.settings, activity?.hasVotingEnded]).toEqual([settings, true])
+})
+
+test.each([
   ['newer', Buffer.of(recordsFormat.version + 1).toString('base64url')],
   ['damaged', Buffer.of(recordsFormat.version, 200).toString('base64url')],
   ['damaged', '{"classCode":"ABCDEFGH"}'],

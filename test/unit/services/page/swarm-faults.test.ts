@@ -3,10 +3,11 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { record } from '../../../../src/engine/core/schema.ts'
+import { english } from '../../../../src/locales/translator.ts'
 import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
-import { GossipModel } from '../../../../src/services/activities/gossip/gossip-model.ts'
-import type { GossipReport } from '../../../../src/services/activities/gossip/report.ts'
-import { PageActivity } from '../../../../src/services/activities/page-activity.ts'
+import { defaultSettingsOf } from '../../../../src/services/activities/definition.ts'
+import { gossipActivity } from '../../../../src/services/activities/gossip/definition.ts'
+import { GossipTour } from '../../../../src/services/activities/gossip/tour.ts'
 import { PageSwarm } from '../../../../src/services/page/swarm.ts'
 import { SwarmFaults } from '../../../../src/services/page/swarm-faults.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
@@ -88,15 +89,16 @@ describe('an app’s room that shows an activity', () => {
   async function show(name: string) {
     const room = join(network, peerId(name))
     const swarm = new PageSwarm(null, ['Elk']).borrow(room)
-    const openModel = async (options: ConstructorParameters<typeof GossipModel>[0]) => new GossipModel(options)
-    const activity = new PageActivity<GossipModel, GossipReport>(swarm, { kind: 'gossip', openModel, onChange() {} })
-    activity.setShowsOverview(true)
+    const tour = new GossipTour(swarm, { settings: defaultSettingsOf(gossipActivity, 'page'), t: english })
+    tour.setShown(true)
     onTestFinished(() => {
-      activity.close()
+      tour.close()
       swarm.close()
     })
+    await wait()
+    await vi.dynamicImportSettled()
     await wait(1000)
-    return { room, swarm, activity, model: () => [...activity.models.values()][0] }
+    return { room, swarm, session: tour.session, model: () => [...tour.session.models.values()][0] }
   }
 
   it('ignores fault commands from its members', async () => {
@@ -122,7 +124,7 @@ describe('an app’s room that shows an activity', () => {
       [ann, true],
       [bob, false],
     ])
-    expect([first.model()?.rumors, first.activity.reports.get(bob)?.newest?.text]).toEqual([[], 'Hello'])
+    expect([first.model()?.rumors, first.session.snapshot?.scene.reports.get(bob)?.newest?.text]).toEqual([[], 'Hello'])
     expect(received).toHaveBeenCalledOnce()
     second.swarm.setOnline({ id: bob }, true)
     await wait(10_000)
@@ -136,6 +138,8 @@ describe('an app’s room that shows an activity', () => {
     await wait()
     expect([first.model()?.neighbors, second.model()]).toEqual([[], undefined])
     second.swarm.faults.inject({ type: 'restart', node: bob })
+    await wait()
+    await vi.dynamicImportSettled()
     await wait(1000)
     expect([first.model()?.neighbors, second.model()?.neighbors]).toEqual([[bob], [ann]])
   })

@@ -6,8 +6,8 @@ import { encodeWithSchema } from '../../../../src/network/base/encoding/schema-c
 import { channelPayloadBytesMax } from '../../../../src/network/messaging/messages.ts'
 import { recordBytesMax } from '../../../../src/network/room/records/store.ts'
 import { pendingRequestsMax, replicasMax } from '../../../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
-import { createVoter, questionBytesMax, votersMax } from '../../../../src/services/voting/election.ts'
-import { committeeMax, optionBytesMax, optionsMax } from '../../../../src/services/voting/limits.ts'
+import { createVoter, votersMax } from '../../../../src/services/voting/election.ts'
+import { committeeMax, optionBytesMax, optionsMax, questionBytesMax } from '../../../../src/services/voting/limits.ts'
 import { voteChannelSchemas } from '../../../../src/services/voting/messages.ts'
 import {
   type CertifiedState,

@@ -4,10 +4,11 @@ import { render } from 'lit'
 import { afterEach, expect, it } from 'vitest'
 import { renderDhtOverview } from '../../../../../src/elements/activities/dht/overview.ts'
 import { dhtStyles } from '../../../../../src/elements/activities/dht/styles.ts'
-import type { Size } from '../../../../../src/elements/activities/frame/scene.ts'
+import type { Size } from '../../../../../src/elements/activities/frame/content.ts'
 import { frameStyles } from '../../../../../src/elements/activities/frame/styles.ts'
 import { baseStyles } from '../../../../../src/elements/shared/base-styles.ts'
-import { lookupAmong } from './lookups.ts'
+import { lookupAmong } from '../../../services/activities/dht/lookups.ts'
+import { snapshotOf } from '../../../services/activities/scenes.ts'
 
 afterEach(() => document.body.replaceChildren())
 
@@ -16,7 +17,7 @@ function draw({ scene, story }: ReturnType<typeof lookupAmong>, size: Size, posi
   Object.assign(host.style, { width: `${size.width}px`, height: `${size.height}px` })
   const root = host.attachShadow({ mode: 'open' })
   root.adoptedStyleSheets = [baseStyles, frameStyles, ...dhtStyles].map(({ styleSheet }) => styleSheet!)
-  render(renderDhtOverview(scene, size, story, { position, frame: 0 }), root)
+  render(renderDhtOverview(snapshotOf(scene, story, position), size), root)
   return root
 }
 

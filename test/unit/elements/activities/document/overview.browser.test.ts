@@ -3,12 +3,13 @@
 import { render } from 'lit'
 import { expect, it, onTestFinished } from 'vitest'
 import { overviewStyles, renderOverview } from '../../../../../src/elements/activities/document/overview.ts'
-import type { Size } from '../../../../../src/elements/activities/frame/scene.ts'
+import type { Size } from '../../../../../src/elements/activities/frame/content.ts'
 import { frameStyles } from '../../../../../src/elements/activities/frame/styles.ts'
 import { baseStyles } from '../../../../../src/elements/shared/base-styles.ts'
 import { memberIds } from '../../../../../src/engine/core/ids.ts'
+import { historyOf } from '../../../../../src/services/activities/document/history.ts'
 import type { DocumentReport, Version } from '../../../../../src/services/activities/document/report.ts'
-import { sceneOf } from '../frame/scenes.ts'
+import { sceneOf, snapshotOf } from '../../../services/activities/scenes.ts'
 
 const phases = ['line', 'forked', 'merged'] as const
 const sizes = [
@@ -45,17 +46,21 @@ function draw(count: number, phase: (typeof phases)[number], size: Size): HTMLEl
     tie: items.slice(0, 2),
     stored: { items, start: 100, focus: 0, count: 400 },
   })
-  const scene = sceneOf(new Map(ids.map((id, index) => [id, reportOf(index)])), id => ({
-    name: `Capybara ${40 + ids.indexOf(id)}`,
-    place: 'device',
-    isOnline: phase !== 'forked' || id !== ids[1],
-  }))
+  const scene = sceneOf(
+    new Map(ids.map((id, index) => [id, reportOf(index)])),
+    id => ({
+      name: `Capybara ${40 + ids.indexOf(id)}`,
+      place: 'device',
+      isOnline: phase !== 'forked' || id !== ids[1],
+    }),
+    { ...reportOf(0), current: base },
+  )
   const host = document.body.appendChild(document.createElement('div'))
   onTestFinished(() => host.remove())
   Object.assign(host.style, { width: `${size.width}px`, height: `${size.height}px` })
   const root = host.attachShadow({ mode: 'open' })
   root.adoptedStyleSheets = [baseStyles, frameStyles, overviewStyles].map(({ styleSheet }) => styleSheet!)
-  render(renderOverview(scene, size, { steps: [], position: 0, frame: 0 }), root)
+  render(renderOverview(snapshotOf(scene, { history: historyOf(scene), isMoving: false }), size), root)
   return root.querySelector('.replicas')!
 }
 

@@ -3,10 +3,11 @@
 import { render } from 'lit'
 import { expect, it } from 'vitest'
 import { renderGossipOverview } from '../../../../../src/elements/activities/gossip/overview.ts'
-import { traceSpread } from '../../../../../src/elements/activities/gossip/spread.ts'
 import { memberIds } from '../../../../../src/engine/core/ids.ts'
+import { pictureAt } from '../../../../../src/services/activities/gossip/picture.ts'
 import type { GossipReport } from '../../../../../src/services/activities/gossip/report.ts'
-import { sceneOf } from '../frame/scenes.ts'
+import { traceSpread } from '../../../../../src/services/activities/gossip/spread.ts'
+import { sceneOf, snapshotOf } from '../../../services/activities/scenes.ts'
 
 /** The rumor spreads along a binary tree, and the replay has shown `position` hops. */
 function draw(count: number, position: number, size = { width: 690, height: 414 }): HTMLElement {
@@ -17,7 +18,7 @@ function draw(count: number, position: number, size = { width: 690, height: 414 
   }
   const scene = sceneOf(new Map(ids.map((id, index) => [id, reportOf(index)])))
   const container = document.createElement('div')
-  render(renderGossipOverview(scene, size, traceSpread(scene), { position, frame: 0 }), container)
+  render(renderGossipOverview(snapshotOf(scene, pictureAt(scene, traceSpread(scene), position)), size), container)
   return container
 }
 

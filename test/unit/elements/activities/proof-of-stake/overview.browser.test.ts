@@ -3,11 +3,11 @@
 import { render } from 'lit'
 import { afterEach, expect, it } from 'vitest'
 import { drawingStyles } from '../../../../../src/elements/activities/frame/drawing.ts'
-import { consensusOf } from '../../../../../src/elements/activities/proof-of-stake/consensus.ts'
 import { overviewStyles, renderOverview } from '../../../../../src/elements/activities/proof-of-stake/overview.ts'
 import { memberIds } from '../../../../../src/engine/core/ids.ts'
-import { sceneOf } from '../frame/scenes.ts'
-import { chainWith, reportsOf } from './reports.ts'
+import { consensusOf } from '../../../../../src/services/activities/proof-of-stake/consensus.ts'
+import { chainWith, reportsOf } from '../../../services/activities/proof-of-stake/reports.ts'
+import { sceneOf } from '../../../services/activities/scenes.ts'
 
 const sizes = [890, 690, 430].map(width => ({ width, height: 414 })).concat({ width: 356, height: 260 })
 afterEach(() => document.body.replaceChildren())

@@ -2,10 +2,12 @@
 
 import { adoptStyles, render } from 'lit'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import type { Size } from '../../../../../src/elements/activities/frame/content.ts'
 import { drawingStyles } from '../../../../../src/elements/activities/frame/drawing.ts'
-import type { Size } from '../../../../../src/elements/activities/frame/scene.ts'
 import { overviewStyles, renderOverview } from '../../../../../src/elements/activities/proof-of-work/overview.ts'
-import { forkedScene } from './reports.ts'
+import { blockTreeOf } from '../../../../../src/services/activities/proof-of-work/block-tree.ts'
+import { forkedScene } from '../../../services/activities/proof-of-work/reports.ts'
+import { snapshotOf } from '../../../services/activities/scenes.ts'
 
 function draw(count: number, size: Size): ShadowRoot {
   const host = document.body.appendChild(document.createElement('div'))
@@ -13,7 +15,8 @@ function draw(count: number, size: Size): ShadowRoot {
   Object.assign(host.style, { width: `${size.width}px`, height: `${size.height}px`, fontFamily: 'sans-serif' })
   const root = host.attachShadow({ mode: 'open' })
   adoptStyles(root, [drawingStyles, overviewStyles])
-  render(renderOverview(forkedScene(count), size), root)
+  const scene = forkedScene(count)
+  render(renderOverview(snapshotOf(scene, blockTreeOf(scene)), size), root)
   return root
 }
 

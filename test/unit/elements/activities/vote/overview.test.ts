@@ -1,11 +1,13 @@
 // Draws the vote's overview from synthetic reports, as a projector would for a class that runs elsewhere.
 
 import { expect, it } from 'vitest'
-import { PeerDirectory, type Scene } from '../../../../../src/elements/activities/frame/scene.ts'
 import { renderOverview } from '../../../../../src/elements/activities/vote/overview.ts'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { english } from '../../../../../src/locales/translator.ts'
+import { PeerDirectory, type Scene } from '../../../../../src/services/activities/scene.ts'
 import type { ReportedVote, VoteReport } from '../../../../../src/services/activities/vote/report.ts'
+import { storyOf, summarize } from '../../../../../src/services/activities/vote/summary.ts'
+import { sceneAmong, snapshotOf } from '../../../services/activities/scenes.ts'
 
 /** Up to 30 peers vote, and the first seven are the replicas. */
 function classOf(count: number, changes: (index: number) => Partial<ReportedVote> = () => ({})): Scene<VoteReport> {
@@ -41,15 +43,17 @@ function classOf(count: number, changes: (index: number) => Partial<ReportedVote
   const members = ids.map(
     id => ({ id, name: '', color: 0, place: 'device', host: '', isOnline: true, widgets: [] }) as const,
   )
-  return {
-    t: english,
-    peers: new PeerDirectory(members, english, id => `Capybara ${ids.indexOf(id)}`),
-    reports: new Map(ids.map((id, index) => [id, { isTraitor: false, presetChoice: null, vote: voteOf(index) }])),
-  }
+  return sceneAmong(
+    new PeerDirectory(members, english, id => `Capybara ${ids.indexOf(id)}`),
+    new Map(ids.map((id, index) => [id, { isTraitor: false, presetChoice: null, vote: voteOf(index) }])),
+  )
 }
 
-const draw = (scene: Scene<VoteReport>, position = 1): string =>
-  JSON.stringify(renderOverview(scene, { width: 890, height: 414 }, { chosenKey: null, position, frame: 0 }))
+function draw(scene: Scene<VoteReport>, position = 1): string {
+  const summary = summarize(scene)
+  const snapshot = snapshotOf(scene, { summary, story: summary && storyOf(summary) }, position)
+  return JSON.stringify(renderOverview(snapshot, { width: 890, height: 414 }))
+}
 
 it('names all of 12 peers, and gives each replica a lane and a result', () => {
   const drawn = draw(classOf(12))
@@ -61,11 +65,9 @@ it('names all of 12 peers, and gives each replica a lane and a result', () => {
 
 it('bases the verdict on the quorum’s signatures once replicas have left with their reports', () => {
   const { t, peers, reports } = classOf(7)
-  const drawn = draw({
-    t,
-    peers: new PeerDirectory(peers.members.slice(0, 1), t, id => id),
-    reports: new Map([...reports].slice(0, 1)),
-  })
+  const drawn = draw(
+    sceneAmong(new PeerDirectory(peers.members.slice(0, 1), t, id => id), new Map([...reports].slice(0, 1))),
+  )
   expect(drawn).toContain('Agreement holds')
   expect(drawn).toContain('Signed by a quorum of 5. Some replicas are away.')
 })

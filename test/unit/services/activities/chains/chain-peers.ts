@@ -1,7 +1,7 @@
 // This helper opens chain models on the in-memory network, with fake timers.
 
 import { afterEach, vi } from 'vitest'
-import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
 import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import type { ChainModel, ChainOptions } from '../../../../../src/services/activities/chains/chain-model.ts'
 import { SwarmFaults } from '../../../../../src/services/page/swarm-faults.ts'
@@ -16,6 +16,7 @@ export function chainPeers<Model extends ChainModel>(open: (options: ChainOption
   const closers = new Map<string, () => Promise<void>>()
   /** The peers that have announced the activity. */
   const expected = new Set<string>()
+  const faultsByPeer = new Map<PeerId, SwarmFaults>()
   const onChange = vi.fn()
 
   /** A name that was used before is a reload: the peer keeps its disk. */
@@ -32,6 +33,7 @@ export function chainPeers<Model extends ChainModel>(open: (options: ChainOption
     const subroom = new Subroom(room, group)
     faults.subscribe(() => subroom.update({ faults: faults.active }))
     faults.add(room)
+    faultsByPeer.set(room.self, faults)
     const start = () =>
       open({ room: subroom, faults, storage, signal: controller.signal, discoveryMs, isExpected, onChange })
     return loadingMs === 0 ? start() : new Promise(resolve => setTimeout(resolve, loadingMs)).then(start)
@@ -54,6 +56,9 @@ export function chainPeers<Model extends ChainModel>(open: (options: ChainOption
     join,
     close,
     diskOf: (name: string) => stores.get(name)!,
+    /** An empty list heals the partition. */
+    partition: ({ cluster }: Model, cutOff: readonly PeerId[]) =>
+      faultsByPeer.get(cluster.self)!.inject({ type: 'partition', groups: [[], cutOff] }),
     eraseDisk: (name: string) => stores.delete(name),
     cut: (...names: readonly string[]) => pages.cut(...names),
     /** Resolves once every peer has a node. The first one starts the chain if there is none. */

@@ -17,8 +17,8 @@ async function mine(model: MinerModel, count = 1): Promise<void> {
 }
 
 async function cutOff(model: MinerModel, other: MinerModel): Promise<void> {
-  model.partition([model.cluster.self])
-  await until(() => other.isPartitioned)
+  peers.partition(model, [model.cluster.self])
+  await until(() => other.report.side !== null)
 }
 
 test('an idle chain mines nothing and causes no redraws', async () => {
@@ -83,7 +83,7 @@ test('healing a partition abandons the shorter branch and unconfirms its payment
   await mine(bob, 2)
   expect([heightOf(ann), heightOf(bob), bob.balance]).toEqual([4, 3, 130])
 
-  ann.heal()
+  peers.partition(ann, [])
   await until(() => bob.report.reorganization !== null)
   expect(bob.report.reorganization).toEqual({ blocks: 2, unconfirmedPayments: 1, droppedPayments: 0 })
   expect([heightOf(bob), bob.balance, bob.payment!.status.type]).toEqual([4, 50, 'pending'])
@@ -101,7 +101,7 @@ test('a reorganization drops a payment that spends an abandoned reward', async (
   await pay(bob, ann, 20)
   await mine(bob)
   await mine(ann, 3)
-  ann.heal()
+  peers.partition(ann, [])
   await until(() => bob.report.reorganization !== null)
   expect(bob.report.reorganization).toEqual({ blocks: 2, unconfirmedPayments: 0, droppedPayments: 1 })
   expect(bob.payment!.status).toEqual({ type: 'dropped' })

@@ -3,19 +3,19 @@
 // @module-tag ci
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { traceSpread } from '../../../../../src/elements/activities/gossip/spread.ts'
 import { memberIds, peerId } from '../../../../../src/engine/core/ids.ts'
 import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import { openGossipNetwork } from '../../../../../src/network/messaging/gossip/gossipsub.ts'
 import { GossipModel } from '../../../../../src/services/activities/gossip/gossip-model.ts'
+import { traceSpread } from '../../../../../src/services/activities/gossip/spread.ts'
 import type { RoomWithServices } from '../../../../../src/services/join-room.ts'
 import { gossipOptions } from '../../../../../src/services/node/protocol-options.ts'
-import { sceneOf } from '../../../elements/activities/frame/scenes.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'
 import { modelOptionsFor } from '../open-model.ts'
+import { sceneOf } from '../scenes.ts'
 
 const { antiEntropyIntervalMs, keptKeysMax } = gossipOptions
 

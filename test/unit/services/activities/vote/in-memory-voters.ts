@@ -1,11 +1,11 @@
 // Vote models in a room with in-memory links, and the scene that a page would draw from them.
 
 import { afterEach, beforeEach, expect, vi } from 'vitest'
-import { PeerDirectory, type Scene } from '../../../../../src/elements/activities/frame/scene.ts'
 import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
 import { english } from '../../../../../src/locales/translator.ts'
 import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
+import { PeerDirectory, type Scene } from '../../../../../src/services/activities/scene.ts'
 import type { VoteReport } from '../../../../../src/services/activities/vote/report.ts'
 import {
   BallotQueue,
@@ -15,6 +15,7 @@ import {
 import type { RoomWithServices } from '../../../../../src/services/join-room.ts'
 import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'
 import { zooOrSea } from '../../voting/in-memory-votes.ts'
+import { sceneAmong } from '../scenes.ts'
 
 export class Voters {
   readonly #network = new InMemoryNetwork()
@@ -68,11 +69,10 @@ export class Voters {
       const isOnline = !signal.aborted
       return { id, name, color: 0, place: name === 'ann' ? 'you' : 'page', host: '', isOnline, widgets: [] } as const
     })
-    return {
-      t: english,
-      peers: new PeerDirectory(members, english, (id: PeerId) => id),
-      reports: new Map([...this.models.values()].map(({ id, report }) => [id, report])),
-    }
+    return sceneAmong(
+      new PeerDirectory(members, english, (id: PeerId) => id),
+      new Map([...this.models.values()].map(({ id, report }) => [id, report])),
+    )
   }
 
   close(): void {

@@ -3,12 +3,12 @@
 // @module-tag ci
 
 import { beforeEach, expect, it, vi } from 'vitest'
-import { voteCaption } from '../../../../../src/elements/activities/vote/captions.ts'
-import { planVote } from '../../../../../src/elements/activities/vote/plan.ts'
-import { isForked, storyOf, summarize } from '../../../../../src/elements/activities/vote/summary.ts'
 import { accepts } from '../../../../../src/engine/core/codec.ts'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
+import { voteCaption } from '../../../../../src/services/activities/vote/captions.ts'
+import { planVote } from '../../../../../src/services/activities/vote/plan.ts'
 import { broadcastsMax, VoteReporter, voteReport } from '../../../../../src/services/activities/vote/report.ts'
+import { isForked, storyOf, summarize } from '../../../../../src/services/activities/vote/summary.ts'
 import { shareVerifications, zooOrSea } from '../../voting/in-memory-votes.ts'
 import { useVoters, type Voters } from './in-memory-voters.ts'
 

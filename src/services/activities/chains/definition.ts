@@ -1,0 +1,11 @@
+// The actions that both blockchain activities declare.
+
+import { intBetween } from '../../../engine/core/schema.ts'
+import { peerName } from '../definition.ts'
+
+export const coins = intBetween(1, 1_000_000)
+
+export const chainActions = {
+  pay: { parameters: { to: peerName, amount: coins }, description: 'Pays coins to another peer.' },
+  restart: { parameters: {}, description: 'Starts over from a new genesis block.' },
+} as const

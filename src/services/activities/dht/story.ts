@@ -1,0 +1,116 @@
+// Works out from the reports what has happened to one key. The overview, the caption and the next experiment all follow it.
+
+import type { PeerId } from '../../../engine/core/ids.ts'
+import { hasWitnessed, namedPeersMax, type Scene } from '../scene.ts'
+import { ShortIds } from './id-tree.ts'
+import { byDistance, type DhtCall, type DhtOperation, type DhtReport, replicaCount } from './report.ts'
+
+/** In a large swarm, the peers that play no part in the story are only dots. */
+const namedInCrowdMax = 8
+
+/** The operation that the overview follows. */
+export interface Focus {
+  readonly caller: PeerId
+  readonly operation: DhtOperation
+}
+
+/** The messages that the replay shows at once. */
+export type Step = { readonly from: PeerId; readonly to: readonly PeerId[] } & (
+  | { readonly type: 'hop'; readonly call: DhtCall }
+  /** A put searches and stores. A get checks the other replica for a newer version. A holder copies the value when peers change. */
+  | { readonly type: 'search' | 'store' | 'check' | 'copy' }
+)
+
+/** How the key's closest peers have changed since the operation. */
+interface Change {
+  readonly type: 'lost' | 'returned' | 'joined'
+  readonly peers: readonly PeerId[]
+}
+
+export interface Story {
+  readonly key: string
+  readonly focus: Focus | null
+  /** Whether the operation ran while this page was watching. */
+  readonly isNews: boolean
+  /** The online peers that are responsible for the key, the closest first. */
+  readonly closest: readonly PeerId[]
+  /** The online peers that have a replica, the closest first. */
+  readonly holders: readonly PeerId[]
+  /** The peers with a replica that the operation had to do without. */
+  readonly missed: readonly PeerId[]
+  readonly change: Change | null
+  readonly steps: readonly Step[]
+  /** The peers that the overview labels. Some of them may have left. */
+  readonly named: readonly PeerId[]
+  readonly ids: ShortIds
+}
+
+export const hasReplica = ({ reports }: Scene<DhtReport>, peer: PeerId, key: string): boolean =>
+  reports.get(peer)?.replicas.some(replica => replica.key === key) ?? false
+
+export const onlinePeersOf = ({ peers }: Scene<DhtReport>): PeerId[] =>
+  peers.members.filter(({ isOnline }) => isOnline).map(({ id }) => id)
+
+/** `subject` is an operation, or only a key if there has been none yet. */
+export function storyOf(scene: Scene<DhtReport>, subject: Focus | string): Story {
+  const [focus, key] = typeof subject === 'string' ? [null, subject] : [subject, subject.operation.key]
+  const online = byDistance(onlinePeersOf(scene), key)
+  const closest = online.slice(0, replicaCount)
+  const holders = online.filter(peer => hasReplica(scene, peer, key))
+  const missed = focus?.operation.missing.filter(peer => hasReplica(scene, peer, key)) ?? []
+  const change = focus && changeSince(focus, online, missed)
+  const steps = focus === null ? [] : change === null ? stepsOf(focus) : copiesOf(scene, key, change, closest, focus)
+  const members = scene.peers.members.map(({ id }) => id)
+  const involved = new Set([
+    ...closest,
+    ...(change?.peers ?? missed),
+    ...steps.flatMap(({ from, to }) => [from, ...to]),
+  ])
+  const cast = [...involved].slice(0, namedInCrowdMax)
+  const named = members.length > namedPeersMax ? cast : [...new Set([...members, ...cast])]
+  const isNews =
+    focus !== null &&
+    hasWitnessed(scene, focus.caller, ({ operation }) => operation?.endedAtMs === focus.operation.endedAtMs)
+  return { key, focus, isNews, closest, holders, missed, change, steps, named, ids: new ShortIds(named) }
+}
+
+function changeSince(
+  { caller, operation }: Focus,
+  online: readonly PeerId[],
+  missed: readonly PeerId[],
+): Change | null {
+  const wasAlone = operation.calls.length === 0 && !online.includes(caller)
+  if (operation.value === null || wasAlone) return null
+  const changes: Change[] = [
+    { type: 'lost', peers: operation.closest.filter(peer => !online.includes(peer)) },
+    { type: 'returned', peers: missed.filter(peer => online.includes(peer)) },
+    { type: 'joined', peers: online.slice(0, replicaCount).filter(peer => !operation.closest.includes(peer)) },
+  ]
+  return changes.find(({ peers }) => peers.length > 0) ?? null
+}
+
+function stepsOf({ caller: from, operation: { type, calls, source } }: Focus): Step[] {
+  const together = (type: Exclude<Step['type'], 'hop'>, calls: readonly DhtCall[]): Step[] =>
+    calls.length === 0 ? [] : [{ type, from, to: [...new Set(calls.map(({ to }) => to))] }]
+  const queries = calls.filter(({ type }) => type === 'FIND_VALUE')
+  const stores = calls.filter(({ type, hasValue }) => type === 'STORE' && hasValue)
+  if (type === 'put') return [...together('search', queries), ...together('store', stores)]
+  const hopCount = source === null ? queries.length : queries.findIndex(({ to }) => to === source.peer) + 1
+  const hops = queries.slice(0, hopCount).map((call): Step => ({ type: 'hop', from, to: [call.to], call }))
+  return [...hops, ...together('check', queries.slice(hopCount))]
+}
+
+/** How the peers that have become responsible for the key got their replicas. */
+function copiesOf(
+  { reports }: Scene<DhtReport>,
+  key: string,
+  change: Change,
+  closest: readonly PeerId[],
+  { operation }: Focus,
+): Step[] {
+  if (change.type === 'returned') return []
+  return closest.flatMap((peer): Step[] => {
+    const from = reports.get(peer)?.replicas.find(replica => replica.key === key)?.from ?? peer
+    return from === peer || operation.closest.includes(peer) ? [] : [{ type: 'copy', from, to: [peer] }]
+  })
+}

@@ -1,0 +1,109 @@
+// What cards, overviews and captions are drawn from. None of it refers to an element, so a class can supply it too.
+
+import { abbreviateName } from '../../diagrams/model/node-names.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Translator } from '../../locales/translator.ts'
+import type { SwarmMember } from '../page/swarm-members.ts'
+
+/** An overview names this many peers at most, and aggregates a larger swarm. */
+export const namedPeersMax = 12
+/** A longer list of names would not fit a caption. */
+const listedNamesMax = 3
+/** Keeps “Puma42’s tab” about as short as “another tab”. */
+const hostLengthMax = 6
+
+/** The peers that take part in an activity, and what to call them. */
+export class PeerDirectory {
+  /** The visitor comes first. */
+  readonly members: readonly SwarmMember[]
+  readonly #t: Translator
+  readonly #knownNameOf: (id: PeerId) => string | undefined
+
+  /** `knownNameOf` also names peers that have left. */
+  constructor(members: readonly SwarmMember[], t: Translator, knownNameOf: (id: PeerId) => string | undefined) {
+    this.members = members
+    this.#t = t
+    this.#knownNameOf = knownNameOf
+  }
+
+  /** Undefined once the peer has left. */
+  get(id: PeerId): SwarmMember | undefined {
+    return this.members.find(member => member.id === id)
+  }
+
+  isYou(id: PeerId): boolean {
+    return this.get(id)?.place === 'you'
+  }
+
+  /** Whether the peer runs on this page. */
+  isLocal(id: PeerId): boolean {
+    return this.isYou(id) || this.get(id)?.place === 'page'
+  }
+
+  /** For drawings and controls, where the visitor is "You". */
+  labelOf(id: PeerId): string {
+    return this.isYou(id) ? this.#t('You') : this.ownNameOf(id)
+  }
+
+  /** For sentences. The visitor is "Elk (you)", which takes the third person in every language. */
+  nameOf(id: PeerId): string {
+    const name = this.ownNameOf(id)
+    return this.isYou(id) ? this.#t('{name} (you)', { name }) : name
+  }
+
+  /** "Fox and Owl", or "Fox, Owl, and 5 others". */
+  listOf(ids: readonly PeerId[]): string {
+    const t = this.#t
+    const named = ids.length <= listedNamesMax ? ids : ids.slice(0, listedNamesMax - 1)
+    const count = ids.length - named.length
+    const others = count === 0 ? [] : [t('{count, plural, one {# other} other {# others}}', { count })]
+    return new Intl.ListFormat(t.language).format([...named.map(id => this.nameOf(id)), ...others])
+  }
+
+  /** Where the peer runs, or that it is away. Empty for a peer that is online on this page. */
+  noteOf(id: PeerId): string {
+    const t = this.#t
+    const member = this.get(id)
+    if (member === undefined) return t('left', {}, 'peer')
+    const { place, isOnline } = member
+    if (this.isLocal(id)) return isOnline ? '' : t('offline')
+    // A page that is offline itself cannot tell whether the others are.
+    if (!isOnline) return this.members.some(other => other.isOnline) ? t('offline') : t('unreachable')
+    const host = abbreviateName(member.host, hostLengthMax)
+    if (place === 'tab') return host === '' ? t('another tab') : t('{host}’s tab', { host })
+    return place === 'device' ? t('another device') : ''
+  }
+
+  /** The class that sets `--hue` and `--on-hue` to the peer's color. A peer that has left is gray. */
+  hueOf(id: PeerId): string {
+    return `hue-${this.get(id)?.color ?? 'none'}`
+  }
+
+  /** Without any mark for the visitor. */
+  ownNameOf(id: PeerId): string {
+    return this.#knownNameOf(id) || this.#t('Guest')
+  }
+}
+
+export interface CardContext {
+  readonly t: Translator
+  readonly peers: PeerDirectory
+}
+
+export interface Scene<Report> extends CardContext {
+  /** Includes the last reports of peers that have left. A newcomer's may still be missing. */
+  readonly reports: ReadonlyMap<PeerId, Report>
+  /** The first report that this page saw from each peer. Whatever it contains happened before the page was watching. */
+  readonly firstReports: ReadonlyMap<PeerId, Report>
+  /** The members that have sent no report yet. A caption must not claim anything about them. */
+  readonly silent: readonly PeerId[]
+}
+
+/** Whether something that a peer did is news, because its first report did not show it yet. This needs no common clock. */
+export function hasWitnessed<Report>(scene: Scene<Report>, peer: PeerId, shows: (report: Report) => boolean): boolean {
+  const first = scene.firstReports.get(peer)
+  return first !== undefined && !shows(first)
+}
+
+export const silenceCaption = ({ t, peers, silent }: Scene<unknown>): string =>
+  t('Waiting to hear from {names}.', { names: peers.listOf(silent) })

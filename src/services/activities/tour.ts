@@ -1,0 +1,251 @@
+// Guides a visitor through an activity on a page's swarm. A tour runs the session, and suggests the next experiment, which
+// it then performs on the real peers.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Translator } from '../../locales/translator.ts'
+import type { PageSwarm } from '../page/swarm.ts'
+import type { LocalPeer, SwarmMember } from '../page/swarm-members.ts'
+import type { ActivityHost, HostedPeer } from './host.ts'
+import { type Notice, Notices } from './notices.ts'
+import { PeerDirectory, type Scene } from './scene.ts'
+import type { AnySession, SessionOptions, SnapshotOf } from './session.ts'
+
+export interface Experiment {
+  /** An instruction of up to about 25 characters, such as "Take Fox offline". */
+  readonly label: string
+  /**
+   * Omit it while the swarm or the replay is still busy: the tour then shows the label, but waits. It also waits until a
+   * returned promise settles. The signal aborts when the experiment takes too long or the tour closes.
+   */
+  readonly run?: ((signal: AbortSignal) => unknown) | undefined
+}
+
+export type TourOptions<Session extends AnySession> = SessionOptions<Session['definition']>
+
+/** An experiment can get stuck if a peer that it waits for leaves. The tour then offers whatever fits the new state. */
+const timeoutMs = 30_000
+const failureMs = 5000
+
+/** A departure is news only once, so the first activity that shows it is the only one. */
+const departureReporters = new WeakMap<SwarmMember, Tour<any>>()
+
+export abstract class Tour<Session extends AnySession = AnySession> {
+  readonly swarm: PageSwarm
+  readonly session: Session
+  /** The snapshot's caption, or a notice that briefly replaces it. Empty while the activity is not shown. */
+  caption = ''
+  /** A partition affects all of the swarm's activities. Those that cannot draw one show its second side as offline, and offer to heal it. */
+  protected readonly explainsPartitions: boolean = false
+  readonly #notices = new Notices(() => this.session.refresh())
+  #next: Experiment | null = null
+  #running: Experiment | null = null
+  #failure: { readonly label: string; readonly timer: ReturnType<typeof setTimeout> } | null = null
+  #selected: HostedPeer | undefined
+  #isShown = false
+
+  protected constructor(swarm: PageSwarm, openSession: (host: ActivityHost) => Session) {
+    this.swarm = swarm
+    this.session = openSession({
+      faults: swarm.faults,
+      get peers() {
+        return swarm.peers
+      },
+      get isStarting() {
+        return swarm.isStarting
+      },
+      directory: t => this.directory(t),
+      subscribe: listener => swarm.subscribe(listener),
+    })
+    this.session.signal.addEventListener('abort', swarm.announceWidget(this.session.definition.kind))
+    this.session.subscribe(() => this.#follow())
+  }
+
+  /** Derive it from the swarm's state, so that it still makes sense after the visitor has done something else. */
+  protected abstract suggest(snapshot: SnapshotOf<Session>): Experiment
+
+  /** Called for every snapshot, even while the activity is not shown. */
+  protected snapshotChanged(_snapshot: SnapshotOf<Session>): void {}
+
+  /** Each replaces the caption for a while, or until the visitor dismisses it. */
+  protected notices(): Notice[] {
+    const { departedHosts } = this.swarm
+    for (const host of departedHosts) if (!departureReporters.has(host)) departureReporters.set(host, this)
+    return departedHosts
+      .filter(host => departureReporters.get(host) === this)
+      .map(({ id, name }) => ({
+        key: id,
+        text: this.t('{name}’s page has left the swarm, along with all the peers that ran on it.', { name }),
+      }))
+  }
+
+  /** The running experiment, or else the suggested one. Null while the activity is not shown. */
+  get experiment(): { readonly label: string; readonly isBusy: boolean } | null {
+    const current = this.#next && (this.#running ?? this.#next)
+    return current && { label: current.label, isBusy: this.#running !== null || current.run === undefined }
+  }
+
+  /** The peer that the card operates. */
+  get selected(): LocalPeer | undefined {
+    const { peers } = this.swarm
+    return peers.find(peer => peer === this.#selected) ?? peers[0]
+  }
+
+  get selectedModel(): Session['actor'] | undefined {
+    return this.selected && this.session.models.get(this.selected)
+  }
+
+  get isShown(): boolean {
+    return this.#isShown
+  }
+
+  /** The members of the swarm that have this activity open. */
+  directory(t: Translator): PeerDirectory {
+    const members = this.swarm.view.members
+      .filter(({ widgets }) => widgets.includes(this.session.definition.kind))
+      .map(member => (!this.explainsPartitions && this.#isCutOff(member.id) ? { ...member, isOnline: false } : member))
+    return new PeerDirectory(members, t, id => this.swarm.nameOf(id))
+  }
+
+  select(peer: HostedPeer | undefined): void {
+    this.#selected = peer
+    this.session.refresh()
+  }
+
+  /** The peers keep running while the activity is not shown, because other tabs depend on them. */
+  setShown(isShown: boolean): void {
+    if (isShown === this.#isShown) return
+    this.#isShown = isShown
+    this.session.setShowsOverview(isShown)
+  }
+
+  get isPartitioned(): boolean {
+    return this.swarm.view.members.some(({ id }) => this.#isCutOff(id))
+  }
+
+  /** Cuts these peers off from all others, in every activity. An empty list heals the partition. */
+  partition(peers: readonly PeerId[]): void {
+    this.swarm.faults.inject({ type: 'partition', groups: [[], peers] })
+  }
+
+  dismissNotice(): void {
+    this.#notices.dismiss()
+  }
+
+  /** Performs the suggested experiment, unless the tour is busy. A failure is reported in the caption. */
+  async runExperiment(): Promise<void> {
+    const { session } = this
+    const next = this.#next
+    if (next?.run === undefined || this.#running !== null) return
+    const stopped = new AbortController()
+    const stop = () => stopped.abort()
+    const timer = setTimeout(stop, timeoutMs)
+    session.signal.addEventListener('abort', stop)
+    this.#running = next
+    this.#setFailure(null)
+    try {
+      await Promise.race([next.run(stopped.signal), new Promise((_, reject) => (stopped.signal.onabort = reject))])
+    } catch (error) {
+      if (!stopped.signal.aborted) console.warn(error)
+      if (!session.signal.aborted) this.#setFailure(next.label)
+    }
+    clearTimeout(timer)
+    session.signal.removeEventListener('abort', stop)
+    // The suggestion that has just been performed must not be offered again before the next snapshot.
+    this.#next &&= { label: next.label }
+    this.#running = null
+    session.refresh()
+  }
+
+  /** Adds peers to this page until it runs `count` of them, if it can, and waits until they have joined the activity. */
+  async growTo(count: number, signal: AbortSignal): Promise<void> {
+    const { swarm, session } = this
+    await session.waitFor(() => !swarm.isStarting, signal)
+    for (let missing = count - swarm.peers.length; missing > 0; missing--) swarm.addPeer()
+    await session.waitFor(() => session.isSettled, signal)
+  }
+
+  close(): void {
+    clearTimeout(this.#failure?.timer)
+    this.#notices.stopTimer()
+    this.session.close()
+  }
+
+  protected get t(): Translator {
+    return this.session.t
+  }
+
+  protected get offlinePeers(): HostedPeer[] {
+    return this.swarm.peers.filter(({ isOnline }) => !isOnline)
+  }
+
+  /** The experiment that takes one of this page's peers offline, or reconnects it. */
+  protected presenceExperiment(peer: HostedPeer, isOnline: boolean): Experiment {
+    const { t } = this
+    const { name, isVisitor } = peer
+    const run = () => this.swarm.setOnline(peer, isOnline)
+    if (isOnline) return { label: isVisitor ? t('Go back online') : t('Reconnect {name}', { name }), run }
+    return { label: isVisitor ? t('Take yourself offline') : t('Take {name} offline', { name }), run }
+  }
+
+  /** The experiment that reconnects these peers of the page. */
+  protected reconnectExperiment(offline: readonly HostedPeer[]): Required<Experiment> {
+    const { swarm, session } = this
+    const [first] = offline
+    return {
+      label:
+        first !== undefined && offline.length === 1
+          ? this.presenceExperiment(first, true).label
+          : this.t('{count, plural, =2 {Reconnect both} other {Reconnect # peers}}', { count: offline.length }),
+      run: signal => {
+        for (const peer of offline) swarm.setOnline(peer, true)
+        return session.waitFor(() => session.isSettled, signal)
+      },
+    }
+  }
+
+  protected healExperiment(isDone: () => boolean): Experiment {
+    const run = (signal: AbortSignal) => {
+      this.partition([])
+      return this.session.waitFor(isDone, signal)
+    }
+    return { label: this.t('Heal the partition'), run }
+  }
+
+  #follow(): void {
+    const snapshot = this.session.snapshot as SnapshotOf<Session> | null
+    if (snapshot !== null) this.snapshotChanged(snapshot)
+    this.#next = null
+    this.caption = ''
+    if (snapshot === null || !this.#isShown) return
+    const partition = this.#partitionText(snapshot.scene)
+    this.#next = partition === null ? this.suggest(snapshot) : this.healExperiment(() => this.session.isSettled)
+    this.caption = this.#failureText ?? this.#notices.choose(this.notices()) ?? partition ?? snapshot.caption
+  }
+
+  /** Null unless the swarm is partitioned, and the activity has nothing to say about that. */
+  #partitionText({ peers }: Scene<unknown>): string | null {
+    if (this.explainsPartitions || !this.isPartitioned) return null
+    const namesOn = (isCutOff: boolean) =>
+      peers.listOf(peers.members.map(({ id }) => id).filter(id => this.#isCutOff(id) === isCutOff))
+    return this.t('The network is partitioned: {first} cannot reach {second}.', {
+      first: namesOn(false),
+      second: namesOn(true),
+    })
+  }
+
+  #isCutOff(peer: PeerId): boolean {
+    return (this.swarm.faults.active.sideOf(peer) ?? 0) > 0
+  }
+
+  get #failureText(): string | undefined {
+    if (this.#failure === null) return undefined
+    const experiment = this.#failure.label
+    return this.t('“{experiment}” did not finish. A peer may have left or gone offline.', { experiment })
+  }
+
+  #setFailure(label: string | null): void {
+    clearTimeout(this.#failure?.timer)
+    this.#failure = label === null ? null : { label, timer: setTimeout(() => this.#setFailure(null), failureMs) }
+    this.session.refresh()
+  }
+}

@@ -1,0 +1,158 @@
+// The session of the Byzantine vote. Its snapshots replay one ballot's path through PBFT, and end with a verdict.
+
+import type { CurrentVote } from '../../voting/current-vote.ts'
+import type { ModelOptions } from '../activity-model.ts'
+import type { HostedPeer } from '../host.ts'
+import type { Scene } from '../scene.ts'
+import { type ActionHandlers, ActivitySession } from '../session.ts'
+import { startCaption, voteCaption } from './captions.ts'
+import { voteActivity } from './definition.ts'
+import type { VoteReport } from './report.ts'
+import { type Story, storyOf, summarize, type VoteSummary } from './summary.ts'
+import type { BallotQueue, Question, VoteModel } from './vote-model.ts'
+import { voteOptions } from './vote-options.ts'
+
+type Definition = typeof voteActivity
+
+export interface VotePicture {
+  /** Null before the first vote. */
+  readonly summary: VoteSummary | null
+  /** The round that the visitor has picked, or else the one that explains the verdict. */
+  readonly story: Story | null
+}
+
+export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel, VoteReport, VotePicture> {
+  readonly definition = voteActivity
+  protected readonly actions: ActionHandlers<Definition, VoteModel> = {
+    start: async model => {
+      if (!(await model.start(model.nextQuestion(this.firstQuestion))))
+        throw new Error(
+          model.problem?.type === 'busy' ? 'Another vote is still open.' : 'The options are too many or too long.',
+        )
+    },
+    cast(model, { option }) {
+      const options = model.session.vote?.election.options ?? []
+      if (!model.canCast) throw new Error('No vote is waiting for this peer’s ballot.')
+      if (!options.includes(option))
+        throw new RangeError(`"${option}" is not one of the options: ${options.join(', ')}.`)
+      return model.cast(options.indexOf(option))
+    },
+    setTraitor: (model, { isTraitor }) => model.setTraitor(isTraitor),
+  }
+
+  #queue: BallotQueue | null = null
+  #chosenKey: string | null = null
+  /** Picking a round replays it, even if it is the current one. */
+  #pickCount = 0
+  #ballotRequest = { chair: null as string | null, count: 0 }
+
+  /** The models must also have found each other, or an early click would start a vote without some of them. */
+  override get isReady(): boolean {
+    const knowsAll = ([peer, { others }]: [HostedPeer, VoteModel]) =>
+      this.reachableFrom(peer).every(({ id }) => others.includes(id))
+    return this.isSettled && [...this.models].every(knowsAll)
+  }
+
+  /** The visitor's comes first. */
+  get voters(): readonly VoteModel[] {
+    return [...this.models.values()]
+  }
+
+  /** How many peers the next vote would have. */
+  get voterCount(): number {
+    return 1 + Math.max(0, ...this.voters.map(({ invitees }) => invitees.length))
+  }
+
+  get isStartingVote(): boolean {
+    return this.voters.some(({ isStarting }) => isStarting)
+  }
+
+  get firstQuestion(): Question {
+    const { t } = this
+    const { question, options } = this.settings
+    if (question !== '') return this.questionFrom(question, options)
+    return this.questionFrom(t('Tabs or spaces?'), options || `${t('Tabs', {}, 'indentation')},${t('Spaces')}`)
+  }
+
+  /** Ending the voting early takes the chair or a majority. If the chair has left, other pages may complete that majority. */
+  get endableVotes(): readonly CurrentVote[] {
+    const votes = this.voters.flatMap(({ session: { vote } }) =>
+      vote?.isVoter && vote.phase === 'voting' ? [vote] : [],
+    )
+    const chaired = votes.filter(({ isChair }) => isChair)
+    if (chaired.length > 0) return chaired
+    return votes.filter(
+      ({ voters, election }) => 2 * votes.length > voters.length || !this.voters[0]?.canReach(election.chair),
+    )
+  }
+
+  questionFrom(question: string, typedOptions: string, isSecret = false): Question {
+    const options = voteOptions(typedOptions, question)
+    return { question, options: options.length < 2 ? [this.t('Yes'), this.t('No')] : options, isSecret }
+  }
+
+  readonly endVoting = (): Promise<unknown> => Promise.allSettled(this.endableVotes.map(vote => vote.end()))
+
+  readonly leaveVote = (): void => {
+    for (const { session } of this.voters) session.abandon()
+  }
+
+  showRound(key: string): void {
+    this.#chosenKey = key
+    this.#pickCount++
+    this.refresh()
+  }
+
+  protected async openModel(options: ModelOptions, { isVisitor, number }: HostedPeer): Promise<VoteModel> {
+    const { BallotQueue, VoteModel } = await import('./vote-model.ts')
+    options.signal.throwIfAborted()
+    this.#queue ??= new BallotQueue()
+    const presetChoice = isVisitor ? null : (number + 1) % 2
+    return new VoteModel({ ...options, question: this.settings.question, presetChoice, queue: this.#queue })
+  }
+
+  protected advance(scene: Scene<VoteReport>): VotePicture {
+    const summary = summarize(scene)
+    if (summary?.vote.id !== this.snapshot?.picture.summary?.vote.id) this.#chosenKey = null
+    const story = summary && storyOf(summary, this.#chosenKey)
+    const steps = story?.steps ?? []
+    const isPast = summary !== null && this.#chosenKey === null && !isNews(summary, scene)
+    this.replay.follow(`${summary?.vote.id} ${story?.key} ${this.#pickCount}`, steps, isPast ? steps.length : 0)
+    return { summary, story }
+  }
+
+  protected captionOf({ summary }: VotePicture, scene: Scene<VoteReport>): string {
+    const { t, peers } = scene
+    if (this.isStartingVote) return t('Collecting the voters’ keys and signatures…')
+    if (summary === null) return this.isReady ? startCaption(this.voterCount, scene) : t('Starting peers…')
+    const ending =
+      this.endableVotes.length > 0
+        ? t('To count without them, choose “End voting now”.')
+        : t('{chair} started it, and can end it early.', { chair: peers.nameOf(summary.vote.chair) })
+    return voteCaption(summary, scene, this.replay.isPlaying && this.#chosenKey === null, ending)
+  }
+
+  protected override announceNews({ summary }: VotePicture, scene: Scene<VoteReport>): void {
+    this.#announceBallotRequest(scene)
+    if (summary === null || summary.verdict.type === 'pending' || !isNews(summary, scene)) return
+    const verdict = summary.verdict.type
+    this.announce('verdict', `${summary.vote.id} ${verdict}`, { verdict })
+  }
+
+  /** Another member may start a vote while the activity is out of sight. */
+  #announceBallotRequest({ peers }: Scene<VoteReport>): void {
+    const [visitor] = this.voters
+    const vote = visitor?.canCast && !visitor.isFree ? visitor.session.vote : null
+    const isAsked = vote && !vote.isChair && visitor?.canReach(vote.election.chair)
+    const chair = isAsked ? peers.nameOf(vote.election.chair) : null
+    if (chair === this.#ballotRequest.chair) return
+    this.#ballotRequest = { chair, count: this.#ballotRequest.count + 1 }
+    this.announce('ballot-request', `${this.#ballotRequest.count}`, { chair })
+  }
+}
+
+/** Whether the vote was still open when this page began to watch. A replica that has reloaded may not remember it. */
+function isNews({ vote }: VoteSummary, { firstReports }: Scene<VoteReport>): boolean {
+  const firsts = vote.replicas.flatMap(replica => firstReports.get(replica) ?? [])
+  return firsts.length > 0 && !firsts.some(first => first.vote?.id === vote.id && first.vote.phase === 'closed')
+}

@@ -1,0 +1,27 @@
+// The shared document in a class. A group writes one text, and a partition makes its two halves diverge and merge.
+
+import { type DocumentReport, documentReport } from '../../activities/document/report.ts'
+import { type DocumentPicture, DocumentSession } from '../../activities/document/session.ts'
+import type { Scene } from '../../activities/scene.ts'
+import { fromFirstSide } from './class-directory.ts'
+import type { ClassHost } from './class-host.ts'
+
+export class ClassDocumentSession extends DocumentSession {
+  static readonly loadReportSchema = async () => documentReport
+
+  declare protected readonly host: ClassHost
+
+  protected override adapt(scene: Scene<DocumentReport>): Scene<DocumentReport> {
+    return fromFirstSide(scene, this.host.lesson)
+  }
+
+  protected override captionOf(picture: DocumentPicture, scene: Scene<DocumentReport>): string {
+    const { t } = scene
+    const { history } = picture
+    if (history?.phase === 'forked' && this.host.lesson.sides.length > 0)
+      return t('Both sides keep editing, but neither sees the other’s edits until the partition heals.')
+    if (history === null || (history.phase === 'line' && history.edit === null))
+      return t('Each student’s device has its own replica of the text. No server holds it.')
+    return super.captionOf(picture, scene)
+  }
+}

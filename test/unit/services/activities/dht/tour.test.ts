@@ -1,0 +1,55 @@
+// Plays the DHT activity on a page's swarm, without a DOM.
+
+// @module-tag ci
+
+import { expect, it } from 'vitest'
+import { dhtActivity } from '../../../../../src/services/activities/dht/definition.ts'
+import { DhtTour } from '../../../../../src/services/activities/dht/tour.ts'
+import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+
+const openPage = swarmPages(dhtActivity, DhtTour)
+
+it('leads through a lookup, a lost replica and its return, and then starts over', async () => {
+  const tour = openPage()
+  const { events } = follow(tour)
+  await expectCaption(tour, 'In a DHT, the peers whose IDs are closest')
+  await runExperiment(tour, /store a value$/i)
+  await expectCaption(tour, 'Any peer can now look it up.')
+  await runExperiment(tour, /^Look it up/)
+  await expectCaption(tour, /found .* = “Friday 10:00”/)
+  expect(events).toMatchObject([['lookup', { key: tour.session.snapshot?.picture.key, value: 'Friday 10:00' }]])
+
+  await runExperiment(tour, /^Take .* offline$/)
+  await expectCaption(tour, 'has lost its replica')
+  await runExperiment(tour, /^Look it up/)
+  await expectCaption(tour, 'A value survives as long as one replica does.')
+  await runExperiment(tour, /^(Reconnect|Go back online)/)
+  await expectCaption(tour, 'back online')
+  await runExperiment(tour, /^(Store another value|Add a peer and store a value)$/)
+})
+
+it('tells a newcomer where a value is, and not about an earlier lookup', async () => {
+  const first = openPage()
+  await settle(first.session.perform('put', { key: 'exam', value: 'Friday' }))
+  await settle(first.session.perform('get', { key: 'exam' }, 'Owl'))
+  await expectCaption(first, 'The lookup found “exam”')
+  const second = openPage()
+  const { captions, events } = follow(second)
+  await expectCaption(second, /“exam” (is stored|now belongs) on/)
+  await until(() => second.experiment?.isBusy === false)
+  expect([captions.filter(caption => /looks up|found/.test(caption)), events]).toEqual([[], []])
+
+  await settle(first.session.perform('get', { key: 'missing' }, 'Fox'))
+  await expectCaption(second, '“missing” was not found.')
+  expect(events).toEqual([['lookup', { caller: 'Fox', key: 'missing', value: null, hops: null }]])
+})
+
+it('offers to heal a partition that another activity has left behind', async () => {
+  const tour = openPage()
+  await until(() => tour.session.isReady)
+  tour.partition(tour.swarm.peers.slice(2).map(({ id }) => id))
+  await expectCaption(tour, 'The network is partitioned: Elk (you) and Fox cannot reach Owl and Yak.')
+  await runExperiment(tour, 'Heal the partition')
+  await runExperiment(tour, /store a value$/i)
+  await expectCaption(tour, 'Any peer can now look it up.')
+})

@@ -1,0 +1,50 @@
+// Plays the document activity on a page's swarm, without a DOM.
+
+// @module-tag ci
+
+import { expect, it } from 'vitest'
+import { documentActivity } from '../../../../../src/services/activities/document/definition.ts'
+import { DocumentTour } from '../../../../../src/services/activities/document/tour.ts'
+import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+
+const openPage = swarmPages(documentActivity, DocumentTour)
+
+async function mergeConflict(tour: DocumentTour, firstStep: string): Promise<void> {
+  await runExperiment(tour, firstStep)
+  await expectCaption(tour, 'Fox is offline, so the history forks here.')
+  await runExperiment(tour, 'Edit your replica')
+  await expectCaption(tour, 'The replicas have diverged.')
+  await runExperiment(tour, 'Edit Fox’s replica')
+  await expectCaption(tour, 'Neither side has seen the other’s edits')
+  await runExperiment(tour, 'Reconnect Fox')
+}
+
+it('leads through an edit and two kinds of conflict', async () => {
+  const tour = openPage()
+  const { events } = follow(tour)
+  await runExperiment(tour, 'Type a word')
+  await expectCaption(tour, 'Your edit changed your own replica first')
+  await mergeConflict(tour, 'Take Fox offline')
+  await expectCaption(tour, 'inserted at the same position')
+  expect(events).toEqual([['merge', { peers: ['Fox'] }]])
+  await mergeConflict(tour, 'Try another conflict')
+  await expectCaption(tour, 'Both sides replaced the same text.')
+  expect(new Set([...tour.session.models.values()].map(({ text }) => text)).size).toBe(1)
+})
+
+it('shows a newcomer the text, and not an earlier edit or merge', async () => {
+  const first = openPage()
+  await runExperiment(first, 'Type a word')
+  await mergeConflict(first, 'Take Fox offline')
+  await expectCaption(first, 'inserted at the same position')
+  const second = openPage()
+  const { captions, events } = follow(second)
+  await until(
+    () => second.session.snapshot?.scene.reports.size === 5 && second.session.snapshot.picture.history?.isInSync,
+  )
+  expect(second.caption).toContain('Each peer has its own replica')
+  expect([captions.filter(caption => /inserted|edited|connected again/.test(caption)), events]).toEqual([[], []])
+
+  await settle(first.session.perform('insert', { text: 'news' }, 'Owl'))
+  await expectCaption(second, 'Owl edited the text')
+})

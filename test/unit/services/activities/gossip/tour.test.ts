@@ -1,0 +1,94 @@
+// Plays the gossip activity on a page's swarm, without a DOM.
+
+// @module-tag ci
+
+import { expect, it } from 'vitest'
+import { gossipActivity } from '../../../../../src/services/activities/gossip/definition.ts'
+import { GossipTour } from '../../../../../src/services/activities/gossip/tour.ts'
+import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+
+const openPage = swarmPages(gossipActivity, GossipTour)
+
+it('leads through a missed rumor, its repair and gossipsub, and then starts over', async () => {
+  const tour = openPage({ fanout: 3 })
+  const { events } = follow(tour)
+  await expectCaption(tour, 'pushes it to 3 random peers')
+  await runExperiment(tour, 'Spread a rumor')
+  await expectCaption(tour, 'You start a rumor.')
+  await expectCaption(tour, 'After one hop, all 4 peers know.')
+  expect(events).toEqual([['rumor', { text: 'The exam is on Friday', author: 'Elk', hops: 1 }]])
+
+  await runExperiment(tour, 'Take Fox offline')
+  await expectCaption(tour, 'Fox is offline, and will not hear the next rumor.')
+  await runExperiment(tour, 'Spread another rumor')
+  await expectCaption(tour, 'Fox is offline and missed the rumor.')
+  await runExperiment(tour, 'Reconnect Fox')
+  await expectCaption(tour, /^Fox missed the pushes, and got the rumor from .* by anti-entropy/)
+
+  await runExperiment(tour, 'Try gossipsub')
+  await expectCaption(tour, 'all 4 peers know. Gossipsub forwards only along the bold mesh links')
+  await runExperiment(tour, 'Back to rumor mongering')
+  await runExperiment(tour, 'Take Fox offline')
+})
+
+it('spreads exactly one rumor by itself with autoplay', async () => {
+  const tour = openPage({ autoplay: true })
+  await runExperiment(tour, 'Take Fox offline')
+  expect(tour.session.actor.rumors.map(({ text }) => text)).toEqual(['The exam is on Friday'])
+})
+
+it('tells a newcomer how it caught up, and not how the rumor started', async () => {
+  const first = openPage({ autoplay: true })
+  await runExperiment(first, 'Take Fox offline')
+  await runExperiment(first, 'Spread another rumor')
+  await runExperiment(first, 'Reconnect Fox')
+  await expectCaption(first, 'Fox missed the pushes')
+
+  const second = openPage()
+  const { captions, events } = follow(second)
+  await expectCaption(second, 'Bee (you) missed the pushes')
+  await until(() => second.experiment?.isBusy === false)
+  expect(captions.filter(caption => /starts a rumor|Hop \d|Fox missed/.test(caption))).toEqual([])
+  expect(events).toEqual([])
+
+  await settle(first.session.perform('spread', { text: 'News' }, 'Owl'))
+  await expectCaption(second, 'Owl starts a rumor.')
+  await until(() => events.length > 0)
+  expect(events).toMatchObject([['rumor', { text: 'News', author: 'Owl' }]])
+})
+
+it('does not replay what other pages did while the activity was hidden', async () => {
+  const first = openPage({ fanout: 6 })
+  const second = openPage()
+  await until(() => [first, second].every(({ session }) => session.snapshot?.scene.reports.size === 5))
+  second.setShown(false)
+  await runExperiment(first, 'Spread a rumor')
+  await expectCaption(first, 'all 5 peers know')
+  const { captions } = follow(second)
+  second.setShown(true)
+  await until(() => second.session.snapshot?.picture.spread?.holders.size === 5 && !second.experiment?.isBusy)
+  expect(captions.filter(caption => /starts a rumor|No push has reached/.test(caption))).toEqual([])
+})
+
+it('shares a changed setting with the other pages', async () => {
+  const first = openPage()
+  const second = openPage()
+  await until(() => first.session.isReady && second.session.isReady)
+  second.session.configure({ fanout: 5 })
+  await expectCaption(first, 'pushes it to 5 random peers')
+  expect(first.session.settings.fanout).toBe(5)
+})
+
+it('holds an early action until the peers have connected', async () => {
+  const { session } = openPage({ fanout: 3 })
+  await settle(session.perform('spread', { text: 'Early' }))
+  expect(session.actor.rumors).toMatchObject([{ text: 'Early', told: { length: 3 } }])
+})
+
+it('rejects an action with a bad parameter or an unknown peer', async () => {
+  const { session } = openPage()
+  await expect(session.perform('spread', { text: 3 as never })).rejects.toThrow('spread.text: expected text')
+  await expect(settle(session.perform('spread', { text: 'Hi' }, 'Cat'))).rejects.toThrow(
+    'No peer on this page is named "Cat". Choose one of these: Elk, Fox, Owl, Yak.',
+  )
+})

@@ -1,0 +1,112 @@
+// Pages that run an activity's tour without a DOM. Each has a real `PageSwarm`, whose peers meet on the in-memory network.
+
+import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { english } from '../../../../src/locales/translator.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
+import { openGossipNetwork } from '../../../../src/network/messaging/gossip/gossipsub.ts'
+import { type ActivityDefinition, defaultSettingsOf } from '../../../../src/services/activities/definition.ts'
+import type { Tour, TourOptions } from '../../../../src/services/activities/tour.ts'
+import type { PageRoom } from '../../../../src/services/page/page-room.ts'
+import { PageSwarm } from '../../../../src/services/page/swarm.ts'
+import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
+
+const animals = ['Elk', 'Fox', 'Owl', 'Yak', 'Bee', 'Lynx', 'Wolf', 'Crab']
+const realSetImmediate = setImmediate
+
+/** Advances fake time until the condition holds. Real tasks run in between, because signing and importing take some. */
+export async function until(condition: () => unknown, timeoutMs = 120_000): Promise<void> {
+  for (let elapsedMs = 0; !condition(); elapsedMs += 20) {
+    if (elapsedMs > timeoutMs) throw new Error(`Still false after ${timeoutMs} ms: ${condition}`)
+    await vi.dynamicImportSettled()
+    await new Promise(resolve => realSetImmediate(resolve))
+    await vi.advanceTimersByTimeAsync(20)
+  }
+}
+
+/** Resolves with the promise, while fake time passes. */
+export async function settle<Value>(promise: Promise<Value>): Promise<Value> {
+  let isSettled = false
+  void Promise.allSettled([promise]).then(() => (isSettled = true))
+  await until(() => isSettled)
+  return await promise
+}
+
+/** Waits until the tour offers this experiment, and performs it. */
+export async function runExperiment(tour: Tour, label: string | RegExp): Promise<void> {
+  const isOffered = () => tour.experiment?.isBusy === false && tour.experiment.label.match(label)
+  await until(isOffered).catch(() => expect(tour.experiment, tour.caption).toEqual({ label, isBusy: false }))
+  await settle(tour.runExperiment())
+}
+
+export async function expectCaption(tour: Tour, text: string | RegExp): Promise<void> {
+  const matches = () => (typeof text === 'string' ? tour.caption.includes(text) : text.test(tour.caption))
+  await until(matches).catch(() => expect(tour.caption).toMatch(text))
+}
+
+/** Every caption that the tour shows from now on, and every event that it emits. */
+export function follow(tour: Tour) {
+  const captions: string[] = []
+  const events: [name: string, detail: any][] = []
+  tour.session.subscribe(() => tour.caption === '' || captions.at(-1) === tour.caption || captions.push(tour.caption))
+  for (const name of Object.keys(tour.session.definition.events))
+    tour.session.on(name, detail => events.push([name, detail]))
+  return { captions, events }
+}
+
+/** Returns the function that opens a page. The first has Elk, Fox, Owl and Yak, and later ones have Bee, Lynx and so on. */
+export function swarmPages<ItsTour extends Tour>(
+  definition: ActivityDefinition,
+  TourClass: new (swarm: PageSwarm, options: TourOptions<ItsTour['session']>) => ItsTour,
+) {
+  const tours: ItsTour[] = []
+  let network: InMemoryNetwork
+
+  beforeEach(() => {
+    vi.useFakeTimers()
+    network = new InMemoryNetwork()
+    const stored = new Map([['tabswarm person', JSON.stringify({ name: 'Elk', number: 10 })]])
+    vi.stubGlobal('localStorage', {
+      getItem: (key: string) => stored.get(key) ?? null,
+      setItem: stored.set.bind(stored),
+      removeItem: stored.delete.bind(stored),
+    })
+  })
+  afterEach(async () => {
+    for (const tour of tours) tour.close()
+    for (const { swarm } of tours.splice(0)) swarm.close()
+    await vi.advanceTimersByTimeAsync(5000)
+    await leaveRooms()
+    vi.unstubAllGlobals()
+  })
+
+  async function joinMember(tabIndex: number) {
+    const privateKey = await generateKeyPair()
+    return join(network, peerIdOfKey(privateKey), {
+      tabIndex,
+      openGossip: (listener, topic) =>
+        openGossipNetwork({ privateKey, listener, topic: topic!.name, meshDegree: topic!.meshDegree }),
+    })
+  }
+
+  return function openPage(settings: Partial<ItsTour['session']['settings']> = {}): ItsTour {
+    const index = tours.length
+    const pageRoom = {
+      key: 'test',
+      isOwn: true,
+      isPublic: false,
+      isNewVisit: index === 0,
+      join: () => joinMember(index),
+      subscribe() {},
+      close() {},
+    }
+    const swarm = new PageSwarm(pageRoom as unknown as PageRoom, animals)
+    const tour = new TourClass(swarm, {
+      settings: { ...defaultSettingsOf(definition, 'page'), ...settings },
+      t: english,
+    })
+    tour.setShown(true)
+    tours.push(tour)
+    return tour
+  }
+}
