@@ -27,13 +27,13 @@ export interface Setting<Value = any> {
   readonly parse?: (name: string, text: string) => Value
 }
 
-export interface Action {
+interface Action {
   readonly description: string
   readonly parameters: Fields
 }
 
 /** What an instructor has done to a run of an activity, apart from injecting faults. */
-export interface ClassState {
+interface ClassState {
   /** The student whose turn it is. */
   readonly starter: PeerId | null
   readonly hasVotingEnded: boolean
@@ -41,7 +41,7 @@ export interface ClassState {
 }
 
 /** Something that only an instructor can do, with a button or with `NAME: yes` in a lesson step. */
-export interface ClassAction {
+interface ClassAction {
   readonly description: string
   readonly label: Text
   /** Replaces the label once the action is in effect. Until then, the class is waiting for it. */
@@ -50,7 +50,7 @@ export interface ClassAction {
   effect(state: ClassState, pickOther: (student: PeerId | null) => PeerId | undefined): Partial<ClassState>
 }
 
-export interface ActivityEvent {
+interface ActivityEvent {
   readonly description: string
   readonly detail: Fields
 }
