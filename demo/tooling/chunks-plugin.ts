@@ -101,8 +101,7 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     // A document without peers still has a room.
     room: [
       id => network.has(id) && !id.includes('node_modules') && !needs(id, /node_modules\/@?libp2p/),
-      // A class needs subrooms, but not the schema of every fault that a swarm's members can send.
-      anywhere(/src\/network\/app\/subroom\/(?!shared-faults)/),
+      anywhere(/src\/network\/app\/subroom\//),
     ],
     'join-room': [id => id === roots.network],
     lab: [anywhere(/src\/elements\/lab\/lab-chunk\.ts/)],

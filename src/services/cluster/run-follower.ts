@@ -5,8 +5,8 @@ import type { ProtocolSchema } from '../../engine/core/protocol.ts'
 import { record, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
-import { FaultAgreement } from '../../network/app/subroom/shared-faults.ts'
 import { sleep } from '../../network/base/async/sleep.ts'
+import { FaultAgreement } from '../shared-faults.ts'
 import { SynchronizedClock } from './clock.ts'
 import {
   clusterNodesMax,

@@ -3,11 +3,11 @@
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, int, list, record, uint } from '../../engine/core/schema.ts'
-import { noFaults, type SharedFaults, sharedFaults } from '../../network/app/subroom/shared-faults.ts'
 import { Semaphore } from '../../network/base/async/semaphore.ts'
 import { randomInteger } from '../../network/base/identity/random-id.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import type { StorageEntry } from '../../storage/storage.ts'
+import { noFaults, type SharedFaults, sharedFaults } from '../shared-faults.ts'
 import { type RunManifest, runIdSchema, runManifest } from './manifest.ts'
 import type { SavedDisks } from './saved-disks.ts'
 

@@ -5,16 +5,10 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import { fault as faultSchema } from '../../engine/faults/fault.ts'
 import { ActiveFaults, type SubroomFault, subroomFaultTypes } from '../../network/app/subroom/active-faults.ts'
-import {
-  FaultAgreement,
-  noFaults,
-  type SharedFaults,
-  sharedFaults,
-  withFault,
-} from '../../network/app/subroom/shared-faults.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { Records } from '../../network/room/records/records.ts'
 import type { Room } from '../../network/room/room.ts'
+import { FaultAgreement, noFaults, type SharedFaults, sharedFaults, withFault } from '../shared-faults.ts'
 
 /** A swarm has no runs, so its faults always have the same scope. */
 const scope = ''

@@ -13,7 +13,7 @@ import type { Fault } from '../../../engine/faults/fault.ts'
 import type { TraceEvent, UntimedTraceEvent } from '../../../engine/trace/event.ts'
 import { fromJson, toJson } from '../../../engine/trace/extended-json.ts'
 import { timestampMs } from '../../../engine/trace/timestamp-schema.ts'
-import type { SharedFaults } from '../../../network/app/subroom/shared-faults.ts'
+import type { SharedFaults } from '../../shared-faults.ts'
 
 /** Only the fields that the merger needs have been validated. `index` and `cause` are event IDs, and checkpoints have ID 0. */
 export interface LogEntry {

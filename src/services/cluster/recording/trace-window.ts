@@ -14,7 +14,7 @@ import {
   reduceFaults,
 } from '../../../engine/trace/fault-reducer.ts'
 import { NodeReplayer } from '../../../engine/trace/node-replayer.ts'
-import { noFaults } from '../../../network/app/subroom/shared-faults.ts'
+import { noFaults } from '../../shared-faults.ts'
 import { checkpointOf, faultEvent } from './log-entry.ts'
 
 /** Estimated. A short log entry can have large effects, such as saving a blockchain. */

@@ -5,7 +5,7 @@
 import { expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import type { Fault } from '../../../../src/engine/faults/fault.ts'
-import { networkFaultsMax } from '../../../../src/network/app/subroom/shared-faults.ts'
+import { networkFaultsMax } from '../../../../src/services/shared-faults.ts'
 import { effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
 import { type ClusterPage, nodePlacementOf, pagesWithFakeTimers } from './in-memory-pages.ts'

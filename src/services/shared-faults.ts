@@ -1,12 +1,12 @@
 // The injected faults that belong to no single peer: those of the network, and the nodes that are out. They form one
 // last-writer-wins value, so peers agree on them after a reload or a partition. Swarms and live clusters both use it.
 
-import type { PeerId } from '../../../engine/core/ids.ts'
-import { type Infer, list, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
-import { deepEqual } from '../../../engine/core/state-value.ts'
-import { type Fault, fault } from '../../../engine/faults/fault.ts'
-import type { Records } from '../../room/records/records.ts'
-import type { RoomLike } from '../../room/room-like.ts'
+import type { PeerId } from '../engine/core/ids.ts'
+import { type Infer, list, peer, record, textOf, uint } from '../engine/core/schema.ts'
+import { deepEqual } from '../engine/core/state-value.ts'
+import { type Fault, fault } from '../engine/faults/fault.ts'
+import type { Records } from '../network/room/records/records.ts'
+import type { RoomLike } from '../network/room/room-like.ts'
 
 export const networkFaultsMax = 200
 /** The size of the largest live cluster. */
