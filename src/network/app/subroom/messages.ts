@@ -9,21 +9,21 @@ export const subroomPayloadBytesMax = channelPayloadBytesMax - headerBytesMax
 
 const channel = textOf(nameBytesMax)
 const payload = bytesOf(subroomPayloadBytesMax)
-/** How many sessions with the receiver the sender has ended. See `SubroomSession`. */
-const outages = uint
+/** The number of the sender's session with the receiver. See `SubroomSession`. */
+const epoch = uint
 
 export const subroomMessage = variantOf({
-  /** Announces a new session, or opens a link. */
-  hello: { outages, isBackground: bool },
-  message: { outages, channel, bytes: payload, isBroadcast: bool, isTransient: bool, isBackground: bool },
+  /** Announces the sender's epoch, or opens a link. */
+  hello: { epoch, isBackground: bool },
+  message: { epoch, channel, bytes: payload, isBroadcast: bool, isTransient: bool, isBackground: bool },
   /** Goes to the whole parent room, whose members filter it by its author. */
   broadcast: { channel, bytes: payload, isTransient: bool },
   /** One of the room's own stream messages. */
-  stream: { outages, bytes: payload },
+  stream: { epoch, bytes: payload },
 })
 export type SubroomMessage = Infer<typeof subroomMessage>
 
-export const subroomRequest = record({ outages, channel, bytes: bytesOf(multipartBytesMax - headerBytesMax) })
+export const subroomRequest = record({ epoch, channel, bytes: bytesOf(multipartBytesMax - headerBytesMax) })
 export type SubroomRequest = Infer<typeof subroomRequest>
 
 export const subroomResponse = bytesOf(multipartBytesMax - 8)

@@ -1,13 +1,19 @@
 // A subroom's session with one member of the parent room. A cut ends it, although the real connection stays open.
 //
-// The two ends learn of a fault at different times, and one of them can miss a short cut altogether. So each counts the
-// sessions that it has ended, and sends that count with its messages. A higher count reveals a cut that we missed. While we
-// are cut off, an equal count means that the other end has healed first, and a lower one that it has not heard of the cut.
+// The two ends learn of a fault at different times, and one of them can miss a short cut altogether. So each numbers its
+// sessions, and sends that epoch with its messages. A higher epoch reveals a cut that we missed. While we are cut off, an
+// equal epoch means that the other end has healed first, and a lower one that it has not heard of the cut.
+//
+// A subroom that has just opened cannot know how many sessions the other end had with its predecessors. It sends
+// `unknownEpoch`, which matches any epoch, and adopts the first one that it hears.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { ByteStreams } from '../../messaging/byte-streams.ts'
 import type { RoomPeer } from '../../messaging/room-peer.ts'
 import type { Inbox } from './inbox.ts'
+
+export const unknownEpoch = 0
+export const firstEpoch = 1
 
 export class SubroomSession {
   readonly id: PeerId
@@ -15,7 +21,7 @@ export class SubroomSession {
   readonly streams: ByteStreams
   /** As of the latest event. Null while the member is cut off, or is not in the subroom. */
   peer: RoomPeer | null = null
-  outages = 0
+  epoch = unknownEpoch
   /** What injected delays add, on average. */
   addedRoundTripMs = 0
   #ended = new AbortController()
@@ -24,6 +30,10 @@ export class SubroomSession {
     this.id = id
     this.inbox = inbox
     this.streams = streams
+  }
+
+  get nextEpoch(): number {
+    return Math.max(this.epoch, firstEpoch) + 1
   }
 
   /** Services stretch their timeouts by the round trip, as they would if the delay were real. */

@@ -32,7 +32,7 @@ import {
   subroomRequest,
   subroomResponse,
 } from './messages.ts'
-import { SubroomSession } from './session.ts'
+import { firstEpoch, SubroomSession, unknownEpoch } from './session.ts'
 
 /** Lets a burst of joins settle, since each of them can change the ring. */
 const ringDelayMs = 1000
@@ -134,7 +134,8 @@ export class Subroom implements RoomLike {
 
   /** False while this peer is offline, or a partition has split it off from the first side. */
   get isConnected(): boolean {
-    return this.#parent.isConnected && !this.#faults.isOffline(this.self) && !this.#faults.sideOf(this.self)
+    const side = this.#faults.sideOf(this.self)
+    return this.#parent.isConnected && !this.#faults.isOffline(this.self) && (side === null || side === 0)
   }
 
   get signal(): AbortSignal {
@@ -190,18 +191,13 @@ export class Subroom implements RoomLike {
     })
     const session = new SubroomSession(id, new Inbox(work => void this.charge(id, work)), streams)
     this.#sessions.set(id, session)
-    if (!this.#admits(id)) session.outages++
     this.#applyRules(session)
   }
 
   #remove(id: PeerId): void {
     const session = this.#sessions.get(id)
     this.#sessions.delete(id)
-    if (session !== undefined) this.#end(session, session.outages)
-  }
-
-  #admits(id: PeerId): boolean {
-    return this.#isMember(id) && !this.#faults.isCut(this.self, id)
+    if (session !== undefined) this.#end(session, session.epoch)
   }
 
   #applyRules(session: SubroomSession): void {
@@ -209,30 +205,30 @@ export class Subroom implements RoomLike {
     const peer = this.#parent.peers.get(id)
     this.#checkRingSoon()
     if (peer === undefined || this.#sessions.get(id) !== session) return
-    if (!this.#admits(id)) {
-      if (session.peer !== null) this.#end(session, session.outages + 1)
+    if (!this.#isMember(id) || this.#faults.isCut(this.self, id)) {
+      if (session.peer !== null) this.#end(session, session.nextEpoch)
       return
     }
     session.addedRoundTripMs = this.#meanDelayMs(this.self, id) + this.#meanDelayMs(id, this.self)
     this.#snapshot = null
     if (session.peer === null) {
       session.peer = session.withDelay(peer)
-      if (session.outages > 0) void this.#post(id, { type: 'hello', isBackground: true })
+      if (session.epoch !== unknownEpoch) void this.#post(id, { type: 'hello', isBackground: true })
       this.#events.emit('peer-join', session.peer)
     }
     if (session.peer !== null) session.inbox.setImpairment(this.#faults.impairmentOf(id, this.self))
   }
 
-  #end(session: SubroomSession, outages: number): void {
+  #end(session: SubroomSession, epoch: number): void {
     const { peer } = session
-    session.outages = Math.min(outages, uintMax)
+    session.epoch = Math.min(epoch, uintMax)
     session.end()
     this.#snapshot = null
     if (peer !== null) this.#events.emit('peer-leave', peer)
   }
 
-  #restart(session: SubroomSession, outages: number): void {
-    this.#end(session, outages)
+  #restart(session: SubroomSession, epoch: number): void {
+    this.#end(session, epoch)
     this.#applyRules(session)
   }
 
@@ -266,9 +262,9 @@ export class Subroom implements RoomLike {
     })
   }
 
-  #post(to: PeerId, message: WithoutOutages<SubroomMessage>): Promise<void> | undefined {
+  #post(to: PeerId, message: WithoutEpoch<SubroomMessage>): Promise<void> | undefined {
     const session = this.#sessions.get(to)
-    return session?.peer ? this.#transport.send(to, { ...message, outages: session.outages }) : undefined
+    return session?.peer ? this.#transport.send(to, { ...message, epoch: session.epoch }) : undefined
   }
 
   #send(to: PeerId, channel: string, bytes: Uint8Array, delivery: MessageDelivery, isBroadcast: boolean) {
@@ -283,7 +279,7 @@ export class Subroom implements RoomLike {
   }
 
   #receive(from: PeerId, message: SubroomMessage): void {
-    const session = this.#sessionFor(from, message.type === 'broadcast' ? null : message.outages)
+    const session = this.#sessionFor(from, message.type === 'broadcast' ? null : message.epoch)
     if (session === null || message.type === 'hello') return
     const deliver = () => {
       if (message.type !== 'stream')
@@ -300,17 +296,21 @@ export class Subroom implements RoomLike {
     this.#enqueue(session, { byteCount: message.bytes.length, isTransient, deliver })
   }
 
-  /** Returns null if what the member has sent must be dropped. A broadcast has no count, since it has many receivers. */
-  #sessionFor(from: PeerId, outages: number | null): SubroomSession | null {
+  /** Returns null if what the member has sent must be dropped. A broadcast has no epoch, since it has many receivers. */
+  #sessionFor(from: PeerId, epoch: number | null): SubroomSession | null {
     const session = this.#sessions.get(from)
     if (session === undefined) return null
-    if (outages !== null && outages > session.outages) this.#restart(session, outages)
-    return session.peer !== null || outages === session.outages ? session : null
+    if (epoch === null) return session.peer === null ? null : session
+    if (session.epoch === unknownEpoch) session.epoch = Math.max(epoch, firstEpoch)
+    if (epoch > session.epoch) this.#restart(session, epoch)
+    // Until the member knows our epoch, it would mistake our next session for this one.
+    if (epoch === unknownEpoch) void this.#post(from, { type: 'hello', isBackground: true })
+    return session.peer !== null || epoch === session.epoch || epoch === unknownEpoch ? session : null
   }
 
   /** As in a room, a session ends rather than lose a reliable message. */
   #enqueue(session: SubroomSession, arrival: Arrival): void {
-    if (!session.inbox.add(arrival)) this.#restart(session, session.outages + 1)
+    if (!session.inbox.add(arrival)) this.#restart(session, session.nextEpoch)
   }
 
   /** Runs `next` when a request or a response has passed the member's inbox. */
@@ -329,14 +329,14 @@ export class Subroom implements RoomLike {
     if (!session?.peer) throw new RequestError('refused', `${to} is not in the room`)
     const responseBytesMax = (options.responseBytesMax ?? Infinity) + lengthBytesMax
     return await session.run(options.signal, async signal => {
-      const request = { outages: session.outages, channel, bytes }
+      const request = { epoch: session.epoch, channel, bytes }
       const response = await this.#transport.request(to, request, { ...options, responseBytesMax, signal })
       return await this.#afterInbox(session, response, signal, async () => response)
     })
   }
 
-  async #answer({ outages, channel, bytes }: SubroomRequest, { from, signal }: RequestContext): Promise<Uint8Array> {
-    const session = this.#sessionFor(from, outages)
+  async #answer({ epoch, channel, bytes }: SubroomRequest, { from, signal }: RequestContext): Promise<Uint8Array> {
+    const session = this.#sessionFor(from, epoch)
     if (session === null) throw new RequestError('refused', `${from} is not in the room`)
     return await session.run(signal, aborted =>
       this.#afterInbox(session, bytes, aborted, async () => {
@@ -348,7 +348,7 @@ export class Subroom implements RoomLike {
   }
 }
 
-type WithoutOutages<Message> = Message extends { readonly outages: number } ? Omit<Message, 'outages'> : never
+type WithoutEpoch<Message> = Message extends { readonly epoch: number } ? Omit<Message, 'epoch'> : never
 
 function assertPayloadFits(bytes: Uint8Array): Uint8Array {
   if (bytes.length <= subroomPayloadBytesMax) return bytes

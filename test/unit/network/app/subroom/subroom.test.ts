@@ -64,7 +64,9 @@ class Member {
 async function open<const Ids extends readonly PeerId[]>(...ids: Ids) {
   const rooms = ids.map(id => join(network, id))
   await wait(100)
-  return rooms.map(room => new Member(room)) as { [Index in keyof Ids]: Member }
+  const members = rooms.map(room => new Member(room))
+  await wait(100)
+  return members as { [Index in keyof Ids]: Member }
 }
 
 function apply(members: readonly Member[], ...faults: readonly SubroomFault[]): void {
@@ -217,6 +219,52 @@ it('a crashed member is cut off from everyone until it restarts', async () => {
   expect(members.map(({ subroom }) => subroom.peers.size)).toEqual([0, 1, 1])
   apply(members, crash, { type: 'restart', node: ann })
   expect(members.map(({ subroom }) => subroom.peers.size)).toEqual([2, 2, 2])
+})
+
+describe('a member that opens the subroom anew', () => {
+  const crashed = { faults: new ActiveFaults([{ type: 'crash', node: bob, disk: 'synced' }]) }
+  const admitted = { faults: ActiveFaults.none, isMember: () => true }
+
+  describe.each([
+    ['a crash', crashed],
+    ['a time outside it', { isMember: (peer: PeerId) => peer !== bob }],
+  ])('after %s', (_, rules) => {
+    it.each([
+      { when: 'before it opens', admittedMs: 0, openedMs: 100 },
+      { when: 'as it opens', admittedMs: 100, openedMs: 100 },
+      { when: 'after it has opened', admittedMs: 200, openedMs: 100 },
+    ])('keeps its first session and loses nothing if it is admitted $when', async ({ admittedMs, openedMs }) => {
+      const [one, old] = await open(ann, bob)
+      one.subroom.channel('slow').onRequest(() => new Promise(resolve => setTimeout(resolve, 500, 'answer')))
+      one.subroom.update(rules)
+      await old.subroom.leave()
+      setTimeout(() => one.subroom.update(admitted), admittedMs)
+      await wait(openedMs)
+      const reopened = new Member(old.room)
+      void reopened.reliable.send(ann, 'first')
+      const response = reopened.subroom.channel('slow').request(ann, null).catch(String)
+      await wait(200)
+      void one.reliable.send(bob, 'welcome')
+      expect(await settle(response)).toBe('answer')
+      expect([one.events, reopened.events]).toEqual([['-bob', '+bob'], []])
+      expect([one.values, reopened.values]).toEqual([['first'], ['welcome']])
+    })
+  })
+
+  it('notices a later cut that it missed, although the other end had nothing to say before', async () => {
+    const [one, old] = await open(ann, bob)
+    one.subroom.update(crashed)
+    await old.subroom.leave()
+    one.subroom.update(admitted)
+    await wait(100)
+    const reopened = new Member(old.room)
+    await wait(100)
+    expect(reopened.events).toEqual([])
+    apply([one], cut)
+    apply([one])
+    await wait(100)
+    expect(reopened.events).toEqual(['-ann', '+ann'])
+  })
 })
 
 describe('a delay', () => {
