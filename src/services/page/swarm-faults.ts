@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
-import { fault as faultSchema } from '../../engine/faults/fault.ts'
+import { type Fault, fault as faultSchema } from '../../engine/faults/fault.ts'
 import { ActiveFaults, type SubroomFault, subroomFaultTypes } from '../../network/app/subroom/active-faults.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { Records } from '../../network/room/records/records.ts'
@@ -14,7 +14,8 @@ import { FaultAgreement, noFaults, type SharedFaults, sharedFaults, withFault } 
 const scope = ''
 
 interface Publisher {
-  readonly agreement: FaultAgreement
+  /** Null in a public swarm. */
+  readonly agreement: FaultAgreement | null
   readonly own: Records<SharedFaults>
   readonly stops: readonly (() => void)[]
 }
@@ -25,9 +26,12 @@ export class SwarmFaults {
   readonly #isPrivate: boolean
   readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #publishers = new Map<PeerId, Publisher>()
-  /** In a private swarm, the faults that all members agree on. Otherwise this page's own. */
-  #state = noFaults
-  #applied: unknown = [[], []]
+  /** The faults that the members of a private swarm agree on. */
+  #shared = noFaults
+  /** The faults that this page has injected into a public swarm. */
+  #own = noFaults
+  /** What `active` was built from. */
+  #applied: { shared: SubroomFault[]; own: (readonly [PeerId, SubroomFault[]])[] } = { shared: [], own: [] }
 
   /** In a private swarm, any member may inject any fault. In a public one, a page affects only its own peers and their links. */
   constructor(isPrivate: boolean) {
@@ -36,7 +40,7 @@ export class SwarmFaults {
 
   /** The faults in effect that a `heal` or a `restart` from this page would undo, oldest first. */
   get injected(): readonly SubroomFault[] {
-    return faultsIn(this.#state)
+    return [this.#shared, this.#own].flatMap(faultsIn)
   }
 
   subscribe(listener: () => void): () => void {
@@ -44,19 +48,26 @@ export class SwarmFaults {
   }
 
   add(room: Pick<Room, 'self' | 'records' | 'on'>): void {
-    const agreement = new FaultAgreement(room, 'swarm faults', () => true)
+    const agreement = this.#isPrivate ? new FaultAgreement(room, 'swarm faults', () => true) : null
     const own = room.records('swarm own faults', sharedFaults)
-    const stops = [
-      agreement.subscribe(() => this.#update()),
-      own.subscribe(() => this.#update()),
-      // Otherwise the next tab that takes over its identity would start offline.
-      room.on('peer-leave', ({ id }) => this.#isPrivate && this.setOnline(id, true)),
-    ]
+    const stops = [own.subscribe(() => this.#update())]
+    if (agreement !== null)
+      stops.push(
+        agreement.subscribe(() => this.#update()),
+        // Otherwise the next tab that takes over its identity would start offline.
+        room.on('peer-leave', ({ id }) => this.setOnline(id, true)),
+      )
     this.#publishers.set(room.self, { agreement, own, stops })
     this.#update()
   }
 
+  /** Also drops this page's own faults that name the peer, since the page could no longer undo them. */
   remove(peer: PeerId): void {
+    const network = this.#own.network
+      .filter(fault => !('from' in fault && [fault.from, fault.to].includes(peer)))
+      .map(fault => withSides(fault, member => member !== peer))
+    this.#own = { ...this.#own, network, removed: this.#own.removed.filter(node => node !== peer) }
+    this.#update()
     for (const stop of this.#publishers.get(peer)?.stops ?? []) stop()
     this.#publishers.delete(peer)
   }
@@ -73,8 +84,12 @@ export class SwarmFaults {
     const [first] = this.#publishers
     if (first === undefined || !this.mayInject(fault)) return false
     const [self, { agreement }] = first
-    if (this.#isPrivate) agreement.inject(scope, this.#state, fault)
-    else this.#state = sharedFaults.check(withFault(this.#state, this.#withOwnSides(fault), self), 'faults')
+    if (agreement !== null) agreement.inject(scope, inEffect(this.#shared), fault)
+    else {
+      // The other pages' peers stay on the first side, since they would forward everything between the sides anyway.
+      const ownFault = withSides(fault, peer => this.#publishers.has(peer))
+      this.#own = sharedFaults.check(withFault(inEffect(this.#own), ownFault, self), 'faults')
+    }
     this.#update()
     return true
   }
@@ -91,36 +106,43 @@ export class SwarmFaults {
 
   /** Undoes everything in `injected`. */
   clear(): void {
-    for (const node of this.#state.removed) this.inject({ type: 'restart', node })
-    if (this.#state.network.length > 0) this.inject({ type: 'heal' })
-  }
-
-  /** The other pages' peers stay on the first side, since they would forward everything between the sides anyway. */
-  #withOwnSides(fault: SubroomFault): SubroomFault {
-    if (fault.type !== 'partition') return fault
-    return { ...fault, groups: fault.groups.map(side => side.filter(peer => this.#publishers.has(peer))) }
+    for (const fault of this.injected) if (fault.type === 'crash') this.inject({ type: 'restart', node: fault.node })
+    if (this.injected.length > 0) this.inject({ type: 'heal' })
   }
 
   #update(): void {
     const publishers = [...this.#publishers]
-    if (this.#isPrivate) for (const [, { agreement }] of publishers) this.#state = agreement.latest(scope, this.#state)
-    const ownState = this.#isPrivate ? noFaults : this.#state
-    // This also replaces a record from before a reload.
-    for (const [self, { own }] of publishers) if (!deepEqual(own.get(self) ?? noFaults, ownState)) own.publish(ownState)
-    const own = new Map(publishers.flatMap(([, { own }]) => [...own.all]))
-    for (const [self] of publishers) own.set(self, ownState)
-    const ownFaults = [...own].flatMap(([author, state]) =>
-      state.version > 0 ? [[author, faultsIn(state)] as const] : [],
-    )
-    const shared = this.#isPrivate ? this.injected : []
-    if (deepEqual([shared, ownFaults], this.#applied)) return
-    this.#applied = [shared, ownFaults]
-    this.active = new ActiveFaults(shared, new Map(ownFaults))
+    for (const [self, { agreement, own }] of publishers) {
+      this.#shared = agreement?.latest(scope, this.#shared) ?? noFaults
+      // This also replaces a record from before a reload.
+      if (!deepEqual(own.get(self) ?? noFaults, this.#own)) own.publish(this.#own)
+    }
+    const states = new Map(publishers.flatMap(([, { own }]) => [...own.all]))
+    for (const [self] of publishers) states.set(self, this.#own)
+    const own = [...states]
+      .map(([author, state]) => [author, faultsIn(state)] as const)
+      .filter(([, faults]) => faults.length > 0)
+    const next = { shared: faultsIn(this.#shared), own }
+    if (deepEqual(next, this.#applied)) return
+    this.#applied = next
+    this.active = new ActiveFaults(next.shared, new Map(own))
     this.#events.emit('change', undefined)
   }
 }
 
-const faultsIn = ({ network, removed }: SharedFaults): SubroomFault[] => [
-  ...network.filter((fault): fault is SubroomFault => subroomFaultTypes.some(type => type === fault.type)),
-  ...removed.map(node => ({ type: 'crash', node, disk: 'synced' }) as const),
+const withSides = (fault: Fault, includes: (peer: PeerId) => boolean): Fault =>
+  fault.type === 'partition' ? { ...fault, groups: fault.groups.map(side => side.filter(includes)) } : fault
+
+/** `withFault` keeps a fault that only undoes another, because a cluster's trace must show it. A swarm has no use for it. */
+function inEffect(state: SharedFaults): SharedFaults {
+  const undoes = (fault: Fault) =>
+    fault.type === 'mend' || (fault.type === 'partition' && fault.groups.slice(1).flat().length === 0)
+  return { ...state, network: state.network.filter(fault => !undoes(fault)) }
+}
+
+const faultsIn = (state: SharedFaults): SubroomFault[] => [
+  ...inEffect(state).network.filter((fault): fault is SubroomFault =>
+    subroomFaultTypes.some(type => type === fault.type),
+  ),
+  ...state.removed.map(node => ({ type: 'crash', node, disk: 'synced' }) as const),
 ]

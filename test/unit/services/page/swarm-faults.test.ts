@@ -10,6 +10,7 @@ import { gossipActivity } from '../../../../src/services/activities/gossip/defin
 import { GossipTour } from '../../../../src/services/activities/gossip/tour.ts'
 import { PageSwarm } from '../../../../src/services/page/swarm.ts'
 import { SwarmFaults } from '../../../../src/services/page/swarm-faults.ts'
+import { networkFaultsMax } from '../../../../src/services/shared-faults.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 
 const ann = peerId('ann')
@@ -58,7 +59,47 @@ describe('a private swarm', () => {
   })
 })
 
+describe.each([true, false])('the list of injected faults (private: %s)', isPrivate => {
+  it('leaves out what has been undone', async () => {
+    const { faults } = await openPage('ann', isPrivate)
+    const delay = { type: 'delay', from: ann, to: bob, lowMs: 5, highMs: 5 } as const
+    faults.inject(delay)
+    faults.setOnline(ann, false)
+    faults.inject({ type: 'partition', groups: [[], [ann]] })
+    expect(faults.injected).toHaveLength(3)
+    faults.setOnline(ann, true)
+    faults.inject({ type: 'partition', groups: [[], []] })
+    expect(faults.injected).toEqual([delay])
+  })
+
+  it('counts only the faults in effect toward its limit', async () => {
+    const { faults } = await openPage('ann', isPrivate)
+    const link = (index: number) => ({ from: ann, to: peerId(`peer${index}`) })
+    faults.inject({ type: 'partition', groups: [[], []] })
+    faults.inject({ type: 'cut', ...link(-1) })
+    faults.inject({ type: 'mend', ...link(-1) })
+    for (let index = 0; index < networkFaultsMax; index++) faults.inject({ type: 'cut', ...link(index) })
+    expect(() => faults.inject({ type: 'cut', ...link(-1) })).toThrow()
+    expect(faults.injected).toHaveLength(networkFaultsMax)
+  })
+})
+
 describe('a public swarm', () => {
+  it('drops the faults of a peer that its page removes, and keeps the others', async () => {
+    const { faults } = await openPage('ann', false)
+    faults.add(join(network, bob))
+    const other = await openPage('cyd', false)
+    faults.inject({ type: 'crash', node: bob, disk: 'synced' })
+    faults.inject({ type: 'partition', groups: [[], [bob]] })
+    faults.setOnline(bob, false)
+    faults.setOnline(ann, false)
+    await wait()
+    faults.remove(bob)
+    await wait()
+    expect(faults.injected).toEqual([{ type: 'cut', from: ann, to: null }])
+    expect([faults, other.faults].map(({ active }) => active.isOffline(bob))).toEqual([false, false])
+  })
+
   it('lets a page disturb only its own peers and their links, whatever it claims', async () => {
     const first = await openPage('ann', false)
     const hostile = await openPage('eve', true)
