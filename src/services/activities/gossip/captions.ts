@@ -33,7 +33,8 @@ function introCaption({ router, fanout }: Settings, { t }: CardContext): string 
       )
 }
 
-function replayCaption({ author, firsts }: Spread, arrivals: readonly Arrival[], context: CardContext): string {
+function replayCaption(spread: Spread, arrivals: readonly Arrival[], context: CardContext): string {
+  const { author, firsts } = spread
   const { t, peers } = context
   if (arrivals[0] === undefined) {
     if (author === null) return t('A rumor is spreading.')
@@ -41,7 +42,7 @@ function replayCaption({ author, firsts }: Spread, arrivals: readonly Arrival[],
   }
   const { wave, hop } = arrivals[0]
   const repair = [...firsts.values()].findLast(first => first.wave === wave && first.via === 'anti-entropy')
-  if (repair !== undefined) return repairCaption(repair, context)
+  if (repair !== undefined) return repairCaption(repair, spread, context)
   const reached = arrivals.filter(({ index }) => index === 0).map(({ to }) => to)
   const names = peers.listOf(reached)
   const duplicates = arrivals.length - reached.length
@@ -79,7 +80,7 @@ function resultCaption(spread: Spread, picture: GossipPicture, scene: Scene<Goss
   }
   if (peersThatAre(picture, 'silent').length > 0) return silenceCaption(scene)
   const repair = news.findLast(({ via }) => via === 'anti-entropy')
-  if (repair !== undefined) return repairCaption(repair, scene)
+  if (repair !== undefined) return repairCaption(repair, spread, scene)
   const firsts = arrivals.filter(({ index }) => index === 0)
   if (firsts.length === 0 || news.length < arrivals.length) return t('Every peer knows the newest rumor.')
   const values = { hops: firsts.at(-1)!.hop, count: peers.members.length, duplicates: arrivals.length - firsts.length }
@@ -94,11 +95,16 @@ function resultCaption(spread: Spread, picture: GossipPicture, scene: Scene<Goss
       )
 }
 
-const repairCaption = ({ from, to }: Arrival, { t, peers }: CardContext): string =>
-  t(
-    '{name} missed the pushes, and got the rumor from {source} by anti-entropy: peers regularly compare what they know.',
-    {
-      name: peers.nameOf(to),
-      source: peers.nameOf(from),
-    },
-  )
+function repairCaption({ from, to }: Arrival, { steps }: Spread, { t, peers }: CardContext): string {
+  const values = { name: peers.nameOf(to), source: peers.nameOf(from) }
+  const wasPushedTo = steps.flat().some(arrival => arrival.to === to && arrival.wave === 0)
+  return wasPushedTo
+    ? t(
+        '{name} got the rumor from {source} by anti-entropy just before a push arrived: peers regularly compare what they know.',
+        values,
+      )
+    : t(
+        '{name} missed the pushes, and got the rumor from {source} by anti-entropy: peers regularly compare what they know.',
+        values,
+      )
+}

@@ -74,7 +74,7 @@ function chainCaption({ main, rival, mempool, newBlock }: BlockTree, { t, peers 
     return t('Nobody has any coins yet. To earn some, a miner tries nonces until its block’s hash is below the target.')
   if (newBlock === null)
     return t(
-      'The chain has {height, plural, one {# block} other {# blocks}} so far. To add one, a miner tries nonces until its block’s hash is below the target.',
+      'Miners have added {height, plural, one {# block} other {# blocks}} so far. To add another, a miner tries nonces until its block’s hash is below the target.',
       { height },
     )
   const mined = peers.isYou(newBlock.miner)

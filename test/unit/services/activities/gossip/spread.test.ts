@@ -63,6 +63,11 @@ it.for([
   [[], '', 'No push has reached cat.'],
   [[], 'cat', 'cat is offline and missed the rumor.'],
   [[copy('bob', 900, 'anti-entropy')], '', 'cat missed the pushes, and got the rumor from bob by anti-entropy'],
+  [
+    [copy('bob', 2, 'anti-entropy'), copy('ann', 3)],
+    '',
+    'cat got the rumor from bob by anti-entropy just before a push',
+  ],
 ] as const)('says how far the rumor got (%#)', ([copies, offline, expected]) => {
   const scene = sceneWith({ ann: [copy(null, 0)], bob: [copy('ann', 1)], cat: [...copies] }, offline)
   expect(replayOf(scene).at(-1)!.caption).toContain(expected)
