@@ -107,7 +107,8 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     lab: [anywhere(/src\/elements\/lab\/lab-chunk\.ts/)],
     'page-room': [
       atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm(-faults)?\.ts))/),
-      id => firstPaint.has(id) && /src\/services\/(?!activities\/)/.test(id),
+      // A student needs the activities' definitions to read a lesson, but none of their other code.
+      id => firstPaint.has(id) && /src\/services\/(?!activities\/)|definition\.ts$/.test(id),
     ],
     activity: [id => id === roots.activity || id === roots.invite],
     swarm: [id => id === roots.swarm || id === roots.model],

@@ -117,7 +117,7 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'activity definitions',
     path: /^src\/services\/(activities\/(catalog|groups-setting|(.*\/)?definition)|voting\/limits)\.ts$/,
-    mayImport: ['core', 'locales', 'state machine'],
+    mayImport: ['core', 'locales'],
   },
   // They write captions, so they need a translator.
   {

@@ -7,7 +7,7 @@ import type { ByzantineVoteSession } from '../../../services/activities/vote/ses
 import { VoteTour } from '../../../services/activities/vote/tour.ts'
 import type { VoteModel } from '../../../services/activities/vote/vote-model.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
-import { toleranceOf } from '../../../services/voting/limits.ts'
+import { toleranceOf } from '../../../services/voting/tolerance.ts'
 import { ActivityElement, type View } from '../frame/activity-element.ts'
 import type { Card, Content, Size } from '../frame/content.ts'
 import { renderCard } from './card.ts'

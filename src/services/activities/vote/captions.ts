@@ -1,7 +1,7 @@
 // Explains a vote in terms of PBFT's guarantees: what holds with up to f traitors, and what fails with more.
 
 import type { Translator } from '../../../locales/translator.ts'
-import { toleranceOf } from '../../voting/limits.ts'
+import { toleranceOf } from '../../voting/tolerance.ts'
 import type { CardContext } from '../scene.ts'
 import type { Proposal } from './report.ts'
 import { isForked, type Story, sendersOf, storyOf, type VoteSummary } from './summary.ts'

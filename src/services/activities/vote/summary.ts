@@ -1,7 +1,7 @@
 // Combines the peers' reports into one account of a vote: its PBFT rounds, the round that tells its story, and the verdict.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { toleranceOf } from '../../voting/limits.ts'
+import { toleranceOf } from '../../voting/tolerance.ts'
 import type { Scene } from '../scene.ts'
 import type { Broadcast, Proposal, ReportedVote, VoteReport } from './report.ts'
 

@@ -10,7 +10,7 @@ import { load, save } from '../../page/web-storage.ts'
 import { canReach } from '../../reachability.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import { votersMax } from '../../voting/election.ts'
-import { toleranceOf } from '../../voting/limits.ts'
+import { toleranceOf } from '../../voting/tolerance.ts'
 import type { ClassHost } from './class-host.ts'
 
 /** After this time, the vote starts without those who have not chosen, and a traitor splits the others evenly. */
