@@ -15,6 +15,8 @@ export interface ActivityHost extends Pick<ModelOptions, 'faults' | 'includesEve
   readonly peers: readonly HostedPeer[]
   /** Whether more of them are about to join. */
   readonly isStarting: boolean
+  /** Why the latest of them could not join. */
+  readonly error?: unknown
   /** Where and how often they report. By default, the channel is named after the activity. */
   readonly reporting?: { readonly name: string; readonly intervalMs: number }
   /** Reports that arrive by other means, as a projector's do from the instructor's console. */

@@ -159,10 +159,8 @@ export abstract class ActivitySession<
     peer?: string,
   ): Promise<void> {
     const checked = record(this.definition.actions[name]!.parameters).check(parameters, name)
-    const failure = () =>
-      this.#runningPeers.length > 0 ? undefined : this.host.peers.map(peer => this.errorOf(peer))[0]
-    if (!this.#hasBeenReady) await this.waitFor(() => this.#hasBeenReady || failure() !== undefined)
-    if (failure() !== undefined) throw failure()
+    if (!this.#hasBeenReady) await this.waitFor(() => this.#hasBeenReady || this.#failure !== undefined)
+    if (this.#failure !== undefined) throw this.#failure
     const model = peer === undefined ? this.actor : this.#modelOf(peer)
     const performing = this.actions[name](model, checked as typeof parameters)
     this.refresh()
@@ -258,6 +256,13 @@ export abstract class ActivitySession<
   get #runningPeers(): HostedPeer[] {
     const { peers, faults } = this.host
     return peers.filter(peer => !faults?.active.isCrashed(peer.id) && this.errorOf(peer) === undefined)
+  }
+
+  /** Why no peer here can run the activity. */
+  get #failure(): unknown {
+    if (this.#runningPeers.length > 0) return undefined
+    const [first] = this.host.peers
+    return (first && this.errorOf(first)) ?? this.host.error ?? undefined
   }
 
   #modelOf(peer: string): Model {

@@ -53,6 +53,9 @@ export abstract class Tour<Session extends AnySession = AnySession> {
       get isStarting() {
         return swarm.isStarting
       },
+      get error() {
+        return swarm.error
+      },
       directory: t => this.directory(t),
       subscribe: listener => swarm.subscribe(listener),
     })
@@ -100,9 +103,9 @@ export abstract class Tour<Session extends AnySession = AnySession> {
 
   /** The members of the swarm that have this activity open. */
   directory(t: Translator): PeerDirectory {
-    const members = this.swarm.view.members
-      .filter(({ widgets }) => widgets.includes(this.session.definition.kind))
-      .map(member => (!this.explainsPartitions && this.#isCutOff(member.id) ? { ...member, isOnline: false } : member))
+    const present = this.swarm.view.members.filter(({ widgets }) => widgets.includes(this.session.definition.kind))
+    const cutOff = this.#cutOffAmong(present)
+    const members = present.map(member => (cutOff.includes(member.id) ? { ...member, isOnline: false } : member))
     return new PeerDirectory(members, t, id => this.swarm.nameOf(id))
   }
 
@@ -118,8 +121,9 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     this.session.setShowsOverview(isShown)
   }
 
+  /** Whether there is a partition that this page can heal. In a public swarm, another visitor's does not count. */
   get isPartitioned(): boolean {
-    return this.swarm.view.members.some(({ id }) => this.#isCutOff(id))
+    return this.swarm.faults.injected.some(({ type }) => type === 'partition')
   }
 
   /** Cuts these peers off from all others, in every activity. An empty list heals the partition. */
@@ -222,19 +226,18 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     this.caption = this.#failureText ?? this.#notices.choose(this.notices()) ?? partition ?? snapshot.caption
   }
 
-  /** Null unless the swarm is partitioned, and the activity has nothing to say about that. */
+  /** Null unless the tour should offer to heal a partition. */
   #partitionText({ peers }: Scene<unknown>): string | null {
-    if (this.explainsPartitions || !this.isPartitioned) return null
-    const namesOn = (isCutOff: boolean) =>
-      peers.listOf(peers.members.map(({ id }) => id).filter(id => this.#isCutOff(id) === isCutOff))
-    return this.t('The network is partitioned: {first} cannot reach {second}.', {
-      first: namesOn(false),
-      second: namesOn(true),
-    })
+    const cutOff = this.#cutOffAmong(peers.members)
+    if (cutOff.length === 0 || !this.isPartitioned) return null
+    const first = peers.listOf(peers.members.map(({ id }) => id).filter(id => !cutOff.includes(id)))
+    return this.t('The network is partitioned: {first} cannot reach {second}.', { first, second: peers.listOf(cutOff) })
   }
 
-  #isCutOff(peer: PeerId): boolean {
-    return (this.swarm.faults.active.sideOf(peer) ?? 0) > 0
+  /** The second side of a partition that divides these members. Empty if the activity draws partitions itself. */
+  #cutOffAmong(members: readonly SwarmMember[]): PeerId[] {
+    const cutOff = members.map(({ id }) => id).filter(id => (this.swarm.faults.active.sideOf(id) ?? 0) > 0)
+    return this.explainsPartitions || cutOff.length === members.length ? [] : cutOff
   }
 
   get #failureText(): string | undefined {

@@ -95,6 +95,18 @@ test('an activity’s definition gives its element attributes, methods and event
   expect(errors).toEqual([])
 })
 
+test('an activity that takes over from a copy runs with its own settings', async ({ page }) => {
+  await page.goto(`${site.origin}settings.html`)
+  const fanout = page.getByRole('status', { name: 'Fanout' })
+  await expect(nextButtonOn(page)).toHaveAttribute('aria-disabled', 'false')
+  await expect(fanout).toHaveText('3')
+  await page.evaluate(() => document.body.append(Object.assign(document.createElement('swarm-gossip'), { fanout: 1 })))
+  await page.getByRole('button', { name: 'Run it here' }).click()
+  await page.locator('swarm-gossip').last().locator('[part=next][aria-disabled=false]').click()
+  await expect(page.getByText('Started here.')).toBeVisible()
+  await expect(fanout).toHaveText('1')
+})
+
 test('with a room, every tab is exactly one peer', async ({ context }) => {
   const tabs = [await openWindow(context), await openWindow(context)]
   for (const tab of tabs) await tab.goto(`${site.origin}widget-room.html`)

@@ -261,6 +261,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   async #perform(action: string, { peer, ...parameters }: { readonly peer?: string }): Promise<void> {
+    await this.updateComplete // The caller may just have changed a setting.
     while (this.#tour === null) {
       if (this.#connection.error !== null) throw this.#connection.error
       if (this.#runningCopy !== undefined) this.#takeOver()
@@ -303,6 +304,16 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     this.#wakeCopies()
   }
 
+  /** The peers can still hear each other's previous models, and would adopt their settings. */
+  #overrideSettingsOfCopy({ session }: ItsTour): void {
+    session
+      .waitFor(() => session.isSettled)
+      .then(
+        () => session.configure(this.#settings.values),
+        () => {},
+      ) // It rejects only if the tour closes first.
+  }
+
   #takeOver(): void {
     const { swarm } = this.#connection
     if (swarm === null) return
@@ -317,6 +328,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
       tour.session.on(name, detail =>
         this.dispatchEvent(new CustomEvent(`swarm-${name}`, { detail, bubbles: true, composed: true })),
       )
+    if (copy !== undefined) this.#overrideSettingsOfCopy(tour)
     if (!this.noInvite) void loadElement('swarm-invite')
   }
 }

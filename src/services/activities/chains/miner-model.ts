@@ -69,6 +69,8 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
   readonly #miners
   #reorganization: MinerReport['reorganization'] = null
   #stopMiner: (() => void) | null = null
+  #wantsToMine = false
+  #isPaused = false
   #nextNonce = 0
   /** The mempool before the current step. */
   #mempool: readonly Payment[] = []
@@ -127,11 +129,17 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     if (ownNode !== null) await this.cluster.request(ownNode, { type: 'mine' })
   }
 
-  setMining(isMining: boolean): void {
+  setMining(wantsToMine: boolean): void {
+    this.#wantsToMine = wantsToMine
     this.#stopMiner?.()
-    this.#stopMiner = isMining ? startInterval(miningTickMs, () => this.#tryNonces()) : null
-    this.#miners.publish(isMining)
+    this.#stopMiner = wantsToMine && !this.#isPaused ? startInterval(miningTickMs, () => this.#tryNonces()) : null
+    this.#miners.publish(this.isMining)
     this.options.onChange()
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.#isPaused = isPaused
+    if (this.#wantsToMine) this.setMining(true)
   }
 
   get #side(): number | null {

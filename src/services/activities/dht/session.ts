@@ -9,7 +9,7 @@ import { dhtActivity } from './definition.ts'
 import type { DhtModel } from './dht-model.ts'
 import { chooseKey, type Tables } from './plan.ts'
 import type { DhtReport } from './report.ts'
-import { type Focus, onlinePeersOf, type Step, type Story, storyOf } from './story.ts'
+import { type Focus, isWitnessed, onlinePeersOf, type Step, type Story, storyOf } from './story.ts'
 
 type Definition = typeof dhtActivity
 
@@ -22,6 +22,8 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
 
   /** When each peer's latest known operation ended. */
   readonly #seen = new Map<PeerId, number>()
+  /** The operations that have ended since the previous snapshot. */
+  #latestOperations: readonly Focus[] = []
   #focus: Focus | null = null
 
   /** Each node here must also know exactly which of the others it can reach. */
@@ -49,7 +51,8 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
   }
 
   protected advance(scene: Scene<DhtReport>): Story {
-    const story = storyOf(scene, this.chooseSubject(this.#newOperations(scene), scene))
+    this.#latestOperations = this.#newOperations(scene)
+    const story = storyOf(scene, this.chooseSubject(this.#latestOperations, scene))
     const { key, focus, steps, isNews } = story
     const hasReplica = ({ replicas }: DhtReport) => replicas.some(replica => replica.key === key)
     const isPast = ({ type, to }: Step) =>
@@ -72,11 +75,14 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
     return captionOf(story, this.replay.isPlaying, scene)
   }
 
-  protected override announceNews({ focus, isNews }: Story, { peers }: Scene<DhtReport>): void {
-    if (!isNews || focus?.operation.type !== 'get') return
-    const { key, value, source, endedAtMs } = focus.operation
-    const caller = peers.ownNameOf(focus.caller)
-    this.announce('lookup', `${focus.caller} ${endedAtMs}`, { caller, key, value, hops: source?.hops ?? null })
+  /** The picture shows only one of several concurrent lookups. */
+  protected override announceNews(_story: Story, scene: Scene<DhtReport>): void {
+    for (const { caller, operation } of this.#latestOperations) {
+      const { type, key, value, source, endedAtMs } = operation
+      if (type === 'put' || !isWitnessed(scene, { caller, operation })) continue
+      const detail = { caller: scene.peers.ownNameOf(caller), key, value, hops: source?.hops ?? null }
+      this.announce('lookup', `${caller} ${endedAtMs}`, detail)
+    }
   }
 
   #newOperations({ reports }: Scene<DhtReport>): Focus[] {

@@ -51,6 +51,9 @@ export const hasReplica = ({ reports }: Scene<DhtReport>, peer: PeerId, key: str
 export const onlinePeersOf = ({ peers }: Scene<DhtReport>): PeerId[] =>
   peers.members.filter(({ isOnline }) => isOnline).map(({ id }) => id)
 
+export const isWitnessed = (scene: Scene<DhtReport>, { caller, operation }: Focus): boolean =>
+  hasWitnessed(scene, caller, first => first.operation?.endedAtMs === operation.endedAtMs)
+
 /** `subject` is an operation, or only a key if there has been none yet. */
 export function storyOf(scene: Scene<DhtReport>, subject: Focus | string): Story {
   const [focus, key] = typeof subject === 'string' ? [null, subject] : [subject, subject.operation.key]
@@ -68,9 +71,7 @@ export function storyOf(scene: Scene<DhtReport>, subject: Focus | string): Story
   ])
   const cast = [...involved].slice(0, namedInCrowdMax)
   const named = members.length > namedPeersMax ? cast : [...new Set([...members, ...cast])]
-  const isNews =
-    focus !== null &&
-    hasWitnessed(scene, focus.caller, ({ operation }) => operation?.endedAtMs === focus.operation.endedAtMs)
+  const isNews = focus !== null && isWitnessed(scene, focus)
   return { key, focus, isNews, closest, holders, missed, change, steps, named, ids: new ShortIds(named) }
 }
 

@@ -44,7 +44,8 @@ export class DocumentSession extends ActivitySession<Definition, DocumentModel, 
     return history === null ? '' : captionOf(history, scene)
   }
 
-  protected override announceNews({ history }: DocumentPicture, { peers }: Scene<DocumentReport>): void {
+  protected override announceNews(_picture: DocumentPicture, { peers }: Scene<DocumentReport>): void {
+    const history = this.#latest // The next edit may come before the replay has got to the merge.
     if (history?.phase !== 'merged') return
     const returned = history.branches.flatMap(({ ids }) => ids).map(id => peers.ownNameOf(id))
     this.announce('merge', history.witness.report.current.digest, { peers: returned })

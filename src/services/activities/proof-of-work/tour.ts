@@ -13,8 +13,6 @@ import { ProofOfWorkSession } from './session.ts'
 
 export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
   protected override readonly explainsPartitions = true
-  /** The peers that were mining when the activity was hidden. They resume when it returns. */
-  #pausedMiners: readonly MinerModel[] = []
 
   constructor(swarm: PageSwarm, options: TourOptions<ProofOfWorkSession>) {
     super(swarm, host => new ProofOfWorkSession(host, options))
@@ -34,9 +32,7 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
   override setShown(isShown: boolean): void {
     if (isShown === this.isShown) return
     super.setShown(isShown)
-    const toggled = this.#models.filter(model => (isShown ? this.#pausedMiners.includes(model) : model.isMining))
-    this.#pausedMiners = isShown ? [] : toggled
-    for (const model of toggled) model.setMining(isShown)
+    for (const model of this.#models) model.setPaused(!isShown)
   }
 
   protected suggest({ picture: tree, scene }: SnapshotOf<ProofOfWorkSession>): Experiment {

@@ -89,7 +89,10 @@ export function swarmPages<ItsTour extends Tour>(
     })
   }
 
-  return function openPage(settings: Partial<ItsTour['session']['settings']> = {}): ItsTour {
+  return function openPage(
+    settings: Partial<ItsTour['session']['settings']> = {},
+    room: Partial<PageRoom> = {},
+  ): ItsTour {
     const index = tours.length
     const pageRoom = {
       key: 'test',
@@ -99,6 +102,7 @@ export function swarmPages<ItsTour extends Tour>(
       join: () => joinMember(index),
       subscribe() {},
       close() {},
+      ...room,
     }
     const swarm = new PageSwarm(pageRoom as unknown as PageRoom, animals)
     const tour = new TourClass(swarm, {

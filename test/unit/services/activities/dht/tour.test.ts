@@ -53,3 +53,12 @@ it('offers to heal a partition that another activity has left behind', async () 
   await runExperiment(tour, /store a value$/i)
   await expectCaption(tour, 'Any peer can now look it up.')
 })
+
+it('emits an event for each of several concurrent lookups', async () => {
+  const tour = openPage()
+  const { events } = follow(tour)
+  const callers = ['Fox', 'Owl', 'Yak']
+  await settle(Promise.all(callers.map(caller => tour.session.perform('get', { key: 'exam' }, caller))))
+  await until(() => tour.experiment?.isBusy === false && events.length > 0)
+  expect(events.map(([, { caller }]) => caller).sort()).toEqual(callers)
+})

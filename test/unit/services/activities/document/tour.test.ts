@@ -48,3 +48,11 @@ it('shows a newcomer the text, and not an earlier edit or merge', async () => {
   await settle(first.session.perform('insert', { text: 'news' }, 'Owl'))
   await expectCaption(second, 'Owl edited the text')
 })
+
+it('emits a merge without waiting for its replay', async () => {
+  const tour = openPage()
+  const { events } = follow(tour)
+  await runExperiment(tour, 'Type a word')
+  await mergeConflict(tour, 'Take Fox offline')
+  expect([tour.session.snapshot?.replay.isPlaying, events]).toEqual([true, [['merge', { peers: ['Fox'] }]]])
+})

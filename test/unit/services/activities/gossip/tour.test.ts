@@ -2,7 +2,7 @@
 
 // @module-tag ci
 
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { gossipActivity } from '../../../../../src/services/activities/gossip/definition.ts'
 import { GossipTour } from '../../../../../src/services/activities/gossip/tour.ts'
 import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
@@ -93,4 +93,31 @@ it('rejects an action with a bad parameter or an unknown peer', async () => {
   await expect(settle(session.perform('spread', { text: 'Hi' }, 'Cat'))).rejects.toThrow(
     'No peer on this page is named "Cat". Choose one of these: Elk, Fox, Owl, Yak.',
   )
+})
+
+it('rejects an action if no peer can join', async () => {
+  vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => void vi.restoreAllMocks())
+  const { session } = openPage({}, { join: () => Promise.reject(new Error('no storage')) })
+  await expect(settle(session.perform('spread', { text: 'Hi' }))).rejects.toThrow('no storage')
+})
+
+it('does not offer to heal another visitor’s partition in a public swarm', async () => {
+  const first = openPage({}, { isPublic: true })
+  const second = openPage({}, { isPublic: true })
+  await until(() => second.session.snapshot?.scene.reports.size === 5)
+  const { id } = first.swarm.peers[1]!
+  first.partition([id])
+  await until(() => second.session.snapshot?.scene.peers.get(id)?.isOnline === false)
+  expect([first.experiment?.label, second.experiment?.label]).toEqual(['Heal the partition', 'Spread a rumor'])
+})
+
+it('ignores a partition that cuts off nobody in this activity', async () => {
+  const first = openPage()
+  const second = openPage()
+  await until(() => first.session.snapshot?.scene.reports.size === 5)
+  first.partition([second.swarm.peers[0]!.id])
+  await expectCaption(first, 'cannot reach Bee.')
+  second.close()
+  await runExperiment(first, 'Spread a rumor')
 })

@@ -58,6 +58,10 @@ it('pauses mining while the activity is hidden', async () => {
   expect(miners()).toEqual([])
   tour.setShown(true)
   expect(miners()).toEqual(['Fox'])
+  tour.setShown(false)
+  await tour.session.perform('setMining', { isMining: false }, 'Fox')
+  tour.setShown(true)
+  expect(miners()).toEqual([])
 })
 
 it('says why a payment fails', async () => {
