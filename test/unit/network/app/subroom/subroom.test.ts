@@ -221,7 +221,7 @@ it('a crashed member is cut off from everyone until it restarts', async () => {
   expect(members.map(({ subroom }) => subroom.peers.size)).toEqual([2, 2, 2])
 })
 
-describe('a member that opens the subroom anew', () => {
+describe('a member that opens the subroom again', () => {
   const crashed = { faults: new ActiveFaults([{ type: 'crash', node: bob, disk: 'synced' }]) }
   const admitted = { faults: ActiveFaults.none, isMember: () => true }
 
