@@ -32,8 +32,8 @@ interface Action {
   readonly parameters: Fields
 }
 
-/** What an instructor has done to a run of an activity, apart from injecting faults. */
-interface ClassState {
+/** What an instructor has done to a run of an activity, apart from injecting faults. @public */
+export interface ClassState {
   /** The student whose turn it is. */
   readonly starter: PeerId | null
   readonly hasVotingEnded: boolean

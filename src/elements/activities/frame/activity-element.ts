@@ -118,6 +118,11 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     return nothing
   }
 
+  /** Null until the swarm's code has loaded. */
+  protected get swarm(): PageSwarm | null {
+    return this.#connection.swarm
+  }
+
   protected get isHidden(): boolean {
     return this.#visibility.isHidden
   }
@@ -153,7 +158,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   protected override render(): TemplateResult {
     const { t } = this.language
-    const { swarm } = this.#connection
+    const { swarm } = this
     const { title, lab } = this.#definition
     const view = this.#view
     const panel = this.#topBar.renderPanel(t)
@@ -196,7 +201,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   #connectionsPanel(): Panel {
     const render = () => {
-      const { swarm } = this.#connection
+      const { swarm } = this
       return swarm === null ? nothing : renderConnections(swarm, this.#size, this.language.t)
     }
     return { title: this.language.t('Connections'), render }
@@ -276,7 +281,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   #followSwarm(): void {
-    const { swarm } = this.#connection
+    const { swarm } = this
     for (const wake of this.#waiting.splice(0)) wake()
     if (swarm === null) attached.delete(this)
     else attached.add(this)
@@ -290,7 +295,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   get #runningCopy(): ActivityElement<any> | undefined {
     const isCopy = (other: ActivityElement<any>) =>
       other.#definition === this.#definition && other.#openedInstance === this.#settings.instance
-    return [...attached].find(other => other !== this && other.#tour?.swarm === this.#connection.swarm && isCopy(other))
+    return [...attached].find(other => other !== this && other.#tour?.swarm === this.swarm && isCopy(other))
   }
 
   #wakeCopies(): void {
@@ -315,7 +320,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   #takeOver(): void {
-    const { swarm } = this.#connection
+    const { swarm } = this
     if (swarm === null) return
     const copy = this.#runningCopy
     if (copy !== undefined) copy.#stop()
