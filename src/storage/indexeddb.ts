@@ -94,15 +94,15 @@ function storageIn(database: IDBPDatabase<Stores>): IndexedDbStorage {
   function write(
     table: string,
     changes: readonly StorageChange[],
-    { isRelaxed, unless }: StorageWriteOptions,
+    { isRelaxed, unless = [] }: StorageWriteOptions,
     receipt?: [string, string],
   ) {
     return transact('readwrite', isRelaxed ? 'relaxed' : 'strict', store => {
       // If a request fails, so does the transaction. This makes `add` a condition that needs no round trip to the tab.
       if (receipt !== undefined) store.add(new Uint8Array(), receipt).catch(() => {})
-      if (unless !== undefined) {
-        store.add(new Uint8Array(), [...unless]).catch(() => {})
-        store.delete([...unless]).catch(() => {})
+      for (const entry of unless) {
+        store.add(new Uint8Array(), [...entry]).catch(() => {})
+        store.delete([...entry]).catch(() => {})
       }
       for (const change of changes) {
         const request: Promise<unknown> =

@@ -1,6 +1,6 @@
 // Storage in memory, for pages that have no other and for tests.
 
-import { allKeys, type KeyRange, type KeyValueStorage, type StorageChange, type StorageEntry } from './storage.ts'
+import { allKeys, type KeyRange, type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from './storage.ts'
 
 const isInRange = (key: string, { from, to }: KeyRange) => key >= from && key < to
 
@@ -31,7 +31,9 @@ export function memoryStorage(): KeyValueStorage {
   return {
     isPersistent: false,
     read: async (name, range) => tables.get(name)?.read(range) ?? [],
-    async write(name, changes: readonly StorageChange[]) {
+    async write(name, changes, { unless = [] } = {}) {
+      if (unless.some(([other, key]) => tables.get(other)?.read(onlyKey(key)).length))
+        throw new StorageError('blocked', 'Another peer has taken over this data.')
       const table = tables.get(name) ?? new Table()
       table.apply(changes)
       if (table.isEmpty) tables.delete(name)

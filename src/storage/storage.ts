@@ -18,8 +18,8 @@ export type StorageChange = StorageEntry | { readonly delete: KeyRange }
 export interface StorageWriteOptions {
   /** The changes need not have reached the disk when the write resolves. */
   readonly isRelaxed?: boolean
-  /** The write rejects with the code `blocked` if this entry exists. Only a storage that tabs share has to check it. */
-  readonly unless?: readonly [table: string, key: string]
+  /** The write rejects with the code `blocked` if one of these entries exists. Only a storage that tabs share has to check them. */
+  readonly unless?: readonly (readonly [table: string, key: string])[]
 }
 
 /**

@@ -5,15 +5,8 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { Semaphore } from '../../network/base/async/semaphore.ts'
 import { browserLocks, type CrossTabLocks, hasWebLocks } from '../../network/base/identity/cross-tab-lock.ts'
 import { randomId } from '../../network/base/identity/random-id.ts'
-import {
-  type KeyValueStorage,
-  keysWithPrefix,
-  numberKey,
-  onlyKey,
-  type StorageEntry,
-  StorageError,
-  type StorageWriteOptions,
-} from '../../storage/storage.ts'
+import { fencedStorage } from '../../storage/fenced-storage.ts'
+import { type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from '../../storage/storage.ts'
 import { type Branch, hasKnownInLog } from './branch.ts'
 import { epochRules, greatest } from './history/epoch-rules.ts'
 import type { Reducers } from './machine.ts'
@@ -30,8 +23,6 @@ import { decodeFirstFormat, firstFormatKey } from './whole-replica.ts'
 
 /** How long a reloaded page waits for its predecessor to release the disk. */
 const reloadTimeoutMs = 1000
-/** A blocked tab stays fenced until its disk has been opened this many more times. */
-const fencesMax = 64
 
 export interface ReplicaDisk {
   /** What it held when it was opened. */
@@ -118,7 +109,8 @@ export class DiskPool {
     const release = await locksOf(this.#storage).acquire(`tabswarm ${table}`, waitMs, () => lost.abort())
     if (release === null) return null
     try {
-      const fence = isShared(this.#storage) && !hasWebLocks() ? await fenceEarlierTabs(this.#storage, table) : {}
+      const needsFence = isShared(this.#storage) && !hasWebLocks()
+      const storage = needsFence ? await fencedStorage(this.#storage, table, () => lost.abort()) : this.#storage
       const entries = await this.#storage.read(table) // Its last user may have saved since we listed it.
       const whole = entries.find(({ key }) => key === firstFormatKey)
       const loaded = whole ? decodeFirstFormat(whole).map(this.#checked) : decodeBranches(entries, this.#reducers)
@@ -130,7 +122,7 @@ export class DiskPool {
       const write = async (branches: readonly Branch[]) => {
         const changes = changesBetween(saved ?? [], branches, this.#self)
         if (saved === null) changes.push({ delete: onlyKey(firstFormatKey) })
-        if (changes.length > 0) await this.#storage.write(table, changes, fence)
+        if (changes.length > 0) await storage.write(table, changes)
         saved = [...branches]
       }
       return {
@@ -165,20 +157,6 @@ function compareDisks(left: Disk, right: Disk): number {
     ),
   )
   return one && other ? compare(one, other) : Number(one !== undefined) - Number(other !== undefined)
-}
-
-/**
- * Without Web Locks, a blocked tab can lose its lock and go on writing. So each tab that opens a disk adds the next number to a
- * list, and writes only on the condition that the number after its own is absent. This is a fencing token.
- */
-async function fenceEarlierTabs(storage: KeyValueStorage, table: string): Promise<StorageWriteOptions> {
-  const prefix = `${table} `
-  const last = (await storage.read('fences', keysWithPrefix(prefix))).at(-1)
-  const own = last === undefined ? 0 : Number(last.key.slice(prefix.length)) + 1
-  const keyOf = (number: number) => prefix + numberKey(number)
-  const changes = [{ key: keyOf(own), value: new Uint8Array() }, { delete: onlyKey(keyOf(own - fencesMax)) }]
-  await storage.write('fences', changes, { unless: ['fences', keyOf(own)] })
-  return { unless: ['fences', keyOf(own + 1)] }
 }
 
 /** Outside a browser, only this process can have the storage open. */

@@ -28,10 +28,10 @@ it('fails once its database is deleted, and can be opened again', async () => {
 
 it('writes nothing if the entry named in `unless` exists', async () => {
   const storage = await browserStorage()
-  await storage.write('a', [entry], { unless: ['fences', 'a'] })
+  await storage.write('a', [entry], { unless: [['fences', 'a']] })
   expect(await storage.tables('')).toEqual(['a'])
   await storage.write('fences', [entry])
-  await expect(storage.write('b', [entry], { unless: ['fences', 'a'] })).rejects.toMatchObject({ code: 'blocked' })
+  await expect(storage.write('b', [entry], { unless: [['fences', 'a']] })).rejects.toMatchObject({ code: 'blocked' })
   expect(await storage.tables('')).toEqual(['a', 'fences'])
 })
 
