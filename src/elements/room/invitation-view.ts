@@ -3,6 +3,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
+import { canOpenTab, openTab } from '../../services/page/browser-tabs.ts'
 import type { PageRoom } from '../../services/page/page-room.ts'
 import { copyFrom } from '../shared/copy-text.ts'
 import { qrCode } from '../shared/qr-code.ts'
@@ -55,23 +56,11 @@ const renderNotHosted = (t: Translator): TemplateResult =>
 
 /** Says what to do instead wherever a new tab would be blocked, or could not find this one. */
 export function renderAnotherTab(url: () => string, t: Translator): TemplateResult {
-  // Without `noopener`, the new tab would inherit this tab's session storage, and with it the names of its peers.
   if (canOpenTab())
-    return html`<button type="button" class="primary" part="button" @click=${() => void open(url(), '_blank', 'noopener')}>${t('Open another tab')}</button>`
+    return html`<button type="button" class="primary" part="button" @click=${() => openTab(url())}>${t('Open another tab')}</button>`
   const text =
     origin === 'null' && location.protocol !== 'file:'
       ? t('This frame is sandboxed, so it cannot connect to your other tabs.')
       : t('To add a tab, open this page again in another tab of your browser.')
   return html`<span class="quiet">${text}</span>`
-}
-
-/** Browsers give a frame on another site its own storage and channels, apart from the tabs that show the same URL. */
-function canOpenTab(): boolean {
-  if (window === top) return location.protocol === 'file:' || origin !== 'null'
-  try {
-    const { sandbox } = frameElement as HTMLIFrameElement
-    return isHosted() && top!.origin === origin && (sandbox.length === 0 || sandbox.contains('allow-popups'))
-  } catch {
-    return false
-  }
 }

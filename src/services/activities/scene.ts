@@ -1,20 +1,18 @@
 // What cards, overviews and captions are drawn from. None of it refers to an element, so a class can supply it too.
 
-import { abbreviateName } from '../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { SwarmMember } from '../page/swarm-members.ts'
+import { windowTitle } from '../page/windows.ts'
 
 /** An overview names this many peers at most, and aggregates a larger swarm. */
 export const namedPeersMax = 12
 /** A longer list of names would not fit a caption. */
 const listedNamesMax = 3
-/** Keeps “Puma42’s tab” about as short as “another tab”. */
-const hostLengthMax = 6
 
 /** The peers that take part in an activity, and what to call them. */
 export class PeerDirectory {
-  /** The visitor comes first. */
+  /** In the same order on every page, as far as the pages know the same members. */
   readonly members: readonly SwarmMember[]
   readonly #t: Translator
   readonly #knownNameOf: (id: PeerId) => string | undefined
@@ -40,15 +38,9 @@ export class PeerDirectory {
     return this.isYou(id) || this.get(id)?.place === 'page'
   }
 
-  /** For drawings and controls, where the visitor is "You". */
-  labelOf(id: PeerId): string {
-    return this.isYou(id) ? this.#t('You') : this.ownNameOf(id)
-  }
-
-  /** For sentences. The visitor is "Elk (you)", which takes the third person in every language. */
+  /** A peer has one name, in every sentence and drawing and on every page. */
   nameOf(id: PeerId): string {
-    const name = this.ownNameOf(id)
-    return this.isYou(id) ? this.#t('{name} (you)', { name }) : name
+    return this.#knownNameOf(id) || this.#t('Guest')
   }
 
   /** "Fox and Owl", or "Fox, Owl, and 5 others". */
@@ -60,28 +52,22 @@ export class PeerDirectory {
     return new Intl.ListFormat(t.language).format([...named.map(id => this.nameOf(id)), ...others])
   }
 
-  /** Where the peer runs, or that it is away. Empty for a peer that is online on this page. */
+  /** Where the peer runs, or that it is away. Empty for a stand-in that is online on this page. */
   noteOf(id: PeerId): string {
     const t = this.#t
     const member = this.get(id)
     if (member === undefined) return t('left', {}, 'peer')
-    const { place, isOnline } = member
-    if (this.isLocal(id)) return isOnline ? '' : t('offline')
+    const { place, window, isOnline } = member
     // A page that is offline itself cannot tell whether the others are.
-    if (!isOnline) return this.members.some(other => other.isOnline) ? t('offline') : t('unreachable')
-    const host = abbreviateName(member.host, hostLengthMax)
-    if (place === 'tab') return host === '' ? t('another tab') : t('{host}’s tab', { host })
-    return place === 'device' ? t('another device') : ''
+    if (!isOnline)
+      return this.isLocal(id) || this.members.some(other => other.isOnline) ? t('offline') : t('unreachable')
+    if (place === 'you') return t('you')
+    return window === null || window.place === 'here' ? '' : windowTitle(window, t)
   }
 
   /** The class that sets `--hue` and `--on-hue` to the peer's color. A peer that has left is gray. */
   hueOf(id: PeerId): string {
     return `hue-${this.get(id)?.color ?? 'none'}`
-  }
-
-  /** Without any mark for the visitor. */
-  ownNameOf(id: PeerId): string {
-    return this.#knownNameOf(id) || this.#t('Guest')
   }
 }
 

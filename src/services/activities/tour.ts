@@ -26,9 +26,6 @@ export type TourOptions<Session extends AnySession> = SessionOptions<Session['de
 const timeoutMs = 30_000
 const failureMs = 5000
 
-/** A departure is news only once, so the first activity that shows it is the only one. */
-const departureReporters = new WeakMap<SwarmMember, Tour<any>>()
-
 export abstract class Tour<Session extends AnySession = AnySession> {
   readonly swarm: PageSwarm
   readonly session: Session
@@ -71,14 +68,12 @@ export abstract class Tour<Session extends AnySession = AnySession> {
 
   /** Each replaces the caption for a while, or until the visitor dismisses it. */
   protected notices(): Notice[] {
-    const { departedHosts } = this.swarm
-    for (const host of departedHosts) if (!departureReporters.has(host)) departureReporters.set(host, this)
-    return departedHosts
-      .filter(host => departureReporters.get(host) === this)
-      .map(({ id, name }) => ({
-        key: id,
-        text: this.t('{name}’s page has left the swarm, along with all the peers that ran on it.', { name }),
-      }))
+    return []
+  }
+
+  /** One sentence of up to about 95 characters on what the loss of this peer means. It follows “Fox’s tab closed.” */
+  protected explainLoss(_peer: PeerId, _snapshot: SnapshotOf<Session>): string {
+    return ''
   }
 
   /** The running experiment, or else the suggested one. Null while the activity is not shown. */
@@ -182,13 +177,12 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return this.swarm.peers.filter(({ isOnline }) => !isOnline)
   }
 
-  /** The experiment that takes one of this page's peers offline, or reconnects it. */
-  protected presenceExperiment(peer: HostedPeer, isOnline: boolean): Experiment {
+  /** The experiment that takes a peer offline, or reconnects it. */
+  protected presenceExperiment(peer: Pick<HostedPeer, 'id' | 'name'>, isOnline: boolean): Experiment {
     const { t } = this
-    const { name, isVisitor } = peer
+    const { name } = peer
     const run = () => this.swarm.setOnline(peer, isOnline)
-    if (isOnline) return { label: isVisitor ? t('Go back online') : t('Reconnect {name}', { name }), run }
-    return { label: isVisitor ? t('Take yourself offline') : t('Take {name} offline', { name }), run }
+    return { label: isOnline ? t('Reconnect {name}', { name }) : t('Take {name} offline', { name }), run }
   }
 
   /** The experiment that reconnects these peers of the page. */

@@ -10,14 +10,18 @@ import type { RoomWithServices } from '../join-room.ts'
 import { reachablePeers } from '../reachability.ts'
 import { colorCount } from './person.ts'
 import type { SameBrowserPeers } from './same-browser-peers.ts'
+import { deviceKind, type SwarmWindow } from './windows.ts'
 
 /** A full mesh of twelve takes 132 of the 500 peer connections that Chromium allows a process. */
 export const localPeersMax = 12
 
 /** Every member publishes this, because a peer cannot see the links between two others. */
 export const memberRecord = record({
-  /** The name of the visitor's peer on a page that runs several peers, and otherwise empty. */
-  host: textOf(64),
+  /** The lowest ID among its browser's peers, which therefore share a window on other devices. */
+  browser: peer,
+  /** The number of its tab in that browser. */
+  tab: uint,
+  device: deviceKind,
   /** Orders the members. */
   number: uint,
   color: uint,
@@ -49,8 +53,8 @@ export interface SwarmMember {
   readonly color: number
   /** A member says where it runs only once it has a widget open. */
   readonly place: 'you' | 'page' | 'tab' | 'device' | 'unknown'
-  /** Names the other page that the member shares with more peers, all of which leave when it closes. Otherwise empty. */
-  readonly host: string
+  /** Null while its `place` is unknown, and in a class. */
+  readonly window: SwarmWindow | null
   /** False for a peer that was taken offline, and for any other member while it is reconnecting. */
   readonly isOnline: boolean
   /** The kinds of widgets that the member's page has open. */
@@ -66,7 +70,10 @@ export interface SwarmLink {
 }
 
 export interface SwarmView {
+  /** In the same order on every page. */
   readonly members: readonly SwarmMember[]
+  /** This tab comes first, then the browser's other tabs, then other devices. */
+  readonly windows: readonly SwarmWindow[]
   readonly links: readonly SwarmLink[]
 }
 
@@ -83,16 +90,17 @@ const steadyRoundTripMs = (measuredMs: number, shownMs: number | null): number =
 
 export function viewOfSwarm(
   localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
-  ownWidgets: MemberRecord['widgets'],
+  own: Pick<MemberRecord, 'widgets' | 'tab' | 'device'>,
   sameBrowserPeers: SameBrowserPeers,
   previous: SwarmView,
   faults: ActiveFaults,
 ): SwarmView {
   const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
+  const here: SwarmWindow = { key: 'here', place: 'here', device: own.device, number: own.tab }
   for (const { id, name, color, number, isVisitor, isOnline, room } of localPeers.keys()) {
     const place = isVisitor ? 'you' : 'page'
     known.set(id, {
-      member: { id, name, color, place, host: '', isOnline, widgets: ownWidgets },
+      member: { id, name, color, place, window: here, isOnline, widgets: own.widgets },
       number,
       links: linksOf(room),
     })
@@ -102,20 +110,26 @@ export function viewOfSwarm(
     for (const { id, name } of room.peers.values()) {
       if (known.has(id)) continue
       const published = records.get(id)
-      const { host = '', number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
+      const { number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
       const place = published === undefined ? 'unknown' : sameBrowserPeers.has(id) ? 'tab' : 'device'
       const isOnline = reachable.has(id) && !faults.isOffline(id)
-      const member = { id, name, color: color % colorCount, place, host, isOnline, widgets } as const
+      const window = published === undefined ? null : windowOf(published, place === 'tab')
+      const member = { id, name, color: color % colorCount, place, window, isOnline, widgets } as const
       known.set(id, { member, number, links: isOnline ? links : [] })
     }
 
   const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
   const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)
   const entries = [...known.values()].sort((x, y) => x.number - y.number || (x.member.id < y.member.id ? -1 : 1))
-  const members = entries.map(({ member }) => member)
-  members.sort((x, y) => Number(y.place === 'you') - Number(x.place === 'you'))
+  const windows = windowsAmong(entries.map(({ member }) => member))
+  const members = entries.map(({ member }) => ({
+    ...member,
+    window: windows.find(({ key }) => key === member.window?.key) ?? null,
+  }))
+  // The visitor's links come first, because only they have a round-trip time.
+  const ends = [...entries].sort((x, y) => Number(y.member.place === 'you') - Number(x.member.place === 'you'))
   const links = new Map<string, SwarmLink>()
-  for (const { member, links: outgoing } of members.map(({ id }) => known.get(id)!))
+  for (const { member, links: outgoing } of ends)
     for (const { to, route } of outgoing) {
       const pair = [member.id, to].sort().join()
       // Where one end is on this page, that end knows better than the other end's last record.
@@ -126,5 +140,21 @@ export function viewOfSwarm(
       const roundTripMs = measuredMs === null ? null : steadyRoundTripMs(measuredMs, shownMs)
       links.set(pair, { a: member.id, b: to, route, roundTripMs })
     }
-  return { members, links: [...links.values()] }
+  return { members, windows, links: [...links.values()] }
+}
+
+const windowOf = ({ browser, tab, device }: MemberRecord, isSameBrowser: boolean): SwarmWindow =>
+  isSameBrowser
+    ? { key: `tab ${tab}`, place: 'tab', device, number: tab }
+    : { key: `device ${browser}`, place: 'device', device, number: 0 }
+
+/** Also numbers the devices of each kind. */
+function windowsAmong(members: readonly SwarmMember[]): SwarmWindow[] {
+  const distinct = [...new Map(members.flatMap(({ window }) => (window ? [[window.key, window]] : []))).values()]
+  const at = (place: SwarmWindow['place']) => distinct.filter(window => window.place === place)
+  const devices = at('device').map((window, index, all) => ({
+    ...window,
+    number: all.slice(0, index + 1).filter(({ device }) => device === window.device).length,
+  }))
+  return [...at('here'), ...at('tab').sort((a, b) => a.number - b.number), ...devices]
 }

@@ -34,6 +34,7 @@ import {
   viewOfSwarm,
 } from './swarm-members.ts'
 import { load, save } from './web-storage.ts'
+import { thisDeviceKind } from './windows.ts'
 
 /** A second tab hides the first, so a new swarm starts with enough peers on one page to tolerate a Byzantine fault. */
 const defaultPeerCount = 4
@@ -76,7 +77,7 @@ export class PageSwarm {
   readonly pageRoom: PageRoom | null
   /** Injects faults into the subroom in which the activities run, on every page of the swarm. */
   readonly faults: SwarmFaults
-  view: SwarmView = { members: [], links: [] }
+  view: SwarmView = { members: [], windows: [], links: [] }
   /** Why the latest attempt to start a peer failed. */
   error: unknown = null
   readonly #animals: readonly string[]
@@ -132,15 +133,6 @@ export class PageSwarm {
 
   get canAddPeer(): boolean {
     return this.pageRoom !== null && this.#saved.length < localPeersMax
-  }
-
-  /** The visitors whose pages ran several peers, all of which have left. */
-  get departedHosts(): SwarmMember[] {
-    const isGone = ({ id, host }: SwarmMember) =>
-      this.view.members.every(other => other.id !== id && other.host !== host)
-    return [...this.#seen.values()].filter(
-      member => member.host !== '' && member.host === member.name && isGone(member),
-    )
   }
 
   /** Also knows members that have left, even after a reload. */
@@ -298,12 +290,14 @@ export class PageSwarm {
   /** Every pong causes a refresh, so this publishes and notifies only if something visible has changed. */
   #refresh(): void {
     const widgets = [...new Set(this.#widgets)]
-    const host = this.#saved.length > 1 ? (this.peers.find(({ isVisitor }) => isVisitor)?.name ?? '') : ''
+    const own = { widgets, tab: (this.peers[0]?.room.tabIndex ?? 0) + 1, device: thisDeviceKind() }
+    const inBrowser = this.view.members.filter(({ place }) => place === 'tab')
     for (const [{ id, room, number, color }, records] of this.#peers) {
-      const current: MemberRecord = { widgets, host, number, color, links: linksOf(room) }
+      const [browser = id] = [...this.peers, ...inBrowser].map(peer => peer.id).sort()
+      const current: MemberRecord = { ...own, browser, number, color, links: linksOf(room) }
       if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
     }
-    const view = viewOfSwarm(this.#peers, widgets, this.#sameBrowserPeers, this.view, this.faults.active)
+    const view = viewOfSwarm(this.#peers, own, this.#sameBrowserPeers, this.view, this.faults.active)
     if (deepEqual(view, this.view)) return
     this.view = view
     for (const member of view.members) {

@@ -53,10 +53,9 @@ test('the suggested experiments find a value in two hops, and again without one 
   await expect(cardOn(first)).toContainText('Friday 10:00')
   await expectToFit(second)
 
-  await runExperiment(first, /^(Reconnect|Go back online)/)
+  await runExperiment(first, /^Reconnect/)
   // A peer that reconnects slowly may hand the value to the first peers that it meets, so there can be several old copies.
-  const restored =
-    /back online.*belongs on \S+( \(you\))? and \S+( \(you\))? again.*(keeps an old copy|keep old copies)/
+  const restored = /back online.*belongs on \S+ and \S+ again.*(keeps an old copy|keep old copies)/
   for (const tab of tabs) {
     await expect(captionOn(tab)).toContainText(restored, { timeout: 30_000 })
     await expect(nextButtonOn(tab)).toHaveText(/^(Store another value|Add a peer and store a value)$/)

@@ -58,7 +58,7 @@ test('settings reach another tab, and a rumor that was started offline spreads a
   await setOnline(second, 'You', false)
   await cardOn(second).getByRole('textbox', { name: 'Rumor' }).fill('<b>Written offline</b>')
   await second.keyboard.press('Enter')
-  await expect(captionOn(second)).toContainText('Bee (you) is offline, so the rumor cannot spread yet')
+  await expect(captionOn(second)).toContainText('Bee is offline, so the rumor cannot spread yet')
   await runExperiment(second, 'Go back online')
   await expect(await selectPeer(first, 'Fox')).toContainText('<b>Written offline</b>')
 

@@ -25,7 +25,7 @@ const finalizedSlotOn = async (page: Page) => Number(/\d+/.exec((await verdictOn
 async function openTwoTabs(newTab: Visit): Promise<[Page, Page]> {
   const first = await newTab()
   await openActivity(first, 'Proof of stake')
-  await expect(cardOn(first)).toContainText('100 staked. Elk (you) proposes about 25% of the blocks.')
+  await expect(cardOn(first)).toContainText('100 staked. Elk proposes about 25% of the blocks.')
   const second = await newTab()
   await openActivity(second, 'Proof of stake')
   await expect(cardOn(second).locator('.balance')).toHaveText('200 coins')
@@ -75,7 +75,7 @@ test('a second tab stakes coins from the faucet and cheats, and can restart afte
   await expect(nextButtonOn(second)).toHaveText('Stake your coins')
   for (const [amount, outcome] of [
     ['500', 'rejected: the balance was only 200 coins'],
-    ['60', '60 staked. Bee (you) proposes about 13% of the blocks.'],
+    ['60', '60 staked. Bee proposes about 13% of the blocks.'],
   ] as const) {
     await card.getByLabel('Coins to stake').fill(amount)
     await card.getByRole('button', { name: 'Stake', exact: true }).click()
@@ -149,6 +149,6 @@ test('a visitor who is already a validator stakes as a new peer', async ({ newTa
   await expect(cardOn(page).locator('.balance')).toHaveText('200 coins')
   await cardOn(page).getByRole('button', { name: 'Stake', exact: true }).click()
   await expect(cardOn(page)).toContainText('100 staked. Bee proposes about 20% of the blocks.')
-  await expect(cardOn(page).getByLabel('Pay to').locator(':checked')).toHaveText('Elk (you)')
+  await expect(cardOn(page).getByLabel('Pay to').locator(':checked')).toHaveText('Elk')
   await expectToFit(page)
 })

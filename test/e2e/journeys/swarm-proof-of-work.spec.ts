@@ -44,7 +44,7 @@ test('the suggested experiments fork the chain, and a reorganization unconfirms 
   await expect(drawn(second, 'Block 2, Fox, Elk → Owl 10')).toBeVisible()
   await runExperiment(first, 'Partition the network')
   expect(await labels.evaluate(seen => [...seen])).not.toContain('Mine a block to confirm')
-  await expect(captionOn(first)).toContainText('Elk (you) and Fox cannot reach Owl, Yak, and Bee')
+  await expect(captionOn(first)).toContainText('Elk and Fox cannot reach Owl, Yak, and Bee')
 
   await runExperiment(first, 'Mine on both sides')
   for (const tab of tabs) {

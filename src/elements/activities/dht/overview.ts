@@ -64,7 +64,7 @@ function labelWidthsOf(view: View): LabelWidths {
       7.5 *
       Math.min(
         12,
-        longest(peer => peers.labelOf(peer)),
+        longest(peer => peers.nameOf(peer)),
       ),
     note: 5.6 * longest(peer => noteOf(peer, view)),
     bits: bitWidth * bitCount,
@@ -219,7 +219,7 @@ function renderColumn(peer: PeerId, layout: ColumnLayout, view: View): SVGTempla
   const distance = story.ids.distance(peer, story.key)
   return svg`${renderDisc(peer, layout, view)}<g aria-hidden="true">
     ${renderTag(peer, { x, y: along.leaves - radius - 7 }, Math.min(90, pitch - 6), view)}
-    ${hasNameLine ? svg`<text class="strong" x=${x} y=${lineY(-1)}>${fitText(peers.labelOf(peer), pitch)}</text>` : nothing}
+    ${hasNameLine ? svg`<text class="strong" x=${x} y=${lineY(-1)}>${fitText(peers.nameOf(peer), pitch)}</text>` : nothing}
     <text class="mono" x=${x} y=${lineY(0)}>${renderBits(peer, story)}</text>
     <text class=${story.closest.includes(peer) ? 'strong' : 'quiet'} x=${x} y=${lineY(1)}>${t('distance {distance}', { distance })}</text>
     <text class="note quiet" x=${x} y=${lineY(2) - 2}>${noteOf(peer, view)}</text>
@@ -232,7 +232,7 @@ function renderRow(peer: PeerId, layout: RowLayout, view: View): SVGTemplateResu
   const y = positions.get(peer)!
   const note = pitch >= 26 ? noteOf(peer, view) : ''
   const isElsewhere = ['tab', 'device'].includes(peers.get(peer)?.place ?? '')
-  const name = fitText(`${isElsewhere && note === '' ? '↗' : ''}${peers.labelOf(peer)}`, cells.bits - cells.name)
+  const name = fitText(`${isElsewhere && note === '' ? '↗' : ''}${peers.nameOf(peer)}`, cells.bits - cells.name)
   const bandHeight = Math.min(pitch - 2, 32)
   const tagWidth = along.arcs - cells.tag - 4
   return svg`${replicaOf(peer, view) === 'current' ? svg`<rect class="good" x=${cells.name - 4} y=${y - bandHeight / 2} width=${along.arcs - cells.name + 2} height=${bandHeight} rx="6"></rect>` : nothing}
@@ -316,7 +316,7 @@ function renderSum(layout: Layout, { t, peers, story, size }: View): SVGTemplate
       : [(size.width - width) / 2, layout.legend.y - 14]
   const lines = [
     [`“${fitText(key, 100)}”`, hash],
-    [fitText(peers.labelOf(peer), 100), id],
+    [fitText(peers.nameOf(peer), 100), id],
     [t('XOR distance'), `${xor} = ${ids.distance(peer, key)}`],
   ]
   return svg`${lines.map(

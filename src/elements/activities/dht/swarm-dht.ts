@@ -23,6 +23,7 @@ import { dhtStyles } from './styles.ts'
  * @csspart card
  * @csspart frame
  * @csspart menu
+ * @csspart network
  * @csspart next
  * @csspart overview
  * @csspart panel

@@ -43,7 +43,7 @@ export function renderCard(model: DocumentModel, context: EditorContext): Card {
     editorModule ??= import('./editor.ts').catch(error => void reportError(error))
     ;(await editorModule)?.showEditor(container, model, context)
   }
-  const title = peers.isYou(model.self) ? t('Your replica') : t('{name}’s replica', { name: peers.labelOf(model.self) })
+  const title = peers.isYou(model.self) ? t('Your replica') : t('{name}’s replica', { name: peers.nameOf(model.self) })
   return {
     main: html`<b class="wide-only">${title}</b>
       <div class="editor" part="text" data-text=${model.text.slice(0, previewLength)} ${ref(attachEditor)}></div>`,
@@ -65,13 +65,13 @@ export function renderInternals(model: DocumentModel, { t, peers }: CardContext)
       const author = model.authorOf(client)
       return [
         String(client).padStart(10, '0'),
-        author === null ? t('starter', {}, 'text') : peers.labelOf(author),
+        author === null ? t('starter', {}, 'text') : peers.nameOf(author),
         clock,
       ]
     })
   const transfers = model.transfers.map(({ from, to, kind, bytes }) => [
-    peers.labelOf(from),
-    peers.labelOf(to),
+    peers.nameOf(from),
+    peers.nameOf(to),
     kind === 'diff' ? t('diff, {bytes} B', { bytes }) : t('update, {bytes} B', { bytes }),
   ])
   return html`<p>${t('A state vector tells another replica which edits are missing here. That replica answers with a diff.')}</p>

@@ -72,6 +72,6 @@ class ReplicaEditor {
   #lookOf(client: number): AuthorLook | undefined {
     const { peers } = this.#context
     const author = this.#model.authorOf(client)
-    return author === null ? undefined : { name: peers.labelOf(author), hue: peers.hueOf(author) }
+    return author === null ? undefined : { name: peers.nameOf(author), hue: peers.hueOf(author) }
   }
 }

@@ -132,7 +132,7 @@ function renderLine({ source, others, edit }: Line, canvas: Canvas): TemplateRes
   const rows = isCrowded ? (isShort ? 3 : 4) : 2
   return html`<div class="replica single">
       ${renderHolders(source.ids, width / 2, 1, canvas)}
-      ${renderExcerpt(source.version, Math.min(width, 480) - 70 - 8 * peers.labelOf(source.ids[0]!).length - 7 * peers.noteOf(source.ids[0]!).length, isShort ? 15 : 20, canvas)}
+      ${renderExcerpt(source.version, Math.min(width, 480) - 70 - 8 * peers.nameOf(source.ids[0]!).length - 7 * peers.noteOf(source.ids[0]!).length, isShort ? 15 : 20, canvas)}
     </div>
     ${renderWires(
       columns.map(() => wire),
@@ -234,18 +234,18 @@ function renderHolders(
     const next = ids[ids.indexOf(id) + 1]
     return next !== undefined && ownNoteOf(next) === ownNoteOf(id) ? '' : ownNoteOf(id)
   }
-  const nameWidthOf = (id: PeerId) => Math.min(9, peers.labelOf(id).length * nameWidth + 1.3) + 0.25
+  const nameWidthOf = (id: PeerId) => Math.min(9, peers.nameOf(id).length * nameWidth + 1.3) + 0.25
   const fits = (widths: readonly number[]) => rowCount(widths, space) <= rows
   const hasNotes = ids.length === 1 || fits(ids.flatMap(id => [nameWidthOf(id), noteOf(id).length * proseWidth]))
   let named = ids
   while (named.length > 1 && !fits([...named.map(nameWidthOf), named === ids ? 0 : 2])) named = named.slice(0, -1)
   const unnamed = ids.slice(named.length)
   const renderHolder = (id: PeerId) =>
-    html`<span class="holder ${peers.hueOf(id)} ${peers.get(id)?.isOnline ? '' : 'offline'}" title=${ownNoteOf(id) || nothing}>${peers.labelOf(id)}</span>
+    html`<span class="holder ${peers.hueOf(id)} ${peers.get(id)?.isOnline ? '' : 'offline'}" title=${ownNoteOf(id) || nothing}>${peers.nameOf(id)}</span>
       ${hasNotes && noteOf(id) !== '' ? html`<span class="note">${noteOf(id)}</span>` : nothing}`
   return html`<div class="holders" .style=${rows === 1 ? 'flex-wrap: nowrap' : ''}>
     ${named.map(renderHolder)}
-    ${unnamed.length === 0 ? nothing : html`<span class="note" title=${unnamed.map(id => peers.labelOf(id)).join(', ')}>+${unnamed.length}</span>`}
+    ${unnamed.length === 0 ? nothing : html`<span class="note" title=${unnamed.map(id => peers.nameOf(id)).join(', ')}>+${unnamed.length}</span>`}
   </div>`
 }
 
@@ -270,7 +270,7 @@ function renderExcerpt(
   const content = runs.map(({ author, text }) =>
     author === null
       ? printable(text)
-      : html`<span class="written ${peers.hueOf(author)}" title=${peers.labelOf(author)}>${printable(text)}</span>`,
+      : html`<span class="written ${peers.hueOf(author)}" title=${peers.nameOf(author)}>${printable(text)}</span>`,
   )
   return html`<p class="excerpt ${wraps ? 'wraps' : ''}" .style=${`font-size: ${fontSize / 16}em`}>${runs.length > 0 ? content : html`<i class="quiet">${t('empty', {}, 'text')}</i>`}</p>`
 }
@@ -285,7 +285,7 @@ function renderStored({ witness, isInSync, phase }: History, canvas: Canvas): Te
   const range = t('items {first}–{last} of {count}', { first, last: first + items.length - 1, count: stored.count })
   const title = peers.isYou(witness.id)
     ? t('What your replica stores')
-    : t('What {name}’s replica stores', { name: peers.labelOf(witness.id) })
+    : t('What {name}’s replica stores', { name: peers.nameOf(witness.id) })
   const [lower, higher] = tie.map(({ client }) => shortClientId(client))
   const isTie = higher !== undefined && phase !== 'forked' && phase !== 'merging'
   return html`<section class="stored">
@@ -310,7 +310,7 @@ function renderItem(
   const hue = author === null ? 'hue-none' : peers.hueOf(author)
   return html`<li class="item ${hue} ${text === null ? 'tombstone' : ''} ${isTied ? 'tied' : ''}">
     <span class="content">${text === null ? t('tombstone') : printable(text).replaceAll(' ', '␣')}</span>
-    <span class="author">${author === null ? t('starter', {}, 'text') : peers.labelOf(author)}</span>
+    <span class="author">${author === null ? t('starter', {}, 'text') : peers.nameOf(author)}</span>
     <span class="id mono quiet" title="${client}:${clock}"><span class="client">${shortClientId(client)}</span>:${clock}</span>
   </li>`
 }

@@ -20,6 +20,7 @@ import { overviewStyles, renderOverview } from './overview.ts'
  * @csspart card
  * @csspart frame
  * @csspart menu
+ * @csspart network
  * @csspart next
  * @csspart overview
  * @csspart panel

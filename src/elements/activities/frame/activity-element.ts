@@ -11,9 +11,11 @@ import {
   type TemplateResult,
 } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { type ActivityDefinition, settingsIn } from '../../../services/activities/definition.ts'
 import type { SnapshotOf } from '../../../services/activities/session.ts'
+import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { Tour, TourOptions } from '../../../services/activities/tour.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
@@ -28,13 +30,14 @@ import { LocalizeController } from '../../shared/localize-controller.ts'
 import { siteUrl } from '../../shared/site-url.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { VisibilityController } from '../../shared/visibility-controller.ts'
-import { renderConnections } from './connections.ts'
+import { renderNetworkView } from './connections.ts'
 import type { Card, Content, Size } from './content.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
 import { renderChips, renderPresence } from './peer-controls.ts'
 import { attributesFor, propertyFor, SettingsController } from './settings-controller.ts'
 import { frameStyles } from './styles.ts'
-import { type Panel, TopBar } from './top-bar.ts'
+import { renderTextView } from './text-view.ts'
+import { TopBar, type ViewName } from './top-bar.ts'
 
 /** Narrower frames have no room for a setting in the top bar. */
 const wideFrameMin = 600
@@ -94,6 +97,11 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   /** Wakes the actions that were requested before the swarm had loaded. */
   readonly #waiting: (() => void)[] = []
   #size: Size = { width: 0, height: 0 }
+  #viewName: ViewName = 'diagram'
+  /** The peer whose connection the Network view was opened for. */
+  #timelineOf: PeerId | null = null
+  /** What the overview and the caption show while they are paused. The peers keep running. */
+  #paused: { readonly view: View<ItsTour>; readonly caption: string } | null = null
   #isNarrow = false
   #hasSettled = false
 
@@ -107,6 +115,11 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   protected abstract openTour(swarm: PageSwarm, options: TourOptions<ItsTour['session']>): ItsTour
   protected abstract renderOverview(view: View<ItsTour>, size: Size): Content
   protected abstract renderCard(model: ItsTour['session']['actor'], view: View<ItsTour>): Card
+
+  /** The Text view, which says what the overview shows. */
+  protected describe(_view: View<ItsTour>): readonly TextSection[] {
+    return []
+  }
 
   /** The one setting or fact that is worth showing next to the title. A narrow frame moves it into the menu. */
   protected renderSetting(_view: View<ItsTour>): Content {
@@ -129,6 +142,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   /** Covers the overview until the visitor closes the panel. */
   protected showPanel(title: string, render: (view: View<ItsTour>) => Content): void {
+    if (this.#viewName === 'network') this.#showView('diagram')
     this.#topBar.showPanel({ title, render: () => (this.#view === null ? nothing : render(this.#view)) })
   }
 
@@ -163,7 +177,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     const view = this.#view
     const panel = this.#topBar.renderPanel(t)
     return html`${this.#settings.problems.map(problem => html`<p class="problem" role="alert">${t(problem)}</p>`)}
-    <div class="frame ${panel === nothing ? '' : 'has-panel'}" part="frame" @click=${() => this.#tour?.dismissNotice()}>
+    <div class="frame ${panel === nothing ? '' : 'has-panel'} shows-${this.#viewName} ${this.#paused ? 'paused' : ''}" part="frame" @click=${() => this.#tour?.dismissNotice()}>
       ${this.#topBar.render({
         t,
         swarm,
@@ -174,15 +188,19 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
         renderMenu: () => (view ? this.renderMenu(view) : nothing),
         invitationRoom: this.noInvite || this.joinedRoom ? null : this.room,
         labUrl: siteUrl(`demo/lab.html?protocol=${lab}${t.language === 'en' ? '' : `&lang=${t.language}`}`),
-        connections: () => this.#connectionsPanel(),
+        view: this.#viewName,
+        isPaused: this.#paused !== null,
+        showView: name => this.#showView(name),
+        togglePause: () => this.#setPaused(this.#paused === null),
         embed: () => this.#embed(),
       })}
-      <div class="overview" part="overview">${this.#renderPlaceholder() ?? (view ? this.renderOverview(view, this.#size) : nothing)}</div>
+      <div class="overview" part="overview">${this.#renderPlaceholder() ?? (view ? this.#renderView(this.#paused?.view ?? view) : nothing)}</div>
+      ${this.#renderNetwork()}
       ${panel}
       <div class="side">${this.#isDrawn && this.#tour !== null ? this.#renderSide(this.#tour) : nothing}</div>
       <div class="caption-bar">
         <p class="caption" part="caption" aria-live="polite">${view ? this.#renderCaption(view.tour) : nothing}</p>
-        ${view ? renderExperiment(view.tour) : nothing}
+        ${view ? this.#renderExperiment(view.tour) : nothing}
       </div>
     </div>`
   }
@@ -199,12 +217,41 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     return { ...snapshot, t: this.language.t, tour, session: tour.session }
   }
 
-  #connectionsPanel(): Panel {
-    const render = () => {
-      const { swarm } = this
-      return swarm === null ? nothing : renderConnections(swarm, this.#size, this.language.t)
+  #showView(name: ViewName, timelineOf: PeerId | null = null): void {
+    this.#viewName = name
+    this.#timelineOf = timelineOf
+    this.#topBar.hidePanel()
+    this.requestUpdate()
+  }
+
+  #setPaused(isPaused: boolean): void {
+    const view = isPaused ? this.#view : null
+    this.#paused = view && { view, caption: view.tour.caption }
+    this.requestUpdate()
+  }
+
+  #renderView(view: View<ItsTour>): Content {
+    if (this.#viewName === 'diagram') return this.renderOverview(view, this.#size)
+    return this.#viewName === 'text' ? renderTextView(view.t('Text'), this.describe(view)) : nothing
+  }
+
+  #renderNetwork(): Content {
+    const { swarm } = this
+    if (this.#viewName !== 'network' || swarm === null || !this.#isDrawn) return nothing
+    const options = { t: this.language.t, size: this.#size, timelineOf: this.#timelineOf }
+    return html`<div class="network" part="network">${renderNetworkView(swarm, options)}</div>`
+  }
+
+  /** A busy button is not `disabled`, which would take the keyboard's focus away from it. */
+  #renderExperiment(tour: Tour): Content {
+    const { experiment } = tour
+    if (experiment === null) return nothing
+    const run = () => {
+      this.#setPaused(false)
+      void tour.runExperiment()
     }
-    return { title: this.language.t('Connections'), render }
+    return html`<button type="button" class="next primary" part="next" aria-disabled=${experiment.isBusy} aria-busy=${experiment.isBusy}
+      @click=${run}>${experiment.label}</button>`
   }
 
   #embed(): Promise<void> {
@@ -237,7 +284,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     // The glossary must not compete with the code that the swarm needs to start.
     this.#hasSettled ||= session.isSettled
     const terms = this.#hasSettled ? this.#definition.terms : []
-    return withTerms({ terms }, this.language.code, markTerms => markTerms(caption))
+    return withTerms({ terms }, this.language.code, markTerms => markTerms(this.#paused?.caption ?? caption))
   }
 
   #renderSide(tour: ItsTour): Content {
@@ -305,7 +352,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   #stop(): void {
     if (this.#tour === null) return
     this.#tour.close()
-    this.#tour = null
+    this.#tour = this.#paused = null
     this.#wakeCopies()
   }
 
@@ -336,12 +383,4 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     if (copy !== undefined) this.#overrideSettingsOfCopy(tour)
     if (!this.noInvite) void loadElement('swarm-invite')
   }
-}
-
-/** A busy button is not `disabled`, which would take the keyboard's focus away from it. */
-function renderExperiment(tour: Tour): Content {
-  const { experiment } = tour
-  if (experiment === null) return nothing
-  return html`<button type="button" class="next" part="next" aria-disabled=${experiment.isBusy} aria-busy=${experiment.isBusy}
-    @click=${() => tour.runExperiment()}>${experiment.label}</button>`
 }

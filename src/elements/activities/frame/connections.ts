@@ -1,6 +1,7 @@
 // The status in an activity's top bar, and the graph of real connections that it opens.
 
 import { html, nothing, svg, type TemplateResult } from 'lit'
+import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { namedPeersMax, PeerDirectory } from '../../../services/activities/scene.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
@@ -39,7 +40,17 @@ export function limitationsText({ view, pageRoom }: PageSwarm, t: Translator): s
   return sentences.filter(Boolean).join(' ')
 }
 
-export function renderConnections(swarm: PageSwarm, { width, height }: Size, t: Translator): TemplateResult {
+export interface NetworkViewOptions {
+  readonly t: Translator
+  readonly size: Size
+  /** The peer whose connection timeline a caption's link has asked for. */
+  readonly timelineOf: PeerId | null
+}
+
+export function renderNetworkView(
+  swarm: PageSwarm,
+  { t, size: { width, height } }: NetworkViewOptions,
+): TemplateResult {
   const { members, links } = swarm.view
   const peers = new PeerDirectory(members, t, id => swarm.nameOf(id))
   const size = { width: width - 32, height: Math.max(240, height - 110) }

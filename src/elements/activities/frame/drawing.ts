@@ -1,9 +1,8 @@
 // The parts that all overviews are drawn from. An overview is laid out for its real size, so text is never scaled down.
 
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
-import { abbreviateName } from '../../../diagrams/model/node-names.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { characterWidth } from '../../../services/activities/fit-text.ts'
+import { characterWidth, fitText } from '../../../services/activities/fit-text.ts'
 import { stepDurationMs } from '../../../services/activities/replay.ts'
 import type { PeerDirectory } from '../../../services/activities/scene.ts'
 import type { Size } from './content.ts'
@@ -27,11 +26,11 @@ export const drawingStyles = css`
   .drawing .bad { fill: var(--bad-ground); }
   .drawing .info { fill: var(--info-ground); }
   .drawing .link { fill: none; stroke: var(--line); stroke-width: 1.5; }
-  .member circle { fill: var(--hue); stroke: var(--hue); stroke-width: 2; transition: fill 0.25s; }
+  .member .disc { fill: var(--hue); stroke: var(--hue); stroke-width: 2; transition: fill 0.25s; }
   .member text.inside { fill: var(--on-hue); font-weight: 700; }
-  .member:is(.hollow, .offline) circle { fill: var(--ground); }
+  .member:is(.hollow, .offline) .disc { fill: var(--ground); }
   .member:is(.hollow, .offline) text.inside { fill: var(--ink); }
-  .member.offline circle { stroke-dasharray: 4 4; }
+  .member.offline .disc { stroke-dasharray: 4 4; }
   .arrow { color: var(--hue, var(--accent)); }
   .arrow.muted { color: var(--field); }
   .arrow.faulty { color: var(--vermillion); }
@@ -56,20 +55,23 @@ export interface PeerOptions extends Point {
   readonly notesAt?: 'above' | 'below' | 'none'
 }
 
-/** A disc in the peer's color, with as much of its name as fits. Below a radius of 9, it is only a dot. */
+/** Every generated name fits, such as "Puma42". */
+const nameWidthMax = 7 * characterWidth
+
+/** A disc in the peer's color, which widens to hold its name. Below a radius of 9, it is only a dot. */
 export function renderPeer(peers: PeerDirectory, id: PeerId, options: PeerOptions): SVGTemplateResult {
   const { x, y, radius, isHollow = false, notesAt = 'below' } = options
   const member = peers.get(id)
-  const label = peers.labelOf(id)
-  const room = Math.floor((2 * radius - 2) / characterWidth)
-  const inside = label.length <= room ? label : abbreviateName(label, room)
+  const label = peers.nameOf(id)
+  const inside = fitText(label, nameWidthMax)
+  const halfWidth = radius < 9 ? radius : Math.max(radius, (inside.length * characterWidth) / 2 + 5)
   const notes = [peers.noteOf(id), ...(options.notes ?? [])].filter(note => note !== '')
   const firstY = notesAt === 'above' ? -radius - 7 - (notes.length - 1) * 15 : radius + 16
   const lines = notesAt === 'none' ? [] : notes
   return svg`<g class="member ${peers.hueOf(id)} ${isHollow ? 'hollow' : ''} ${member?.isOnline ? '' : 'offline'}"
       data-place=${member?.place ?? 'gone'} role="img" aria-label=${[label, ...notes].join(', ')} transform="translate(${x} ${y})">
     <title>${label}</title>
-    <circle r=${radius}></circle>
+    <rect class="disc" x=${-halfWidth} y=${-radius} width=${2 * halfWidth} height=${2 * radius} rx=${radius}></rect>
     ${radius < 9 ? nothing : svg`<text class="inside" y="4.5">${inside}</text>`}
     ${lines.map((note, index) => svg`<text class="halo ${note === peers.noteOf(id) ? 'quiet' : ''}" y=${firstY + index * 15}>${note}</text>`)}
   </g>`

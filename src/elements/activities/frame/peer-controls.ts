@@ -19,15 +19,14 @@ export interface PeerControls extends CardContext {
 export function renderChips({ t, swarm, peers, selected, select }: PeerControls): TemplateResult {
   const renderChip = (peer: LocalPeer) =>
     html`<button type="button" class="hue-${peer.color} ${peer.isOnline ? '' : 'offline'}" aria-pressed=${peer === selected}
-      @click=${() => select(peer)}>${peers.labelOf(peer.id)}</button>`
+      @click=${() => select(peer)}>${peers.nameOf(peer.id)}</button>`
   const renderList = () =>
     html`<select aria-label=${t('Peer')} @change=${({ target }: Event) => select(swarm.peers[(target as HTMLSelectElement).selectedIndex]!)}>
-      ${swarm.peers.map(peer => html`<option .selected=${live(peer === selected)}>${peers.labelOf(peer.id)}</option>`)}
+      ${swarm.peers.map(peer => html`<option .selected=${live(peer === selected)}>${peers.nameOf(peer.id)}</option>`)}
     </select>`
   return html`<div class="chips" role="group" aria-label=${t('Peers on this page')}>
     ${swarm.peers.length > chipsMax ? renderList() : repeat(swarm.peers, peer => peer, renderChip)}
     ${swarm.pageRoom === null ? nothing : html`<button type="button" aria-label=${t('Add a peer')} title=${t('Add a peer')} ?disabled=${!swarm.canAddPeer} @click=${() => swarm.addPeer()}>+</button>`}
-    ${swarm.peers.length > 1 && swarm.peers.length <= chipsMax ? html`<span class="where quiet"><span>${t('all in this tab')}</span></span>` : nothing}
   </div>`
 }
 
@@ -38,6 +37,6 @@ export function renderPresence({ t, swarm, peers, selected }: PeerControls): Tem
   }
   return html`<div class="presence row">
     <button type="button" class="plain" @click=${() => swarm.setOnline(selected, !selected.isOnline)}>${selected.isOnline ? t('Go offline') : t('Reconnect')}</button>
-    ${selected.isVisitor ? html`<span class="quiet">${t('You are {name}', { name: selected.name || t('Guest') })}</span>` : html`<button type="button" class="plain" @click=${close}>${t('Close {name}', { name: peers.labelOf(selected.id) })}</button>`}
+    ${selected.isVisitor ? html`<span class="quiet">${t('You are {name}', { name: selected.name || t('Guest') })}</span>` : html`<button type="button" class="plain" @click=${close}>${t('Close {name}', { name: peers.nameOf(selected.id) })}</button>`}
   </div>`
 }

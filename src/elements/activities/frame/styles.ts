@@ -4,6 +4,7 @@
 import { css } from 'lit'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import { drawingStyles } from './drawing.ts'
+import { textViewStyles } from './text-view.ts'
 
 export const controlStyles = css`
   .row { display: flex; gap: var(--space-2); align-items: center; }
@@ -43,6 +44,7 @@ export const frameStyles = css`
   ${personColorStyles}
   ${drawingStyles}
   ${controlStyles}
+  ${textViewStyles}
   :host { box-shadow: none !important; }
   .frame {
     --control-text: calc(0.875 * var(--text));
@@ -62,6 +64,11 @@ export const frameStyles = css`
   .status .dot { --hue: var(--field); }
   .status.live .dot { --hue: var(--green); }
   .status.limited .dot { --hue: var(--vermillion); }
+  .views { flex: none; }
+  .views button { flex: none; min-block-size: 2em; padding-inline: 0.7em; }
+  .pause svg { display: block; inline-size: 0.85em; margin: auto; fill: currentColor; }
+  .paused .top button.pause { border-color: var(--accent); background: var(--info-ground); }
+  .paused > .overview * { animation-play-state: paused !important; }
   .popup {
     position: absolute;
     z-index: 2;
@@ -90,20 +97,21 @@ export const frameStyles = css`
   .panel h3 { flex: 1; font-size: var(--text); }
   .panel > .row > button { border-color: transparent; }
   .has-panel > .overview { visibility: hidden; }
+  .network { grid-area: overview / overview / card / card; z-index: 1; min-inline-size: 0; min-block-size: 0; background: var(--ground); }
+  .shows-network > .overview { visibility: hidden; }
   .graph .link:not([data-route='direct']) { stroke-dasharray: 6 4; }
 
+  .shows-network > .side { display: none; }
   .side { grid-area: card; display: flex; flex-direction: column; gap: var(--space-2); min-block-size: 0; padding: 0.85em 0.85em var(--space-1); background: var(--raised); font-size: var(--control-text); overflow-wrap: anywhere; }
   .card { display: contents; }
+  /* The tour's button is the only primary one in a frame. */
+  .card button.primary, .card button.primary:hover:not(:disabled) { border-color: var(--ink); background: var(--ground); color: var(--ink); }
   .details { flex: 1; min-block-size: 0; margin: -5px; padding: 5px; overflow: auto; }
   .chips { display: flex; flex-wrap: wrap; gap: var(--space-1); font-size: var(--small); }
   .chips button { min-block-size: 2.1em; min-inline-size: 2.1em; max-inline-size: 8em; padding-inline: 0.6em; overflow: hidden; border-color: var(--hue, var(--line)); border-radius: var(--radius-round); font-weight: 400; white-space: nowrap; text-overflow: ellipsis; }
   .chips button.offline { border-style: dashed; text-decoration: line-through; }
   .chips button[aria-pressed='true'], .chips button[aria-pressed='true']:hover:not(:disabled) { background: var(--hue); color: var(--on-hue); font-weight: 700; }
   .chips select { flex: 1; }
-  /* This note takes what is left of the row, and never starts a new one. */
-  .where { container: where / inline-size; flex: 1 1 0; align-self: center; margin-inline-start: calc(-1 * var(--space-1)); white-space: nowrap; }
-  .where > span { padding-inline-start: var(--space-2); }
-  @container where (width < 8.5em) { .where > span { display: none; } }
   .presence { justify-content: space-between; font-size: var(--small); white-space: nowrap; }
   .presence > :first-child { flex: none; }
   .presence > :last-child { overflow: hidden; text-overflow: ellipsis; }
@@ -112,7 +120,7 @@ export const frameStyles = css`
   .caption { flex: 1; max-block-size: 100%; overflow: auto; line-height: 1.35; overflow-wrap: anywhere; }
   .next { flex: none; max-inline-size: 18em; padding-block: var(--space-1); font-size: var(--control-text); }
   .next::after { content: '\\a0→' / ''; }
-  .next[aria-busy='true'] { background: linear-gradient(90deg, transparent, var(--info-ground), transparent) -100% 0 / 50% 100% no-repeat; animation: working 1.2s linear infinite; }
+  .next[aria-busy='true'], .next[aria-busy='true']:hover:not(:disabled) { border-color: var(--field); color: var(--quiet); background: linear-gradient(90deg, transparent, var(--info-ground), transparent) -100% 0 / 50% 100% no-repeat; animation: working 1.2s linear infinite; }
   @keyframes working { to { background-position: 200% 0; } }
 
   @media print {
@@ -122,6 +130,8 @@ export const frameStyles = css`
     .caption { font-size: var(--control-text); line-height: 1.3; }
     .next { max-inline-size: 12em; }
     .top > .embed { display: none; }
+    .status .words { position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%); }
+    .status::after { content: attr(data-count) / ''; }
   }
   @container (width >= 52em) {
     .popup > .embed { display: none; }
@@ -134,7 +144,11 @@ export const frameStyles = css`
       reading-flow: grid-rows;
     }
     .top { gap: 0; padding-inline: 0.85em 0; }
-    .top button.invite { padding-inline: var(--space-2); border-color: transparent; }
+    .top h2 { margin-inline-end: 0; font-size: var(--control-text); }
+    .top .status { gap: var(--space-1); }
+    .top select.views { padding-inline: var(--space-1); }
+    .frame.shows-network { grid-template: 'top' 2.875em 'overview' minmax(0, 1fr) 'caption' 8.75em / minmax(0, 1fr); }
+    .shows-network > .network { grid-area: overview; }
     .side { display: contents; }
     .main, .chips, .details, .presence { margin: 0; padding: var(--space-2) calc(0.75 * var(--text)); background: var(--raised); }
     .main { grid-area: main; padding-block-start: var(--space-1); }

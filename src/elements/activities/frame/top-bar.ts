@@ -2,6 +2,7 @@
 // a slide that CSS has scaled.
 
 import { html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
+import { live } from 'lit/directives/live.js'
 import type { Translator } from '../../../locales/translator.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { isSingleFile } from '../../shared/site-url.ts'
@@ -14,18 +15,24 @@ export interface Panel {
   render(): Content
 }
 
+/** Every activity has three views of the same run. */
+export type ViewName = 'diagram' | 'network' | 'text'
+
 export interface TopBarOptions {
   readonly t: Translator
   readonly swarm: PageSwarm | null
   readonly title: string
   readonly hasFailed: boolean
   readonly isNarrow: boolean
+  readonly view: ViewName
+  readonly isPaused: boolean
   readonly setting: Content
   /** The `room` attribute to invite to, or null to offer no invitation. */
   readonly invitationRoom: string | null
   readonly labUrl: URL | null
   renderMenu(): Content
-  connections(): Panel
+  showView(view: ViewName): void
+  togglePause(): void
   embed(): void
 }
 
@@ -58,6 +65,11 @@ export class TopBar implements ReactiveController {
     void this.#host.updateComplete.then(() => this.#find('.panel .close')?.focus())
   }
 
+  /** Closes the panel, but leaves the focus where it is. */
+  hidePanel(): void {
+    this.#panel = null
+  }
+
   closePanel(): void {
     const opener = this.#panel?.opener
     this.#panel = null
@@ -74,7 +86,9 @@ export class TopBar implements ReactiveController {
       <h2>${title}</h2>
       ${isNarrow || setting === nothing ? nothing : html`<div class="setting">${setting}</div>`}
       ${this.#renderStatus(options)}
-      ${invitationRoom === null ? nothing : popupButton('invite', t('Invite'))}
+      ${renderViewSwitch(options)}
+      ${renderPauseButton(options)}
+      ${invitationRoom === null || isNarrow ? nothing : popupButton('invite', t('Invite'))}
       ${this.#popup === 'invite' ? html`<div class="popup"><swarm-invite .room=${invitationRoom ?? ''}></swarm-invite></div>` : nothing}
       ${renderEmbedButton(options)}
       ${popupButton('menu', '⋯', t('More'))}
@@ -91,25 +105,32 @@ export class TopBar implements ReactiveController {
     </section>`
   }
 
-  #renderStatus({ t, swarm, hasFailed, isNarrow, connections }: TopBarOptions): TemplateResult {
+  #renderStatus({ t, swarm, hasFailed, showView }: TopBarOptions): TemplateResult {
     const isLive = swarm !== null && swarm.peers.length > 0
     const limitations = isLive ? limitationsText(swarm, t) : ''
+    const count = isLive ? connectedCountOf(swarm.view) : 0
     const waiting = hasFailed ? t('Not connected') : t('Starting…')
-    return html`<button type="button" class="status quiet-button ${isLive ? 'live' : ''} ${limitations ? 'limited' : ''}" part="status"
-      title=${limitations || t('Show the connections')} ?disabled=${!isLive} @click=${() => this.showPanel(connections())}>
-      <i class="dot"></i>${!isLive ? waiting : isNarrow ? t('{count, plural, one {# peer} other {# peers}}', { count: connectedCountOf(swarm.view) }) : statusText(swarm, t)}
+    return html`<button type="button" class="status quiet-button ${isLive ? 'live' : ''} ${limitations ? 'limited' : ''}" part="status" data-count=${count || ''}
+      title=${limitations || t('Show the connections')} ?disabled=${!isLive} @click=${() => showView('network')}>
+      <i class="dot"></i><span class="words">${isLive ? statusText(swarm, t) : waiting}</span>
     </button>`
   }
 
   #renderMenu(options: TopBarOptions): TemplateResult {
-    const { t, setting, isNarrow, renderMenu, labUrl } = options
+    const { t, setting, isNarrow, renderMenu, labUrl, invitationRoom } = options
     const closeAfterCommand = ({ target, currentTarget }: Event) => {
       if ((target as Element).closest('button, a')?.parentElement === currentTarget) this.#closePopup()
+    }
+    const invite = (event: Event) => {
+      event.stopPropagation()
+      this.#setPopup('invite')
+      this.#find('.top > .menu')?.focus()
     }
     return html`<div class="popup" part="menu" role="group" aria-label=${t('More')} @click=${closeAfterCommand}>
       ${isNarrow && setting !== nothing ? html`<div class="setting">${setting}</div>` : nothing}
       ${renderMenu()}
       <hr>
+      ${isNarrow && invitationRoom !== null ? html`<button type="button" @click=${invite}>${t('Invite')}</button>` : nothing}
       ${renderEmbedButton(options)}
       ${labUrl === null ? nothing : html`<a href=${labUrl.href} target="_blank">${t('Study it in the lab')}</a>`}
     </div>`
@@ -117,6 +138,11 @@ export class TopBar implements ReactiveController {
 
   #find(selector: string): HTMLElement | null {
     return this.#host.renderRoot.querySelector(selector)
+  }
+
+  /** A narrow frame has Invite in its menu. */
+  #openerOf(popup: Popup): HTMLElement | null {
+    return this.#find(`.top > .${popup}`) ?? this.#find('.top > .menu')
   }
 
   #setPopup(popup: Popup | null): void {
@@ -128,12 +154,12 @@ export class TopBar implements ReactiveController {
     const popup = this.#popup
     if (popup === null) return
     this.#setPopup(null)
-    this.#find(`.top > .${popup}`)?.focus()
+    this.#openerOf(popup)?.focus()
   }
 
   readonly #closeIfOutside = (event: Event): void => {
     if (this.#popup === null) return
-    const parts: unknown[] = [this.#find('.popup'), this.#find(`.top > .${this.#popup}`)]
+    const parts: unknown[] = [this.#find('.popup'), this.#openerOf(this.#popup)]
     if (!event.composedPath().some(target => parts.includes(target))) this.#setPopup(null)
   }
 
@@ -143,6 +169,25 @@ export class TopBar implements ReactiveController {
     if (this.#popup !== null) this.#closePopup()
     else this.closePanel()
   }
+}
+
+function renderViewSwitch({ t, view, showView, isNarrow }: TopBarOptions): TemplateResult {
+  const titles = { diagram: t('Diagram'), network: t('Network'), text: t('Text') }
+  const views = Object.keys(titles) as ViewName[]
+  if (isNarrow)
+    return html`<select class="views" aria-label=${t('View', {}, 'noun')} @change=${({ target }: Event) => showView((target as HTMLSelectElement).value as ViewName)}>
+      ${views.map(name => html`<option value=${name} .selected=${live(name === view)}>${titles[name]}</option>`)}
+    </select>`
+  return html`<div class="views segments" role="group" aria-label=${t('View', {}, 'noun')}>
+    ${views.map(name => html`<button type="button" aria-pressed=${name === view} @click=${() => showView(name)}>${titles[name]}</button>`)}
+  </div>`
+}
+
+function renderPauseButton({ t, isPaused, togglePause }: TopBarOptions): TemplateResult {
+  const label = isPaused ? t('Resume the view') : t('Pause the view')
+  return html`<button type="button" class="pause quiet-button" aria-label=${label} title=${label} @click=${togglePause}>
+    <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${isPaused ? 'M2 0l9 6-9 6z' : 'M1 0h3.5v12H1zM7.5 0H11v12H7.5z'}></path></svg>
+  </button>`
 }
 
 const renderEmbedButton = ({ t, embed }: TopBarOptions): Content =>

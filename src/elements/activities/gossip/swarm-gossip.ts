@@ -22,6 +22,7 @@ import { gossipOverviewStyles, renderGossipOverview } from './overview.ts'
  * @csspart card
  * @csspart frame
  * @csspart menu
+ * @csspart network
  * @csspart next
  * @csspart overview
  * @csspart panel

@@ -65,7 +65,7 @@ export function renderOverview(
   const width = size.width - 2 * x
   const { voters } = consensus
   // The two-thirds line can cut a segment in half.
-  const hasRoom = ({ peer, stake }: Voter) => hasLabel(peers.labelOf(peer), (width * stake) / stakeOf(voters) / 2 - 6)
+  const hasRoom = ({ peer, stake }: Voter) => hasLabel(peers.nameOf(peer), (width * stake) / stakeOf(voters) / 2 - 6)
   const hasKey = voters.length > namedPeersMax || !voters.every(hasRoom)
   const [stripY, stripHeight, barY, barHeight] = isCompact
     ? [4, hasKey ? 78 : 90, hasKey ? 108 : 128, hasKey ? 26 : 46]
@@ -129,7 +129,7 @@ function renderSlot(entry: SlotEntry, { x, y, width, height }: Box, context: Con
   const { t, peers, isCompact } = context
   const { slot, proposer, hash } = entry
   const room = width + 2
-  const name = proposer === null ? '' : peers.labelOf(proposer)
+  const name = proposer === null ? '' : peers.nameOf(proposer)
   const isYou = proposer !== null && peers.isYou(proposer)
   const author = proposer === null ? '' : bestFit(room, isYou ? t('by you') : t('by {name}', { name }), name)
   const lines =
@@ -157,8 +157,8 @@ function contentText(
   const { type, peer, payee, amount } = transfer
   const word = { pay: t('payment'), grant: t('faucet'), deposit: t('deposit'), exit: t('exit', {}, 'validator') }[type]
   if (transactionCount > 1) return bestFit(room, `${word} +${transactionCount - 1}`, word)
-  if (payee === null) return bestFit(room, `${word}: ${peers.labelOf(peer)}`, word)
-  const parties = `${peers.labelOf(peer)} → ${peers.labelOf(payee)}`
+  if (payee === null) return bestFit(room, `${word}: ${peers.nameOf(peer)}`, word)
+  const parties = `${peers.nameOf(peer)} → ${peers.nameOf(payee)}`
   return bestFit(room, `${parties} ${amount}`, parties, word)
 }
 
@@ -183,12 +183,7 @@ function renderBar(attested: readonly Voter[], bar: Box, context: Context): SVGT
     const shown = lines.slice(0, Math.floor(bar.height / 20))
     const gap = Math.min(2, (right - left) / 5)
     const vote = attested.includes(voter) ? t('has attested') : t('has not attested')
-    const label = [
-      peers.labelOf(voter.peer),
-      peers.noteOf(voter.peer),
-      t('stake {stake}', { stake: voter.stake }),
-      vote,
-    ]
+    const label = [peers.nameOf(voter.peer), peers.noteOf(voter.peer), t('stake {stake}', { stake: voter.stake }), vote]
     return svg`<g class=${voterClass(voter, attested, context)} role="img" aria-label=${label.filter(Boolean).join(', ')}>
       <rect x=${left + gap} y=${bar.y} width=${right - left - 2 * gap} height=${bar.height} rx=${3 * gap}></rect>
       ${shown.map((line, row) => svg`<text class=${row === 0 ? 'strong' : 'note'} x=${(from + to) / 2} y=${bar.y + bar.height / 2 + 4.5 + (row - (shown.length - 1) / 2) * 16}>${line}</text>`)}
@@ -206,7 +201,7 @@ function renderBar(attested: readonly Voter[], bar: Box, context: Context): SVGT
 }
 
 function segmentLines({ peer, stake }: Voter, room: number, { peers }: Context): string[] {
-  const [name, note] = [peers.labelOf(peer), peers.noteOf(peer)]
+  const [name, note] = [peers.nameOf(peer), peers.noteOf(peer)]
   if (!hasLabel(name, room)) return []
   // The second line has a smaller font.
   if (note === '' || !fits(note, room * 1.15)) return [name, String(stake)]
@@ -225,7 +220,7 @@ function renderKey(attested: readonly Voter[], area: Box, context: Context): unk
   const columns = Math.ceil(voters.length / 3)
   const width = Math.min(210, area.width / columns)
   return voters.map((voter, index) => {
-    const [name, note] = [peers.labelOf(voter.peer), peers.noteOf(voter.peer)]
+    const [name, note] = [peers.nameOf(voter.peer), peers.noteOf(voter.peer)]
     const full = `${name} · ${voter.stake}`
     const noted = note === '' ? [] : [`${full}, ${note}`, `${name}, ${note}`]
     const [x, y] = [area.x + (index % columns) * width, area.y + (Math.floor(index / columns) * area.height) / 3]

@@ -30,6 +30,7 @@ const accountStyles = css`
  * @csspart card
  * @csspart frame
  * @csspart menu
+ * @csspart network
  * @csspart next
  * @csspart overview
  * @csspart panel
@@ -92,7 +93,7 @@ function renderAccounts({ t, scene: { peers }, session }: View<ProofOfStakeTour>
       <thead><tr>${[t('Peer'), t('Balance'), t('Stake'), t('Last attestation')].map(title => html`<th scope="col">${title}</th>`)}</tr></thead>
       <tbody>${session.actor.accounts.map(
         account => html`<tr>
-          <th scope="row"><i class="dot ${peers.hueOf(account.peer)}"></i> ${peers.labelOf(account.peer)}</th>
+          <th scope="row"><i class="dot ${peers.hueOf(account.peer)}"></i> ${peers.nameOf(account.peer)}</th>
           <td>${account.balance}</td><td>${account.stake}</td><td>${stateOf(account)}</td>
         </tr>`,
       )}</tbody>

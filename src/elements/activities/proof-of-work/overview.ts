@@ -123,7 +123,7 @@ function describe(scene: CardContext, { height, miner, payments }: ReportedBlock
   return [...parts, isAbandoned ? t('abandoned') : ''].filter(part => part !== '').join(', ')
 }
 
-const labelOf = ({ t, peers }: CardContext, id: PeerId | null): string => (id === null ? t('Guest') : peers.labelOf(id))
+const labelOf = ({ t, peers }: CardContext, id: PeerId | null): string => (id === null ? t('Guest') : peers.nameOf(id))
 
 /** "Yak → Owl 10", or only the number of payments if there are several or the names are too long. */
 function paymentsText(scene: CardContext, { count, first }: ReportedPayments, width: number): string {
@@ -162,7 +162,7 @@ function renderBalances(
   size: Size,
 ): SVGTemplateResult[] {
   let accounts = [...reports].map(([id, { balance }]) => ({
-    name: peers.labelOf(id),
+    name: peers.nameOf(id),
     note: peers.noteOf(id),
     hue: peers.hueOf(id),
     balance,

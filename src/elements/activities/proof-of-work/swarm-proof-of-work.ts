@@ -29,6 +29,7 @@ const tableStyles = css`
  * @csspart card
  * @csspart frame
  * @csspart menu
+ * @csspart network
  * @csspart next
  * @csspart overview
  * @csspart panel
@@ -78,7 +79,7 @@ function renderNodes({ t, scene: { peers }, picture }: View<ProofOfWorkTour>): T
       <thead><tr>${titles.map(title => html`<th scope="col">${title}</th>`)}</tr></thead>
       <tbody>${[...(picture?.reports ?? [])].map(
         ([id, { balance, blocks, mempool }]) => html`<tr>
-          <th scope="row"><i class="dot ${peers.hueOf(id)}"></i> ${peers.labelOf(id)} <span class="quiet">${peers.noteOf(id)}</span></th>
+          <th scope="row"><i class="dot ${peers.hueOf(id)}"></i> ${peers.nameOf(id)} <span class="quiet">${peers.noteOf(id)}</span></th>
           <td>${balance}</td><td>${blocks[0]!.height}</td><td class="mono">${blocks[0]!.hash.slice(0, 10)}</td><td>${mempool.count}</td>
         </tr>`,
       )}</tbody>

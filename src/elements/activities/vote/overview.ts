@@ -104,7 +104,7 @@ function layOut({ scene: { peers }, lanes, columns }: Picture, size: Size): Layo
   const isWide = size.width >= 600
   const resultWidth = isWide ? 124 : 88
   const named = lanes.filter(id => id !== null)
-  const longest = Math.max(0, ...named.map(id => peers.labelOf(id).length))
+  const longest = Math.max(0, ...named.map(id => peers.nameOf(id).length))
   const hasNotes = named.some(id => peers.noteOf(id) !== '')
   const roughLaneHeight = (size.height - 34) / Math.max(1, lanes.length)
   const hasDiscs = longest <= 4 && roughLaneHeight >= (hasNotes ? 52 : 36)
@@ -157,7 +157,7 @@ function renderLane(picture: Picture, layout: Layout, id: PeerId | null, lane: n
   const name = hasDiscs
     ? renderPeer(peers, id, { x: left / 2, y, radius: radiusIn(layout) })
     : svg`${renderPeer(peers, id, { x: 14, y, radius: 6, notesAt: 'none' })}
-      <text class="name start strong" x="25" y=${y + (note === '' ? 4 : -2)}>${fitText(peers.labelOf(id), left - 20)}</text>
+      <text class="name start strong" x="25" y=${y + (note === '' ? 4 : -2)}>${fitText(peers.nameOf(id), left - 20)}</text>
       ${note === '' ? nothing : svg`<text class="note start quiet" x="25" y=${y + 11}>${fitText(note, (left - 20) * 1.3)}</text>`}`
   return svg`<g class="lane">${line}${name}${renderResult(picture, layout, id, y)}</g>`
 }
@@ -245,7 +245,7 @@ function renderBystanders({ scene, summary, lanes }: Picture, { width }: Size): 
   const watchers = present.filter(id => !voters.some(voter => voter.id === id))
   const count = clients.length + watchers.length
   if (count === 0) return nothing
-  const labelOf = (id: PeerId) => peers.labelOf(id) + (traitors.includes(id) ? ` (${t('traitor')})` : '')
+  const labelOf = (id: PeerId) => peers.nameOf(id) + (traitors.includes(id) ? ` (${t('traitor')})` : '')
   const labelsWidth = 6.5 * [...clients, ...watchers].map(labelOf).join(', ').length
   const hasNames =
     lanes.length + count <= namedPeersMax && labelsWidth < width - (clients.length && watchers.length ? 280 : 170)

@@ -36,7 +36,7 @@ export function renderDraft(model: VoteModel, context: DraftContext): TemplateRe
   }
   const renderVoter = (id: PeerId) =>
     html`<label class="check"><input type="checkbox" .checked=${live(invitees.includes(id))}
-      @change=${({ target }: Event) => model.setInvited(id, (target as HTMLInputElement).checked)}>${peers.labelOf(id)}</label>`
+      @change=${({ target }: Event) => model.setInvited(id, (target as HTMLInputElement).checked)}>${peers.nameOf(id)}</label>`
   return html`<form class="draft stack" @submit=${submit}>
     ${
       hasQuestion
@@ -65,9 +65,9 @@ export function renderRounds(
     const proposals = versions.map(({ proposal }) => proposalText(proposal, summary.vote.options, context))
     const cells =
       sequenceNumber === 0
-        ? html`<th scope="row">${view}</th><td>${peers.labelOf(primary)}</td><td>${t('View change')}</td>
+        ? html`<th scope="row">${view}</th><td>${peers.nameOf(primary)}</td><td>${t('View change')}</td>
           <td colspan="3">${viewChangePhases.map(phase => `${countOf(phase)} ${phase}`).join(', ')}</td>`
-        : html`<th scope="row">${view}, ${sequenceNumber}</th><td>${peers.labelOf(primary)}</td>
+        : html`<th scope="row">${view}, ${sequenceNumber}</th><td>${peers.nameOf(primary)}</td>
           <td>${proposals.join(' / ')}${versions.length > 1 ? html` <strong class="equivocation">${t('Equivocation')}</strong>` : nothing}</td>
           ${agreementPhases.map(phase => html`<td class="number">${countOf(phase)}</td>`)}`
     return html`<tr>${cells}<td><button type="button" class="plain" @click=${() => replay(round)}>${t('Replay')}</button></td></tr>`

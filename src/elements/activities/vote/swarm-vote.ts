@@ -24,6 +24,7 @@ import { voteStyles } from './styles.ts'
  * @csspart card
  * @csspart frame
  * @csspart menu
+ * @csspart network
  * @csspart next
  * @csspart overview
  * @csspart panel

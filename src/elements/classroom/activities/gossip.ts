@@ -126,7 +126,7 @@ function renderTree(
   }
   const renderStudent = (id: PeerId) => {
     const { x, y, hop } = places.get(id)!
-    const [name, isNamed] = [peers.labelOf(id), count <= namedMax || hop <= 1]
+    const [name, isNamed] = [peers.nameOf(id), count <= namedMax || hop <= 1]
     return svg`<g class="informed ${hop === lastHop ? 'latest' : ''} ${peers.get(id)?.isOnline ? '' : 'away'}" .style=${`translate: ${x}px ${y}px`}>
       <title>${name}</title><circle r=${hop === 0 ? radius + 3 : radius}></circle>
       ${isNamed ? svg`<text class="halo strong" y=${radius + 17}>${fitText(name, 90)}</text>` : nothing}</g>`
@@ -150,7 +150,7 @@ function renderTally(
   const columns = Math.floor(width / pitch)
   const dots = missing.map(
     ({ id, isOnline }, index) =>
-      svg`<g class="uninformed ${isOnline && !silent.includes(id) ? '' : 'away'}"><title>${peers.labelOf(id)}</title>
+      svg`<g class="uninformed ${isOnline && !silent.includes(id) ? '' : 'away'}"><title>${peers.nameOf(id)}</title>
         <circle r=${pitch * 0.34} cx=${((index % columns) + 0.5) * pitch} cy=${dotsTop + (Math.floor(index / columns) + 0.5) * pitch}></circle></g>`,
   )
   const curve = Array.from({ length: spread?.author ? hops + 1 : 0 }, (_, hop) => {

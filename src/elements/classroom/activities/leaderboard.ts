@@ -39,7 +39,7 @@ export function withLeaderboard(
   return html`<div class="ranked ${isWide ? '' : 'narrow'}">
     <div class="chain">${renderChain(area)}</div>
     <section class="leaderboard"><h3>${t('Leaderboard')}</h3>
-      <ol>${shown.map(({ id, coins }) => html`<li><i class="dot ${peers.hueOf(id)}"></i><span class="name">${peers.labelOf(id)}</span><b class="number">${t.number(coins)}</b></li>`)}</ol>
+      <ol>${shown.map(({ id, coins }) => html`<li><i class="dot ${peers.hueOf(id)}"></i><span class="name">${peers.nameOf(id)}</span><b class="number">${t.number(coins)}</b></li>`)}</ol>
       ${count > 0 && isWide ? html`<p class="quiet">${t('{count, plural, one {# other} other {# others}}', { count })}</p>` : nothing}
     </section>
   </div>`

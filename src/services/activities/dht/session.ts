@@ -80,7 +80,7 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
     for (const { caller, operation } of this.#latestOperations) {
       const { type, key, value, source, endedAtMs } = operation
       if (type === 'put' || !isWitnessed(scene, { caller, operation })) continue
-      const detail = { caller: scene.peers.ownNameOf(caller), key, value, hops: source?.hops ?? null }
+      const detail = { caller: scene.peers.nameOf(caller), key, value, hops: source?.hops ?? null }
       this.announce('lookup', `${caller} ${endedAtMs}`, detail)
     }
   }

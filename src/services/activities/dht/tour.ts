@@ -38,7 +38,7 @@ export class DhtTour extends Tour<DhtSession> {
     const isStored = holders.length > 0 && focus?.operation.value != null
     const lookUp = (reader: PeerId, label?: string): Experiment => ({
       label:
-        label ?? (peers.isYou(reader) ? t('Look it up') : t('Look it up from {name}', { name: peers.labelOf(reader) })),
+        label ?? (peers.isYou(reader) ? t('Look it up') : t('Look it up from {name}', { name: peers.nameOf(reader) })),
       run: () => this.#operate(reader).get(key),
     })
     if (isStored && change?.type === 'lost' && reader !== undefined) {

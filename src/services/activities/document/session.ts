@@ -47,7 +47,7 @@ export class DocumentSession extends ActivitySession<Definition, DocumentModel, 
   protected override announceNews(_picture: DocumentPicture, { peers }: Scene<DocumentReport>): void {
     const history = this.#latest // The next edit may come before the replay has got to the merge.
     if (history?.phase !== 'merged') return
-    const returned = history.branches.flatMap(({ ids }) => ids).map(id => peers.ownNameOf(id))
+    const returned = history.branches.flatMap(({ ids }) => ids).map(id => peers.nameOf(id))
     this.announce('merge', history.witness.report.current.digest, { peers: returned })
   }
 }

@@ -87,7 +87,7 @@ export class GossipSession extends ActivitySession<Definition, GossipModel, Goss
     const { peers } = scene
     if (peers.members.some(({ id, isOnline }) => isOnline && !spread.holders.has(id))) return
     const hops = Math.max(...[...spread.firsts.values()].map(({ hop }) => hop))
-    this.announce('rumor', spread.id, { text: spread.text, author: peers.ownNameOf(spread.author), hops })
+    this.announce('rumor', spread.id, { text: spread.text, author: peers.nameOf(spread.author), hops })
   }
 
   get #sharedSettings(): GossipSettings | undefined {

@@ -51,8 +51,7 @@ export class ProofOfStakeSession extends ChainSession<Definition, ValidatorModel
     if (finalizedSlot > 0 && this.history.isNews(finalizedSlot))
       this.announce('finalization', `${id} ${finalizedSlot}`, { slot: finalizedSlot })
     for (const { peer, slot } of slashings)
-      if (this.history.isNews(slot))
-        this.announce('slashing', `${id} ${peer}`, { validator: peers.ownNameOf(peer), slot })
+      if (this.history.isNews(slot)) this.announce('slashing', `${id} ${peer}`, { validator: peers.nameOf(peer), slot })
   }
 }
 

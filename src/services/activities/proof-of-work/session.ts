@@ -42,12 +42,12 @@ export class ProofOfWorkSession extends ChainSession<Definition, MinerModel, Min
     const { newBlock, reorganization, isForked } = tree
     if (newBlock !== null) {
       const { height, hash, miner } = newBlock
-      this.announce('block', hash, { height, hash, miner: peers.ownNameOf(miner) })
+      this.announce('block', hash, { height, hash, miner: peers.nameOf(miner) })
     }
     // While the tree is forked, more peers are about to switch.
     if (reorganization !== null && !isForked)
       this.announce('reorganization', reorganization.tip, {
-        peers: reorganization.peers.map(id => peers.ownNameOf(id)),
+        peers: reorganization.peers.map(id => peers.nameOf(id)),
         abandonedBlocks: reorganization.blocks,
       })
   }

@@ -138,7 +138,7 @@ function agreementCaption({ vote, traitors }: VoteSummary, story: Story | null, 
 /** What a round is about, such as "Fox: Tabs". The proposal is unknown if the primary has not reported it. */
 export function proposalText(proposal: Proposal | null, options: readonly string[], { t, peers }: CardContext): string {
   if (proposal === null) return t('A ballot')
-  const name = peers.labelOf(proposal.voter)
+  const name = peers.nameOf(proposal.voter)
   if (proposal.type === 'admit') return t('Admit {name}', { name })
   if (proposal.type === 'end') return t('End voting')
   return `${name}: ${options[proposal.choice ?? -1] ?? t('Secret ballot')}`

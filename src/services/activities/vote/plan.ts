@@ -31,7 +31,7 @@ export function planVote({ t, peers, reports }: Scene<VoteReport>, last: VoteSum
   if (traitors.length === 0 && first !== undefined) {
     const label = peers.isYou(first)
       ? t('Vote as a traitor')
-      : t('Make {name} a traitor', { name: peers.labelOf(first) })
+      : t('Make {name} a traitor', { name: peers.nameOf(first) })
     return { label, traitors: [first] }
   }
   // Disagreement takes two honest replicas. In a large vote, only some of the traitors are drawn as replicas.

@@ -46,7 +46,7 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     const [latecomer] = chair?.latecomers ?? []
     if (latecomer !== undefined)
       return {
-        label: t('Let {name} vote', { name: peers.labelOf(latecomer.id) }),
+        label: t('Let {name} vote', { name: peers.nameOf(latecomer.id) }),
         run: () => chair?.vote?.admit(latecomer),
       }
     if (!voters.some(voter => voter.session.vote?.isVoter)) {

@@ -20,7 +20,7 @@ export function membersOf(
     name,
     color: (group?.indexOf(id) ?? id.charCodeAt(id.length - 1)) % colorCount,
     place: id === self ? 'you' : 'device',
-    host: '',
+    window: null,
     isOnline: isPresent && !activity?.crashed.includes(id),
     widgets: [],
   }))
@@ -60,5 +60,5 @@ export class ClassDirectory extends PeerDirectory {
 export function fromFirstSide<Report>(scene: Scene<Report>, lesson: Lesson): Scene<Report> {
   const { t, peers } = scene
   const members = peers.members.map(one => ({ ...one, isOnline: one.isOnline && sideIndexOf(lesson, one.id) === 0 }))
-  return { ...scene, peers: new ClassDirectory(members, lesson, t, id => peers.labelOf(id)) }
+  return { ...scene, peers: new ClassDirectory(members, lesson, t, id => peers.nameOf(id)) }
 }

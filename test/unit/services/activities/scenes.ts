@@ -14,7 +14,7 @@ export function sceneOf<Report>(
 ): Scene<Report> {
   const members = [...reports.keys()].map((id, index): SwarmMember => {
     const place = index === 0 ? 'you' : 'page'
-    return { id, name: id, color: index % 8, place, host: '', isOnline: true, widgets: [], ...changes(id) }
+    return { id, name: id, color: index % 8, place, window: null, isOnline: true, widgets: [], ...changes(id) }
   })
   const peers = new PeerDirectory(members, english, id => members.find(member => member.id === id)?.name)
   return sceneAmong(peers, reports, before)

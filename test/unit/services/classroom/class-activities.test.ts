@@ -75,7 +75,7 @@ describe('the projector', () => {
   it('names no voter until the instructor reveals the traitors', async () => {
     const hall = await start(4, 'activity: vote; question: Go?; choices: Yes, No')
     const { session } = await project(hall)
-    const labels = () => idsOf(hall.students).map(id => session.snapshot!.scene.peers.labelOf(id))
+    const labels = () => idsOf(hall.students).map(id => session.snapshot!.scene.peers.nameOf(id))
     expect(labels()).toEqual(['R1', 'R2', 'R3', 'R4'])
     await hall.delivered(hall.director.perform('reveal'))
     await wait(500)

@@ -41,7 +41,7 @@ function classOf(count: number, changes: (index: number) => Partial<ReportedVote
     ...changes(index),
   })
   const members = ids.map(
-    id => ({ id, name: '', color: 0, place: 'device', host: '', isOnline: true, widgets: [] }) as const,
+    id => ({ id, name: '', color: 0, place: 'device', window: null, isOnline: true, widgets: [] }) as const,
   )
   return sceneAmong(
     new PeerDirectory(members, english, id => `Capybara ${ids.indexOf(id)}`),

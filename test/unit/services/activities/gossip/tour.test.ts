@@ -48,7 +48,7 @@ it('tells a newcomer how it caught up, and not how the rumor started', async () 
 
   const second = openPage()
   const { captions, events } = follow(second)
-  await expectCaption(second, 'Bee (you) missed the pushes')
+  await expectCaption(second, 'Bee missed the pushes')
   await until(() => second.experiment?.isBusy === false)
   expect(captions.filter(caption => /starts a rumor|Hop \d|Fox missed/.test(caption))).toEqual([])
   expect(events).toEqual([])

@@ -40,7 +40,7 @@ it('does not tell a newcomer about an old slashing', async () => {
   await until(() => (first.session.snapshot?.picture?.slot ?? 0) > 15)
   const second = openPage()
   const { captions, events } = follow(second)
-  await expectCaption(second, 'Bee (you) joined the running chain')
+  await expectCaption(second, 'Bee joined the running chain')
   expect(second.session.snapshot?.picture?.slashings).toHaveLength(1)
   expect(captions.filter(caption => caption.includes('slashed'))).toEqual([])
   expect(events.filter(([name]) => name === 'slashing')).toEqual([])

@@ -16,7 +16,7 @@ async function playUntilReorganization(tour: ProofOfWorkTour): Promise<void> {
   await runExperiment(tour, 'Pay 10 coins to Owl')
   await expectCaption(tour, 'The block confirms a payment')
   await runExperiment(tour, 'Partition the network')
-  await expectCaption(tour, 'The network is partitioned: Elk (you) and Fox cannot reach Owl and Yak.')
+  await expectCaption(tour, 'The network is partitioned: Elk and Fox cannot reach Owl and Yak.')
   await runExperiment(tour, 'Mine on both sides')
   await expectCaption(tour, 'When the partition heals')
   await runExperiment(tour, 'Heal the partition')

@@ -67,7 +67,15 @@ export class Voters {
   get scene(): Scene<VoteReport> {
     const members = [...this.#rooms].map(([name, { self: id, signal }]) => {
       const isOnline = !signal.aborted
-      return { id, name, color: 0, place: name === 'ann' ? 'you' : 'page', host: '', isOnline, widgets: [] } as const
+      return {
+        id,
+        name,
+        color: 0,
+        place: name === 'ann' ? 'you' : 'page',
+        window: null,
+        isOnline,
+        widgets: [],
+      } as const
     })
     return sceneAmong(
       new PeerDirectory(members, english, (id: PeerId) => id),

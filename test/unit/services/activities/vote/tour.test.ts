@@ -48,7 +48,7 @@ it('shows a newcomer the result of an earlier vote without replaying it', async 
   const { captions, events } = follow(second)
   await until(() => second.session.snapshot?.picture.summary?.views.size === 5)
   expect([second.session.snapshot?.replay.isPlaying, events]).toEqual([false, []])
-  expect(captions.at(-1)).toBe(first.caption.replace(' (you)', ''))
+  expect(captions.at(-1)).toBe(first.caption)
   second.session.replayAgain()
   await until(() => second.session.snapshot?.replay.isPlaying)
 }, 60_000)
