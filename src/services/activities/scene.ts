@@ -44,9 +44,9 @@ export class PeerDirectory {
   }
 
   /** "Fox and Owl", or "Fox, Owl, and 5 others". */
-  listOf(ids: readonly PeerId[]): string {
+  listOf(ids: readonly PeerId[], namesMax = listedNamesMax): string {
     const t = this.#t
-    const named = ids.length <= listedNamesMax ? ids : ids.slice(0, listedNamesMax - 1)
+    const named = ids.length <= namesMax ? ids : ids.slice(0, namesMax - 1)
     const count = ids.length - named.length
     const others = count === 0 ? [] : [t('{count, plural, one {# other} other {# others}}', { count })]
     return new Intl.ListFormat(t.language).format([...named.map(id => this.nameOf(id)), ...others])

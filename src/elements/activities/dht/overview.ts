@@ -6,7 +6,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { stepText } from '../../../services/activities/dht/captions.ts'
 import { heightOf, type IdTree, idTreeOf } from '../../../services/activities/dht/id-tree.ts'
 import { bitsOf, type DhtReport } from '../../../services/activities/dht/report.ts'
-import { hasReplica, type Step, type Story } from '../../../services/activities/dht/story.ts'
+import { replicaAt, type Step, type Story } from '../../../services/activities/dht/story.ts'
 import { fitText } from '../../../services/activities/fit-text.ts'
 import type { ReplayState } from '../../../services/activities/replay.ts'
 import type { Scene } from '../../../services/activities/scene.ts'
@@ -73,15 +73,7 @@ function labelWidthsOf(view: View): LabelWidths {
   }
 }
 
-/** A replica appears once the replay has delivered it. It is idle while its peer is away or no longer among the closest. */
-function replicaOf(peer: PeerId, view: View): 'current' | 'idle' | null {
-  const { key, steps, closest, focus, change } = view.story
-  const pending = steps.slice(view.position)
-  const isPutPending = change === null && focus?.operation.type === 'put' && pending.length > 0
-  const isInFlight = isPutPending || pending.some(({ type, to }) => type === 'copy' && to.includes(peer))
-  if (isInFlight || !hasReplica(view, peer, key)) return null
-  return closest.includes(peer) ? 'current' : 'idle'
-}
+const replicaOf = (peer: PeerId, view: View) => replicaAt(view, view.story, view.position, peer)
 
 function noteOf(peer: PeerId, view: View): string {
   const { holders, closest } = view.story

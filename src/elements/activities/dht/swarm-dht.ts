@@ -6,7 +6,9 @@ import { dhtActivity } from '../../../services/activities/dht/definition.ts'
 import type { DhtModel } from '../../../services/activities/dht/dht-model.ts'
 import { type DhtOperation, replicaCount } from '../../../services/activities/dht/report.ts'
 import type { DhtSession } from '../../../services/activities/dht/session.ts'
+import { describeDht } from '../../../services/activities/dht/text.ts'
 import { DhtTour } from '../../../services/activities/dht/tour.ts'
+import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { TourOptions } from '../../../services/activities/tour.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { ActivityElement, type View } from '../frame/activity-element.ts'
@@ -45,6 +47,10 @@ export class SwarmDht extends ActivityElement<DhtTour> {
 
   protected renderOverview(view: View<DhtTour>, size: Size): Content {
     return renderDhtOverview(view, size)
+  }
+
+  protected override describe(view: View<DhtTour>): readonly TextSection[] {
+    return describeDht(view)
   }
 
   protected renderCard(model: DhtModel, { scene, picture, tour: { operationCount } }: View<DhtTour>): Card {

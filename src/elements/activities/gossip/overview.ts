@@ -7,7 +7,7 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { fitText } from '../../../services/activities/fit-text.ts'
-import type { GossipPicture } from '../../../services/activities/gossip/picture.ts'
+import { type GossipPicture, knows } from '../../../services/activities/gossip/picture.ts'
 import type { GossipReport } from '../../../services/activities/gossip/report.ts'
 import type { Arrival } from '../../../services/activities/gossip/spread.ts'
 import { namedPeersMax, type PeerDirectory, type Scene } from '../../../services/activities/scene.ts'
@@ -38,11 +38,6 @@ export function renderGossipOverview(
   const isNamed = scene.peers.members.length <= namedPeersMax
   const body = svg`${isNamed ? renderRing(picture, area) : renderHops(picture, area)}${renderLegend(picture, size, isNamed)}`
   return renderDrawing(size, scene.t('How the rumor spread'), body)
-}
-
-function knows({ standings }: Picture, id: PeerId): boolean {
-  const type = standings.get(id)?.type
-  return type !== undefined && type !== 'waiting' && type !== 'silent'
 }
 
 /** Peers that the first wave missed come last, so a repair moves nobody. */

@@ -5,7 +5,9 @@ import { live } from 'lit/directives/live.js'
 import { gossipActivity } from '../../../services/activities/gossip/definition.ts'
 import type { GossipModel } from '../../../services/activities/gossip/gossip-model.ts'
 import type { GossipSession } from '../../../services/activities/gossip/session.ts'
+import { describeGossip } from '../../../services/activities/gossip/text.ts'
 import { GossipTour } from '../../../services/activities/gossip/tour.ts'
+import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { TourOptions } from '../../../services/activities/tour.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { ActivityElement, type View } from '../frame/activity-element.ts'
@@ -41,6 +43,10 @@ export class SwarmGossip extends ActivityElement<GossipTour> {
 
   protected renderOverview(view: View<GossipTour>, size: Size): TemplateResult {
     return renderGossipOverview(view, size)
+  }
+
+  protected override describe(view: View<GossipTour>): readonly TextSection[] {
+    return describeGossip(view)
   }
 
   protected renderCard(model: GossipModel, { scene }: View<GossipTour>): Card {

@@ -149,6 +149,7 @@ export class DhtModel implements ActivityModel<DhtReport> {
     const trace: Trace = { key, calls: new Map(), foundAtHop: null }
     this.#trace = trace
     this.#onChange()
+    const { contacts } = this.report
     const startMs = performance.now()
     const outcome = await run(key).then(
       value => ({ value, hasFailed: false }),
@@ -162,7 +163,9 @@ export class DhtModel implements ActivityModel<DhtReport> {
     const source = hops === null ? null : { peer, hops }
     const endedAtMs = Math.max(Date.now(), (this.report.operation?.endedAtMs ?? 0) + 1)
     const placement = this.#placementOf(key, calls)
-    this.#updateReport({ operation: { type, key, ...outcome, source, ...placement, endedAtMs, tookMs, calls } })
+    this.#updateReport({
+      operation: { type, key, ...outcome, contacts, source, ...placement, endedAtMs, tookMs, calls },
+    })
   }
 
   #placementOf(key: string, calls: readonly DhtCall[]): Pick<DhtOperation, 'closest' | 'missing'> {

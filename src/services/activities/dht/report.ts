@@ -14,6 +14,9 @@ export const replicaCount = dhtWidgetOptions.bucketSize
 
 const key = textOf(keyBytesMax)
 
+/** A routing table has at most one contact for each bit of an ID. */
+const contacts = list(peer, idBits + 1)
+
 const call = record({
   type: enumOf('FIND_VALUE', 'STORE'),
   to: peer,
@@ -33,6 +36,8 @@ const operation = record({
   /** The value that was stored or found. */
   value: nullable(textOf(valueBytesMax)),
   hasFailed: bool,
+  /** The caller's routing table when the operation began. */
+  contacts,
   /** Where a get found its value. That is the caller itself after zero hops. */
   source: nullable(record({ peer, hops: uint })),
   /** The reachable members that were closest to the key, which may include the caller. */
@@ -47,8 +52,7 @@ const operation = record({
 export type DhtOperation = Infer<typeof operation>
 
 export const dhtReport = record({
-  /** The routing table, which has at most one contact for each bit of an ID. */
-  contacts: list(peer, idBits + 1),
+  contacts,
   /** The newest keys that the peer stores, and the peer that sent each of them. */
   replicas: list(record({ key, from: peer }), listedReplicasMax),
   operation: nullable(operation),

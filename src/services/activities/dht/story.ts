@@ -45,7 +45,7 @@ export interface Story {
   readonly ids: ShortIds
 }
 
-export const hasReplica = ({ reports }: Scene<DhtReport>, peer: PeerId, key: string): boolean =>
+const hasReplica = ({ reports }: Scene<DhtReport>, peer: PeerId, key: string): boolean =>
   reports.get(peer)?.replicas.some(replica => replica.key === key) ?? false
 
 export const onlinePeersOf = ({ peers }: Scene<DhtReport>): PeerId[] =>
@@ -73,6 +73,20 @@ export function storyOf(scene: Scene<DhtReport>, subject: Focus | string): Story
   const named = members.length > namedPeersMax ? cast : [...new Set([...members, ...cast])]
   const isNews = focus !== null && isWitnessed(scene, focus)
   return { key, focus, isNews, closest, holders, missed, change, steps, named, ids: new ShortIds(named) }
+}
+
+/** A replica appears once the replay has delivered it. It is idle while its peer is away or no longer among the closest. */
+export function replicaAt(
+  scene: Scene<DhtReport>,
+  { key, steps, closest, focus, change }: Story,
+  position: number,
+  peer: PeerId,
+): 'current' | 'idle' | null {
+  const pending = steps.slice(position)
+  const isPutPending = change === null && focus?.operation.type === 'put' && pending.length > 0
+  const isInFlight = isPutPending || pending.some(({ type, to }) => type === 'copy' && to.includes(peer))
+  if (isInFlight || !hasReplica(scene, peer, key)) return null
+  return closest.includes(peer) ? 'current' : 'idle'
 }
 
 function changeSince(

@@ -52,6 +52,11 @@ export function pictureAt(
   }
 }
 
+export function knows({ standings }: GossipPicture, id: PeerId): boolean {
+  const type = standings.get(id)?.type
+  return type !== undefined && type !== 'waiting' && type !== 'silent'
+}
+
 export const peersThatAre = ({ standings }: GossipPicture, type: Standing['type']): PeerId[] =>
   [...standings].filter(([, standing]) => standing.type === type).map(([id]) => id)
 

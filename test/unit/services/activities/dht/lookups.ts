@@ -16,6 +16,7 @@ export function lookupAmong(count: number, swarm = 0) {
     key: 'exam',
     value: 'Friday',
     hasFailed: false,
+    contacts: [third],
     source: { peer: first, hops: 2 },
     closest,
     missing: [],
@@ -28,7 +29,7 @@ export function lookupAmong(count: number, swarm = 0) {
     ],
   }
   const reportOf = (id: PeerId): DhtReport => ({
-    contacts: [],
+    contacts: id === third ? [...closest, caller] : [third],
     replicas: closest.includes(id) ? [{ key: 'exam', from: caller }] : [],
     operation: id === caller ? operation : null,
   })

@@ -4,26 +4,11 @@ import { expect, it } from 'vitest'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { captionOf } from '../../../../../src/services/activities/gossip/captions.ts'
 import { pictureAt } from '../../../../../src/services/activities/gossip/picture.ts'
-import type { GossipCopy, GossipReport } from '../../../../../src/services/activities/gossip/report.ts'
+import type { GossipReport } from '../../../../../src/services/activities/gossip/report.ts'
 import { traceSpread } from '../../../../../src/services/activities/gossip/spread.ts'
 import type { Scene } from '../../../../../src/services/activities/scene.ts'
-import { sceneAmong, sceneOf } from '../scenes.ts'
-
-const copy = (from: string | null, atMs: number, via: GossipCopy['via'] = 'push'): GossipCopy => ({
-  from: from === null ? null : peerId(from),
-  via,
-  atMs,
-})
-
-const reportOf = (copies: GossipCopy[]): GossipReport => ({
-  newest: copies.length === 0 ? null : { id: 'id', text: 'Hi', copies },
-  mesh: null,
-})
-
-const sceneWith = (copiesByPeer: Record<string, GossipCopy[]>, offline = '') =>
-  sceneOf(new Map(Object.entries(copiesByPeer).map(([peer, copies]) => [peerId(peer), reportOf(copies)])), id => ({
-    isOnline: id !== offline,
-  }))
+import { sceneAmong } from '../scenes.ts'
+import { copy, sceneWith } from './copies.ts'
 
 /** Every moment of the replay. The last one follows its end. */
 function replayOf(scene: Scene<GossipReport>) {
