@@ -1,5 +1,5 @@
-// The colors that stand for people and peers. A name or initials always accompany the color. Contrast is checked in
-// test/unit/elements/shared/person-colors.test.ts.
+// The colors that stand for people and peers. A name or initials always accompany the color. Contrast and distances are
+// checked in test/unit/elements/shared/person-colors.test.ts.
 
 import { type CSSResult, css, unsafeCSS } from 'lit'
 
@@ -10,15 +10,16 @@ interface PersonColor {
   readonly dark: string
 }
 
+/** Red, orange and green are left out, because they mean failure and success. */
 export const personColors: readonly PersonColor[] = [
-  { light: '#005a8f', dark: '#7cc4f2' },
-  { light: '#a84600', dark: '#ffab70' },
-  { light: '#00704a', dark: '#6fd9b0' },
-  { light: '#9c3674', dark: '#f2a3cf' },
-  { light: '#5b3fa8', dark: '#c3b1ff' },
-  { light: '#a12626', dark: '#ff9c9c' },
-  { light: '#0b6a75', dark: '#7fdce6' },
-  { light: '#675700', dark: '#d9c65a' },
+  { light: '#1a66d2', dark: '#62a8ff' },
+  { light: '#886f00', dark: '#f0d43c' },
+  { light: '#b82a9c', dark: '#ff8ae0' },
+  { light: '#007a99', dark: '#4fdcf7' },
+  { light: '#7a3fd6', dark: '#a884ff' },
+  { light: '#524410', dark: '#b5a565' },
+  { light: '#1c2f80', dark: '#c9d6ff' },
+  { light: '#661a66', dark: '#cf62cf' },
 ]
 
 export const initialsColor: PersonColor = { light: '#ffffff', dark: '#0b1a26' }
