@@ -4,6 +4,7 @@ import { loadElement } from '../../src/elements/element-loaders.ts'
 import { splitFragment } from '../../src/network/room/link.ts'
 import { applyPageLanguage, loadPageTranslator } from '../shared/page-language.ts'
 import { upgradePageUrl } from '../shared/page-url.ts'
+import { leadFromHome } from './lead-tabs.ts'
 import { showWidgetTabs } from './widget-tabs.ts'
 
 // The rooms page used to be here, so old invitations that name a room belong to it.
@@ -25,7 +26,7 @@ revealLinkedLab()
 addEventListener('hashchange', revealLinkedLab)
 
 // The widget shows why a swarm could not start, so the error only needs to be logged here.
-showWidgetTabs(await loadPageTranslator()).catch(console.error)
+showWidgetTabs(await loadPageTranslator(), leadFromHome()).catch(console.error)
 
 /** A sliver at the bottom of the first screen does not count. */
 function whenVisible(element: Element, load: () => Promise<void>): void {
@@ -41,5 +42,7 @@ function whenVisible(element: Element, load: () => Promise<void>): void {
 /** The lab follows a share link or an invitation to its live run, but only once it has loaded. */
 function revealLinkedLab(): void {
   const { fields } = splitFragment(location.href)
-  if (fields.has('swarm-lab') || fields.has('lab')) document.querySelector('swarm-lab')!.scrollIntoView()
+  if (!fields.has('swarm-lab') && !fields.has('lab')) return
+  document.querySelector('swarm-lab')!.scrollIntoView()
+  loadElement('swarm-lab').catch(reportError) // Nothing comes into view in a background tab.
 }

@@ -30,7 +30,13 @@ const titles: Readonly<Record<string, ReturnType<typeof msg>>> = {
 
 const kinds = Object.keys(titles)
 
-export async function showWidgetTabs(t: Translator): Promise<void> {
+export interface WidgetListener {
+  /** The user has chosen another widget in this tab. */
+  chosen(): void
+  shown(kind: string): void
+}
+
+export async function showWidgetTabs(t: Translator, listener: WidgetListener): Promise<void> {
   const container = document.getElementById('swarm')!
   const started = new Set<string>()
   let selected = kinds[0]!
@@ -39,7 +45,8 @@ export async function showWidgetTabs(t: Translator): Promise<void> {
   let title = ''
 
   const select = (kind: string) => {
-    // "Open another tab" and invitations show the same widget.
+    if (kind !== selected) listener.chosen()
+    // New tabs and invitations show the same widget.
     const url = withLinkFields(new URL(`#${kind}`, location.href), splitFragment(location.href).fields)
     history.replaceState(history.state, '', url)
     followHash()
@@ -48,6 +55,7 @@ export async function showWidgetTabs(t: Translator): Promise<void> {
     const { route } = splitFragment(location.href)
     if (kinds.includes(route)) selected = route
     start(selected)
+    listener.shown(selected)
     renderSwitch()
     for (const panel of container.querySelectorAll<HTMLElement>('[role="tabpanel"]'))
       panel.hidden = panel.id !== `panel-${selected}`

@@ -1,12 +1,20 @@
 // Script of the lab page: one lab, configured by the URL: `lab.html?protocol=raft&scenario=split-vote&seed=7`.
 
 import '../../src/elements/autoloader.ts'
+import { startFollowing, watchLiveRun } from '../shared/following-notice.ts'
 import { applyPageLanguage } from '../shared/page-language.ts'
 import { runAttributes, setLabFromUrl } from './lab-url-parameters.ts'
 
 applyPageLanguage()
 const lab = document.querySelector<HTMLElement>('swarm-lab')!
 setLabFromUrl(lab)
+
+// Tabs that follow this one join its live run. They stay where they are while it simulates.
+const following = startFollowing(() => (lab.hasAttribute('run-on') ? null : () => lab.setAttribute('run-on', 'tabs')))
+watchLiveRun(lab, link => {
+  if (link === null) following.stop()
+  following.lead(link)
+})
 
 // The link to the classes starts one with the run that the lab shows.
 const classLink = document.querySelector<HTMLAnchorElement>('.site [data-page="classroom"]')!

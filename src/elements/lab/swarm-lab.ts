@@ -181,6 +181,8 @@ export class SwarmLab extends LitElement {
   #isAwaitingLiveRun = false
   /** Only a live run that the reader has asked for may scroll the page. */
   #revealsLiveRun = false
+  /** The page's link names this lab's live run, which it joins even in a background tab. */
+  #isLinkedToLiveRun = false
   #unsubscribe: () => void = () => {}
   #connection = new AbortController()
 
@@ -229,7 +231,8 @@ export class SwarmLab extends LitElement {
     }
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
     // A slide has to be ready when the presenter gets to it, and when the deck is printed.
-    if (!this.#visibility.isVisible && !this.slide && this.getAttribute('loading') !== 'eager') return
+    const isEager = this.slide || this.#isLinkedToLiveRun || this.getAttribute('loading') === 'eager'
+    if (!this.#visibility.isVisible && !isEager) return
     void loadElement('swarm-diagram') // in parallel with the lab
     const link = this.#takeLink()
     const attributesKey = this.#attributesKey
@@ -290,7 +293,8 @@ export class SwarmLab extends LitElement {
     const isLinked = fields.has('room') && fields.get('lab') === this.protocol
     if (!isLinked || !this.#hasSwitch || this.getAttribute('links') === 'off') return
     this.runOn = fields.get('meet') === 'tabs' ? 'tabs' : 'devices'
-    if (!this.slide) this.scrollIntoView({ block: 'nearest' }) // A lab loads only once it is in view.
+    this.#isLinkedToLiveRun = true
+    if (!this.slide) this.scrollIntoView({ block: 'nearest' })
   }
 
   #runOn(place: LivePlace | null): void {
@@ -368,7 +372,8 @@ export class SwarmLab extends LitElement {
     await Promise.all([loadElement('swarm-diagram'), this.updateComplete])
     const diagram = this.renderRoot.querySelector<SwarmDiagram>('swarm-diagram')
     await diagram?.updateComplete
-    await nextPaint()
+    // The panels join a live run, which cannot wait: a background tab never paints.
+    if (livePlaceOf(this.runOn) === null) await nextPaint()
     await Promise.all([this.#panels.load(), diagram?.loadLazyParts()])
     this.requestUpdate()
     if (!this.#revealsLiveRun || !this.session?.isLive) return

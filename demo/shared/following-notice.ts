@@ -1,0 +1,52 @@
+// Connects a page to the tabs that follow it, and says in the header whether this tab follows or leads.
+
+import { html, nothing, render } from 'lit'
+import { siteUrl } from '../../src/elements/shared/site-url.ts'
+import type { Translator } from '../../src/locales/translator.ts'
+import { Following } from './following.ts'
+import { loadPageTranslator } from './page-language.ts'
+
+/** Takes this tab and its followers into a live lab. */
+type EnterLab = () => void
+
+/** `wayIntoLab` returns null while the page has none to offer. It is asked again whenever the page calls `lead`. */
+export function startFollowing(wayIntoLab: () => EnterLab | null): Following {
+  const notice = Object.assign(document.createElement('div'), { className: 'following' })
+  document.querySelector('.site .search-button')?.before(notice)
+  const translator = loadPageTranslator()
+  const redraw = () => void translator.then(t => render(renderNotice(following, wayIntoLab(), t), notice))
+  const following = new Following(siteUrl('') ?? new URL('/', location.href), redraw)
+  return following
+}
+
+function renderNotice(following: Following, enterLab: EnterLab | null, t: Translator): unknown {
+  if (following.isFollowing) {
+    const stop = () => {
+      document.querySelector<HTMLElement>('.site .search-button')?.focus() // This button is about to disappear.
+      following.stop()
+    }
+    return html`<button type="button" class="follows" @click=${stop}
+      title=${t('This tab follows the one that opened it to other demos and into live labs.')}>
+      ${t('Following')}<span aria-hidden="true">✕</span><span class="unseen">${t('Stop')}</span></button>`
+  }
+  if (following.followerCount === 0 || enterLab === null) return nothing
+  return html`<button type="button" class="leads" @click=${enterLab}>${t('Run the lab on {count} tabs', { count: following.followerCount + 1 })}</button>`
+}
+
+/**
+ * Reports the link to the lab's live run, or null when the lab leaves it. A link is held back until the lab has joined, because a
+ * follower that arrived first would start the run with its own settings.
+ */
+export function watchLiveRun(lab: HTMLElement, listener: (link: string | null) => void): void {
+  let link: string | null = null
+  let hasJoined = false
+  lab.addEventListener('swarm-link', ({ detail }) => {
+    link = detail.link
+    if (link === null) hasJoined = false
+    if (link === null || hasJoined) listener(link)
+  })
+  lab.addEventListener('swarm-live', () => {
+    hasJoined = true
+    listener(link)
+  })
+}

@@ -1,0 +1,45 @@
+// A visitor opens two tabs from the home page, and takes them to another demo, into a live lab and back.
+
+// @module-tag ci
+
+import { expect, type Page } from '@playwright/test'
+import { test } from './visitor.ts'
+
+const demoOn = (page: Page) => page.getByRole('tablist', { name: 'Live demos' }).getByRole('tab', { selected: true })
+
+test('tabs follow their opener into a live lab and back, until they are navigated', async ({ newTab, context }) => {
+  const first = await newTab()
+  const openTab = async () => {
+    await first.bringToFront()
+    const opening = context.waitForEvent('page')
+    await first
+      .getByRole('button', { name: /^Open a(nother)? tab$/ })
+      .first()
+      .click()
+    const tab = await opening
+    await expect(tab.getByRole('button', { name: 'Following' })).toBeVisible()
+    return tab
+  }
+  const second = await openTab()
+  const third = await openTab()
+
+  await first.bringToFront()
+  await first.getByRole('tab', { name: 'DHT lookup' }).click()
+  for (const tab of [second, third]) await expect(demoOn(tab)).toHaveText('DHT lookup')
+
+  await first.getByRole('button', { name: 'Run the lab on 3 tabs' }).click()
+  await expect(first.locator('swarm-live-cluster').getByText('3 participants')).toBeAttached({ timeout: 30_000 })
+  await expect(third).toHaveURL(/protocol=kademlia/)
+
+  await first.goBack()
+  for (const tab of [second, third]) await expect(demoOn(tab)).toHaveText('DHT lookup')
+  expect(await third.evaluate(() => history.length)).toBe(1)
+
+  await second.bringToFront()
+  await second.getByRole('tab', { name: 'Gossip' }).click()
+  await first.bringToFront()
+  await expect(first.getByRole('button', { name: 'Run the lab on 2 tabs' })).toBeVisible()
+  await first.getByRole('tab', { name: 'Byzantine vote' }).click()
+  await expect(demoOn(third)).toHaveText('Byzantine vote')
+  await expect(demoOn(second)).toHaveText('Gossip')
+})
