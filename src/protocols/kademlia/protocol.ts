@@ -93,6 +93,8 @@ export interface KademliaInternalOptions {
   readonly contactsPerBucket: number
   /** Limits periodic republishing, in characters of values. Handover is not limited. */
   readonly republishRate: { readonly perSecond: number; readonly burst: number } | null
+  /** The node saves its newest values, up to this many characters, before it confirms a STORE. With 0, it saves nothing. */
+  readonly savedCharactersMax: number
 }
 
 export const valuesMax = 1_000
@@ -126,18 +128,21 @@ export const kademlia = defineProtocol({
     knowsAllMembers: false,
     contactsPerBucket: bucketSize,
     republishRate: null,
+    savedCharactersMax: 0,
   }),
   callTimeoutMs: options => options.timeoutMs,
 
-  start(ctx: KademliaContext): KademliaNode {
+  start(ctx: KademliaContext, saved = { values: [] }): KademliaNode {
     const node = { ownId: idOf(ctx.self), buckets: new Map(), values: new Map(), lookups: new Map(), nextLookupId: 0 }
     ctx.setTimer({ type: 'refresh' }, ctx.random.between(1, ctx.options.refreshMs))
-    if (ctx.options.knowsAllMembers) {
-      fillRoutingTable(node, ctx)
-      return { ...node, handover: emptyHandover() }
+    if (ctx.options.knowsAllMembers) fillRoutingTable(node, ctx)
+    else findNeighbors(node, ctx)
+    const started = ctx.options.knowsAllMembers ? { ...node, handover: emptyHandover() } : node
+    for (const { key, version, expiresAtMs } of saved.values) {
+      const lifetimeMs = Math.min(expiresAtMs - ctx.nowMs, ctx.options.lifetimeMs)
+      if (lifetimeMs > 0) holdCopy(started, { key, version, lifetimeMs }, ctx.self, ctx)
     }
-    findNeighbors(node, ctx)
-    return node
+    return started
   },
 
   onPeers(node, _peers, ctx) {
@@ -380,6 +385,26 @@ function endPut(requestId: RequestId<'put'> | null, isStored: boolean, ctx: Kade
  * lifetime.
  */
 function keepCopy(node: KademliaNode, copy: PublishedCopy, from: PeerId, ctx: KademliaContext): boolean {
+  const before = node.values.get(copy.key)
+  const isHeld = holdCopy(node, copy, from, ctx)
+  if (ctx.options.savedCharactersMax > 0 && node.values.get(copy.key) !== before) saveValues(node, ctx)
+  return isHeld
+}
+
+/** The values that have longest to live get the space. They are saved last, so that a restart keeps their order. */
+function saveValues(node: KademliaNode, ctx: KademliaContext): void {
+  const values = []
+  let charactersLeft = ctx.options.savedCharactersMax
+  for (const [key, held] of [...node.values].sort(([, left], [, right]) => right.expiresAtMs - left.expiresAtMs)) {
+    if (key.length + held.value.length > charactersLeft) continue
+    charactersLeft -= key.length + held.value.length
+    values.unshift({ key, version: versionOf(held), expiresAtMs: Math.floor(held.expiresAtMs) })
+  }
+  ctx.save({ values })
+}
+
+/** Like `keepCopy`, but only in memory. */
+function holdCopy(node: KademliaNode, copy: PublishedCopy, from: PeerId, ctx: KademliaContext): boolean {
   const { key, version, lifetimeMs } = copy
   const held = node.values.get(key)
   if (!signatures(ctx).isGenuine(key, version) || (held === undefined && node.values.size >= valuesMax)) return false

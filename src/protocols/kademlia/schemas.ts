@@ -5,6 +5,7 @@ import {
   bytesOf,
   empty,
   type Infer,
+  int,
   intBetween,
   list,
   nullable,
@@ -68,8 +69,9 @@ export const schema = {
     /** A contact has become stale. */
     lostContact: { peer },
   },
-  /** Nothing is saved. A restarted node rejoins and receives its values through republishing. */
-  durable: empty,
+  /** Only with `savedCharactersMax`. Otherwise a restarted node rejoins and receives its values through republishing. */
+  durable: record({ values: list(record({ key, version: signedVersion, expiresAtMs: int })) }),
+  earlierDurables: [() => ({ values: [] })],
 } as const satisfies ProtocolSchema
 
 export type Kademlia = typeof schema

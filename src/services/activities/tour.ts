@@ -20,6 +20,9 @@ export interface Experiment {
   readonly run?: ((signal: AbortSignal) => unknown) | undefined
 }
 
+/** A peer that an experiment acts on. It may run on another page. */
+export type Subject = Pick<HostedPeer, 'id' | 'name'>
+
 export type TourOptions<Session extends AnySession> = SessionOptions<Session['definition']>
 
 /** An experiment can get stuck if a peer that it waits for leaves. The tour then offers whatever fits the new state. */
@@ -173,20 +176,46 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return this.session.t
   }
 
-  protected get offlinePeers(): HostedPeer[] {
-    return this.swarm.peers.filter(({ isOnline }) => !isOnline)
+  /** The offline peers that this page runs, or may reconnect. */
+  protected get offlinePeers(): Subject[] {
+    const { peers, faults } = this.swarm
+    const elsewhere = this.#othersInReach.filter(({ id }) => faults.active.isOffline(id))
+    return [...peers.filter(({ isOnline }) => !isOnline), ...elsewhere]
+  }
+
+  /** The online peers that an experiment may take offline: this page's stand-ins, and then the peers in the browser's other tabs. */
+  protected get subjects(): Subject[] {
+    const standIns = this.swarm.peers.filter(({ isVisitor }) => !isVisitor)
+    const tabs = this.#othersInReach.filter(({ place }) => place === 'tab')
+    return [...standIns, ...tabs].filter(({ isOnline }) => isOnline)
+  }
+
+  /** Whether this page runs one peer, and others take part elsewhere. Experiments should then involve those, not add stand-ins. */
+  protected get isOneOfSeveral(): boolean {
+    return this.swarm.peers.length === 1 && this.directory(this.t).members.length > 1
+  }
+
+  /** The participants on other pages that this page may inject faults into. */
+  get #othersInReach(): SwarmMember[] {
+    const { view, peers, faults } = this.swarm
+    return view.members.filter(
+      ({ id, widgets }) =>
+        widgets.includes(this.session.definition.kind) &&
+        !peers.some(peer => peer.id === id) &&
+        faults.mayInject({ type: 'cut', from: id, to: null }),
+    )
   }
 
   /** The experiment that takes a peer offline, or reconnects it. */
-  protected presenceExperiment(peer: Pick<HostedPeer, 'id' | 'name'>, isOnline: boolean): Experiment {
+  protected presenceExperiment(peer: Subject, isOnline: boolean): Experiment {
     const { t } = this
     const { name } = peer
     const run = () => this.swarm.setOnline(peer, isOnline)
     return { label: isOnline ? t('Reconnect {name}', { name }) : t('Take {name} offline', { name }), run }
   }
 
-  /** The experiment that reconnects these peers of the page. */
-  protected reconnectExperiment(offline: readonly HostedPeer[]): Required<Experiment> {
+  /** The experiment that reconnects these peers. */
+  protected reconnectExperiment(offline: readonly Subject[]): Required<Experiment> {
     const { swarm, session } = this
     const [first] = offline
     return {

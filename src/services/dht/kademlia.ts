@@ -16,7 +16,7 @@ import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocols/shared/distributed-hash-tables/versioned-values.ts'
 import { dhtOptions, type dhtWidgetOptions } from '../node/protocol-options.ts'
-import { type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
+import { type NodeStorage, type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
 import { canReach, type NodeMembership, reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import type { DhtChannel } from './distributed-hash-table.ts'
 
@@ -32,6 +32,7 @@ type TableOptions = typeof dhtOptions | typeof dhtWidgetOptions
 
 export interface RoomKademliaOptions {
   readonly options?: TableOptions
+  readonly storage?: NodeStorage<Kademlia>
   /** Called after each step of the node, for views that trace its lookups. */
   readonly onStep?: (step: StepTraceEvent<Kademlia>, node: KademliaNode) => void
 }
@@ -43,7 +44,7 @@ export class RoomKademlia {
   readonly #node: RunningNode<Kademlia, KademliaNode>
   readonly #openPuts = new Set<OpenPut>()
 
-  constructor(room: NodeMembership, channel: DhtChannel, { options = dhtOptions, onStep }: RoomKademliaOptions = {}) {
+  constructor(room: NodeMembership, channel: DhtChannel, { options = dhtOptions, ...rest }: RoomKademliaOptions = {}) {
     this.#room = room
     this.#channel = channel
     this.#options = options
@@ -51,7 +52,7 @@ export class RoomKademlia {
       protocol: kademlia(options),
       members: reachableMembers(room),
       send: (to, message) => this.#send(to, message),
-      ...(onStep && { onStep }),
+      ...rest,
     })
     room.onLeave(() => this.#node.close())
   }

@@ -87,6 +87,8 @@ export const dhtWidgetOptions = {
   contactsPerBucket: 1,
   parallelism: 1,
   republishMs: 30_000,
+  /** Enough for about 150 of the longest values that a card can store. */
+  savedCharactersMax: 64_000,
 } as const satisfies OptionsOf<typeof kademlia>
 
 /** The service adds the ballot box, the voter's key and the committee. */

@@ -32,7 +32,7 @@ export const reachableMembers = (room: Membership): NodeMembers => ({
   roundTripMs: () => slowestRoundTripMs(room),
 })
 
-interface NodeStorage<V extends ProtocolSchema> {
+export interface NodeStorage<V extends ProtocolSchema> {
   /** What the node saved before this page loaded, if anything. */
   readonly durable: Durable<V> | undefined
   /** The node sends and answers nothing until this resolves. Return null if there is nothing to wait for. */

@@ -9,6 +9,10 @@ import type { ChainModel, ChainOptions } from './chain-model.ts'
 
 /** Of two competing chains, one is discarded. So only the first visitor's peer starts one, unless that takes too long. */
 const startTimeoutMs = 5000
+/** Tabs that follow this one open the activity a moment later. They take turns, and the first chain waits for all of them. */
+const followMs = 1500
+const turnMs = 750
+const turnsMax = 4
 
 export abstract class ChainSession<
   Definition extends ActivityDefinition,
@@ -38,13 +42,15 @@ export abstract class ChainSession<
   }
 
   /** Decides how long the peer looks for a chain, and whom a new genesis block waits for. */
-  protected async chainOptionsFor(options: ModelOptions, { isVisitor }: HostedPeer): Promise<ChainOptions> {
+  protected async chainOptionsFor(options: ModelOptions, { isVisitor, number }: HostedPeer): Promise<ChainOptions> {
     if (isVisitor) await this.#waitForLocalPeers(options)
     const members = () => this.host.directory(this.t)?.members ?? []
     const isOpenElsewhere = members().some(({ place, isOnline }) => isOnline && (place === 'tab' || place === 'device'))
+    const isOnlyPage = [...options.room.peers.keys()].every(id => this.host.peers.some(peer => peer.id === id))
+    const waitMs = (isOpenElsewhere ? startTimeoutMs : followMs) + turnMs * Math.min(number, turnsMax)
     return {
       ...options,
-      discoveryMs: isVisitor ? (isOpenElsewhere ? startTimeoutMs : 500) : 3 * startTimeoutMs,
+      discoveryMs: isVisitor ? (isOnlyPage && !isOpenElsewhere ? 500 : waitMs) : 3 * startTimeoutMs,
       isExpected: peer => members().some(({ id, isOnline }) => id === peer && isOnline),
     }
   }

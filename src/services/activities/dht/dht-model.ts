@@ -2,19 +2,22 @@
 
 import { utf8Encode } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
+import type { Durable } from '../../../engine/core/protocol.ts'
 import { bytesOf, record } from '../../../engine/core/schema.ts'
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import type { StepTraceEvent } from '../../../engine/trace/event.ts'
 import { fromBase64Url } from '../../../network/base/encoding/base64url.ts'
 import { truncateText } from '../../../network/messaging/messages.ts'
 import type { KademliaNode } from '../../../protocols/kademlia/protocol.ts'
-import type { Kademlia } from '../../../protocols/kademlia/schemas.ts'
+import { type Kademlia, schema } from '../../../protocols/kademlia/schemas.ts'
+import { SavedFormat } from '../../../storage/format.ts'
 import { dhtMessageBytesMax } from '../../dht/distributed-hash-table.ts'
 import { RoomKademlia } from '../../dht/kademlia.ts'
 import { dhtWidgetOptions } from '../../node/protocol-options.ts'
 import { reachablePeers, watchReachability } from '../../reachability.ts'
 import { RoomGroup } from '../../room-group.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
+import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
 import {
   byDistance,
   callsMax,
@@ -30,6 +33,9 @@ import {
 
 /** How many members that have gone away a peer remembers. */
 const absentMax = 64
+
+/** @public */
+export const replicasFormat = new SavedFormat('list of DHT values', 1, schema.durable)
 
 interface DhtBucket {
   /** How many leading bits its IDs share with this peer's. */
@@ -66,7 +72,11 @@ export class DhtModel implements ActivityModel<DhtReport> {
   /** The latest value that this peer has stored, and the other peers that confirmed it. */
   #published: { readonly key: string; readonly value: string; holders: readonly PeerId[] } | null = null
 
-  constructor({ room, includesEveryone, signal, onChange }: ModelOptions) {
+  static async open(options: ModelOptions): Promise<DhtModel> {
+    return new DhtModel(options, await openModelDisk(options, replicasFormat))
+  }
+
+  constructor({ room, includesEveryone, signal, onChange }: ModelOptions, disk: ModelDisk<Durable<Kademlia>> = noDisk) {
     this.self = room.self
     this.#onChange = onChange
     this.#isInClass = includesEveryone ?? false
@@ -74,6 +84,7 @@ export class DhtModel implements ActivityModel<DhtReport> {
     const channel = this.#group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
     this.#table = new RoomKademlia(this.#group, channel, {
       options: dhtWidgetOptions,
+      storage: { durable: disk.saved, save: durable => disk.save(() => durable) },
       onStep: (step, node) => this.#observe(step, node),
     })
     channel.onMessage((from, bytes) => this.#table.receive(from, bytes))

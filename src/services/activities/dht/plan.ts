@@ -68,6 +68,7 @@ export function chooseKey(tables: Tables): { readonly key: string; readonly isId
     unused.find(key => isClosestHere(key) && takesTwoHops(key, visitor)) ??
     unused.find(key => isClosestHere(key) && takesTwoHops(key)) ??
     unused.find(key => holdersOf(key).some(peer => local.includes(peer)) && takesTwoHops(key))
-  const key = ideal ?? unused.find(key => takesTwoHops(key)) ?? unused[0] ?? candidateKeys[0]!
+  const takesAHop = (key: string) => local.some(peer => expectedHops(tables, peer, key) > 0)
+  const key = ideal ?? unused.find(key => takesTwoHops(key)) ?? unused.find(takesAHop) ?? unused[0] ?? candidateKeys[0]!
   return { key, isIdeal: ideal !== undefined }
 }

@@ -25,6 +25,8 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
   /** The operations that have ended since the previous snapshot. */
   #latestOperations: readonly Focus[] = []
   #focus: Focus | null = null
+  /** An operation is not replayed again when a change is undone, as it is when a holder has only moved to another tab. */
+  #interrupted: Focus | null = null
 
   /** Each node here must also know exactly which of the others it can reach. */
   override get isReady(): boolean {
@@ -47,13 +49,15 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
   protected async openModel(options: ModelOptions): Promise<DhtModel> {
     const { DhtModel } = await import('./dht-model.ts')
     options.signal.throwIfAborted()
-    return new DhtModel(options)
+    return await DhtModel.open(options)
   }
 
   protected advance(scene: Scene<DhtReport>): Story {
     this.#latestOperations = this.#newOperations(scene)
     const story = storyOf(scene, this.chooseSubject(this.#latestOperations, scene))
-    const { key, focus, steps, isNews } = story
+    const { key, focus, steps, change } = story
+    if (change !== null) this.#interrupted = focus
+    const isNews = story.isNews && focus !== this.#interrupted
     const hasReplica = ({ replicas }: DhtReport) => replicas.some(replica => replica.key === key)
     const isPast = ({ type, to }: Step) =>
       type === 'copy' ? !to.some(peer => hasWitnessed(scene, peer, hasReplica)) : !isNews

@@ -45,7 +45,7 @@ export interface Story {
   readonly ids: ShortIds
 }
 
-const hasReplica = ({ reports }: Scene<DhtReport>, peer: PeerId, key: string): boolean =>
+export const hasReplica = ({ reports }: Scene<DhtReport>, peer: PeerId, key: string): boolean =>
   reports.get(peer)?.replicas.some(replica => replica.key === key) ?? false
 
 export const onlinePeersOf = ({ peers }: Scene<DhtReport>): PeerId[] =>

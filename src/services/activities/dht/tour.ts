@@ -2,13 +2,14 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { PageSwarm } from '../../page/swarm.ts'
-import type { HostedPeer } from '../host.ts'
+import { fitText } from '../fit-text.ts'
 import type { SnapshotOf } from '../session.ts'
-import { type Experiment, Tour, type TourOptions } from '../tour.ts'
+import { type Experiment, type Subject, Tour, type TourOptions } from '../tour.ts'
 import type { DhtModel } from './dht-model.ts'
 import { chooseKey, chooseReader, peersForTwoHops, type Tables } from './plan.ts'
 import { replicaCount } from './report.ts'
 import { DhtSession } from './session.ts'
+import { hasReplica, onlinePeersOf } from './story.ts'
 
 export class DhtTour extends Tour<DhtSession> {
   /** How many puts and gets the tour has made. Each one replaces what the visitor had typed into the card. */
@@ -27,6 +28,21 @@ export class DhtTour extends Tour<DhtSession> {
     const { label, run } = this.#chooseExperiment(snapshot)
     const isBusy = snapshot.replay.isPlaying || [...this.session.models.values()].some(({ isBusy }) => isBusy)
     return { label, run: isBusy ? undefined : run }
+  }
+
+  protected override explainLoss(peer: PeerId, { picture, scene }: SnapshotOf<DhtSession>): string {
+    const { t, peers, reports } = scene
+    const replicas = reports.get(peer)?.replicas
+    const lost = replicas?.find(({ key }) => key === picture.key) ?? replicas?.at(-1)
+    if (lost === undefined) return t('The other peers drop it from their k-buckets, so lookups take other routes.')
+    const holders = onlinePeersOf(scene).filter(id => id !== peer && hasReplica(scene, id, lost.key))
+    const key = fitText(lost.key, 100)
+    if (holders.length === 0)
+      return t('No online peer has another copy of “{key}”, so a lookup cannot find it.', { key })
+    return t(
+      '{count, plural, one {Its copy of “{key}” is gone, but {names} still holds one.} other {Its copy of “{key}” is gone, but {names} still hold one.}}',
+      { key, names: peers.listOf(holders), count: holders.length },
+    )
   }
 
   #chooseExperiment({ picture, scene: { peers } }: SnapshotOf<DhtSession>): Experiment {
@@ -48,19 +64,22 @@ export class DhtTour extends Tour<DhtSession> {
     if (offline !== undefined) return this.#setOnline(offline, true)
     if (!isStored || reader === undefined) return this.#store(t('Store a value'))
     if (focus.operation.type === 'put') return lookUp(reader)
-    const candidates = holders
-      .slice(0, replicaCount)
-      .flatMap(holder => swarm.peers.find(({ id }) => id === holder) ?? [])
+    const holderAmong = (candidates: readonly Subject[]) =>
+      holders.slice(0, replicaCount).flatMap(holder => candidates.find(({ id }) => id === holder) ?? [])[0]
     // The visitor stays online if another holder will do, and the page keeps a peer that can repeat the lookup.
-    const holder = candidates.find(({ isVisitor }) => !isVisitor) ?? candidates[0]
-    if (missed.length > 0 || holder === undefined || local.length < 2) return this.#store(t('Store another value'))
+    const holder = holderAmong(this.subjects) ?? (local.length > 1 ? holderAmong(swarm.peers) : undefined)
+    if (missed.length > 0 || holder === undefined) return this.#store(t('Store another value'))
     return this.#setOnline(holder, false)
   }
 
   /** Adds peers first, if no key would take two hops among the current ones. */
   #store(label: string): Experiment {
     const { t, swarm, session } = this
-    const needsPeer = () => swarm.canAddPeer && swarm.peers.length < peersForTwoHops && !chooseKey(this.#tables).isIdeal
+    const needsPeer = () =>
+      swarm.canAddPeer &&
+      !this.isOneOfSeveral &&
+      swarm.peers.length < peersForTwoHops &&
+      !chooseKey(this.#tables).isIdeal
     const run = async (signal: AbortSignal) => {
       await session.waitFor(() => session.isReady, signal)
       while (needsPeer()) {
@@ -72,7 +91,7 @@ export class DhtTour extends Tour<DhtSession> {
     return { label: session.isSettled && needsPeer() ? t('Add a peer and store a value') : label, run }
   }
 
-  #setOnline(peer: HostedPeer, isOnline: boolean): Experiment {
+  #setOnline(peer: Subject, isOnline: boolean): Experiment {
     const { session } = this
     const run = (signal: AbortSignal) => {
       this.swarm.setOnline(peer, isOnline)

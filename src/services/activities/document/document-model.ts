@@ -1,4 +1,4 @@
-// One peer's replica of the shared text. Replicas share nothing but their room, not even storage, so a peer that is offline
+// One peer's replica of the shared text. Replicas share nothing but their room, and each has its own disk, so a peer that is offline
 // really is cut off.
 
 import {
@@ -13,14 +13,15 @@ import {
   type YTextEvent,
 } from 'yjs'
 import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
-import { fromHex, toHex, utf8Encode } from '../../../engine/core/bytes.ts'
+import { utf8Encode } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { peer } from '../../../engine/core/schema.ts'
+import { bytesOf, peer } from '../../../engine/core/schema.ts'
+import { SavedFormat } from '../../../storage/format.ts'
 import { openDocumentIn } from '../../documents/open-document.ts'
 import { deletePlainText, plainTextChangesOf, plainTextOf, yjsTextName } from '../../documents/plain-text.ts'
 import type { DocumentEvents, SharedDocument } from '../../documents/public-types.ts'
-import { loadText, saveText } from '../../page/web-storage.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
+import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
 import {
   findTie,
   placeOfMissingInsert,
@@ -35,6 +36,11 @@ import { type DocumentReport, documentReport } from './report.ts'
 /** Peers that use different languages must start from the same edit, so these words need no translation. */
 const defaultStarterText = 'pizza sushi'
 const transfersMax = 8
+/** Every edit saves the whole replica. Beyond this size, the disk keeps the last state that fit. */
+export const savedBytesMax = 2 ** 20
+
+/** @public */
+export const textFormat = new SavedFormat('shared text', 1, bytesOf(savedBytesMax))
 
 type Transfer = DocumentEvents['transfer']
 
@@ -80,7 +86,15 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
   #awaitsTransfer = false
   #report: DocumentReport | null = null
 
-  constructor(options: ModelOptions, { starterText = defaultStarterText }: DocumentSettings = {}) {
+  static async open(options: ModelOptions, settings: DocumentSettings = {}): Promise<DocumentModel> {
+    return new DocumentModel(options, settings, await openModelDisk(options, textFormat))
+  }
+
+  constructor(
+    options: ModelOptions,
+    { starterText = defaultStarterText }: DocumentSettings = {},
+    disk: ModelDisk<Uint8Array> = noDisk,
+  ) {
     const { room, signal } = options
     this.#options = options
     this.#starterText = starterText
@@ -91,10 +105,12 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
     this.#text = doc.getText(yjsTextName)
     this.#authors = doc.getMap('authors')
 
-    // Session storage survives a reload, and the browser discards it with the tab and its peers' identities.
-    const key = `tabswarm replica ${room.id} ${room.self}`
-    this.#restore(loadText('sessionStorage', key))
-    doc.on('update', () => saveText('sessionStorage', key, toHex(this.document.export())))
+    this.#restore(disk.saved)
+    // An edit need not wait for its save. The next start has another client ID, so it cannot contradict what was sent.
+    doc.on('update', () => {
+      const bytes = this.document.export()
+      if (bytes.length <= savedBytesMax) void disk.save(() => bytes)
+    })
     this.#authors.set(String(doc.clientID), room.self)
 
     this.#tie = findTie(this.#text, () => true)
@@ -180,9 +196,9 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
   }
 
   /** Every peer builds the identical starter edit, under the same client ID, so yjs applies it only once. */
-  #restore(saved: string): void {
+  #restore(saved: Uint8Array | undefined): void {
     try {
-      if (saved !== '') this.document.import(fromHex(saved))
+      if (saved !== undefined) this.document.import(saved)
     } catch {
       // The saved replica is damaged, so the text has to come from the other peers.
     }

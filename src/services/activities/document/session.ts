@@ -31,7 +31,7 @@ export class DocumentSession extends ActivitySession<Definition, DocumentModel, 
     const { DocumentModel } = await import('./document-model.ts')
     options.signal.throwIfAborted()
     const { text } = this.settings
-    return new DocumentModel(options, text === '' ? {} : { starterText: text })
+    return await DocumentModel.open(options, text === '' ? {} : { starterText: text })
   }
 
   protected advance(scene: Scene<DocumentReport>): DocumentPicture {

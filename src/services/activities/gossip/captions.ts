@@ -12,7 +12,7 @@ export function captionOf(picture: GossipPicture, scene: Scene<GossipReport>, se
   const { spread, traveling } = picture
   if (spread === null) return introCaption(settings, scene)
   if (traveling !== null) return replayCaption(spread, traveling, scene)
-  const offline = peers.members.filter(({ id, isOnline }) => !isOnline && peers.isLocal(id))
+  const offline = peers.members.filter(({ isOnline }) => !isOnline)
   if (offline.length === 0 || offline.some(({ id }) => isOutOfStep(picture, id)))
     return resultCaption(spread, picture, scene, settings)
   return t('{names} {count, plural, one {is} other {are}} offline, and will not hear the next rumor.', {

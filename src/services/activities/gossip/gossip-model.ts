@@ -1,10 +1,10 @@
 // One peer's part in the gossip activity. It spreads rumors by rumor mongering or by gossipsub, and records every copy that
-// arrives.
+// arrives. The rumors and their copies are on its disk.
 
 import { encode, schemasOf } from '../../../engine/core/codec.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Durable, Message } from '../../../engine/core/protocol.ts'
-import { list, nullable, record, uint, uintMax } from '../../../engine/core/schema.ts'
+import { type Infer, list, nullable, peer, record, uint, uintMax } from '../../../engine/core/schema.ts'
 import { toError } from '../../../engine/core/to-error.ts'
 import { decodeOrNull } from '../../../network/base/encoding/schema-codec.ts'
 import { randomId } from '../../../network/base/identity/random-id.ts'
@@ -13,17 +13,20 @@ import type { RoomLike } from '../../../network/room/room-like.ts'
 import { viaOtherPeers } from '../../../network/transport/network-adapter.ts'
 import { type GossipNode, gossip } from '../../../protocols/gossip/protocol.ts'
 import { type Gossip, keysMax, schema } from '../../../protocols/gossip/schemas.ts'
+import { SavedFormat } from '../../../storage/format.ts'
 import { gossipOptions, pacedGossipOptions } from '../../node/protocol-options.ts'
 import { type NodeMembers, type RunningNode, runNode } from '../../node/run-node.ts'
 import { reachablePeers } from '../../reachability.ts'
 import { RoomGroup } from '../../room-group.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
+import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
 import { openGossipsubTopic } from './gossipsub-topic.ts'
 import {
   copiesMax,
   type GossipCopy,
   type GossipReport,
   type GossipSettings,
+  gossipCopy,
   gossipReport,
   gossipSettings,
   meshPeersMax,
@@ -31,15 +34,21 @@ import {
   textBytesMax,
 } from './report.ts'
 
-export interface Rumor {
-  readonly id: string
-  readonly text: string
-  readonly copies: readonly GossipCopy[]
+const rumor = record({
+  ...rumorFields,
+  copies: list(gossipCopy, copiesMax),
   /** The peers that this one has pushed it to. Gossipsub does not say. */
-  readonly told: readonly PeerId[]
+  told: list(peer),
   /** The length of the first copy's path, if its sender has said. */
-  readonly hop: number | null
-}
+  hop: nullable(uint),
+})
+export type Rumor = Infer<typeof rumor>
+
+const savedGossip = record({ rumors: list(rumor, keysMax), node: schema.durable })
+type SavedGossip = Infer<typeof savedGossip>
+
+/** @public */
+export const gossipFormat = new SavedFormat('list of rumors', 1, savedGossip)
 
 /** `hops` gives the sender's hop for each update in the message. */
 const envelope = record({ message: schemasOf(schema).message, hops: list(nullable(uint), keysMax) })
@@ -54,16 +63,24 @@ export class GossipModel implements ActivityModel<GossipReport> {
   readonly #group: RoomGroup<GossipSettings>
   readonly #onChange: () => void
   readonly #channel
+  readonly #disk: ModelDisk<SavedGossip>
   #node: RunningNode<Gossip, GossipNode>
   #paceMs = 0
-  #saved: Durable<Gossip> | undefined
-  #rumors: readonly Rumor[] = []
+  #durable: Durable<Gossip>
+  #rumors: readonly Rumor[]
   #mesh: readonly PeerId[] = []
   #topic: ReturnType<typeof openGossipsubTopic> | null = null
   #closeTopic = new AbortController()
 
-  constructor({ room, includesEveryone, signal, onChange }: ModelOptions) {
+  static async open(options: ModelOptions): Promise<GossipModel> {
+    return new GossipModel(options, await openModelDisk(options, gossipFormat))
+  }
+
+  constructor({ room, includesEveryone, signal, onChange }: ModelOptions, disk: ModelDisk<SavedGossip> = noDisk) {
     this.#room = room
+    this.#disk = disk
+    this.#rumors = disk.saved?.rumors ?? []
+    this.#durable = disk.saved?.node ?? { updates: [] }
     this.#onChange = onChange
     const settings = { version: 0, router: 'rumors', fanout: 2 } as const
     this.#group = new RoomGroup(room, 'gossip', gossipSettings, settings, includesEveryone)
@@ -125,11 +142,11 @@ export class GossipModel implements ActivityModel<GossipReport> {
     const id = `${String(timestamp).padStart(16, '0')} ${randomId()}`
     const topic = this.#topic
     this.#recordCopy({ id, text }, null, topic === null ? 'push' : 'gossipsub', 0)
-    if (topic === null) await this.#node.request({ type: 'write', key: id, value: text })
-    else await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
+    if (topic === null) return void (await this.#node.request({ type: 'write', key: id, value: text }))
+    await this.#save()
+    await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
   }
 
-  /** The node saves only to memory, so that it keeps its rumors when it restarts with another fanout. */
   #startNode(fanout: number): RunningNode<Gossip, GossipNode> {
     return runNode({
       protocol: gossip({ ...pacedGossipOptions(this.#paceMs), fanout }),
@@ -141,13 +158,17 @@ export class GossipModel implements ActivityModel<GossipReport> {
         void this.#channel.send(to, { message, hops })
       },
       storage: {
-        durable: this.#saved,
+        durable: this.#durable,
         save: durable => {
-          this.#saved = durable
-          return null
+          this.#durable = durable
+          return this.#save()
         },
       },
     })
+  }
+
+  #save(): Promise<void> | null {
+    return this.#disk.save(() => ({ rumors: this.#rumors, node: this.#durable }))
   }
 
   #restartNode(fanout: number): void {
@@ -183,7 +204,12 @@ export class GossipModel implements ActivityModel<GossipReport> {
     const via = message.type === 'rumors' ? 'push' : 'anti-entropy'
     for (const [index, { key, value }] of ('updates' in message ? message.updates : []).entries()) {
       const hop = hops[index] ?? null
-      this.#recordCopy({ id: key, text: value }, from, via, hop === null ? null : Math.min(hop + 1, uintMax))
+      this.#recordCopy(
+        { id: key, text: truncateText(value, textBytesMax) },
+        from,
+        via,
+        hop === null ? null : Math.min(hop + 1, uintMax),
+      )
     }
     this.#node.receive(from, message)
   }
@@ -200,6 +226,7 @@ export class GossipModel implements ActivityModel<GossipReport> {
     this.#rumors = [...this.#rumors.filter(rumor => rumor !== known), updated]
       .sort((left, right) => (left.id < right.id ? -1 : 1))
       .slice(-gossipOptions.keptKeysMax)
+    void this.#save()
     this.#onChange()
   }
 
@@ -207,6 +234,7 @@ export class GossipModel implements ActivityModel<GossipReport> {
     this.#rumors = this.#rumors.map(rumor =>
       rumor.id === id && !rumor.told.includes(to) ? { ...rumor, told: [...rumor.told, to] } : rumor,
     )
+    void this.#save()
     this.#onChange()
   }
 

@@ -17,15 +17,15 @@ export const gossipSettings = record({
 export type GossipSettings = Infer<typeof gossipSettings>
 
 /** One arrival of a rumor. `from` is null for its author, and `atMs` is the receiver's wall clock. */
-const copy = record({ from: nullable(peer), via: enumOf('push', 'anti-entropy', 'gossipsub'), atMs: uint })
-export type GossipCopy = Infer<typeof copy>
+export const gossipCopy = record({ from: nullable(peer), via: enumOf('push', 'anti-entropy', 'gossipsub'), atMs: uint })
+export type GossipCopy = Infer<typeof gossipCopy>
 
 /** IDs sort from oldest to newest. */
 export const rumorFields = { id: textOf(64), text: textOf(textBytesMax) }
 
 export const gossipReport = record({
   /** The newest rumor that the peer has, and its copies in order of arrival. All but the first are duplicates. */
-  newest: nullable(record({ ...rumorFields, copies: list(copy, copiesMax) })),
+  newest: nullable(record({ ...rumorFields, copies: list(gossipCopy, copiesMax) })),
   /** The peer's neighbors in the gossipsub mesh, or null while it uses rumor mongering. */
   mesh: nullable(list(peer, meshPeersMax)),
 })

@@ -20,9 +20,11 @@ export class GossipSession extends ActivitySession<Definition, GossipModel, Goss
     spread: (model, { text }) => model.send(text),
   }
 
+  /** While this is set, the rumors that a peer loads from its disk belong to an earlier visit, and are not shown. */
+  isStartingVisit = false
   #settingsVersion = 0
-  /** The newest rumor when the settings changed. Its picture no longer fits them. */
-  #outdatedId: string | null = null
+  /** The newest rumor from before this visit, or from before the settings changed. Its picture no longer fits. */
+  #outdatedId = ''
 
   /** Any member can change the router and the fanout for the whole swarm. */
   override get settings(): SettingsOf<Definition> {
@@ -45,8 +47,9 @@ export class GossipSession extends ActivitySession<Definition, GossipModel, Goss
   protected async openModel(options: ModelOptions): Promise<GossipModel> {
     const { GossipModel } = await import('./gossip-model.ts')
     options.signal.throwIfAborted()
+    const model = await GossipModel.open(options)
     const { router, fanout, pace } = this.settings
-    const model = new GossipModel(options)
+    if (this.isStartingVisit) this.#outdate(model.rumors.at(-1)?.id)
     // The lowest version yields to any change that a member has made since the swarm started.
     if (router !== model.settings.router || fanout !== model.settings.fanout)
       model.adopt({ version: 1, router, fanout })
@@ -68,10 +71,12 @@ export class GossipSession extends ActivitySession<Definition, GossipModel, Goss
 
   protected advance(scene: Scene<GossipReport>): GossipPicture {
     const version = this.#sharedSettings?.version ?? 0
-    if (version !== this.#settingsVersion) this.#outdatedId = this.snapshot?.picture.spread?.id ?? this.#outdatedId
+    const shownId = this.snapshot?.picture.spread?.id
+    // A peer that has just restarted has its rumors before it learns of settings that are older. Both are timestamps.
+    if (version !== this.#settingsVersion && Number.parseInt(shownId ?? '', 10) <= version) this.#outdate(shownId)
     this.#settingsVersion = version
     const newest = traceSpread(scene)
-    const spread = newest?.id === this.#outdatedId ? null : newest
+    const spread = newest !== null && newest.id > this.#outdatedId ? newest : null
     const steps = spread === null ? [] : [[], ...spread.steps]
     const pastCount = spread === null ? 0 : pastCountOf(spread, scene)
     this.replay.follow(`${spread?.id} ${spread?.author}`, steps, pastCount)
@@ -88,6 +93,10 @@ export class GossipSession extends ActivitySession<Definition, GossipModel, Goss
     if (peers.members.some(({ id, isOnline }) => isOnline && !spread.holders.has(id))) return
     const hops = Math.max(...[...spread.firsts.values()].map(({ hop }) => hop))
     this.announce('rumor', spread.id, { text: spread.text, author: peers.nameOf(spread.author), hops })
+  }
+
+  #outdate(id = ''): void {
+    if (id > this.#outdatedId) this.#outdatedId = id
   }
 
   get #sharedSettings(): GossipSettings | undefined {

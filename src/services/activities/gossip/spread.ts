@@ -21,7 +21,7 @@ export interface Arrival {
 export interface Spread {
   readonly id: string
   readonly text: string
-  /** Null while the author's report is missing, and after the author has reloaded. */
+  /** Null while the author's report is missing. */
   readonly author: PeerId | null
   readonly holders: ReadonlySet<PeerId>
   /** How each peer first heard the rumor, if its path back to the author is known. */

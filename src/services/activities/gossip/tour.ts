@@ -1,5 +1,6 @@
 // Spreads a rumor, takes a peer offline, spreads another, reconnects the peer, and then compares with gossipsub.
 
+import type { PeerId } from '../../../engine/core/ids.ts'
 import type { PageSwarm } from '../../page/swarm.ts'
 import type { SnapshotOf } from '../session.ts'
 import { type Experiment, Tour, type TourOptions } from '../tour.ts'
@@ -9,23 +10,43 @@ import { suggestedRumor } from './rumors.ts'
 import { GossipSession } from './session.ts'
 
 export class GossipTour extends Tour<GossipSession> {
-  /** The latest rumor that one of this page's peers was offline for. */
+  /** The latest rumor that a peer was offline for. */
   #missedId: string | undefined
+  /** Until the first rumor of a new visit. */
+  #mayAutoplay: boolean
 
   constructor(swarm: PageSwarm, options: TourOptions<GossipSession>) {
     super(swarm, host => new GossipSession(host, options))
+    this.#mayAutoplay = this.session.isStartingVisit = swarm.pageRoom?.isNewVisit === true
   }
 
-  protected override snapshotChanged({ picture, scene }: SnapshotOf<GossipSession>): void {
-    const { session, swarm } = this
+  protected override snapshotChanged({ picture }: SnapshotOf<GossipSession>): void {
+    const { session } = this
     if (this.offlinePeers.some(({ id }) => isOutOfStep(picture, id))) this.#missedId = picture.spread?.id
-    const isFirst = swarm.pageRoom?.isNewVisit && [...scene.reports.values()].every(({ newest }) => newest === null)
-    if (session.settings.autoplay && isFirst && session.isReady) this.#spreadRumor().catch(console.warn)
+    session.isStartingVisit &&= !session.isReady
+    this.#mayAutoplay &&= picture.spread === null
+    if (!this.#mayAutoplay || !session.settings.autoplay || !session.isReady) return
+    this.#mayAutoplay = false
+    this.#spreadRumor().catch(console.warn)
   }
 
   protected suggest(snapshot: SnapshotOf<GossipSession>): Experiment {
     const experiment = this.#chooseExperiment(snapshot)
     return this.session.isSettled && !snapshot.replay.isPlaying ? experiment : { label: experiment.label }
+  }
+
+  protected override explainLoss(peer: PeerId, { scene }: SnapshotOf<GossipSession>): string {
+    const { t, peers, reports } = scene
+    const newestId = reports.get(peer)?.newest?.id
+    if (newestId === undefined) return t('Gossip has no coordinator, so the other peers carry on without it.')
+    const holders = peers.members
+      .map(({ id }) => id)
+      .filter(id => id !== peer && (reports.get(id)?.newest?.id ?? '') >= newestId)
+    if (holders.length === 0) return t('No other peer had heard its newest rumor, which is now only on its disk.')
+    return t(
+      '{count, plural, one {The rumor survives, because {names} knows it too.} other {The rumor survives, because {names} know it too.}}',
+      { names: peers.listOf(holders), count: holders.length },
+    )
   }
 
   #chooseExperiment({ picture, scene }: SnapshotOf<GossipSession>): Experiment {
@@ -45,9 +66,9 @@ export class GossipTour extends Tour<GossipSession> {
       return spread(signal)
     }
     if (session.settings.router === 'gossipsub') return { label: t('Back to rumor mongering'), run: switchTo('rumors') }
-    const subject = swarm.peers[1] ?? swarm.peers[0]
+    const subject = this.subjects[0] ?? swarm.peers[0]
     if (subject !== undefined && this.#missedId !== picture.spread.id) return this.presenceExperiment(subject, false)
-    const hasCaughtUp = swarm.peers.every(({ id }) => picture.spread?.holders.has(id))
+    const hasCaughtUp = [...swarm.peers, ...this.subjects].every(({ id }) => picture.spread?.holders.has(id))
     return { label: t('Try gossipsub'), run: hasCaughtUp ? switchTo('gossipsub') : undefined }
   }
 

@@ -1,14 +1,15 @@
 // A round finalizes a payment, takes validators offline until finality stalls, reconnects them, and slashes one.
 
+import type { PeerId } from '../../../engine/core/ids.ts'
 import type { PageSwarm } from '../../page/swarm.ts'
 import { ChainTour, paidCoins } from '../chains/tour.ts'
 import type { StakeAccount, ValidatorModel } from '../chains/validator-model.ts'
-import { usualStake } from '../chains/voter-stakes.ts'
+import { canAdvanceSlots, stakeOf, usualStake } from '../chains/voter-stakes.ts'
 import type { HostedPeer } from '../host.ts'
 import type { CardContext } from '../scene.ts'
 import type { SnapshotOf } from '../session.ts'
-import type { Experiment, TourOptions } from '../tour.ts'
-import { type Consensus, isSupermajority } from './consensus.ts'
+import type { Experiment, Subject, TourOptions } from '../tour.ts'
+import { type Consensus, isSupermajority, percentText } from './consensus.ts'
 import { ProofOfStakeSession } from './session.ts'
 
 /** With fewer, one validator holds a third of the stake, and could finalize a chain of its own while it is offline. */
@@ -37,15 +38,34 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
       ({ status }) => status === 'active' || status === 'activating',
     ).length
     const missing = validatorsMin - count
-    if (missing > 0 && this.#mayAdd(missing)) return this.#addValidators(missing)
-    if (missing > 0 && consensus.slashings.length > 0) return this.#restart(consensus)
+    const hasSlashed = consensus.slashings.length > 0
+    if (missing > 0 && this.#mayAdd(missing) && !(hasSlashed && this.isOneOfSeveral))
+      return this.#addValidators(missing)
+    if (missing > 0 && hasSlashed) return this.#restart(consensus)
     if (stage === 'start') return this.#pay(consensus, scene)
 
     const subject = this.#subjects.at(-1)
     if (subject === undefined && this.#peersThatAre('activating').length > 0)
       return { label: t('Wait for the deposit') }
     if (subject === undefined) return this.#mayAdd(1) ? this.#addValidators(1) : this.#pay(consensus, scene)
-    return stage === 'paid' ? this.#takeOffline([subject], consensus) : this.#cheat(subject)
+    if (stage === 'paid') return this.#takeOffline([subject], consensus)
+    // Only its own page can corrupt a validator. The visitor's comes first, so it is the last resort.
+    const cheater = this.#peersThatAre('active').at(-1)
+    return cheater === undefined ? this.#pay(consensus, scene) : this.#cheat(cheater)
+  }
+
+  protected override explainLoss(peer: PeerId, { picture }: SnapshotOf<ProofOfStakeSession>): string {
+    const { t } = this
+    if (!picture?.voters.some(voter => voter.peer === peer))
+      return t('It was not a validator, so finality does not depend on it.')
+    const { voters, absent } = picture
+    const rest = voters.filter(voter => voter.peer !== peer && !absent.includes(voter))
+    const share = percentText(stakeOf(rest) / stakeOf(voters), t)
+    if (isSupermajority(rest, voters))
+      return t('The other validators hold {share} of the stake, enough to finalize blocks.', { share })
+    return canAdvanceSlots(rest, voters)
+      ? t('Only {share} of the stake still attests. Finalizing a block takes two thirds.', { share })
+      : t('Only {share} of the stake still attests, so the chain has stopped.', { share })
   }
 
   get #consensus(): Consensus | null {
@@ -56,9 +76,10 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
     return [...this.session.models].filter(([, { account }]) => account?.status === status).map(([peer]) => peer)
   }
 
-  /** The validators that an experiment may take offline or corrupt. The visitor stays to watch. */
-  get #subjects(): HostedPeer[] {
-    return this.#peersThatAre('active').filter(({ isOnline, isVisitor }) => isOnline && !isVisitor)
+  /** The validators that an experiment may take offline. The visitor stays to watch. */
+  get #subjects(): Subject[] {
+    const { accounts } = this.session.actor
+    return this.subjects.filter(({ id }) => accounts.some(({ peer, status }) => peer === id && status === 'active'))
   }
 
   #mayAdd(count: number): boolean {
@@ -69,7 +90,7 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
     return {
       label: this.t('Restart the chain'),
       run: async signal => {
-        for (const peer of this.swarm.peers) if (!peer.isOnline) this.swarm.setOnline(peer, true)
+        for (const peer of this.offlinePeers) this.swarm.setOnline(peer, true)
         await this.session.waitFor(() => this.session.isSettled, signal)
         await this.session.actor.restart()
         await this.session.waitFor(() => this.#consensus?.id !== id, signal)
@@ -93,7 +114,7 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
   }
 
   /** Finishes once the strip shows the effect: a newly finalized slot, or several that are not justified. */
-  #takeOffline(subjects: readonly HostedPeer[], before: Consensus): Experiment {
+  #takeOffline(subjects: readonly Subject[], before: Consensus): Experiment {
     const count = subjects.length
     const hasEffect = ({ slot, finalizedSlot, isStalled }: Consensus) =>
       finalizedSlot > before.slot || slot >= before.slot + (isStalled ? 3 : 8)
@@ -109,11 +130,11 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
     }
   }
 
-  /** Takes just enough further validators offline to stall finality. Null if it has stalled, or this page runs too few. */
+  /** Takes just enough further validators offline to stall finality. Null if it has stalled, or this browser runs too few. */
   #stall(consensus: Consensus): Experiment | null {
     if (consensus.isStalled) return null
     const { voters, absent } = consensus
-    const chosen: HostedPeer[] = []
+    const chosen: Subject[] = []
     for (const subject of this.#subjects.reverse()) {
       chosen.push(subject)
       const rest = voters.filter(voter => !absent.includes(voter) && !chosen.some(({ id }) => id === voter.peer))

@@ -64,7 +64,7 @@ function chainCaption({ main, rival, mempool, newBlock }: BlockTree, { t, peers 
       { count: mempool.count },
     )
   const { height, payments } = main.blocks[0]!
-  const away = peers.members.filter(({ id, isOnline }) => !isOnline && peers.isLocal(id))
+  const away = peers.members.filter(({ isOnline }) => !isOnline)
   const absence = t('{names} {count, plural, one {is} other {are}} offline, and cannot send or receive blocks.', {
     names: peers.listOf(away.map(({ id }) => id)),
     count: away.length,

@@ -62,6 +62,22 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     return { label, run: signal => this.#partition(signal) }
   }
 
+  protected override explainLoss(peer: PeerId, { scene }: SnapshotOf<ProofOfWorkSession>): string {
+    const { t, peers, reports } = scene
+    const lost = reports.get(peer)
+    const tip = lost?.blocks[0]?.hash
+    const others = peers.members.flatMap(({ id }) => (id === peer ? [] : (reports.get(id) ?? [])))
+    const isKnown = others.some(({ blocks }) => blocks.some(({ hash }) => hash === tip))
+    if (lost !== undefined && !isKnown && others.every(({ work }) => work <= lost.work))
+      return t('Its newest block had reached no other peer, so the chain continues without it.')
+    if (lost === undefined || lost.balance === 0 || !isKnown)
+      return t('Every peer has its own copy of the chain, and any of them can mine the next block.')
+    return t(
+      'The other peers have the whole chain, which still records its {count, plural, one {# coin} other {# coins}}.',
+      { count: lost.balance },
+    )
+  }
+
   get #models(): MinerModel[] {
     return [...this.session.models.values()]
   }
@@ -79,7 +95,7 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
   }
 
   async #partition(signal: AbortSignal): Promise<void> {
-    await this.growTo(2, signal)
+    if (!this.isOneOfSeveral) await this.growTo(2, signal)
     await this.#untilInSync(signal)
     this.partition(this.secondSide)
   }

@@ -22,10 +22,15 @@ export function planVote({ t, peers, reports }: Scene<VoteReport>, last: VoteSum
 
   // Another person is never recruited. Traitors with the same choice move the count the most, which makes a split obvious.
   const choiceOf = (id: PeerId | undefined) => (id === undefined ? null : reports.get(id)!.presetChoice)
-  const rankOf = (id: PeerId) =>
-    peers.isYou(id) ? 2 : traitors.length === 0 || choiceOf(id) === choiceOf(traitors[0]) ? 0 : 1
+  const rankOf = (id: PeerId) => {
+    if (peers.isYou(id)) return 3
+    if (choiceOf(id) === null) return 2
+    return traitors.length === 0 || choiceOf(id) === choiceOf(traitors[0]) ? 0 : 1
+  }
   const candidates = voters
-    .filter(id => !traitors.includes(id) && (peers.isYou(id) || choiceOf(id) !== null))
+    .filter(
+      id => !traitors.includes(id) && (peers.isYou(id) || peers.get(id)?.place === 'tab' || choiceOf(id) !== null),
+    )
     .sort((left, right) => rankOf(left) - rankOf(right))
   const [first] = candidates
   if (traitors.length === 0 && first !== undefined) {

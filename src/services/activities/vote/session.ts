@@ -1,5 +1,6 @@
 // The session of the Byzantine vote. Its snapshots replay one ballot's path through PBFT, and end with a verdict.
 
+import type { PeerId } from '../../../engine/core/ids.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import type { ModelOptions } from '../activity-model.ts'
 import type { HostedPeer } from '../host.ts'
@@ -108,7 +109,9 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
     options.signal.throwIfAborted()
     this.#queue ??= new BallotQueue()
     const presetChoice = isVisitor ? null : (number + 1) % 2
-    return new VoteModel({ ...options, question: this.settings.question, presetChoice, queue: this.#queue })
+    const isOwnChair = (chair: PeerId) => this.host.directory(this.t)?.get(chair)?.place === 'tab'
+    const { question } = this.settings
+    return await VoteModel.open({ ...options, question, presetChoice, isOwnChair, queue: this.#queue })
   }
 
   protected advance(scene: Scene<VoteReport>): VotePicture {
@@ -122,13 +125,10 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
   }
 
   protected captionOf({ summary }: VotePicture, scene: Scene<VoteReport>): string {
-    const { t, peers } = scene
+    const { t } = scene
     if (this.isStartingVote) return t('Collecting the voters’ keys and signatures…')
     if (summary === null) return this.isReady ? startCaption(this.voterCount, scene) : t('Starting peers…')
-    const ending =
-      this.endableVotes.length > 0
-        ? t('To count without them, choose “End voting now”.')
-        : t('{chair} started it, and can end it early.', { chair: peers.nameOf(summary.vote.chair) })
+    const ending = this.#endingText(summary, scene)
     return voteCaption(summary, scene, this.replay.isPlaying && this.#chosenKey === null, ending)
   }
 
@@ -137,6 +137,15 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
     if (summary === null || summary.verdict.type === 'pending' || !isNews(summary, scene)) return
     const verdict = summary.verdict.type
     this.announce('verdict', `${summary.vote.id} ${verdict}`, { verdict })
+  }
+
+  #endingText({ vote }: VoteSummary, { t, peers }: Scene<VoteReport>): string {
+    const votes = this.endableVotes
+    if (votes.length === 0) return t('{chair} started it, and can end it early.', { chair: peers.nameOf(vote.chair) })
+    const count = Math.floor(vote.voters.length / 2) + 1
+    return votes.length >= count || votes.some(({ isChair }) => isChair)
+      ? t('To count without them, choose “End voting now”.')
+      : t('Without the chair, {count} voters must each choose “End voting now”.', { count })
   }
 
   /** Another member may start a vote while the activity is out of sight. */

@@ -37,6 +37,21 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     return { label, run: hasCompany ? signal => this.#hold(traitors, signal) : undefined }
   }
 
+  protected override explainLoss(peer: PeerId, { picture: { summary } }: SnapshotOf<ByzantineVoteSession>): string {
+    const { t } = this
+    if (!summary?.vote.replicas.includes(peer))
+      return t('It was not a replica in any vote, so no quorum depends on it.')
+    const { vote, absent, verdict } = summary
+    const { quorum } = vote
+    if (verdict.type === 'violated') return t('The other replicas still have the proof that agreement was violated.')
+    if (vote.phase === 'closed')
+      return t('The result stands: a quorum of {quorum} signed it, and the other peers have a copy.', { quorum })
+    const count = vote.replicas.filter(id => id !== peer && !absent.includes(id)).length
+    return count >= quorum
+      ? t('A quorum takes {quorum} replicas, and {count} are left, so the vote can go on.', { quorum, count })
+      : t('A quorum takes {quorum} replicas, so the vote must wait until enough are back.', { quorum })
+  }
+
   /** Says what an open vote is waiting for, and offers a way on. */
   #whileOpen({ vote, awaited }: VoteSummary, { t, peers }: CardContext): Experiment {
     const { session } = this

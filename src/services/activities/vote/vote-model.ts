@@ -2,22 +2,39 @@
 
 import { utf8Length } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { bool, nullable } from '../../../engine/core/schema.ts'
+import { bool, enumOf, type Infer, nullable, record, text, uint } from '../../../engine/core/schema.ts'
 import { waitAtMost } from '../../../network/base/async/sleep.ts'
 import { setAsLatest } from '../../../network/base/limits/least-recently-used.ts'
 import type { Records } from '../../../network/room/records/records.ts'
 import type { RoomLike } from '../../../network/room/room-like.ts'
+import { SavedFormat } from '../../../storage/format.ts'
 import { canReach, reachablePeers, watchReachability } from '../../reachability.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import { optionBytesMax, optionsMax } from '../../voting/limits.ts'
+import { voteChannelName } from '../../voting/messages.ts'
 import type { VoteDraft } from '../../voting/roll-call.ts'
 import { areTraitorsSilent, type FaceChoice } from '../../voting/two-faced-replica.ts'
 import { VoteSession } from '../../voting/vote-session.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
+import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
 import { type VoteReport, VoteReporter, voteReport } from './report.ts'
 
 /** A peer that is offline must not hold up the other peers' ballots for long. */
 const turnMsMax = 4000
+
+/** What the peer will do in the next vote. Its session saves the vote itself. */
+const intent = record({
+  /** A person makes a peer a `volunteer` traitor, and a chair makes it a `recruit`. */
+  role: enumOf('honest', 'volunteer', 'recruit'),
+  /** The latest vote that has set the role. */
+  voteId: text,
+  /** Null until a person has changed it. */
+  presetChoice: nullable(uint),
+})
+type Intent = Infer<typeof intent>
+
+/** @public */
+export const intentFormat = new SavedFormat('role in a vote', 1, intent)
 
 /**
  * Lets the peers of a page cast their preset ballots one at a time. Their replicas share a thread, so concurrent ballots
@@ -50,6 +67,8 @@ export interface VoteModelOptions extends ModelOptions {
   readonly question: string
   /** The option that this peer votes for on its own, as soon as a vote starts. Null if it waits for a person. */
   readonly presetChoice: number | null
+  /** Whether the chair acts for the same person. A peer that it recruits as a traitor then votes without waiting for them. */
+  readonly isOwnChair?: (chair: PeerId) => boolean
   readonly queue: BallotQueue
   readonly faceFor?: FaceChoice
 }
@@ -64,19 +83,25 @@ export class VoteModel implements ActivityModel<VoteReport> {
   readonly #roles: Records<boolean | null>
   /** Remembered when a member leaves and returns. */
   readonly #excluded = new Set<PeerId>()
-  #presetChoice: number | null
+  readonly #disk: ModelDisk<Intent>
+  #intent: Intent
   #reporter: VoteReporter | null = null
   #report: VoteReport | null = null
   #queuedVote: CurrentVote | null = null
   #isStarting = false
   #problem: StartProblem | null = null
 
+  static async open(options: VoteModelOptions): Promise<VoteModel> {
+    return new VoteModel(options, await openModelDisk(options, intentFormat, voteChannelName(options.question)))
+  }
+
   /** Throws if this peer already takes part in the vote. */
-  constructor(options: VoteModelOptions) {
+  constructor(options: VoteModelOptions, disk: ModelDisk<Intent> = noDisk) {
     const { room, question, signal } = options
     this.#room = room
     this.#options = options
-    this.#presetChoice = options.presetChoice
+    this.#disk = disk
+    this.#intent = disk.saved ?? { role: 'honest', voteId: '', presetChoice: null }
     this.session = new VoteSession(room, {
       question,
       faceFor: options.faceFor,
@@ -87,7 +112,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
     })
     this.instance = this.session.name
     this.#roles = room.records(`${this.session.name} role`, nullable(bool))
-    this.#roles.publish(false)
+    this.#roles.publish(this.#intent.role !== 'honest')
     const stops = [this.#roles.subscribe(this.#changed), watchReachability(room, this.#changed)]
     signal.addEventListener('abort', () => {
       for (const stop of stops) stop()
@@ -103,14 +128,15 @@ export class VoteModel implements ActivityModel<VoteReport> {
   get report(): VoteReport {
     this.#report ??= {
       isTraitor: this.isTraitor(),
-      presetChoice: this.#presetChoice,
+      presetChoice: this.presetChoice,
       vote: this.#reporter?.report(this.#isCasting) ?? null,
     }
     return this.#report
   }
 
   get presetChoice(): number | null {
-    return this.#presetChoice
+    const { presetChoice } = this.#options
+    return presetChoice === null ? null : (this.#intent.presetChoice ?? presetChoice)
   }
 
   get isStarting(): boolean {
@@ -162,13 +188,11 @@ export class VoteModel implements ActivityModel<VoteReport> {
   }
 
   setTraitor(isTraitor: boolean): void {
-    if (isTraitor !== this.isTraitor()) this.#roles.publish(isTraitor)
-    this.#changed()
+    this.#intend({ role: isTraitor ? 'volunteer' : 'honest' })
   }
 
   setPresetChoice(choice: number): void {
-    this.#presetChoice = choice
-    this.#changed()
+    this.#intend({ presetChoice: choice })
   }
 
   setInvited(member: PeerId, isInvited: boolean): void {
@@ -207,24 +231,42 @@ export class VoteModel implements ActivityModel<VoteReport> {
     this.#options.onChange()
   }
 
+  #intend(changes: Partial<Intent>): void {
+    this.#intent = { ...this.#intent, ...changes }
+    void this.#disk.save(() => this.#intent)
+    const isTraitor = this.#intent.role !== 'honest'
+    if (isTraitor !== this.isTraitor()) this.#roles.publish(isTraitor)
+    this.#changed()
+  }
+
   #followVote(): void {
     if (this.#options.signal.aborted || this.#room.signal.aborted) return
     const { vote } = this.session
     if (vote !== (this.#reporter?.vote ?? null)) {
       this.#reporter = vote && new VoteReporter(vote, this.id, this.session.name)
       this.#problem = null
-      // A peer keeps the role that the chair gave it until somebody changes it, even across a reload.
-      if (vote?.isVoter) this.setTraitor(vote.election.traitors.includes(this.id))
+      if (vote?.isVoter && vote.id !== this.#intent.voteId) this.#takeRoleIn(vote)
     }
-    if (this.#presetChoice !== null && vote?.isVoter && vote !== this.#queuedVote) this.#queuePresetBallot(vote)
+    if (vote?.isVoter && vote !== this.#queuedVote && this.#votesUnaskedIn(vote)) this.#queuePresetBallot(vote)
     this.#changed()
+  }
+
+  /** A peer keeps the role that the chair gave it until somebody changes it. */
+  #takeRoleIn({ id, election }: CurrentVote): void {
+    const asTraitor = this.#intent.role === 'volunteer' ? 'volunteer' : 'recruit'
+    this.#intend({ voteId: id, role: election.traitors.includes(this.id) ? asTraitor : 'honest' })
+  }
+
+  #votesUnaskedIn({ election }: CurrentVote): boolean {
+    if (this.presetChoice !== null) return true
+    return this.#intent.role === 'recruit' && this.#options.isOwnChair?.(election.chair) === true
   }
 
   #queuePresetBallot(vote: CurrentVote): void {
     this.#queuedVote = vote
     const cast = async () => {
       const isOpen = !this.#options.signal.aborted && vote === this.session.vote && vote.phase === 'voting'
-      const choice = this.#presetChoice! % vote.election.options.length
+      const choice = (this.presetChoice ?? 0) % vote.election.options.length
       if (isOpen && !vote.hasVoted) await vote.vote(choice).catch(() => {}) // the card reports it
     }
     // A traitor goes first. One of its faces soon falls behind, and could then no longer propose the second version.

@@ -1,14 +1,13 @@
 // Tests the replicas behind <swarm-document> over an in-memory network.
 
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { Doc, encodeStateAsUpdate } from 'yjs'
-import { toHex } from '../../../../../src/engine/core/bytes.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
-import type { DocumentModel } from '../../../../../src/services/activities/document/document-model.ts'
+import { type DocumentModel, savedBytesMax } from '../../../../../src/services/activities/document/document-model.ts'
 import { documentReport } from '../../../../../src/services/activities/document/report.ts'
 import { yjsTextName } from '../../../../../src/services/documents/plain-text.ts'
 import { eventually } from '../../../network/eventually.ts'
-import { disconnect, expectTexts, open, openTrio, resetReplicasBetweenTests, roomOf, sessionItems } from './replicas.ts'
+import { disconnect, expectTexts, open, openTrio, resetReplicasBetweenTests, roomOf } from './replicas.ts'
 
 resetReplicasBetweenTests()
 
@@ -95,27 +94,36 @@ it('reports a valid window around the latest change, however long and fragmented
   expect(report.stored.items[report.stored.focus]!.text).toBe('here')
 })
 
-it('restores each peer’s own text and its authors after a reload, even when several peers share a tab', () => {
-  open(new InMemoryNetwork(), 'ann').insertWord('kiwi')
-  expect(open(new InMemoryNetwork(), 'ann').report.current.runs[1]).toEqual({ author: 'ann', text: 'kiwi ' })
-  expect(open(new InMemoryNetwork(), 'ben').text).toBe('pizza sushi')
+function diskWith(saved?: Uint8Array) {
+  const disk = {
+    saved,
+    save(stateOf: () => Uint8Array) {
+      disk.saved = stateOf()
+      return null
+    },
+  }
+  return disk
+}
+
+it('restores the text and its authors from the disk', () => {
+  const disk = diskWith()
+  open(new InMemoryNetwork(), 'ann', { disk }).insertWord('kiwi')
+  expect(open(new InMemoryNetwork(), 'ann', { disk }).report.current.runs[1]).toEqual({ author: 'ann', text: 'kiwi ' })
 })
 
 it('keeps a replica that was saved with another starter text, even when a peer joins', async () => {
   const old = new Doc()
   old.getText(yjsTextName).insert(0, '# Papers\n- Paxos, 1998')
-  const { id } = roomOf(open(new InMemoryNetwork(), 'ann'))
-  sessionItems.set(`tabswarm replica ${id} ann`, toHex(encodeStateAsUpdate(old)))
   const network = new InMemoryNetwork()
-  await expectTexts([open(network, 'ann'), open(network, 'ben')], '# Papers\n- Paxos, 1998')
+  const ann = open(network, 'ann', { disk: diskWith(encodeStateAsUpdate(old)) })
+  await expectTexts([ann, open(network, 'ben')], '# Papers\n- Paxos, 1998')
 })
 
-it('works when storage is blocked', () => {
-  const fail = () => {
-    throw new Error('blocked')
-  }
-  vi.stubGlobal('sessionStorage', { getItem: fail, setItem: fail })
-  const ann = open(new InMemoryNetwork(), 'ann')
-  ann.insertWord('kiwi')
-  expect(ann.text).toBe('pizza kiwi sushi')
+it('saves the last state that fits on the disk', () => {
+  const disk = diskWith()
+  const ann = open(new InMemoryNetwork(), 'ann', { disk })
+  textOf(ann).insert(0, 'x'.repeat(savedBytesMax - 1000))
+  const { text } = ann
+  textOf(ann).insert(0, 'y'.repeat(1000))
+  expect(open(new InMemoryNetwork(), 'ann', { disk }).text).toBe(text)
 })

@@ -1,15 +1,15 @@
 // Opens document models over an in-memory network, in rooms that can go offline.
 
-import { afterEach, beforeEach, vi } from 'vitest'
+import { afterEach, beforeEach } from 'vitest'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { Subroom } from '../../../../../src/network/app/subroom/subroom.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import type { Room } from '../../../../../src/network/room/room.ts'
 import { DocumentModel, type DocumentSettings } from '../../../../../src/services/activities/document/document-model.ts'
+import type { ModelDisk } from '../../../../../src/services/activities/model-disk.ts'
 import { eventually } from '../../../network/eventually.ts'
 import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'
 
-export const sessionItems = new Map<string, string>()
 const rooms = new Map<DocumentModel, Room>()
 let closed = new AbortController()
 
@@ -17,18 +17,12 @@ let closed = new AbortController()
 export function resetReplicasBetweenTests(): void {
   beforeEach(() => {
     closed = new AbortController()
-    vi.stubGlobal('sessionStorage', {
-      getItem: (key: string) => sessionItems.get(key) ?? null,
-      setItem: (key: string, value: string) => sessionItems.set(key, value),
-    })
   })
   afterEach(async () => {
     closed.abort()
     await Promise.all([...rooms.keys()].map(({ document }) => document.close()))
     await leaveRooms()
     rooms.clear()
-    sessionItems.clear()
-    vi.unstubAllGlobals()
   })
 }
 
@@ -37,12 +31,16 @@ export const roomOf = (model: DocumentModel): Room => rooms.get(model)!
 export function open(
   network: InMemoryNetwork,
   name: string,
-  { group = '', ...settings }: DocumentSettings & { readonly group?: string } = {},
+  { group = '', disk, ...settings }: DocumentSettings & { group?: string; disk?: ModelDisk<Uint8Array> } = {},
 ): DocumentModel {
   const id = peerId(name)
   const adapter = { ...network.adapter(id), suspend: () => network.partition([id]), resume: () => network.heal() }
   const room = join(network, id, { adapter })
-  const model = new DocumentModel({ room: new Subroom(room, group), signal: closed.signal, onChange() {} }, settings)
+  const model = new DocumentModel(
+    { room: new Subroom(room, group), signal: closed.signal, onChange() {} },
+    settings,
+    disk,
+  )
   rooms.set(model, room)
   return model
 }

@@ -13,7 +13,7 @@ it('leads through a payment, a stall and a slashing, and then replaces the slash
   const tour = openPage()
   const { events } = follow(tour)
   await runExperiment(tour, 'Pay 10 coins to Fox')
-  await expectCaption(tour, /^The payment from Elk \(you\) to Fox in slot \d+ is finalized/)
+  await expectCaption(tour, /^The payment from Elk to Fox in slot \d+ is finalized/)
   await runExperiment(tour, 'Take Yak offline')
   await expectCaption(tour, 'Without Yak, 75% of the stake still attests.')
   await runExperiment(tour, 'Take Owl offline')

@@ -58,7 +58,7 @@ it('replaces a traitorous primary of five in a view change', async () => {
     'VIEW-CHANGE',
     'NEW-VIEW',
   ])
-  expect(caption()).toMatch(/^dan sent conflicting proposals.* made ann \(you\) the primary/)
+  expect(caption()).toMatch(/^dan sent conflicting proposals.* made ann the primary/)
 })
 
 it('claims no equivocation before the traitor has voted, and names the ballot that is missing', async () => {
