@@ -1,10 +1,13 @@
-// Some events have no place in the picture, such as a page that has left with all its peers. The caption reports each one
-// for a while.
+// Some events have no place in the picture, such as a tab that has opened or closed. The caption reports each one for a while.
+
+import type { PeerId } from '../../engine/core/ids.ts'
 
 export interface Notice {
   /** A notice is shown once, unless it is withdrawn and later returns. */
   readonly key: string
   readonly text: string
+  /** The caption links to the timeline of the connection to this peer. */
+  readonly connection?: PeerId | undefined
 }
 
 const noticeMs = 12_000
@@ -20,13 +23,13 @@ export class Notices {
   }
 
   /** The first notice that has not had its turn. Its time runs only once the visitor can see it. */
-  choose(notices: readonly Notice[]): string | undefined {
+  choose(notices: readonly Notice[]): Notice | undefined {
     this.#dismissed = this.#dismissed.filter(dismissed => notices.some(({ key }) => key === dismissed))
     const notice = notices.find(({ key }) => !this.#dismissed.includes(key))
     if (notice?.key !== this.#shown?.key) this.stopTimer()
     this.#shown = notice
     if (notice !== undefined && !globalThis.document?.hidden) this.#timer ??= setTimeout(this.dismiss, noticeMs)
-    return notice?.text
+    return notice
   }
 
   readonly dismiss = (): void => {

@@ -58,6 +58,7 @@ export class PeerDirectory {
     const member = this.get(id)
     if (member === undefined) return t('left', {}, 'peer')
     const { place, window, isOnline } = member
+    if (member.isMoving) return t('moving')
     // A page that is offline itself cannot tell whether the others are.
     if (!isOnline)
       return this.isLocal(id) || this.members.some(other => other.isOnline) ? t('offline') : t('unreachable')

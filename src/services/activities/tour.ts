@@ -9,6 +9,8 @@ import type { ActivityHost, HostedPeer } from './host.ts'
 import { type Notice, Notices } from './notices.ts'
 import { PeerDirectory, type Scene } from './scene.ts'
 import type { AnySession, SessionOptions, SnapshotOf } from './session.ts'
+import { swarmNotices } from './swarm-notices.ts'
+import { TabSteps } from './tab-steps.ts'
 
 export interface Experiment {
   /** An instruction of up to about 25 characters, such as "Take Fox offline". */
@@ -18,6 +20,8 @@ export interface Experiment {
    * returned promise settles. The signal aborts when the experiment takes too long or the tour closes.
    */
   readonly run?: ((signal: AbortSignal) => unknown) | undefined
+  /** Other ways on, such as skipping the step. They are offered less prominently. */
+  readonly alternatives?: readonly Experiment[]
 }
 
 /** A peer that an experiment acts on. It may run on another page. */
@@ -37,10 +41,11 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   /** A partition affects all of the swarm's activities. Those that cannot draw one show its second side as offline, and offer to heal it. */
   protected readonly explainsPartitions: boolean = false
   readonly #notices = new Notices(() => this.session.refresh())
+  readonly #tabSteps: TabSteps
   #next: Experiment | null = null
   #running: Experiment | null = null
   #failure: { readonly label: string; readonly timer: ReturnType<typeof setTimeout> } | null = null
-  #selected: HostedPeer | undefined
+  #notice: Notice | undefined
   #isShown = false
 
   protected constructor(swarm: PageSwarm, openSession: (host: ActivityHost) => Session) {
@@ -59,6 +64,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
       directory: t => this.directory(t),
       subscribe: listener => swarm.subscribe(listener),
     })
+    this.#tabSteps = new TabSteps(swarm, this.session)
     this.session.signal.addEventListener('abort', swarm.announceWidget(this.session.definition.kind))
     this.session.subscribe(() => this.#follow())
   }
@@ -71,7 +77,13 @@ export abstract class Tour<Session extends AnySession = AnySession> {
 
   /** Each replaces the caption for a while, or until the visitor dismisses it. */
   protected notices(): Notice[] {
-    return []
+    const snapshot = this.session.snapshot as SnapshotOf<Session>
+    return swarmNotices(this, this.t, peer => this.explainLoss(peer, snapshot))
+  }
+
+  /** Whether the tour may leave its own story for a step that opens or closes a tab. */
+  protected isBetweenRounds(_snapshot: SnapshotOf<Session>): boolean {
+    return true
   }
 
   /** One sentence of up to about 95 characters on what the loss of this peer means. It follows “Fox’s tab closed.” */
@@ -85,10 +97,19 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return current && { label: current.label, isBusy: this.#running !== null || current.run === undefined }
   }
 
+  /** What the visitor can do instead of the suggested experiment. */
+  get alternatives(): readonly Experiment[] {
+    return (this.#running === null && this.#next?.alternatives) || []
+  }
+
+  /** The peer whose new connection the caption is about. */
+  get connectionInCaption(): PeerId | null {
+    return this.#notice?.connection ?? null
+  }
+
   /** The peer that the card operates. */
   get selected(): LocalPeer | undefined {
-    const { peers } = this.swarm
-    return peers.find(peer => peer === this.#selected) ?? peers[0]
+    return this.swarm.selected
   }
 
   get selectedModel(): Session['actor'] | undefined {
@@ -108,8 +129,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   }
 
   select(peer: HostedPeer | undefined): void {
-    this.#selected = peer
-    this.session.refresh()
+    this.swarm.select(peer?.id)
   }
 
   /** The peers keep running while the activity is not shown, because other tabs depend on them. */
@@ -134,12 +154,12 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   }
 
   /** Performs the suggested experiment, unless the tour is busy. A failure is reported in the caption. */
-  async runExperiment(): Promise<void> {
+  async runExperiment(next = this.#next): Promise<void> {
     const { session } = this
-    const next = this.#next
     if (next?.run === undefined || this.#running !== null) return
     const stopped = new AbortController()
     const stop = () => stopped.abort()
+    this.#tabSteps.willRun(next)
     const timer = setTimeout(stop, timeoutMs)
     session.signal.addEventListener('abort', stop)
     this.#running = next
@@ -215,7 +235,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   }
 
   /** The experiment that reconnects these peers. */
-  protected reconnectExperiment(offline: readonly Subject[]): Required<Experiment> {
+  protected reconnectExperiment(offline: readonly Subject[]): Required<Omit<Experiment, 'alternatives'>> {
     const { swarm, session } = this
     const [first] = offline
     return {
@@ -245,8 +265,17 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     this.caption = ''
     if (snapshot === null || !this.#isShown) return
     const partition = this.#partitionText(snapshot.scene)
-    this.#next = partition === null ? this.suggest(snapshot) : this.healExperiment(() => this.session.isSettled)
-    this.caption = this.#failureText ?? this.#notices.choose(this.notices()) ?? partition ?? snapshot.caption
+    this.#next = partition === null ? this.#suggestNext(snapshot) : this.healExperiment(() => this.session.isSettled)
+    this.#notice =
+      this.#failure === null ? this.#notices.choose([...this.#tabSteps.notices, ...this.notices()]) : undefined
+    this.caption = this.#failureText ?? this.#notice?.text ?? partition ?? snapshot.caption
+  }
+
+  #suggestNext(snapshot: SnapshotOf<Session>): Experiment {
+    if (this.swarm.view.members.some(({ isMoving }) => isMoving)) return { label: this.t('Moving…') }
+    const own = this.suggest(snapshot)
+    const isFree = own.run !== undefined && this.isBetweenRounds(snapshot)
+    return this.#tabSteps.suggest(isFree) ?? own
   }
 
   /** Null unless the tour should offer to heal a partition. */

@@ -155,7 +155,7 @@ export class PageRoom {
   }
 
   /** Adds a member. A page can run several, each with its own `identity` label. */
-  async join({ identity }: Pick<CommonJoinOptions, 'identity'> = {}): Promise<RoomWithServices> {
+  async join(identity: Pick<CommonJoinOptions, 'identity' | 'superseded'> = {}): Promise<RoomWithServices> {
     if (this.needsPassword) throw new RoomLinkError('needs-password', 'The link is for a room with a password.')
     const { joinRoom } = await import('../join-room.ts')
     const { joinOptions, owner = this.#link?.owner } = this.#settings
@@ -165,7 +165,7 @@ export class PageRoom {
       ...this.#serverOptions,
       room: this.#name,
       site: this.#site,
-      ...(identity !== undefined && { identity }),
+      ...identity,
       ...(owner !== undefined && { owner }),
       ...(password !== undefined && { password }),
       ...(!this.hasStorage && { storage: 'memory' }),

@@ -70,17 +70,19 @@ export function generatedProfile(index: number, animals: readonly string[], { is
   return { name: `${free.at((index - 1) % free.length)}${suffix}`, color: (number + index) % colorCount }
 }
 
+export function personProfile(animals: readonly string[]): Profile {
+  const { name, number } = generatedPerson(animals)
+  return { name: personName() || name, color: number % colorCount }
+}
+
 /** The profile that belongs to a tab's identity in a room. An additional tab gets `fallback`, by default a generated profile. */
 export function profileIn(
   { tabIndex }: Pick<Room, 'tabIndex'>,
   animals: readonly string[],
   fallback?: Profile,
 ): Profile {
-  const person = generatedPerson(animals)
   const { name, color } =
-    tabIndex === 0
-      ? { name: personName() || person.name, color: person.number % colorCount }
-      : (fallback ?? generatedProfile(firstTabNameIndex + tabIndex - 1, animals))
+    tabIndex === 0 ? personProfile(animals) : (fallback ?? generatedProfile(firstTabNameIndex + tabIndex - 1, animals))
   return { name: tabName() || name, color }
 }
 

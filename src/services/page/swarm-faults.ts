@@ -13,7 +13,10 @@ import { FaultAgreement, noFaults, type SharedFaults, sharedFaults, withFault } 
 /** A swarm has no runs, so its faults always have the same scope. */
 const scope = ''
 
+type FaultRoom = Pick<Room, 'self' | 'records' | 'on' | 'signal'>
+
 interface Publisher {
+  readonly room: FaultRoom
   /** Null in a public swarm. */
   readonly agreement: FaultAgreement | null
   readonly own: Records<SharedFaults>
@@ -47,17 +50,12 @@ export class SwarmFaults {
     return this.#events.on('change', listener)
   }
 
-  add(room: Pick<Room, 'self' | 'records' | 'on'>): void {
+  add(room: FaultRoom): void {
     const agreement = this.#isPrivate ? new FaultAgreement(room, 'swarm faults', () => true) : null
     const own = room.records('swarm own faults', sharedFaults)
-    const stops = [own.subscribe(() => this.#update())]
-    if (agreement !== null)
-      stops.push(
-        agreement.subscribe(() => this.#update()),
-        // Otherwise the next tab that takes over its identity would start offline.
-        room.on('peer-leave', ({ id }) => this.setOnline(id, true)),
-      )
-    this.#publishers.set(room.self, { agreement, own, stops })
+    const stops = [own.subscribe(() => this.#update()), room.on('peer-leave', () => this.#update())]
+    if (agreement !== null) stops.push(agreement.subscribe(() => this.#update()))
+    this.#publishers.set(room.self, { room, agreement, own, stops })
     this.#update()
   }
 
@@ -70,6 +68,14 @@ export class SwarmFaults {
     this.#update()
     for (const stop of this.#publishers.get(peer)?.stops ?? []) stop()
     this.#publishers.delete(peer)
+  }
+
+  /** The faults of a public swarm that name one of this page's peers. The page that runs it next has to inject them again. */
+  ownFaultsOf(peer: PeerId): SubroomFault[] {
+    const names = (fault: SubroomFault) =>
+      'node' in fault ? fault.node === peer : 'from' in fault && [fault.from, fault.to].includes(peer)
+    const isCutOff = (fault: SubroomFault) => fault.type === 'partition' && fault.groups.slice(1).flat().includes(peer)
+    return faultsIn(this.#own).filter(fault => names(fault) || isCutOff(fault))
   }
 
   mayInject(fault: SubroomFault): boolean {
@@ -112,8 +118,10 @@ export class SwarmFaults {
 
   #update(): void {
     const publishers = [...this.#publishers]
-    for (const [self, { agreement, own }] of publishers) {
+    for (const [self, { room, agreement, own }] of publishers) {
       this.#shared = agreement?.latest(scope, this.#shared) ?? noFaults
+      // The faults must outlive the peer that injected them, or a tab that opens later would not know them.
+      if (!room.signal.aborted) agreement?.keepPublished(scope, this.#shared)
       // This also replaces a record from before a reload.
       if (!deepEqual(own.get(self) ?? noFaults, this.#own)) own.publish(this.#own)
     }

@@ -1,7 +1,7 @@
 // Combines what a page's peers know into one view of the swarm: its members and the links between them.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { type Infer, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { bool, type Infer, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
 import type { ActiveFaults } from '../../network/app/subroom/active-faults.ts'
 import type { Subroom } from '../../network/app/subroom/subroom.ts'
 import type { Records } from '../../network/room/records/records.ts'
@@ -22,6 +22,7 @@ export const memberRecord = record({
   /** The number of its tab in that browser. */
   tab: uint,
   device: deviceKind,
+  isStandIn: bool,
   /** Orders the members. */
   number: uint,
   color: uint,
@@ -41,7 +42,7 @@ export interface LocalPeer {
   readonly name: string
   readonly color: number
   readonly number: number
-  /** The page's first peer, which stands for the visitor and cannot be closed. */
+  /** The tab's own peer, which stands for the visitor. The others are stand-ins. */
   readonly isVisitor: boolean
   readonly isOnline: boolean
 }
@@ -55,6 +56,12 @@ export interface SwarmMember {
   readonly place: 'you' | 'page' | 'tab' | 'device' | 'unknown'
   /** Null while its `place` is unknown, and in a class. */
   readonly window: SwarmWindow | null
+  /** It has no tab of its own, and moves to another tab when this one closes. */
+  readonly isStandIn?: boolean
+  /** It is restarting in another tab, and counts as offline until then. */
+  readonly isMoving?: boolean
+  /** Orders the members. */
+  readonly number?: number
   /** False for a peer that was taken offline, and for any other member while it is reconnecting. */
   readonly isOnline: boolean
   /** The kinds of widgets that the member's page has open. */
@@ -88,58 +95,75 @@ const steadyRoundTripMs = (measuredMs: number, shownMs: number | null): number =
     ? shownMs
     : Math.max(1, Math.round(measuredMs))
 
-export function viewOfSwarm(
+/** The members that the page's peers know, in no particular order. */
+export function membersOfSwarm(
   localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
   own: Pick<MemberRecord, 'widgets' | 'tab' | 'device'>,
-  sameBrowserPeers: SameBrowserPeers,
-  previous: SwarmView,
+  sameBrowserPeers: Pick<SameBrowserPeers, 'has'>,
   faults: ActiveFaults,
-): SwarmView {
-  const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
+): SwarmMember[] {
+  const known = new Map<PeerId, SwarmMember>()
   const here: SwarmWindow = { key: 'here', place: 'here', device: own.device, number: own.tab }
-  for (const { id, name, color, number, isVisitor, isOnline, room } of localPeers.keys()) {
+  for (const { id, name, color, number, isVisitor, isOnline } of localPeers.keys()) {
     const place = isVisitor ? 'you' : 'page'
     known.set(id, {
-      member: { id, name, color, place, window: here, isOnline, widgets: own.widgets },
+      id,
+      name,
+      color,
       number,
-      links: linksOf(room),
+      place,
+      window: here,
+      isStandIn: !isVisitor,
+      isOnline,
+      widgets: own.widgets,
     })
   }
   const reachable = new Set([...localPeers.keys()].flatMap(({ room }) => reachablePeers(room)))
   for (const [{ room }, records] of localPeers)
     for (const { id, name } of room.peers.values()) {
-      if (known.has(id)) continue
+      if ((known.get(id)?.window ?? null) !== null) continue
       const published = records.get(id)
-      const { number = Infinity, color = 0, widgets = [], links = [] } = published ?? {}
+      const { number = Number.MAX_SAFE_INTEGER, color = 0, widgets = [], isStandIn = false } = published ?? {}
       const place = published === undefined ? 'unknown' : sameBrowserPeers.has(id) ? 'tab' : 'device'
       const isOnline = reachable.has(id) && !faults.isOffline(id)
       const window = published === undefined ? null : windowOf(published, place === 'tab')
-      const member = { id, name, color: color % colorCount, place, window, isOnline, widgets } as const
-      known.set(id, { member, number, links: isOnline ? links : [] })
+      known.set(id, { id, name, color: color % colorCount, number, place, window, isStandIn, isOnline, widgets })
     }
+  return [...known.values()]
+}
 
-  const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
-  const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)
-  const entries = [...known.values()].sort((x, y) => x.number - y.number || (x.member.id < y.member.id ? -1 : 1))
-  const windows = windowsAmong(entries.map(({ member }) => member))
-  const members = entries.map(({ member }) => ({
+export function viewOfSwarm(
+  localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
+  unordered: readonly SwarmMember[],
+  previous: SwarmView,
+  faults: ActiveFaults,
+): SwarmView {
+  const ordered = unordered.toSorted((x, y) => (x.number ?? 0) - (y.number ?? 0) || (x.id < y.id ? -1 : 1))
+  const windows = windowsAmong(ordered)
+  const members = ordered.map(member => ({
     ...member,
     window: windows.find(({ key }) => key === member.window?.key) ?? null,
   }))
-  // The visitor's links come first, because only they have a round-trip time.
-  const ends = [...entries].sort((x, y) => Number(y.member.place === 'you') - Number(x.member.place === 'you'))
+  const local = [...localPeers.keys()].sort((x, y) => Number(y.isVisitor) - Number(x.isVisitor))
+  const isLocal = (id: PeerId) => local.some(peer => peer.id === id)
+  const linkable = new Set(members.filter(({ id, isMoving }) => !isMoving && !faults.isOffline(id)).map(({ id }) => id))
   const links = new Map<string, SwarmLink>()
-  for (const { member, links: outgoing } of ends)
-    for (const { to, route } of outgoing) {
-      const pair = [member.id, to].sort().join()
-      // Where one end is on this page, that end knows better than the other end's last record.
-      if (!known.has(to) || links.has(pair) || (isLocal(to) && !isLocal(member.id))) continue
-      if (faults.isOffline(member.id) || faults.isOffline(to)) continue
-      const measuredMs = member.id === visitor?.id ? (visitor.room.peers.get(to)?.roundTripMs ?? null) : null
-      const shownMs = previous.links.find(({ a, b }) => a === member.id && b === to)?.roundTripMs ?? null
-      const roundTripMs = measuredMs === null ? null : steadyRoundTripMs(measuredMs, shownMs)
-      links.set(pair, { a: member.id, b: to, route, roundTripMs })
+  const add = (link: SwarmLink) => {
+    const pair = [link.a, link.b].sort().join()
+    if (linkable.has(link.a) && linkable.has(link.b) && !links.has(pair)) links.set(pair, link)
+  }
+  for (const { id, room, isVisitor } of local)
+    for (const { to, route } of linksOf(room)) {
+      const measuredMs = isVisitor ? (room.peers.get(to)?.roundTripMs ?? null) : null
+      const shownMs = previous.links.find(({ a, b }) => a === id && b === to)?.roundTripMs ?? null
+      add({ a: id, b: to, route, roundTripMs: measuredMs === null ? null : steadyRoundTripMs(measuredMs, shownMs) })
     }
+  // Where one end is on this page, that end knows better than the other end's last record.
+  for (const { id } of members.filter(({ id, isOnline }) => isOnline && !isLocal(id))) {
+    const published = [...localPeers.values()].map(records => records.get(id)).find(Boolean)
+    for (const { to, route } of published?.links ?? [])
+      if (!isLocal(to)) add({ a: id, b: to, route, roundTripMs: null })
+  }
   return { members, windows, links: [...links.values()] }
 }
 

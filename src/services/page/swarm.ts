@@ -1,25 +1,20 @@
-// The swarm that all widgets on a page share: the visitor's peer, and any further peers that run on the same page. Each
+// The swarm that all widgets on a page share: the tab's own peer, and the browser's stand-ins that run on this page. Each
 // one is a full room member with its own identity and WebRTC connections. Activities run in a subroom, where faults apply.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { type Infer, list, record, textOf, uint } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
+import type { SubroomFault } from '../../network/app/subroom/active-faults.ts'
 import { Subroom } from '../../network/app/subroom/subroom.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
+import { listenForPageClose } from '../../network/base/async/page-close.ts'
 import { randomInteger } from '../../network/base/identity/random-id.ts'
 import type { Records } from '../../network/room/records/records.ts'
 import type { RoomWithServices } from '../join-room.ts'
+import { canReach, watchReachability } from '../reachability.ts'
+import { type BrowserPeer, BrowserPeers, type BrowserTab, type Lease, thisBrowserTab } from './browser-peers.ts'
 import { KnownNames } from './known-names.ts'
 import type { PageRoom } from './page-room.ts'
-import {
-  claimTabName,
-  generatedProfile,
-  onProfileChange,
-  type Profile,
-  profileIn,
-  showNameIn,
-  tabNameIndex,
-} from './person.ts'
+import { generatedProfile, onProfileChange, type Profile, personProfile, profileIn, showNameIn } from './person.ts'
 import { type CountedReference, ReferenceCountedMap } from './reference-counted.ts'
 import { SameBrowserPeers } from './same-browser-peers.ts'
 import { SwarmFaults } from './swarm-faults.ts'
@@ -29,24 +24,20 @@ import {
   localPeersMax,
   type MemberRecord,
   memberRecord,
+  membersOfSwarm,
   type SwarmMember,
   type SwarmView,
   viewOfSwarm,
 } from './swarm-members.ts'
-import { load, save } from './web-storage.ts'
+import { type SwarmEvent, SwarmNews } from './swarm-news.ts'
 import { thisDeviceKind } from './windows.ts'
 
 /** A second tab hides the first, so a new swarm starts with enough peers on one page to tolerate a Byzantine fault. */
 const defaultPeerCount = 4
-
-const savedPeer = record({ number: uint, name: textOf(64), color: uint })
-type SavedPeer = Infer<typeof savedPeer>
-/** What a tab remembers about its peers across a reload. The first one is the visitor's. */
-const savedPeers = list(savedPeer, localPeersMax)
-/** The visitor's peer in each of the browser's tabs, by `tabIndex`. */
-const savedTabs = list(record({ tabIndex: uint, peer: savedPeer }), 256)
-
-const savedIndexes = list(uint, 1024)
+/** The members that a page finds within this time were there before it. */
+const settlingMs = 3000
+/** Guests come after the host's peers. */
+const firstGuestNumber = 1000
 
 /** A borrowed room keeps its subroom when its last widget closes, so that the others still learn that its models have closed. */
 const subrooms = new WeakMap<RoomWithServices, Subroom>()
@@ -82,37 +73,54 @@ export class PageSwarm {
   error: unknown = null
   readonly #animals: readonly string[]
   readonly #peers = new Map<LocalPeer, Records<MemberRecord>>()
+  readonly #tab: BrowserTab
   readonly #sameBrowserPeers = new SameBrowserPeers(() => this.#scheduleRefresh())
   readonly #widgets: string[] = []
   /** Every member that the view has held, as it was last seen. */
   readonly #seen = new Map<PeerId, SwarmMember>()
   readonly #events = new EventEmitter<{ change: undefined }>()
-  readonly #stopFollowingName = onProfileChange(() => this.#scheduleRefresh())
+  readonly #closed = new AbortController()
+  readonly #news = new SwarmNews({
+    isMoving: member => this.#isMoving(member),
+    isNewcomer: member => this.#isNewcomer(member),
+    onChange: () => this.#refresh(),
+  })
+  /** Null if the swarm borrows a room. */
+  #browser: BrowserPeers | null = null
   #names: KnownNames | null = null
-  #saved: readonly SavedPeer[] = []
-  #usedIndexes: readonly number[] = []
-  #isClosed = false
+  #selected: PeerId | undefined
+  /** Whether this page has had time to find the members that were already there. */
+  #hasLookedAround = false
+  #settlingTimer: ReturnType<typeof setTimeout> | undefined
   #isRefreshScheduled = false
 
-  constructor(pageRoom: PageRoom | null, animals: readonly string[], peerCount = defaultPeerCount) {
-    const initialPeerCount =
-      Number.isInteger(peerCount) && peerCount >= 1 && peerCount <= localPeersMax ? peerCount : defaultPeerCount
+  constructor(
+    pageRoom: PageRoom | null,
+    animals: readonly string[],
+    peerCount = defaultPeerCount,
+    tab = thisBrowserTab(),
+  ) {
+    const { signal } = this.#closed
     this.pageRoom = pageRoom
     this.#animals = animals
+    this.#tab = tab
     this.faults = new SwarmFaults(pageRoom?.isPublic === false)
     this.faults.subscribe(() => this.#applyFaults())
+    signal.addEventListener(
+      'abort',
+      onProfileChange(() => this.#scheduleRefresh()),
+    )
     if (pageRoom === null) return
     pageRoom.subscribe(() => this.#notify())
-    const saved = load('sessionStorage', this.#savedPeersKey, savedPeers) ?? []
-    const isNew = pageRoom.isNewVisit && saved.length === 0
-    if (isNew) {
-      save('localStorage', `${pageRoom.key} indexes`, [])
-      save('localStorage', `${pageRoom.key} tabs`, [])
-    }
-    if (saved.length > 0) this.#remember(saved)
-    else if (isNew) this.#remember(Array.from({ length: initialPeerCount }, () => this.#newPeer()))
-    else this.#remember([this.#newPeer(tabNameIndex())])
-    for (const peer of this.#saved) void this.#join(peer)
+    const isValid = Number.isInteger(peerCount) && peerCount >= 1 && peerCount <= localPeersMax
+    this.#hasLookedAround = pageRoom.isNewVisit
+    this.#claimPeers(pageRoom, pageRoom.isNewVisit ? (isValid ? peerCount : defaultPeerCount) : null)
+    listenForPageClose()
+    // The browser may keep the page for its Back button, but other tabs need its stand-ins in the meantime.
+    globalThis.addEventListener?.('pagehide', () => this.#browser?.close({ atOnce: true }), { signal })
+    globalThis.addEventListener?.('pageshow', ({ persisted }) => persisted && this.#claimPeers(pageRoom, null), {
+      signal,
+    })
   }
 
   borrow(room: RoomWithServices): this {
@@ -126,13 +134,41 @@ export class PageSwarm {
     return [...this.#peers.keys()].sort((a, b) => Number(b.isVisitor) - Number(a.isVisitor) || a.number - b.number)
   }
 
+  /** The peer that the cards operate. */
+  get selected(): LocalPeer | undefined {
+    const { peers } = this
+    return peers.find(({ id }) => id === this.#selected) ?? peers[0]
+  }
+
   /** Whether some of this page's peers are still starting. */
   get isStarting(): boolean {
-    return this.#peers.size < this.#saved.length
+    const browser = this.#browser
+    if (browser === null || (this.error !== null && browser.own === null)) return false
+    return browser.own === null || this.#peers.size < browser.runningCount
   }
 
   get canAddPeer(): boolean {
-    return this.pageRoom !== null && this.#saved.length < localPeersMax
+    return this.#browser?.canAdd === true && this.#browser.runningCount < localPeersMax
+  }
+
+  get canOpenTab(): boolean {
+    return this.pageRoom !== null && this.#tab.canOpenTab
+  }
+
+  /** The latest arrival or loss of a tab or device. */
+  get latestEvent(): SwarmEvent | null {
+    return this.#news.latest
+  }
+
+  /** This browser's peers whose tabs have closed. Their disks are still there. */
+  get lostPeers(): BrowserPeer[] {
+    const isLost = ({ id, role }: BrowserPeer) =>
+      id !== null &&
+      role !== 'stand-in' &&
+      this.view.members.every(member => member.id !== id) &&
+      (this.#news.isLost(id) || (this.#hasLookedAround && this.pageRoom?.isOwn === true))
+    const { all = [], own } = this.#browser ?? {}
+    return all.filter(peer => peer !== own && isLost(peer)).map(peer => ({ ...peer, ...this.#profileOf(peer) }))
   }
 
   /** Also knows members that have left, even after a reload. */
@@ -154,21 +190,45 @@ export class PageSwarm {
     }
   }
 
-  addPeer(): void {
-    if (!this.canAddPeer) return
-    const added = this.#newPeer()
-    this.#remember([...this.#saved, added])
-    void this.#join(added)
+  select(peer: PeerId | undefined): void {
+    this.#selected = peer
     this.#notify()
   }
 
-  closePeer(peer: LocalPeer): void {
-    this.#remember(this.#saved.filter(({ number }) => number !== peer.number))
-    this.#peers.delete(peer)
-    this.faults.remove(peer.id)
-    void peer.room.leave()
-    this.#refresh()
+  addPeer(): void {
+    if (this.canAddPeer) this.#browser?.addStandIn()
     this.#notify()
+  }
+
+  /** Stops a stand-in. It is then lost, as if it had a tab and that tab had closed. */
+  closePeer({ id }: Pick<LocalPeer, 'id'>): void {
+    const peer = this.#browserPeerOf(id)
+    if (peer?.role === 'stand-in') this.#browser?.setRole(peer.number, 'closed')
+  }
+
+  /** Opens a tab, which takes a stand-in or adds a peer. Call this in response to a click. */
+  openTab(options: { readonly asWindow?: boolean } = {}): void {
+    const { pageRoom } = this
+    if (pageRoom === null) return
+    // The new tab finds the visitor's own swarm in storage, which keeps its secret out of the address bar.
+    const isInStorage = pageRoom.isOwn && pageRoom.hasStorage
+    this.#tab.open(isInStorage ? (globalThis.location?.href ?? '') : pageRoom.tabLink, options)
+  }
+
+  /** Starts a lost peer from its disk: in a new tab, or as a stand-in if this page cannot open one. */
+  reopen({ number }: BrowserPeer): void {
+    this.#browser?.setRole(number, this.canOpenTab ? 'reserved' : 'stand-in')
+    if (this.canOpenTab) this.openTab()
+  }
+
+  /** Whether `closeTabOf` would work. A page may close only the tabs that it has opened. */
+  canCloseTabOf(id: PeerId): boolean {
+    return this.#browserPeerOf(id)?.isClosable === true
+  }
+
+  closeTabOf(id: PeerId): void {
+    const peer = this.#browserPeerOf(id)
+    if (peer !== undefined) this.#browser?.closeTabOf(peer)
   }
 
   setOnline({ id }: Pick<LocalPeer, 'id'>, isOnline: boolean): void {
@@ -176,74 +236,109 @@ export class PageSwarm {
   }
 
   close(): void {
-    this.#isClosed = true
-    this.#stopFollowingName()
+    this.#closed.abort()
+    this.#browser?.close()
     this.#sameBrowserPeers.close()
     if (this.pageRoom === null) this.faults.clear()
-    for (const { id, room } of this.#peers.keys()) {
-      this.faults.remove(id)
-      if (this.pageRoom !== null) void room.leave()
-    }
+    for (const { id } of this.#peers.keys()) this.faults.remove(id)
     this.#peers.clear()
     this.pageRoom?.close()
     this.#refresh()
+    this.#news.close()
+    clearTimeout(this.#settlingTimer)
   }
 
-  /** The tabs of a browser share the list of the names' indexes, so their peers never get the same name. */
-  #newPeer(preferredIndex = 0): SavedPeer {
-    const { isOwn, key } = this.pageRoom!
-    const used = load('localStorage', `${key} indexes`, savedIndexes) ?? this.#usedIndexes
-    let index = used.includes(preferredIndex) ? 0 : preferredIndex
-    while (used.includes(index)) index++
-    this.#usedIndexes = [...used, index]
-    save('localStorage', `${key} indexes`, this.#usedIndexes)
-    const number = isOwn ? index : 1000 + randomInteger(24) // Guests come after the host's peers.
-    return { number, ...generatedProfile(index, this.#animals, { isShort: isOwn }) }
+  #claimPeers(pageRoom: PageRoom, initialCount: number | null): void {
+    const { key, isOwn } = pageRoom
+    this.#browser = new BrowserPeers({
+      key,
+      tab: this.#tab,
+      initialCount,
+      preferred: isOwn ? this.#tab.nameIndex : 0,
+      replacesClosedTabs: !isOwn,
+      profileOf: number => generatedProfile(number, this.#animals, { isShort: isOwn }),
+      run: lease => this.#run(pageRoom, lease),
+      isPresent: ({ id }) => id !== null && this.peers.some(({ room }) => canReach(room, id)),
+      faultsOf: ({ id }) => (id === null ? [] : this.faults.ownFaultsOf(id)),
+      onChange: () => {
+        this.#refresh()
+        this.#notify()
+      },
+      onError: error => {
+        console.error(error)
+        this.error = error
+        this.#notify()
+      },
+    })
   }
 
-  #remember(peers: readonly SavedPeer[]): void {
-    this.#saved = peers
-    save('sessionStorage', this.#savedPeersKey, peers)
+  #browserPeerOf(id: PeerId): BrowserPeer | undefined {
+    return this.#browser?.all.find(peer => peer.id === id)
   }
 
-  /** A frame shares its tab's session storage, and a popup copies it. A deck's speaker view must not run the same peers again. */
-  get #savedPeersKey(): string {
-    const isOtherView = globalThis.window !== globalThis.top || Boolean(globalThis.opener)
-    return `${this.pageRoom!.key} peers${isOtherView ? ` in ${location.search}` : ''}`
+  /** The first peer is the person, whose name can change. */
+  #profileOf({ number, name, color }: BrowserPeer): Profile {
+    return number === 0 ? personProfile(this.#animals) : { name, color }
   }
 
-  /** A new tab takes over the identity of one that was closed, with its coins and ballots. So it takes its name too. */
-  #peerOfTab(tabIndex: number, saved: SavedPeer): SavedPeer {
-    const key = `${this.pageRoom!.key} tabs`
-    const tabs = load('localStorage', key, savedTabs) ?? []
-    const known = tabs.find(tab => tab.tabIndex === tabIndex)
-    if (known !== undefined) return known.peer
-    // While this tab showed another page, a new one may have taken over its identity.
-    const peer = tabs.some(tab => tab.peer.number === saved.number) ? this.#newPeer() : saved
-    save('localStorage', key, [...tabs, { tabIndex, peer }])
-    return peer
-  }
-
-  async #join(saved: SavedPeer): Promise<void> {
-    const isVisitor = saved === this.#saved[0]
-    try {
-      const room = await this.pageRoom!.join({ identity: isVisitor ? 'swarm' : `swarm ${saved.number}` })
-      if (this.#isClosed) return await room.leave()
-      const own = isVisitor ? this.#peerOfTab(room.tabIndex, saved) : saved
-      if (isVisitor && this.pageRoom!.isOwn) void claimTabName(room.tabIndex === 0 ? 0 : own.number)
-      const profile = () => (isVisitor ? profileIn(room, this.#animals, own) : own)
-      showNameIn(room, () => profile().name)
-      this.#addPeer(room, own.number, profile(), isVisitor)
-    } catch (error) {
-      console.error(error)
-      this.error = error
-      if (!isVisitor) this.#remember(this.#saved.filter(other => other !== saved))
-    }
+  /** Runs a peer for as long as this tab holds its lock. */
+  async #run(pageRoom: PageRoom, { peer, ended, superseded }: Lease): Promise<void> {
+    const { number } = peer
+    const browser = this.#browser
+    const isVisitor = number === browser?.own?.number
+    const room = await pageRoom.join({ identity: number === 0 ? 'swarm' : `swarm ${number}`, superseded })
+    if (ended.aborted) return await room.leaveAtOnce()
+    if (isVisitor && pageRoom.isOwn) this.#tab.claimName(number)
+    const profile = () => (isVisitor ? profileIn({ tabIndex: number }, this.#animals, peer) : this.#profileOf(peer))
+    showNameIn(room, () => profile().name)
+    watchReachability(room, (_, isReachable) => isReachable || browser?.reconcile())
+    const local = this.#addPeer(room, (pageRoom.isOwn ? 0 : firstGuestNumber) + number, profile(), isVisitor)
+    for (const fault of browser?.started(number, room.self) ?? []) this.faults.inject(fault as SubroomFault)
     this.#refresh()
+    if (isVisitor) this.#reportOwnArrival(pageRoom)
     this.#notify()
+    await new Promise<void>((resolve, reject) =>
+      ended.addEventListener('abort', () => {
+        this.#peers.delete(local)
+        this.faults.remove(local.id)
+        room.leaveAtOnce().then(resolve, reject)
+        this.#refresh()
+        this.#notify()
+      }),
+    )
   }
 
-  #addPeer(room: RoomWithServices, number: number, { color }: Profile, isVisitor: boolean): void {
+  /** The visitor is looking at the new tab, so it has to explain itself too. */
+  #reportOwnArrival({ isNewVisit, isPublic }: PageRoom): void {
+    const origin = this.#browser?.origin ?? null
+    const member = this.view.members.find(({ place }) => place === 'you')
+    if (origin === null || member === undefined || isNewVisit || isPublic) return
+    const isReopened = origin === 'reserved' || (origin === 'tab' && this.pageRoom?.isOwn)
+    this.#news.report(origin === 'stand-in' ? 'moved' : isReopened ? 'returned' : 'joined', member)
+  }
+
+  #isMoving({ id, isStandIn }: SwarmMember): boolean {
+    const peer = this.#browserPeerOf(id)
+    const wasClosed = peer?.role === 'closed'
+    return isStandIn === true && !wasClosed && !this.#closed.signal.aborted
+  }
+
+  #isNewcomer({ id, place }: SwarmMember): boolean {
+    const number = this.#browserPeerOf(id)?.number
+    const hasJustOpened = place === 'tab' && number !== undefined && this.#browser?.newcomers.has(number)
+    return hasJustOpened || this.#hasLookedAround
+  }
+
+  /** A guest's first connection can take a while, so its time starts then. */
+  #startLookingAround(members: readonly SwarmMember[]): void {
+    if (this.#hasLookedAround || this.#closed.signal.aborted || members.length < (this.pageRoom?.isOwn ? 1 : 2)) return
+    this.#settlingTimer ??= setTimeout(() => {
+      this.#hasLookedAround = true
+      this.#notify()
+    }, settlingMs)
+  }
+
+  #addPeer(room: RoomWithServices, number: number, { color }: Profile, isVisitor: boolean): LocalPeer {
     this.#sameBrowserPeers.add(room.self)
     if (isVisitor) this.#names = new KnownNames(room)
     const records = room.records('swarm member', memberRecord)
@@ -270,6 +365,7 @@ export class PageSwarm {
     subroom.update({ faults: faults.active })
     records.subscribe(this.#scheduleRefresh)
     room.subscribe(this.#scheduleRefresh)
+    return peer
   }
 
   #applyFaults(): void {
@@ -290,15 +386,29 @@ export class PageSwarm {
   /** Every pong causes a refresh, so this publishes and notifies only if something visible has changed. */
   #refresh(): void {
     const widgets = [...new Set(this.#widgets)]
-    const own = { widgets, tab: (this.peers[0]?.room.tabIndex ?? 0) + 1, device: thisDeviceKind() }
+    const own = {
+      widgets,
+      tab: (this.#browser?.own?.number ?? this.peers[0]?.room.tabIndex ?? 0) + 1,
+      device: thisDeviceKind(),
+    }
     const inBrowser = this.view.members.filter(({ place }) => place === 'tab')
-    for (const [{ id, room, number, color }, records] of this.#peers) {
+    for (const [{ id, room, number, color, isVisitor }, records] of this.#peers) {
       const [browser = id] = [...this.peers, ...inBrowser].map(peer => peer.id).sort()
-      const current: MemberRecord = { ...own, browser, number, color, links: linksOf(room) }
+      const current: MemberRecord = { ...own, browser, number, color, isStandIn: !isVisitor, links: linksOf(room) }
       if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
     }
-    const view = viewOfSwarm(this.#peers, own, this.#sameBrowserPeers, this.view, this.faults.active)
-    if (deepEqual(view, this.view)) return
+    const { active } = this.faults
+    const isInBrowser = (id: PeerId) => this.#sameBrowserPeers.has(id) || this.#browserPeerOf(id) !== undefined
+    const present = membersOfSwarm(this.#peers, own, { has: isInBrowser }, active)
+    const event = this.#news.latest
+    this.#news.follow(present)
+    this.#startLookingAround(present)
+    const moving = this.#news.moving.map(
+      member => ({ ...member, place: 'unknown', window: null, isMoving: true, isOnline: false }) as const,
+    )
+    const members = [...present.filter(({ id }) => moving.every(other => other.id !== id)), ...moving]
+    const view = viewOfSwarm(this.#peers, members, this.view, active)
+    if (deepEqual(view, this.view) && event === this.#news.latest) return
     this.view = view
     for (const member of view.members) {
       this.#seen.set(member.id, member)

@@ -1,5 +1,5 @@
-// Helpers for journeys through the home page's swarm. Its first tab runs Elk (the visitor), Fox, Owl and Yak, and later
-// peers and tabs are named Bee, Lynx, Wolf and so on.
+// Helpers for journeys through the home page's swarm. Its first tab runs Elk (the visitor) and the stand-ins Fox, Owl
+// and Yak. The next three tabs take those, and later peers are named Bee, Lynx, Wolf and so on.
 
 import { expect, type Locator, type Page } from '@playwright/test'
 
@@ -18,7 +18,7 @@ export async function openActivity(page: Page, title: string): Promise<void> {
   await expect(activityOn(page).getByRole('heading', { name: title, level: 2 })).toBeVisible()
 }
 
-/** Makes the card operate a peer on this page, such as "You" or "Fox". */
+/** Makes the card operate a peer on this page, such as "Elk" or "Fox". */
 export async function selectPeer(page: Page, name: string): Promise<Locator> {
   const chips = activityOn(page).getByRole('group', { name: 'Peers on this page' })
   await chips.getByRole('button', { name, exact: true }).click()
@@ -35,7 +35,32 @@ export async function setOnline(page: Page, name: string, isOnline: boolean): Pr
 
 /** Waits until the button next to the caption offers this experiment, and presses it. */
 export async function runExperiment(page: Page, label: string | RegExp): Promise<void> {
-  await nextButtonOn(page).filter({ hasText: label }).click()
+  await (await expectExperiment(page, label)).click()
+}
+
+/** Waits until the tour offers this experiment, and skips any step that would open or close a tab first. */
+export async function expectExperiment(page: Page, label: string | RegExp): Promise<Locator> {
+  const button = nextButtonOn(page).filter({ hasText: label })
+  const skip = activityOn(page).getByRole('button', { name: 'Skip', exact: true })
+  for (;;) {
+    await button.or(skip).first().waitFor()
+    if (await button.isVisible()) return button
+    // The step can be withdrawn before the click lands, for example when another tab injects a fault.
+    await skip.evaluateAll(buttons => buttons.map(one => (one as HTMLElement).click()))
+  }
+}
+
+/** Presses "Open a tab" in the page's windows, and returns the new tab. */
+export async function openTab(page: Page): Promise<Page> {
+  const opening = page.context().waitForEvent('page')
+  await page.locator('swarm-invite').getByRole('button', { name: 'Open a tab', exact: true }).click()
+  return await opening
+}
+
+/** Waits until the windows show exactly this, such as `['This tab Elk Owl Yak', 'Tab 2 Fox']`. */
+export async function expectWindows(page: Page, windows: readonly string[]): Promise<void> {
+  const items = page.getByRole('list', { name: 'Where the peers run' }).getByRole('listitem')
+  await expect(items).toHaveText([...windows], { useInnerText: true, timeout: 30_000 })
 }
 
 export async function openMenu(page: Page): Promise<Locator> {
@@ -44,7 +69,13 @@ export async function openMenu(page: Page): Promise<Locator> {
 }
 
 export async function inviteDevice(page: Page): Promise<void> {
-  await activityOn(page).getByRole('button', { name: 'Invite', exact: true }).click()
+  // The home page shows the windows itself. Elsewhere they are in the activity, whose narrow layout has Invite in its menu.
+  if ((await page.locator('.hero').count()) === 0) {
+    const invite = activityOn(page).getByRole('button', { name: 'Invite', exact: true })
+    await invite.or(activityOn(page).locator('select.views')).first().waitFor()
+    if (!(await invite.isVisible())) await openMenu(page)
+    await invite.click()
+  }
   await page.getByRole('button', { name: 'Invite a device' }).click()
 }
 

@@ -24,6 +24,7 @@ import { dhtStyles } from './styles.ts'
  * @csspart caption
  * @csspart card
  * @csspart frame
+ * @csspart invite
  * @csspart menu
  * @csspart network
  * @csspart next

@@ -19,6 +19,7 @@ import { overviewStyles, renderOverview } from './overview.ts'
  * @csspart caption
  * @csspart card
  * @csspart frame
+ * @csspart invite
  * @csspart menu
  * @csspart network
  * @csspart next

@@ -16,7 +16,7 @@ import type { Translator } from '../../../locales/translator.ts'
 import { type ActivityDefinition, settingsIn } from '../../../services/activities/definition.ts'
 import type { SnapshotOf } from '../../../services/activities/session.ts'
 import type { TextSection } from '../../../services/activities/text-view.ts'
-import type { Tour, TourOptions } from '../../../services/activities/tour.ts'
+import type { Experiment, Tour, TourOptions } from '../../../services/activities/tour.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'
@@ -199,7 +199,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
       ${panel}
       <div class="side">${this.#isDrawn && this.#tour !== null ? this.#renderSide(this.#tour) : nothing}</div>
       <div class="caption-bar">
-        <p class="caption" part="caption" aria-live="polite">${view ? this.#renderCaption(view.tour) : nothing}</p>
+        <div class="caption"><p part="caption" aria-live="polite">${view ? this.#renderCaption(view.tour) : nothing}</p>
+          ${view ? this.#renderTimelineLink(view.tour) : nothing}</div>
         ${view ? this.#renderExperiment(view.tour) : nothing}
       </div>
     </div>`
@@ -246,12 +247,17 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   #renderExperiment(tour: Tour): Content {
     const { experiment } = tour
     if (experiment === null) return nothing
-    const run = () => {
+    const run = (alternative?: Experiment) => {
       this.#setPaused(false)
-      void tour.runExperiment()
+      void tour.runExperiment(alternative)
+      // An alternative's button is about to go away.
+      if (alternative) this.renderRoot.querySelector<HTMLElement>('.next')?.focus({ preventScroll: true })
     }
-    return html`<button type="button" class="next primary" part="next" aria-disabled=${experiment.isBusy} aria-busy=${experiment.isBusy}
-      @click=${run}>${experiment.label}</button>`
+    return html`<div class="steps">
+      <button type="button" class="next primary" part="next" aria-disabled=${experiment.isBusy} aria-busy=${experiment.isBusy}
+        @click=${() => run()}>${experiment.label}</button>
+      <div class="alternatives">${tour.alternatives.map(other => html`<button type="button" class="plain" @click=${() => run(other)}>${other.label}</button>`)}</div>
+    </div>`
   }
 
   #embed(): Promise<void> {
@@ -285,6 +291,15 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     this.#hasSettled ||= session.isSettled
     const terms = this.#hasSettled ? this.#definition.terms : []
     return withTerms({ terms }, this.language.code, markTerms => markTerms(this.#paused?.caption ?? caption))
+  }
+
+  #renderTimelineLink({ connectionInCaption }: Tour): Content {
+    if (connectionInCaption === null || this.#paused !== null) return nothing
+    const show = (event: Event) => {
+      event.stopPropagation() // The caption still explains the timeline.
+      this.#showView('network', connectionInCaption)
+    }
+    return html`<button type="button" class="plain" @click=${show}>${this.language.t('How it connected')}</button>`
   }
 
   #renderSide(tour: ItsTour): Content {

@@ -37,6 +37,6 @@ export function renderPresence({ t, swarm, peers, selected }: PeerControls): Tem
   }
   return html`<div class="presence row">
     <button type="button" class="plain" @click=${() => swarm.setOnline(selected, !selected.isOnline)}>${selected.isOnline ? t('Go offline') : t('Reconnect')}</button>
-    ${selected.isVisitor ? html`<span class="quiet">${t('You are {name}', { name: selected.name || t('Guest') })}</span>` : html`<button type="button" class="plain" @click=${close}>${t('Close {name}', { name: peers.nameOf(selected.id) })}</button>`}
+    ${selected.isVisitor ? html`<span class="quiet">${t('This tab’s peer')}</span>` : html`<button type="button" class="plain" @click=${close}>${t('Close {name}', { name: peers.nameOf(selected.id) })}</button>`}
   </div>`
 }

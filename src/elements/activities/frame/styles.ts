@@ -86,6 +86,7 @@ export const frameStyles = css`
   .popup > :is(button, a) { display: flex; align-items: center; inline-size: 100%; min-block-size: 2.5em; padding-inline: var(--space-2); border: 0; border-radius: var(--radius-control); color: inherit; font-weight: 400; text-align: start; text-decoration: none; }
   .popup > a:hover { background: var(--raised); }
   .popup > :is(label, fieldset, div) { margin: 0; padding: var(--space-1) var(--space-2); border: 0; }
+  .popup:has(> swarm-invite) { inline-size: max-content; max-inline-size: min(30em, 100% - var(--space-3)); }
   .popup hr { margin: var(--space-1) 0; border: 0; border-block-start: 1px solid var(--line); }
   .popup hr:first-child { display: none; }
   .popup :focus-visible { outline-offset: -2px; }
@@ -118,13 +119,18 @@ export const frameStyles = css`
 
   .caption-bar { grid-area: caption; display: flex; gap: var(--space-3); align-items: center; min-block-size: 0; padding-inline: var(--space-3); border-block-start: 1px solid var(--line); }
   .caption { flex: 1; max-block-size: 100%; overflow: auto; line-height: 1.35; overflow-wrap: anywhere; }
-  .next { flex: none; max-inline-size: 18em; padding-block: var(--space-1); font-size: var(--control-text); }
+  .caption > p { display: inline; }
+  .caption > button.plain { min-block-size: 0; }
+  .steps { flex: none; display: grid; justify-items: stretch; }
+  .alternatives { display: flex; gap: 0 var(--space-3); justify-content: center; font-size: var(--small); }
+  .alternatives > button.plain { min-block-size: 24px; color: var(--quiet); }
+  .next { max-inline-size: 18em; padding-block: var(--space-1); font-size: var(--control-text); }
   .next::after { content: '\\a0→' / ''; }
   .next[aria-busy='true'], .next[aria-busy='true']:hover:not(:disabled) { border-color: var(--field); color: var(--quiet); background: linear-gradient(90deg, transparent, var(--info-ground), transparent) -100% 0 / 50% 100% no-repeat; animation: working 1.2s linear infinite; }
   @keyframes working { to { background-position: 200% 0; } }
 
   @media print {
-    .top > :is(button:not(.status), .popup), .next, .presence { display: none; }
+    .top > :is(button:not(.status), .popup), .steps, .presence { display: none; }
   }
   @container (width < 52em) {
     .caption { font-size: var(--control-text); line-height: 1.3; }

@@ -1,19 +1,37 @@
 // The <swarm-invite> element.
 
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { BrowserPeer } from '../../../services/page/browser-peers.ts'
+import { canOpenTab, canOpenWindow, openTab } from '../../../services/page/browser-tabs.ts'
 import type { PageRoom } from '../../../services/page/page-room.ts'
+import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { SwarmView } from '../../../services/page/swarm-members.ts'
 import { ConnectionNotice, connectionNoticeStyles } from '../../room/connection-notice.ts'
 import { renderAnotherTab, renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
+import { renderWindows, windowsStyles } from '../../room/windows.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
 
+/** The windows of tabs that closed longer ago would crowd out the others. */
+const closedWindowsMax = 3
+
 const styles = css`
-  :host { container-type: normal; }
+  :host { container-type: normal; border: 0; border-radius: 0; background: none; box-shadow: none; overflow: visible; }
+  .strip { display: flex; flex-wrap: wrap; gap: 0.5em; align-items: stretch; }
+  .actions { flex: none; display: flex; gap: 0.5em; align-items: stretch; }
+  .actions > button, .open > button { max-inline-size: 6.5em; min-block-size: 3em; padding-inline: 0.75em; font-size: var(--small); font-weight: 600; line-height: 1.25; }
+  .actions > button { border: 1px dashed var(--field); }
+  .open { display: flex; }
+  .open > button { border-color: var(--ink); }
+  .open > button:not(:last-child) { border-start-end-radius: 0; border-end-end-radius: 0; }
+  .open > button + button { padding-inline: 0.5em; border-inline-start: 0; border-start-start-radius: 0; border-end-start-radius: 0; }
+  .open svg { display: block; inline-size: 1.25em; fill: none; stroke: currentColor; stroke-width: 1.5; }
+  .actions > .quiet { max-inline-size: 16em; font-size: var(--small); }
+  .window button.reopen { min-block-size: 0; padding: 0 var(--space-1); border: 0; background: none; font-size: var(--small); line-height: 1.25; text-decoration: underline; }
   .buttons { display: flex; flex-wrap: wrap; gap: var(--space-2); }
-  div.buttons > button { flex: auto; }
   .connection-notice { max-inline-size: 26rem; }
   dialog { padding: var(--space-4); border: 1px solid var(--line); border-radius: var(--radius-surface); background: var(--ground); color: inherit; }
   dialog[open] { display: grid; gap: var(--space-3); }
@@ -22,15 +40,17 @@ const styles = css`
 `
 
 /**
- * Buttons that grow the page's swarm: one opens another tab, and one shows a link and a QR code for another device.
- * Every activity offers them unless it has `no-invite`.
+ * Shows the page's swarm as it is: a window for each tab and device, with the peers that run there. One button opens another
+ * tab, and one shows a link and a QR code for another device. Every activity offers this unless it has `no-invite`.
  *
  * @tag swarm-invite
  * @csspart button
  * @csspart qr
+ * @csspart strip
+ * @csspart window
  */
 export class SwarmInvite extends LitElement {
-  static override readonly styles = [baseStyles, connectionNoticeStyles, styles]
+  static override readonly styles = [baseStyles, connectionNoticeStyles, windowsStyles, styles]
   static override readonly properties = {
     room: textAttribute,
     tabOnly: { type: Boolean, attribute: 'tab-only' },
@@ -39,7 +59,7 @@ export class SwarmInvite extends LitElement {
 
   /** The `room` of the activities that these buttons belong to. */
   declare room: string
-  /** Shows only the "Open another tab" button. */
+  /** Hides the "Invite a device" button. */
   declare tabOnly: boolean
   declare private isOpen: boolean
   readonly #language = new LocalizeController(this)
@@ -56,12 +76,13 @@ export class SwarmInvite extends LitElement {
     const { t } = this.#language
     const { swarm } = this.#connection
     const pageRoom = swarm?.pageRoom
-    const tabButton = renderAnotherTab(this.#tabUrl, t)
-    if (this.tabOnly) return tabButton
-    if (pageRoom?.needsConsent) return renderPublicServerConsent(pageRoom, t)
-    return html`<div class="buttons">
-        ${tabButton}
-        <button type="button" part="button" ?disabled=${swarm === null} @click=${this.#invite}>${t('Invite a device')}</button>
+    if (pageRoom?.needsConsent && !this.tabOnly) return renderPublicServerConsent(pageRoom, t)
+    return html`<div class="strip" part="strip">
+        ${swarm === null ? nothing : this.#renderWindows(swarm)}
+        <div class="actions">
+          ${this.#renderOpenTab(swarm)}
+          ${this.tabOnly ? nothing : html`<button type="button" part="button" ?disabled=${swarm === null} @click=${this.#invite}><span aria-hidden="true">+ </span>${t('Invite a device')}</button>`}
+        </div>
       </div>
       <dialog aria-labelledby="title" @close=${() => (this.isOpen = false)}>
         <h2 id="title">${t('Invite a device')}</h2>
@@ -71,6 +92,41 @@ export class SwarmInvite extends LitElement {
           ${pageRoom?.isOwn && pageRoom.servers !== 'none' ? html`<button part="button" @click=${() => pageRoom.makePrivate()}>${t('Make the swarm private')}</button>` : nothing}
         </form>
       </dialog>`
+  }
+
+  #renderWindows(swarm: PageSwarm): TemplateResult {
+    const { t } = this.#language
+    const reopen = (peer: BrowserPeer) => {
+      this.renderRoot.querySelector<HTMLElement>('.actions button')?.focus() // This button is about to go away.
+      swarm.reopen(peer)
+    }
+    const renderClosed = (peer: BrowserPeer) =>
+      html`<li class="window closed" part="window"><b>${t('Closed', {}, 'tab')}</b>
+        <div><button type="button" class="reopen" @click=${() => reopen(peer)}>${t('Reopen {name}', { name: peer.name })}</button></div></li>`
+    const selection = { selected: swarm.selected?.id, select: (id: PeerId) => swarm.select(id) }
+    return renderWindows(swarm.view, {
+      t,
+      selection,
+      after: swarm.lostPeers.slice(-closedWindowsMax).map(renderClosed),
+    })
+  }
+
+  #renderOpenTab(swarm: PageSwarm | null): TemplateResult {
+    const { t } = this.#language
+    if (!canOpenTab()) return renderAnotherTab(() => location.href, t)
+    // Until the swarm has loaded, the page's own address is the best guess.
+    const open = (asWindow: boolean) => () =>
+      swarm ? swarm.openTab({ asWindow }) : openTab(location.href, { asWindow })
+    const label = t('Open a small window beside this one')
+    return html`<div class="open">
+      <button type="button" part="button" @click=${open(false)}><span aria-hidden="true">+ </span>${t('Open a tab')}</button>
+      ${
+        canOpenWindow()
+          ? html`<button type="button" part="button" aria-label=${label} title=${label} @click=${open(true)}>
+              <svg viewBox="0 0 18 14" aria-hidden="true"><path d="M1 1h9v12H1zM12.5 4H17v9h-4.5z"></path></svg></button>`
+          : nothing
+      }
+    </div>`
   }
 
   #renderInvitation(pageRoom: PageRoom, view: SwarmView): TemplateResult {
@@ -84,12 +140,6 @@ export class SwarmInvite extends LitElement {
     const count = view.members.filter(({ place }) => place === 'device').length
     return html`${renderInvitation(pageRoom.linkTo(), access, t)}${this.#notice.render()}
       <p role="status">${t('{count, plural, =0 {No other device has joined yet.} one {# peer has joined from another device.} other {# peers have joined from other devices.}}', { count })}</p>`
-  }
-
-  readonly #tabUrl = (): string => {
-    const pageRoom = this.#connection.swarm?.pageRoom
-    // The new tab finds the visitor's own swarm in storage, which keeps its secret out of the address bar.
-    return !pageRoom || (pageRoom.isOwn && pageRoom.hasStorage) ? location.href : pageRoom.tabLink
   }
 
   readonly #invite = (): void => {

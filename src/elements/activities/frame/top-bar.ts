@@ -80,7 +80,7 @@ export class TopBar implements ReactiveController {
   render(options: TopBarOptions): TemplateResult {
     const { t, title, setting, isNarrow, invitationRoom } = options
     const popupButton = (popup: Popup, content: string, label?: string) =>
-      html`<button type="button" class="${popup} ${label ? 'quiet-button' : ''}" aria-label=${label ?? nothing} aria-expanded=${this.#popup === popup}
+      html`<button type="button" class="${popup} ${label ? 'quiet-button' : ''}" part=${popup === 'invite' ? 'invite' : nothing} aria-label=${label ?? nothing} aria-expanded=${this.#popup === popup}
         @click=${() => this.#setPopup(this.#popup === popup ? null : popup)}>${content}</button>`
     return html`<div class="top">
       <h2>${title}</h2>

@@ -29,6 +29,7 @@ const accountStyles = css`
  * @csspart caption
  * @csspart card
  * @csspart frame
+ * @csspart invite
  * @csspart menu
  * @csspart network
  * @csspart next

@@ -28,6 +28,7 @@ const tableStyles = css`
  * @csspart caption
  * @csspart card
  * @csspart frame
+ * @csspart invite
  * @csspart menu
  * @csspart network
  * @csspart next

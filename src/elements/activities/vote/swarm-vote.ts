@@ -23,6 +23,7 @@ import { voteStyles } from './styles.ts'
  * @csspart caption
  * @csspart card
  * @csspart frame
+ * @csspart invite
  * @csspart menu
  * @csspart network
  * @csspart next

@@ -7,8 +7,14 @@ import { openStorage, type StorageOption } from '../../../storage/open-storage.t
 import type { KeyValueStorage, StorageError } from '../../../storage/storage.ts'
 import { listenForPageClose } from '../../base/async/page-close.ts'
 import type { Validator } from '../../base/encoding/validator.ts'
+import { hasWebLocks } from '../../base/identity/cross-tab-lock.ts'
 import { isSignedBy, peerIdOfKey } from '../../base/identity/ed25519-key-pair.ts'
-import { claimIdentity, type TabIdentity, temporaryIdentity } from '../../base/identity/tab-identity.ts'
+import {
+  claimIdentity,
+  loadOrCreateSeed,
+  type TabIdentity,
+  temporaryIdentity,
+} from '../../base/identity/tab-identity.ts'
 import { VersionTracker } from '../../base/versions/version-tracker.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from '../../connections/libp2p-network-adapter.ts'
 import { type PeerSessionAdapter, peerSessions } from '../../connections/sessions/peer-sessions.ts'
@@ -98,6 +104,11 @@ export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> extends
   readonly seed?: Uint8Array
   /** Lets one page join a room several times. Each label gets its own identity, which survives a reload. */
   readonly identity?: string
+  /**
+   * The caller holds a lock for `identity`, so the label always gives the same key. Where locks can be lost, saving is fenced.
+   * Either side aborts this controller when it learns that another tab has taken over, and the room then falls silent. @internal
+   */
+  readonly superseded?: AbortController
   /** Overrides the limits on each member's traffic, processing time and memory. */
   readonly limits?: Partial<RoomLimits>
   /** Adds `room.libp2p`. Pass `libp2pNode()` from `tabswarm/libp2p`, with any stock services and transports. */
@@ -137,9 +148,8 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     const keys = await deriveRoomKeys({ site, room, password, owner: ownership?.shortId })
     const scope = identityScope(keys, options)
     await closingRooms.get(scope)
-    const storage = await opening
-    const isClaimed = options.seed === undefined && options.storage !== 'memory'
-    identity = await (isClaimed ? claimIdentity({ scope, storage }) : temporaryIdentity(options.seed))
+    const storage = await fenceIfNeeded(await opening, scope, options)
+    identity = await identityIn(scope, storage, options)
     const address: RoomAddress = {
       room,
       site,
@@ -180,6 +190,26 @@ const iceOptionsOf = (
   },
   iceTransportPolicy,
 })
+
+async function identityIn(
+  scope: string,
+  storage: KeyValueStorage,
+  options: Pick<CommonJoinOptions, 'seed' | 'storage' | 'superseded'>,
+): Promise<TabIdentity> {
+  if (options.seed !== undefined || options.storage === 'memory') return await temporaryIdentity(options.seed)
+  if (options.superseded === undefined) return await claimIdentity({ scope, storage })
+  return await temporaryIdentity(await loadOrCreateSeed(storage, `${scope} 0`, { isRelaxed: true }))
+}
+
+async function fenceIfNeeded(
+  storage: KeyValueStorage,
+  scope: string,
+  { superseded }: Pick<CommonJoinOptions, 'superseded'>,
+): Promise<KeyValueStorage> {
+  if (superseded === undefined || hasWebLocks() || !storage.isPersistent) return storage
+  const { fencedStorage } = await import('../../../storage/fenced-storage.ts')
+  return await fencedStorage(storage, scope, () => superseded.abort())
+}
 
 const identityScope = ({ roomId }: RoomKeys, { identity }: Pick<CommonJoinOptions, 'identity'>): string =>
   identity === undefined ? roomId : `${roomId} ${identity}`
@@ -303,6 +333,7 @@ async function openRoom<Presence>({
   servers.start(opened)
   leaveOnPageHide(opened, adapter, identity)
   reconnectWhenOnline(opened, links)
+  options.superseded?.signal.addEventListener('abort', () => adapter.suspend(), { signal: opened.signal })
   opened.signal.addEventListener('abort', () => closingRooms.set(identityScope(keys, options), adapter.closed))
   // Not in a handler of `onLeave`: those of the application run before, and may take long.
   void adapter.closed.then(() => {

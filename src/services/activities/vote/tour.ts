@@ -52,6 +52,10 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
       : t('A quorum takes {quorum} replicas, so the vote must wait until enough are back.', { quorum })
   }
 
+  protected override isBetweenRounds({ picture: { summary } }: SnapshotOf<ByzantineVoteSession>): boolean {
+    return summary?.verdict.type !== 'pending'
+  }
+
   /** Says what an open vote is waiting for, and offers a way on. */
   #whileOpen({ vote, awaited }: VoteSummary, { t, peers }: CardContext): Experiment {
     const { session } = this

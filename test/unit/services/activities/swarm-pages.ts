@@ -1,17 +1,13 @@
 // Pages that run an activity's tour without a DOM. Each has a real `PageSwarm`, whose peers meet on the in-memory network.
 
-import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { afterEach, expect, vi } from 'vitest'
 import { english } from '../../../../src/locales/translator.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
-import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
-import { openGossipNetwork } from '../../../../src/network/messaging/gossip/gossipsub.ts'
 import { type ActivityDefinition, defaultSettingsOf } from '../../../../src/services/activities/definition.ts'
 import type { Tour, TourOptions } from '../../../../src/services/activities/tour.ts'
 import type { PageRoom } from '../../../../src/services/page/page-room.ts'
-import { PageSwarm } from '../../../../src/services/page/swarm.ts'
-import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
+import type { PageSwarm } from '../../../../src/services/page/swarm.ts'
+import { type TestTabOptions, testBrowser } from '../page/test-browser.ts'
 
-const animals = ['Elk', 'Fox', 'Owl', 'Yak', 'Bee', 'Lynx', 'Wolf', 'Crab']
 const realSetImmediate = setImmediate
 
 /** Advances fake time until the condition holds. Real tasks run in between, because signing and importing take some. */
@@ -54,58 +50,26 @@ export function follow(tour: Tour) {
   return { captions, events }
 }
 
-/** Returns the function that opens a page. The first has Elk, Fox, Owl and Yak, and later ones have Bee, Lynx and so on. */
+/**
+ * Returns the function that opens a page in a new tab. The first has Elk and the stand-ins Fox, Owl and Yak. The next three take
+ * those, and later ones add Bee, Lynx and so on. A page with `isOwn: false` is on another device.
+ */
 export function swarmPages<ItsTour extends Tour>(
   definition: ActivityDefinition,
   TourClass: new (swarm: PageSwarm, options: TourOptions<ItsTour['session']>) => ItsTour,
 ) {
   const tours: ItsTour[] = []
-  let network: InMemoryNetwork
-
-  beforeEach(() => {
-    vi.useFakeTimers()
-    network = new InMemoryNetwork()
-    const stored = new Map([['tabswarm person', JSON.stringify({ name: 'Elk', number: 10 })]])
-    vi.stubGlobal('localStorage', {
-      getItem: (key: string) => stored.get(key) ?? null,
-      setItem: stored.set.bind(stored),
-      removeItem: stored.delete.bind(stored),
-    })
+  const browser = testBrowser()
+  afterEach(() => {
+    for (const tour of tours.splice(0)) tour.close()
   })
-  afterEach(async () => {
-    for (const tour of tours) tour.close()
-    for (const { swarm } of tours.splice(0)) swarm.close()
-    await vi.advanceTimersByTimeAsync(5000)
-    await leaveRooms()
-    vi.unstubAllGlobals()
-  })
-
-  async function joinMember(tabIndex: number) {
-    const privateKey = await generateKeyPair()
-    return join(network, peerIdOfKey(privateKey), {
-      tabIndex,
-      openGossip: (listener, topic) =>
-        openGossipNetwork({ privateKey, listener, topic: topic!.name, meshDegree: topic!.meshDegree }),
-    })
-  }
 
   return function openPage(
     settings: Partial<ItsTour['session']['settings']> = {},
     room: Partial<PageRoom> = {},
+    tab: TestTabOptions = {},
   ): ItsTour {
-    const index = tours.length
-    const pageRoom = {
-      key: 'test',
-      isOwn: true,
-      isPublic: false,
-      isNewVisit: index === 0,
-      join: () => joinMember(index),
-      subscribe() {},
-      close() {},
-      ...room,
-    }
-    const swarm = new PageSwarm(pageRoom as unknown as PageRoom, animals)
-    const tour = new TourClass(swarm, {
+    const tour = new TourClass(browser.openSwarm(room, tab), {
       settings: { ...defaultSettingsOf(definition, 'page'), ...settings },
       t: english,
     })
@@ -113,4 +77,10 @@ export function swarmPages<ItsTour extends Tour>(
     tours.push(tour)
     return tour
   }
+}
+
+/** Closes the page's tab. Its own peer is lost, and another tab adopts its stand-ins. */
+export function closePage(tour: Tour): void {
+  tour.swarm.close()
+  tour.close()
 }

@@ -46,7 +46,7 @@ describe('a private swarm', () => {
     expect(areCut()).toEqual([false, false, false])
   })
 
-  it('brings a peer back online when it reloads', async () => {
+  it('keeps a peer offline when it restarts', async () => {
     const first = await openPage('ann', true)
     const second = await openPage('bob', true)
     second.faults.setOnline(bob, false)
@@ -55,7 +55,7 @@ describe('a private swarm', () => {
     await second.room.leave()
     await wait()
     const reloaded = await openPage('bob', true)
-    expect([first, reloaded].map(({ faults }) => faults.active.isOffline(bob))).toEqual([false, false])
+    expect([first, reloaded].map(({ faults }) => faults.active.isOffline(bob))).toEqual([true, true])
   })
 })
 
@@ -161,7 +161,7 @@ describe('an app’s room that shows an activity', () => {
     first.room.channel('app', { message: record({}) }).onMessage(received)
     void second.room.channel('app', { message: record({}) }).broadcast({})
     await wait(10_000)
-    expect(first.swarm.view.members.map(({ id, isOnline }) => [id, isOnline])).toEqual([
+    expect(first.swarm.view.members.map(({ id, isOnline }) => [id, isOnline]).sort()).toEqual([
       [ann, true],
       [bob, false],
     ])
