@@ -51,6 +51,8 @@ export interface VoteSessionOptions {
   readonly faceFor?: FaceChoice | undefined
   /** Called with every PBFT message that this page sends. */
   readonly sent?: (vote: CurrentVote, to: PeerId, message: Message<Pbft>) => void
+  /** Called with every PBFT message that another voter has sent to this page's replica. */
+  readonly received?: (vote: CurrentVote, from: PeerId, message: Message<Pbft>) => void
 }
 
 export class VoteSession {
@@ -308,8 +310,10 @@ export class VoteSession {
     if (message.electionId !== vote?.id) return
     if (message.type === 'opening') return vote.handleOpening(from, message.opening)
     if (!isForReplica(from, message.message, vote.election)) return
-    if (message.type === 'agreement') this.#replica?.receive(from, message.message)
-    else if (this.#replica instanceof TwoFacedReplica)
+    if (message.type === 'agreement') {
+      if (this.#replica !== null) this.#options.received?.(vote, from, message.message)
+      this.#replica?.receive(from, message.message)
+    } else if (this.#replica instanceof TwoFacedReplica)
       this.#replica.receiveFromTraitor(from, message.face, message.message)
   }
 }

@@ -5,10 +5,10 @@ import { css, html, nothing, svg, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { controlCharacters } from '../../../network/base/encoding/control-characters.ts'
 import type { Fork, History, Line, Replicas } from '../../../services/activities/document/history.ts'
 import {
   type DocumentReport,
+  printable,
   type StoredItem,
   shorten,
   type Version,
@@ -254,8 +254,6 @@ function rowCount(widths: readonly number[], rowWidth: number): number {
   for (const width of widths) [rows, used] = used + width > rowWidth ? [rows + 1, width] : [rows, used + width]
   return rows
 }
-
-const printable = (text: string): string => text.replaceAll('\n', '↵').replace(controlCharacters, ' ')
 
 /** As much of the text around its latest change as fits, colored by author. */
 function renderExcerpt(

@@ -4,7 +4,9 @@ import { html, nothing } from 'lit'
 import { documentActivity } from '../../../services/activities/document/definition.ts'
 import type { DocumentModel } from '../../../services/activities/document/document-model.ts'
 import type { DocumentSession } from '../../../services/activities/document/session.ts'
+import { describeDocument } from '../../../services/activities/document/text.ts'
 import { DocumentTour } from '../../../services/activities/document/tour.ts'
+import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { TourOptions } from '../../../services/activities/tour.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { ActivityElement, type View } from '../frame/activity-element.ts'
@@ -41,6 +43,10 @@ export class SwarmDocument extends ActivityElement<DocumentTour> {
 
   protected renderOverview(view: View<DocumentTour>, size: Size): Content {
     return renderOverview(view, size)
+  }
+
+  protected override describe(view: View<DocumentTour>): readonly TextSection[] {
+    return describeDocument(view)
   }
 
   protected renderCard(model: DocumentModel, { scene }: View<DocumentTour>): Card {

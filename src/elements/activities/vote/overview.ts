@@ -1,14 +1,15 @@
-// Draws a vote as in the PBFT paper's figure 1: a lane for each replica and a column for each phase. Each replica's result
-// follows its lane, and the verdict sums them up.
+// Draws a vote as in the PBFT paper's figure 1: a lane for each replica and a column for each phase. Each replica counts
+// its quorums along its lane, which ends with its result. The verdict sums them up.
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { msg } from '../../../engine/core/text.ts'
-import { fitText } from '../../../services/activities/fit-text.ts'
+import { replicaDecisions } from '../../../protocols/shared/byzantine-replicas/decision-functions.ts'
+import { characterWidth, fitText } from '../../../services/activities/fit-text.ts'
 import { namedPeersMax, type Scene } from '../../../services/activities/scene.ts'
 import type { Snapshot } from '../../../services/activities/session.ts'
-import { proposalText, tallyOf } from '../../../services/activities/vote/captions.ts'
+import { phaseMeanings, proposalText, tallyOf, verdictText } from '../../../services/activities/vote/captions.ts'
+import { isCounted, neededIn, progressOf } from '../../../services/activities/vote/quorums.ts'
 import type { Proposal, VoteReport } from '../../../services/activities/vote/report.ts'
 import type { VotePicture } from '../../../services/activities/vote/session.ts'
 import {
@@ -16,6 +17,7 @@ import {
   ballotCountOf,
   type Column,
   isForked,
+  type SentMessage,
   type Story,
   type VoteSummary,
 } from '../../../services/activities/vote/summary.ts'
@@ -23,20 +25,17 @@ import { committeeMax } from '../../../services/voting/limits.ts'
 import type { Content, Size } from '../frame/content.ts'
 import { renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
 
-const phaseMeanings = {
-  'PRE-PREPARE': msg('The primary proposes a ballot.'),
-  PREPARE: msg('Each backup tells the others which proposal it received.'),
-  COMMIT: msg('Each replica that saw a quorum for its proposal says so.'),
-  'VIEW-CHANGE': msg('The replicas time out and ask for another primary.'),
-  'NEW-VIEW': msg('The next primary takes over.'),
-}
+const verdictMarks = { pending: '', holds: '✓ ', stalled: '■ ', violated: '✗ ' }
 
 const headingHeight = 13
 
 interface Layout {
   readonly size: Size
   readonly left: number
+  /** On average. A column holds arrows, and then the replicas' counts if its phase has a quorum. */
   readonly columnWidth: number
+  readonly arrowWidth: number
+  readonly countWidth: number
   readonly resultWidth: number
   /** The headings of narrow columns are staggered over several rows. */
   readonly headingRows: number
@@ -44,6 +43,7 @@ interface Layout {
   readonly laneHeight: number
   /** Whether names fit inside discs. Otherwise they stand next to dots. */
   readonly hasDiscs: boolean
+  xOf(column: number): number
   yOf(lane: number): number
 }
 
@@ -56,6 +56,7 @@ interface Picture {
   readonly scene: Scene<VoteReport>
   readonly summary: VoteSummary | null
   readonly story: Story | null
+  readonly misses: readonly SentMessage[]
   /** The primary comes first. A lane is null until the replicas are drawn by lot. */
   readonly lanes: readonly (PeerId | null)[]
   readonly columns: readonly Column[]
@@ -65,11 +66,12 @@ interface Picture {
 
 export function renderOverview(snapshot: Snapshot<VoteReport, VotePicture>, size: Size): TemplateResult {
   const { scene, replay } = snapshot
-  const { summary, story } = snapshot.picture
+  const { summary, story, misses } = snapshot.picture
   const picture: Picture = {
     scene,
     summary,
     story,
+    misses,
     lanes: lanesOf(scene, summary, story),
     columns: story?.columns ?? agreementPhases.map(phase => ({ phase, round: undefined, messages: [] })),
     playing: story?.steps[replay.position],
@@ -81,7 +83,7 @@ export function renderOverview(snapshot: Snapshot<VoteReport, VotePicture>, size
   const layout = layOut(picture, { width: size.width, height: size.height - reserved })
   const drawing = svg`${renderHeadings(picture, layout)}
     ${picture.lanes.map((id, lane) => renderLane(picture, layout, id, lane))}
-    ${keyed(replay.frame, renderMessages(picture, layout))}`
+    ${keyed(replay.frame, svg`${renderMessages(picture, layout)}${renderCounts(picture, layout)}`)}`
   return html`<div class="pbft ${isSmall ? 'small-picture' : ''} ${size.width < 600 ? 'narrow' : ''} ${layout.laneHeight < 40 || layout.columnWidth < 60 ? 'dense' : ''}">
     <div class="legend">${renderLegend(picture)}</div>
     ${renderDrawing(layout.size, scene.t('The PBFT messages between the replicas'), drawing)}
@@ -102,41 +104,50 @@ function lanesOf({ peers, reports }: Scene<VoteReport>, summary: VoteSummary | n
 
 function layOut({ scene: { peers }, lanes, columns }: Picture, size: Size): Layout {
   const isWide = size.width >= 600
-  const resultWidth = isWide ? 124 : 88
+  const resultWidth = isWide ? 124 : 80
   const named = lanes.filter(id => id !== null)
-  const longest = Math.max(0, ...named.map(id => peers.nameOf(id).length))
-  const hasNotes = named.some(id => peers.noteOf(id) !== '')
+  const longestName = Math.max(0, ...named.map(id => peers.nameOf(id).length))
+  const longestNote = Math.max(0, ...named.map(id => peers.noteOf(id).length))
   const roughLaneHeight = (size.height - 34) / Math.max(1, lanes.length)
-  const hasDiscs = longest <= 4 && roughLaneHeight >= (hasNotes ? 52 : 36)
-  const nameWidth = Math.min(
-    isWide ? 132 : 104,
-    Math.max(hasNotes && roughLaneHeight >= 33 ? 104 : 72, 34 + 7.4 * longest),
-  )
-  const left = hasDiscs ? (hasNotes ? 92 : isWide ? 84 : 62) : nameWidth
-  const columnWidth = (size.width - left - resultWidth - (isWide ? 24 : 10)) / columns.length
+  const hasDiscs = longestName <= 7 && roughLaneHeight >= (longestNote > 0 ? 52 : 36)
+  const textWidth = Math.max(characterWidth * longestName, roughLaneHeight >= 33 ? 6 * longestNote : 0)
+  const left = hasDiscs ? (isWide ? 88 : 72) : Math.min(isWide ? 132 : 104, Math.max(60, 30 + textWidth))
+  const countWidth = isWide ? 40 : 26
+  const countWidthOf = ({ phase }: Column) => (isCounted(phase) ? countWidth : 0)
+  const sumOf = (some: readonly Column[]) => some.reduce((sum, column) => sum + countWidthOf(column), 0)
+  const width = size.width - left - resultWidth - (isWide ? 24 : 10)
+  const arrowWidth = (width - sumOf(columns)) / columns.length
+  const columnWidth = width / columns.length
   const headingRows = columnWidth >= 78 ? 1 : columnWidth >= 42 ? 2 : 3
   const top = 8 + headingRows * headingHeight
-  const laneHeight = Math.min(84, (size.height - top - (hasDiscs && hasNotes ? 8 : 0)) / Math.max(1, lanes.length))
+  const laneHeight = Math.min(
+    84,
+    (size.height - top - (hasDiscs && longestNote > 0 ? 8 : 0)) / Math.max(1, lanes.length),
+  )
   return {
     size,
     left,
     columnWidth,
+    arrowWidth,
+    countWidth,
     resultWidth,
     headingRows,
     top,
     laneHeight,
     hasDiscs,
+    xOf: index => left + index * arrowWidth + sumOf(columns.slice(0, index)),
     yOf: lane => top + (lane + 0.5) * laneHeight,
   }
 }
 
 function renderHeadings({ scene: { t }, summary, columns, playing }: Picture, layout: Layout): SVGTemplateResult {
-  const { size, left, columnWidth, resultWidth, headingRows, top, laneHeight, hasDiscs } = layout
+  const { size, left, columnWidth, resultWidth, headingRows, top, laneHeight, hasDiscs, xOf } = layout
   const baselineOf = (index: number) => 15 + (index % headingRows) * headingHeight
   const renderHeading = (column: Column, index: number) => {
-    const x = left + index * columnWidth
-    return svg`<rect class="column ${column === playing ? 'playing' : index % 2 === 1 ? 'odd' : ''}" x=${x} y=${top} width=${columnWidth} height=${size.height - top} rx="6"></rect>
-      <text class="phase ${columnWidth < 110 ? 'tight' : ''} ${column.messages.length === 0 && summary !== null ? 'quiet' : ''}" x=${x + columnWidth / 2} y=${baselineOf(index)}>${column.phase}</text>`
+    const x = xOf(index)
+    const width = xOf(index + 1) - x
+    return svg`<rect class="column ${column === playing ? 'playing' : index % 2 === 1 ? 'odd' : ''}" x=${x} y=${top} width=${width} height=${size.height - top} rx="6"></rect>
+      <text class="phase ${columnWidth < 110 ? 'tight' : ''} ${column.messages.length === 0 && summary !== null ? 'quiet' : ''}" x=${x + width / 2} y=${baselineOf(index)}>${column.phase}</text>`
   }
   const primaryY = layout.yOf(0) - (hasDiscs ? radiusIn(layout) + 5 : Math.min(laneHeight / 2 + 2, 20))
   return svg`${columns.map(renderHeading)}
@@ -153,7 +164,7 @@ function renderLane(picture: Picture, layout: Layout, id: PeerId | null, lane: n
   const y = layout.yOf(lane)
   const line = svg`<line class="link" x1=${left - 4} y1=${y} x2=${resultXIn(layout)} y2=${y}></line>`
   if (id === null) return svg`${line}<text class="quiet" x=${left / 2} y=${y + 4}>?</text>`
-  const note = laneHeight >= 32 && left >= 104 ? peers.noteOf(id) : ''
+  const note = laneHeight >= 32 ? peers.noteOf(id) : ''
   const name = hasDiscs
     ? renderPeer(peers, id, { x: left / 2, y, radius: radiusIn(layout) })
     : svg`${renderPeer(peers, id, { x: 14, y, radius: 6, notesAt: 'none' })}
@@ -165,7 +176,8 @@ function renderLane(picture: Picture, layout: Layout, id: PeerId | null, lane: n
 function renderResult(picture: Picture, layout: Layout, id: PeerId, y: number): SVGTemplateResult {
   const { resultWidth, laneHeight } = layout
   const { text, style } = resultOf(picture, id, resultWidth)
-  const [x, height] = [resultXIn(layout), Math.min(36, laneHeight - 3)]
+  const x = resultXIn(layout)
+  const height = Math.min(36, laneHeight - 3)
   return svg`<rect class="outcome ${style}" x=${x} y=${y - height / 2} width=${resultWidth} height=${height} rx="7"></rect>
     <text class="outcome ${style}" x=${x + resultWidth / 2} y=${y + 4.5}>${text}</text>`
 }
@@ -179,7 +191,8 @@ function resultOf({ scene, summary, playing }: Picture, id: PeerId, width: numbe
   if (view === undefined) return { text: '?', style: 'open' }
   const isViolated = summary.verdict.type === 'violated'
   const mark = width < 100 ? '' : isViolated ? '✗ ' : '✓ '
-  const marked = (text: string, suffix = '') => mark + fitText(text, width - 4 - 7.4 * (mark + suffix).length) + suffix
+  const marked = (text: string, suffix = '') =>
+    mark + fitText(text, width - 4 - characterWidth * (mark + suffix).length) + suffix
   const forked = isViolated ? forkedProposalOf(summary, id) : null
   if (forked !== null) return { text: marked(proposalText(forked, view.options, scene)), style: 'wrong' }
   if (view.phase !== 'closed' && !isViolated)
@@ -196,16 +209,25 @@ function forkedProposalOf({ honest, views, rounds }: VoteSummary, id: PeerId): P
   return fork?.versions.find(({ digest }) => digest === commit?.digest)?.proposal ?? null
 }
 
-function renderMessages({ scene: { t }, lanes, columns, playing }: Picture, layout: Layout): SVGTemplateResult {
-  const { left, columnWidth, laneHeight, yOf } = layout
+function renderMessages({ scene: { t }, lanes, columns, misses, playing }: Picture, layout: Layout): SVGTemplateResult {
+  const { arrowWidth, laneHeight, xOf, yOf } = layout
   const renderColumn = (column: Column, index: number) => {
     const { phase, round, messages } = column
-    const x = left + index * columnWidth
+    const x = xOf(index)
+    const missed = misses.filter(miss => miss.phase === phase)
+    const arrived = messages.filter(({ from, to }) => !missed.some(miss => miss.from === from && miss.to === to))
+    const renderMiss = ({ from, to }: SentMessage) => {
+      const startY = yOf(lanes.indexOf(from))
+      const endX = x + 0.7 * arrowWidth
+      const endY = startY + 0.7 * (yOf(lanes.indexOf(to)) - startY)
+      return svg`<g class="miss"><line x1=${x + 3} y1=${startY} x2=${endX} y2=${endY}></line>
+        <path d="M${endX - 5} ${endY - 5}l10 10m0 -10l-10 10"></path></g>`
+    }
     const isConflicting = (digest: string) => digest !== (round?.versions[0]?.digest ?? digest)
-    const arrows = messages.map(({ from, to, digest }) =>
+    const arrows = arrived.map(({ from, to, digest }) =>
       renderArrow(
         { x: x + 3, y: yOf(lanes.indexOf(from)) },
-        { x: x + columnWidth - 3, y: yOf(lanes.indexOf(to)) },
+        { x: x + arrowWidth - 1, y: yOf(lanes.indexOf(to)) },
         {
           style: isConflicting(digest) ? 'faulty' : round?.sequenceNumber === 0 ? 'view-change' : '',
           // A traitor sends both versions to another traitor.
@@ -219,17 +241,54 @@ function renderMessages({ scene: { t }, lanes, columns, playing }: Picture, layo
       ),
     )
     const isNewPrimary = phase === 'NEW-VIEW' && messages.length > 0 && laneHeight >= 30
-    return svg`<g class="messages" data-phase=${phase} role="img" aria-label=${`${phase}: ${messages.length}`}>${arrows}</g>
+    return svg`<g class="messages" data-phase=${phase} role="img" aria-label=${`${phase}: ${arrived.length}`}>${arrows}${missed.map(renderMiss)}</g>
       ${isNewPrimary ? svg`<text class="role halo" x=${x} y=${yOf(lanes.indexOf(round!.primary)) - 9}>${t('new primary')}</text>` : nothing}`
   }
   return svg`${columns.slice(0, playing === undefined ? columns.length : columns.indexOf(playing) + 1).map(renderColumn)}`
+}
+
+/** Each honest replica's matching messages out of those that it needs. As in the lab, a count stops at the quorum. */
+function renderCounts(picture: Picture, layout: Layout): SVGTemplateResult {
+  const { scene, summary, lanes, columns, playing } = picture
+  const { t, peers, reports } = scene
+  const quorum = summary?.vote.quorum ?? replicaDecisions.quorum(lanes.length)
+  const reachedCount = playing === undefined ? columns.length : columns.indexOf(playing) + 1
+  const width = layout.countWidth - (layout.countWidth > 30 ? 6 : 2)
+  const height = Math.min(24, layout.laneHeight - 4)
+  const box = (text: string) =>
+    svg`<rect y=${-height / 2} width=${width} height=${height} rx="5"></rect><text x=${width / 2} y="4">${text}</text>`
+  const renderCount = (column: Column, index: number, id: PeerId | null, lane: number) => {
+    const { phase, round } = column
+    const isTraitor = id !== null && (summary?.traitors.includes(id) ?? reports.get(id)?.isTraitor)
+    if (!isCounted(phase) || isTraitor || lanes.length < 2) return nothing
+    const needed = neededIn(phase, quorum)
+    const place = `translate(${layout.xOf(index) + layout.arrowWidth} ${layout.yOf(lane)})`
+    const empty = svg`<g class="count empty" transform=${place} aria-hidden="true">${box(`0/${needed}`)}</g>`
+    if (id === null || summary === null || round === undefined || index >= reachedCount) return empty
+    const progress = progressOf(summary, round, id)
+    if (progress === null)
+      return svg`<g class="count empty" transform=${place} aria-hidden="true">${box(summary.views.has(id) ? '–' : '?')}</g>`
+    const { senders, isComplete } = progress[phase]
+    const count = Math.min(senders.length, needed)
+    const label = t('{name} has {count} of the {needed} matching {phase} messages that it needs.', {
+      name: peers.nameOf(id),
+      count,
+      needed,
+      phase,
+    })
+    return svg`${column === playing ? empty : nothing}
+      <g class="count ${isComplete ? 'complete' : ''} ${progress.digest === round.versions[0]?.digest ? '' : 'faulty'} ${column === playing ? 'arriving' : ''}"
+        data-count=${phase} transform=${place} role="img" aria-label=${label}>${box(`${count}/${needed}`)}</g>`
+  }
+  return svg`${columns.map((column, index) => lanes.map((id, lane) => renderCount(column, index, id, lane)))}`
 }
 
 function renderLegend({ scene, summary, story }: Picture): Content {
   if (summary === null || story?.round === undefined) return nothing
   const { sequenceNumber, versions } = story.round
   return html`<span class="quiet">${scene.t('Round {number}', { number: sequenceNumber })}</span>
-    ${versions.slice(0, 2).map(({ proposal }, index) => html`<i class=${index === 0 ? '' : 'faulty'}></i><b>${proposalText(proposal, summary.vote.options, scene)}</b>`)}`
+    ${versions.slice(0, 2).map(({ proposal }, index) => html`<i class=${index === 0 ? '' : 'faulty'}></i><b>${proposalText(proposal, summary.vote.options, scene)}</b>`)}
+    <span class="key quiet">${scene.t('Counts: matching messages / needed')}</span>`
 }
 
 /** The peers without a lane: voters that were not drawn as replicas, and latecomers. */
@@ -256,42 +315,18 @@ function renderBystanders({ scene, summary, lanes }: Picture, { width }: Size): 
   </p>`
 }
 
-function renderVerdict({ scene: { t, peers }, summary, playing }: Picture): TemplateResult {
+function renderVerdict({ scene, summary, playing }: Picture): TemplateResult {
+  const { t } = scene
   const banner = (style: string, title: string, reason: string) =>
     html`<div class="verdict ${style}" part="verdict"><b>${title}</b> <span>${reason}</span></div>`
   if (summary === null) return banner('idle', t('No vote yet'), t('Each ballot will pass through these three phases.'))
-  if (playing !== undefined) return banner('playing', playing.phase, t(phaseMeanings[playing.phase]))
-  const { vote, verdict, honest, absent } = summary
-  switch (verdict.type) {
-    case 'pending': {
-      const counts = { count: ballotCountOf(vote), all: vote.voters.length }
-      return banner('pending', t('Voting…'), t('Ballots committed: {count} of {all}.', counts))
-    }
-    case 'holds': {
-      const reason =
-        verdict.count === honest.length
-          ? t(
-              '{count, plural, =0 {No honest replica took part.} one {The only honest replica has a result.} other {All # honest replicas have the same result.}}',
-              { count: verdict.count },
-            )
-          : t('Signed by a quorum of {quorum}. Some replicas are away.', {
-              quorum: vote.quorum,
-            })
-      return banner('holds', `✓ ${t('Agreement holds')}`, reason)
-    }
-    case 'stalled': {
-      const available = honest.filter(id => !absent.includes(id)).length
-      const reason = t('A quorum takes {quorum} replicas. Honest and online: {available}.', {
-        quorum: vote.quorum,
-        available,
-      })
-      return banner('stalled', `■ ${t('No decision')}`, reason)
-    }
-    case 'violated': {
-      const reason = verdict.isSplit
-        ? t('Honest replicas committed different ballots.')
-        : t('{names} signed conflicting results.', { names: peers.listOf(verdict.signers) })
-      return banner('violated', `✗ ${t('Agreement violated')}`, reason)
-    }
+  if (playing !== undefined) {
+    const { phase } = playing
+    const needed = isCounted(phase) ? neededIn(phase, summary.vote.quorum) : null
+    const title = needed === null ? phase : t('{phase}: each replica needs {needed} that match', { phase, needed })
+    return banner('playing', title, t(phaseMeanings[phase]))
   }
+  const { type } = summary.verdict
+  const { title, reason } = verdictText(summary, scene)
+  return banner(type, verdictMarks[type] + title, reason)
 }

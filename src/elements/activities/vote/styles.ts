@@ -1,6 +1,7 @@
 // Styles of <swarm-vote>.
 
 import { css } from 'lit'
+import { stepDurationMs } from '../../../services/activities/replay.ts'
 
 const overviewStyles = css`
   /* The overview subtracts the heights of these rows from the drawing's. */
@@ -12,6 +13,8 @@ const overviewStyles = css`
   .legend b { overflow: hidden; text-overflow: ellipsis; }
   .legend i { flex: none; inline-size: 1.6em; margin-inline-start: var(--space-1); border-block-start: 3px solid var(--accent); }
   .legend i.faulty { border-block-start: 3px dashed var(--vermillion); }
+  .legend .key { margin-inline-start: var(--space-3); }
+  .narrow .legend .key { display: none; }
   .bystanders { display: flex; gap: var(--space-3); justify-content: center; block-size: calc(1.375 * var(--text)); overflow: hidden; color: var(--quiet); font-size: var(--small); white-space: nowrap; }
   .verdict { display: grid; place-content: center; block-size: calc(3.25 * var(--text)); margin: calc(0.375 * var(--text)) var(--text) calc(0.625 * var(--text)); padding-inline: var(--space-1); overflow: hidden; border: 2px solid transparent; border-radius: var(--radius-control); background: var(--raised); line-height: 1.25; text-align: center; }
   .verdict span { font-size: var(--small); }
@@ -35,6 +38,21 @@ const overviewStyles = css`
   .pbft rect.outcome.wrong { fill: var(--ground); stroke: var(--vermillion); stroke-width: 2; }
   .pbft .drawing text.outcome { fill: var(--ink); }
   .pbft .drawing text.outcome:is(.good, .wrong) { font-weight: 700; }
+  .count { color: var(--accent); }
+  .count.faulty { color: var(--vermillion); }
+  .count.empty { color: var(--line); }
+  .count rect { fill: var(--ground); stroke: currentColor; stroke-width: 1.5; }
+  .count:not(.complete) rect { stroke-dasharray: 3 2; }
+  .count.complete rect { fill: color-mix(in oklab, currentColor 22%, var(--ground)); }
+  .pbft .drawing .count text { font-size: 12px; font-weight: 700; }
+  .pbft.narrow .drawing .count text { font-size: 11px; letter-spacing: -0.04em; }
+  .pbft .drawing .count.empty text { fill: var(--quiet); font-weight: 400; }
+  /* A count changes when the dots reach it. */
+  .count.arriving { animation: arrive ${stepDurationMs * 0.8}ms step-end; }
+  @keyframes arrive { from { opacity: 0; } }
+  .miss { stroke: var(--ink); stroke-linecap: round; }
+  .miss line { stroke-width: 1.5; stroke-dasharray: 1 4; }
+  .miss path { stroke-width: 2.5; }
   .arrow.view-change { color: var(--quiet); }
   .arrow circle { r: 4px; }
   .arrow path { transform-box: fill-box; transform-origin: center; scale: 0.85; }

@@ -1,9 +1,11 @@
 // The <swarm-vote> element shows the Byzantine vote activity.
 
 import { html, nothing } from 'lit'
+import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { TourOptions } from '../../../services/activities/tour.ts'
 import { voteActivity } from '../../../services/activities/vote/definition.ts'
 import type { ByzantineVoteSession } from '../../../services/activities/vote/session.ts'
+import { describeVote } from '../../../services/activities/vote/text.ts'
 import { VoteTour } from '../../../services/activities/vote/tour.ts'
 import type { VoteModel } from '../../../services/activities/vote/vote-model.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
@@ -54,6 +56,10 @@ export class SwarmVote extends ActivityElement<VoteTour> {
 
   protected renderOverview(view: View<VoteTour>, size: Size): Content {
     return renderOverview(view, size)
+  }
+
+  protected override describe(view: View<VoteTour>): readonly TextSection[] {
+    return describeVote(view)
   }
 
   protected renderCard(model: VoteModel, { t, scene, session }: View<VoteTour>): Card {

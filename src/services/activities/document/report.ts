@@ -1,6 +1,7 @@
 // What an overview knows about one replica. However long the text is, a report holds only a window around its latest change.
 
 import { bool, type Infer, list, nullable, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
+import { controlCharacters } from '../../../network/base/encoding/control-characters.ts'
 
 /** In UTF-16 code units, each of which takes up to three bytes. */
 export const excerptLengthMax = 96
@@ -60,6 +61,8 @@ export const windowStart = (focus: number, size: number, count: number): number 
 /** Slicing can split a surrogate pair, and a schema rejects the halves. */
 export const sliceText = (text: string, start: number, end: number): string =>
   text.slice(start, end).replace(/\p{Surrogate}/gu, '')
+
+export const printable = (text: string): string => text.replaceAll('\n', '↵').replace(controlCharacters, ' ')
 
 /** Keeps up to `length` characters around the focus, and marks each cut with an ellipsis. */
 export function shorten(excerpt: Excerpt, length: number): Excerpt {

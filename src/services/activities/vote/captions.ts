@@ -1,10 +1,21 @@
 // Explains a vote in terms of PBFT's guarantees: what holds with up to f traitors, and what fails with more.
 
+import { msg } from '../../../engine/core/text.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { toleranceOf } from '../../voting/tolerance.ts'
 import type { CardContext } from '../scene.ts'
+import { isCounted, progressOf } from './quorums.ts'
 import type { Proposal } from './report.ts'
-import { isForked, type Story, sendersOf, storyOf, type VoteSummary } from './summary.ts'
+import {
+  ballotCountOf,
+  isForked,
+  type Round,
+  type SentMessage,
+  type Story,
+  sendersOf,
+  storyOf,
+  type VoteSummary,
+} from './summary.ts'
 
 export function startCaption(voterCount: number, { t, peers }: CardContext): string {
   const offline = peers.members.filter(({ isOnline }) => !isOnline).map(({ id }) => id)
@@ -133,6 +144,69 @@ function agreementCaption({ vote, traitors }: VoteSummary, story: Story | null, 
     'Each ballot went through PRE-PREPARE, PREPARE and COMMIT, and a quorum of {quorum} of the {n} replicas signed the result.',
     { quorum, n: replicas.length },
   )
+}
+
+/** Says that a vote did without a message. Null if none was missed, or if traitors or a view change matter more. */
+export function missCaption(
+  summary: VoteSummary,
+  round: Round,
+  misses: readonly SentMessage[],
+  { t, peers }: CardContext,
+): string | null {
+  if (summary.verdict.type !== 'holds' || round.versions.length > 1 || round.view > 0) return null
+  for (const { phase, from, to } of misses) {
+    const values = { phase, sender: peers.nameOf(from), name: peers.nameOf(to) }
+    if (phase === 'PRE-PREPARE')
+      return t(
+        '{sender}’s PRE-PREPARE never reached {name}. The others still formed a quorum, and {name} caught up from the state that they signed.',
+        values,
+      )
+    if (isCounted(phase) && progressOf(summary, round, to)?.[phase].isComplete)
+      return t('{sender}’s {phase} never reached {name}, but {name} still gathered a quorum from the others.', values)
+  }
+  return null
+}
+
+export const phaseMeanings = {
+  'PRE-PREPARE': msg('The primary proposes a ballot.'),
+  PREPARE: msg('Each backup tells the others which proposal it received.'),
+  COMMIT: msg('Each replica that saw a quorum for its proposal says so.'),
+  'VIEW-CHANGE': msg('The replicas time out and ask for another primary.'),
+  'NEW-VIEW': msg('The next primary takes over.'),
+}
+
+export function verdictText(
+  { vote, verdict, honest, absent }: VoteSummary,
+  { t, peers }: CardContext,
+): { readonly title: string; readonly reason: string } {
+  const { quorum } = vote
+  switch (verdict.type) {
+    case 'pending': {
+      const counts = { count: ballotCountOf(vote), all: vote.voters.length }
+      return { title: t('Voting…'), reason: t('Ballots committed: {count} of {all}.', counts) }
+    }
+    case 'holds': {
+      const reason =
+        verdict.count === honest.length
+          ? t(
+              '{count, plural, =0 {No honest replica took part.} one {The only honest replica has a result.} other {All # honest replicas have the same result.}}',
+              { count: verdict.count },
+            )
+          : t('Signed by a quorum of {quorum}. Some replicas are away.', { quorum })
+      return { title: t('Agreement holds'), reason }
+    }
+    case 'stalled': {
+      const available = honest.filter(id => !absent.includes(id)).length
+      const reason = t('A quorum takes {quorum} replicas. Honest and online: {available}.', { quorum, available })
+      return { title: t('No decision'), reason }
+    }
+    case 'violated': {
+      const reason = verdict.isSplit
+        ? t('Honest replicas committed different ballots.')
+        : t('{names} signed conflicting results.', { names: peers.listOf(verdict.signers) })
+      return { title: t('Agreement violated'), reason }
+    }
+  }
 }
 
 /** What a round is about, such as "Fox: Tabs". The proposal is unknown if the primary has not reported it. */

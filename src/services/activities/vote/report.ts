@@ -1,4 +1,4 @@
-// What a voter tells the overview: the vote as it sees it, and the PBFT messages that it has sent.
+// What a voter tells the overview: the vote as it sees it, and the PBFT messages that it has sent and received.
 
 import { accepts } from '../../../engine/core/codec.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
@@ -36,7 +36,10 @@ const option = intBetween(0, optionsMax - 1)
 const proposal = record({ type: enumOf('vote', 'open', 'admit', 'end'), voter: peer, choice: nullable(option) })
 export type Proposal = Infer<typeof proposal>
 
-/** One message and all of its recipients. */
+/** Indexes into the vote's replicas. */
+const replicaIndexes = list(intBetween(0, committeeMax - 1), committeeMax)
+
+/** One message, with the replicas that this peer has sent it to and has it from. */
 const broadcast = record({
   phase: enumOf('PRE-PREPARE', 'PREPARE', 'COMMIT', 'VIEW-CHANGE', 'NEW-VIEW'),
   view: uint,
@@ -45,10 +48,12 @@ const broadcast = record({
   digest: textOf(digestLength),
   /** Only a PRE-PREPARE says what its digest stands for. */
   proposal: nullable(proposal),
-  /** Indexes into the vote's replicas. */
-  to: list(intBetween(0, committeeMax - 1), committeeMax),
+  to: replicaIndexes,
+  /** Includes this peer once it has tried to send the message. Of the others' messages, only PREPARE and COMMIT count. */
+  from: replicaIndexes,
 })
 export type Broadcast = Infer<typeof broadcast>
+type Content = Omit<Broadcast, 'to' | 'from'>
 
 const reportedVote = record({
   id: hash,
@@ -85,8 +90,7 @@ export type VoteReport = Infer<typeof voteReport>
 const savedBroadcasts = record({ id: hash, broadcasts: list(broadcast, broadcastsMax) })
 const saveDelayMs = 200
 
-const keyOf = ({ phase, view, sequenceNumber, digest }: Omit<Broadcast, 'to'>): string =>
-  [phase, view, sequenceNumber, digest].join()
+const keyOf = ({ phase, view, sequenceNumber, digest }: Content): string => [phase, view, sequenceNumber, digest].join()
 
 /** Describes one vote on behalf of one peer. */
 export class VoteReporter {
@@ -107,20 +111,21 @@ export class VoteReporter {
     this.#replicas = primaryOrderOf(vote.committee, vote.election.traitors)
   }
 
-  /** Returns whether the message is new. Retransmitted and forwarded copies are not. */
-  add(to: PeerId, message: Message<Pbft>): boolean {
+  /** `to` is null if the recipient is unreachable. Returns whether this is news, which retransmitted and forwarded copies are not. */
+  addSent(to: PeerId | null, message: Message<Pbft>): boolean {
     const sent = describe(message)
-    const recipient = this.#replicas.indexOf(to)
-    if (sent === null || recipient < 0) return false
+    if (sent === null) return false
     const { phase, view } = sent
     const isPrimary = this.#replicas[view % this.#replicas.length] === this.#self
     if ((phase === 'PRE-PREPARE' || phase === 'NEW-VIEW') && !isPrimary) return false
-    const key = keyOf(sent)
-    const known = this.#broadcasts.get(key)
-    if (known ? known.to.includes(recipient) : this.#broadcasts.size === broadcastsMax) return false
-    this.#broadcasts.set(key, { ...sent, to: [...(known?.to ?? []), recipient] })
-    this.#saveSoon()
-    return true
+    const isFirstCopy = this.#add(sent, 'from', this.#self)
+    return (to !== null && this.#add(sent, 'to', to)) || isFirstCopy
+  }
+
+  /** Returns whether this is news. */
+  addReceived(from: PeerId, message: Message<Pbft>): boolean {
+    const received = message.type === 'prepare' || message.type === 'commit' ? describe(message) : null
+    return received !== null && this.#add(received, 'from', from)
   }
 
   report(isCasting: boolean): ReportedVote {
@@ -145,6 +150,16 @@ export class VoteReporter {
     }
   }
 
+  #add(content: Content, end: 'to' | 'from', replica: PeerId): boolean {
+    const index = this.#replicas.indexOf(replica)
+    const key = keyOf(content)
+    const known = this.#broadcasts.get(key)
+    if (index < 0 || (known ? known[end].includes(index) : this.#broadcasts.size === broadcastsMax)) return false
+    this.#broadcasts.set(key, { to: [], from: [], ...content, ...known, [end]: [...(known?.[end] ?? []), index] })
+    this.#saveSoon()
+    return true
+  }
+
   #saveSoon(): void {
     if (this.#isSaveScheduled) return
     this.#isSaveScheduled = true
@@ -155,7 +170,7 @@ export class VoteReporter {
   }
 }
 
-function describe(message: Message<Pbft>): Omit<Broadcast, 'to'> | null {
+function describe(message: Message<Pbft>): Content | null {
   const viewChange = { sequenceNumber: 0, digest: '', proposal: null }
   switch (message.type) {
     case 'prePrepare': {

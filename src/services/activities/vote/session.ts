@@ -6,10 +6,11 @@ import type { ModelOptions } from '../activity-model.ts'
 import type { HostedPeer } from '../host.ts'
 import type { Scene } from '../scene.ts'
 import { type ActionHandlers, ActivitySession } from '../session.ts'
-import { startCaption, voteCaption } from './captions.ts'
+import { missCaption, startCaption, voteCaption } from './captions.ts'
 import { voteActivity } from './definition.ts'
+import { missesIn } from './quorums.ts'
 import type { VoteReport } from './report.ts'
-import { type Story, storyOf, summarize, type VoteSummary } from './summary.ts'
+import { type SentMessage, type Story, storyOf, summarize, type VoteSummary } from './summary.ts'
 import type { BallotQueue, Question, VoteModel } from './vote-model.ts'
 import { voteOptions } from './vote-options.ts'
 
@@ -20,6 +21,8 @@ export interface VotePicture {
   readonly summary: VoteSummary | null
   /** The round that the visitor has picked, or else the one that explains the verdict. */
   readonly story: Story | null
+  /** The messages of the story's round that a fault kept from a replica. */
+  readonly misses: readonly SentMessage[]
 }
 
 export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel, VoteReport, VotePicture> {
@@ -121,13 +124,17 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
     const steps = story?.steps ?? []
     const isPast = summary !== null && this.#chosenKey === null && !isNews(summary, scene)
     this.replay.follow(`${summary?.vote.id} ${story?.key} ${this.#pickCount}`, steps, isPast ? steps.length : 0)
-    return { summary, story }
+    const isLossy = (from: PeerId, to: PeerId) =>
+      (this.host.faults?.active.impairmentOf(from, to).lossPerMille ?? 0) > 0
+    return { summary, story, misses: summary && story?.round ? missesIn(summary, story.round, isLossy) : [] }
   }
 
-  protected captionOf({ summary }: VotePicture, scene: Scene<VoteReport>): string {
+  protected captionOf({ summary, story, misses }: VotePicture, scene: Scene<VoteReport>): string {
     const { t } = scene
     if (this.isStartingVote) return t('Collecting the voters’ keys and signatures…')
     if (summary === null) return this.isReady ? startCaption(this.voterCount, scene) : t('Starting peers…')
+    const miss = story?.round && !this.replay.isPlaying ? missCaption(summary, story.round, misses, scene) : null
+    if (miss !== null) return miss
     const ending = this.#endingText(summary, scene)
     return voteCaption(summary, scene, this.replay.isPlaying && this.#chosenKey === null, ending)
   }

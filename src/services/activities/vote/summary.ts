@@ -9,7 +9,7 @@ export type Phase = Broadcast['phase']
 export const agreementPhases = ['PRE-PREPARE', 'PREPARE', 'COMMIT'] as const
 export const viewChangePhases = ['VIEW-CHANGE', 'NEW-VIEW'] as const
 
-interface SentMessage {
+export interface SentMessage {
   readonly phase: Phase
   readonly from: PeerId
   readonly to: PeerId
@@ -117,6 +117,7 @@ function roundsIn(views: VoteSummary['views'], replicas: readonly PeerId[]): Rou
   const rounds = new Map<string, { view: number; sequenceNumber: number; messages: SentMessage[] }>()
   for (const from of replicas)
     for (const { phase, view, sequenceNumber, digest, proposal, to } of views.get(from)?.broadcasts ?? []) {
+      if (to.length === 0) continue
       const key = `${view} ${sequenceNumber}`
       if (!rounds.has(key)) rounds.set(key, { view, sequenceNumber, messages: [] })
       if (proposal !== null) proposals.set(digest, proposal)

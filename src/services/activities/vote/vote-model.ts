@@ -107,7 +107,11 @@ export class VoteModel implements ActivityModel<VoteReport> {
       faceFor: options.faceFor,
       changed: () => this.#followVote(),
       sent: (vote, to, message) => {
-        if (vote === this.#reporter?.vote && canReach(room, to) && this.#reporter.add(to, message)) this.#changed()
+        if (vote === this.#reporter?.vote && this.#reporter.addSent(canReach(room, to) ? to : null, message))
+          this.#changed()
+      },
+      received: (vote, from, message) => {
+        if (vote === this.#reporter?.vote && this.#reporter.addReceived(from, message)) this.#changed()
       },
     })
     this.instance = this.session.name

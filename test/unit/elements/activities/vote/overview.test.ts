@@ -36,6 +36,7 @@ function classOf(count: number, changes: (index: number) => Partial<ReportedVote
         digest: 'a',
         proposal: null,
         to: [...replicas.keys()].filter(other => other !== index),
+        from: [...replicas.keys()],
       },
     ],
     ...changes(index),
@@ -51,7 +52,7 @@ function classOf(count: number, changes: (index: number) => Partial<ReportedVote
 
 function draw(scene: Scene<VoteReport>, position = 1): string {
   const summary = summarize(scene)
-  const snapshot = snapshotOf(scene, { summary, story: summary && storyOf(summary) }, position)
+  const snapshot = snapshotOf(scene, { summary, story: summary && storyOf(summary), misses: [] }, position)
   return JSON.stringify(renderOverview(snapshot, { width: 890, height: 414 }))
 }
 
@@ -81,6 +82,20 @@ it('counts the other voters and the watchers among 40 peers', () => {
 
 it('withholds the results and the verdict until the replay has ended', () => {
   expect(draw(classOf(12), 0)).not.toMatch(/Zoo 10–2|Agreement/)
+})
+
+it('counts a replica’s COMMITs from its own report, once the replay has reached them', () => {
+  const entry = { view: 0, sequenceNumber: 1, digest: 'a', proposal: null, to: [0, 1, 2, 3, 4, 5, 6] }
+  const scene = classOf(7, index => ({
+    broadcasts: [
+      { ...entry, phase: 'PREPARE', from: [1, 2, 3, 4, 5, 6] },
+      { ...entry, phase: 'COMMIT', from: index === 3 ? [2, 3] : entry.to },
+    ],
+  }))
+  expect(draw(scene, 0)).toContain('Capybara 3 has 4 of the 4 matching PREPARE messages')
+  expect(draw(scene, 0)).not.toContain('matching COMMIT messages')
+  expect(draw(scene, 1)).toContain('Capybara 3 has 2 of the 5 matching COMMIT messages')
+  expect(draw(scene, 1)).toContain('Capybara 4 has 5 of the 5 matching COMMIT messages')
 })
 
 it('reports a violation if two honest replicas have different results, but not for a traitor’s result', () => {

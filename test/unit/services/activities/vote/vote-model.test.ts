@@ -162,6 +162,6 @@ it('reports a bounded number of messages', async () => {
   await voters.hold()
   const reporter = new VoteReporter(voters.get('ann').session.vote!, peerId('ann'), 'vote')
   for (let view = 0; view <= broadcastsMax; view++)
-    reporter.add(peerId('ben'), { type: 'commit', proposal: { view, sequenceNumber: 1, digest: '' } })
+    reporter.addSent(peerId('ben'), { type: 'commit', proposal: { view, sequenceNumber: 1, digest: '' } })
   expect(reporter.report(false).broadcasts).toHaveLength(broadcastsMax)
 })
