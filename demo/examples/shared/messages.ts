@@ -4,7 +4,7 @@ import { translate } from './language.ts'
 
 export const text = translate({
   en: {
-    openTab: 'Open another tab',
+    openTab: 'Open a tab',
     invite: 'Invite a device',
     yourName: 'Your name',
     peers: (count: number) => (count === 1 ? 'Only you are here' : `${count} peers`),
@@ -27,7 +27,7 @@ export const text = translate({
     source: 'Source code',
   },
   es: {
-    openTab: 'Abrir otra pestaña',
+    openTab: 'Abrir una pestaña',
     invite: 'Invitar a un dispositivo',
     yourName: 'Tu nombre',
     peers: count => (count === 1 ? 'Solo estás tú' : `${count} pares`),
@@ -51,7 +51,7 @@ export const text = translate({
     source: 'Código fuente',
   },
   pt: {
-    openTab: 'Abrir outra aba',
+    openTab: 'Abrir uma aba',
     invite: 'Convidar um dispositivo',
     yourName: 'Seu nome',
     peers: count => (count === 1 ? 'Só você está aqui' : `${count} pares`),

@@ -45,7 +45,7 @@ export function renderRunSummary(options: RunSummaryViewOptions): TemplateResult
   )
   const hostOf = (node: PeerId) => hosts.get(node) ?? null
   const names = nodeNamesOf({ hostOf }, [...hosts.keys()], t)
-  const owners = new Map([...hosts].map(([id, host]) => [id, ownerLabel(host, t)]))
+  const owners = new Map([...hosts].map(([id, host]) => [id, ownerLabel(host, t, true)]))
   const ownNode = summary.nodes.find(({ peer, isBot }) => peer === self && !isBot)
   const groups = withNames(summary.partitions.map(group => group.join(', ')).join(' | '), names)
   return html`<section class="run-summary" aria-label=${labTexts.title}>

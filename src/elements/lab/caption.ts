@@ -266,13 +266,13 @@ export const mentionedIn = ({ text, isCurrent, isPlain }: Caption): ReadonlySet<
   new Set(isCurrent && !isPlain ? Array.from(text.matchAll(/\{([^{}]+)\}/g), ([, name]) => name!) : [])
 
 /** Follows the ID of a participant's own node with their name: "n2 (Bob)". */
-export const withOwners = (text: string, { members, hostOf }: LabSession, t: Translator): string =>
+export const withOwners = (text: string, { members, hostOf, isClass }: LabSession, t: Translator): string =>
   text.replace(/\{([^{}]+)\}/g, (marked, name: string) => {
     const node = members.find(member => member === name)
     const host = node && hostOf(node)
     return !host || host.isBot || host.presence !== 'present'
       ? marked
-      : `${marked} (${host.isYou ? t('you') : hostName(host, t)})`
+      : `${marked} (${isClass && host.isYou ? t('you') : hostName(host, t)})`
   })
 
 /** Prepares text for `renderInlineMarkup`. Node IDs get their hue, and other names become translated plain text. */

@@ -5,7 +5,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession, NodeOwner } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
 
-/** The label of each node at the session's position: "You", "Bob", "Bot" or "Bob's tab left". */
+/** The label of each node at the session's position: "Bob", "Bot" or "Bob's tab left". */
 export function ownerLabelsOf(session: LabSession, t: Translator): ReadonlyMap<string, string> {
   const labels = new Map<string, string>()
   if (session.run.backend === 'simulated') {
@@ -17,7 +17,7 @@ export function ownerLabelsOf(session: LabSession, t: Translator): ReadonlyMap<s
     if (host === null) continue
     // A host that is gone now was still present at any position where its node is up.
     const isUp = session.replayedNode(node).status === 'up'
-    labels.set(node, ownerLabel(isUp ? { ...host, presence: 'present' } : host, t))
+    labels.set(node, ownerLabel(isUp ? { ...host, presence: 'present' } : host, t, session.isClass))
   }
   return labels
 }
@@ -60,13 +60,16 @@ export function classNamesOf(session: LabSession | null, t: Translator): NodeNam
 export const withoutBots = (names: NodeNames, { hostOf }: Pick<LabSession, 'hostOf'>): NodeNames =>
   new Map([...names].filter(([node]) => !hostOf(node as PeerId)?.isBot))
 
-/** The node labeled "You". */
+/** The reader's own node, whose label stands out. */
 export const ownNodeOf = ({ run, members, hostOf }: LabSession): PeerId | undefined =>
   run.backend === 'simulated' ? run.playedNode : members.find(node => hostOf(node)?.isYou && !hostOf(node)?.isBot)
 
-/** A bot stays "Bot" when its tab closes, so that one closed tab is reported once. */
-export const ownerLabel = (host: NodeOwner, t: Translator): string =>
-  host.isBot ? botLabel(host, t) : (absenceText(host, t) ?? (host.isYou ? t('You') : hostName(host, t)))
+/**
+ * A bot stays "Bot" when its tab closes, so that one closed tab is reported once. In a class, a node's symbol already shows the
+ * student's name, so their own node is labeled "You".
+ */
+export const ownerLabel = (host: NodeOwner, t: Translator, isClass: boolean): string =>
+  host.isBot ? botLabel(host, t) : (absenceText(host, t) ?? (isClass && host.isYou ? t('You') : hostName(host, t)))
 
 const botLabel = (host: NodeOwner, t: Translator): string =>
   host.runsOwnCode ? t('{name}’s bot', { name: hostName(host, t) }) : t('Bot')

@@ -3,7 +3,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { isLocalUrl } from '../../network/room/shared-page-url.ts'
-import { canOpenTab, openTab } from '../../services/page/browser-tabs.ts'
+import { canOpenTab, canOpenWindow, openTab } from '../../services/page/browser-tabs.ts'
 import type { PageRoom } from '../../services/page/page-room.ts'
 import { copyFrom } from '../shared/copy-text.ts'
 import { qrCode } from '../shared/qr-code.ts'
@@ -19,6 +19,7 @@ export const invitationStyles = css`
     border-radius: var(--radius-cell);
     background: var(--ground);
   }
+  .open-window svg { display: block; inline-size: 1.25em; fill: none; stroke: currentColor; stroke-width: 1.5; }
   .invitation .note { color: var(--quiet); font-size: var(--small); }
 `
 
@@ -57,10 +58,18 @@ const renderNotHosted = (t: Translator): TemplateResult =>
 /** Says what to do instead wherever a new tab would be blocked, or could not find this one. */
 export function renderAnotherTab(url: () => string, t: Translator): TemplateResult {
   if (canOpenTab())
-    return html`<button type="button" class="primary" part="button" @click=${() => openTab(url())}>${t('Open another tab')}</button>`
+    return html`<button type="button" class="primary" part="button" @click=${() => openTab(url())}>${t('Open a tab')}</button>`
   const text =
     origin === 'null' && location.protocol !== 'file:'
       ? t('This frame is sandboxed, so it cannot connect to your other tabs.')
       : t('To add a tab, open this page again in another tab of your browser.')
   return html`<span class="quiet">${text}</span>`
+}
+
+/** A tab hides the one that opened it, so a wide screen also offers a small window. */
+export function renderOpenWindow(open: () => void, t: Translator): TemplateResult | typeof nothing {
+  if (!canOpenWindow()) return nothing
+  const label = t('Open a small window beside this one')
+  return html`<button type="button" class="open-window" part="button" aria-label=${label} title=${label} @click=${open}>
+    <svg viewBox="0 0 18 14" aria-hidden="true"><path d="M1 1h9v12H1zM12.5 4H17v9h-4.5z"></path></svg></button>`
 }

@@ -48,13 +48,15 @@ export interface WindowsOptions {
   readonly t: Translator
   /** Makes the peers of this tab selectable. */
   readonly selection?: { readonly selected: PeerId | undefined; select(peer: PeerId): void }
+  /** Follows each peer's name. The windows then list every peer, however many there are. */
+  readonly detailsOf?: (member: SwarmMember) => unknown
   /** Further list items, such as the windows of closed tabs. */
   readonly after?: unknown
 }
 
 export function renderWindows(
   { members, windows }: SwarmView,
-  { t, selection, after }: WindowsOptions,
+  { t, selection, detailsOf, after }: WindowsOptions,
 ): TemplateResult {
   const renderPeer = ({ id, name, color, place, isOnline }: SwarmMember) => {
     const classes = `peer hue-${color} ${isOnline ? '' : 'offline'}`
@@ -63,15 +65,18 @@ export function renderWindows(
       ? html`<button type="button" class=${classes} aria-pressed=${id === selection.selected} @click=${() => selection.select(id)}>${content}</button>`
       : html`<span class=${classes}>${content}</span>`
   }
+  const renderMember = (member: SwarmMember) =>
+    detailsOf ? html`<span class="member">${renderPeer(member)} ${detailsOf(member)}</span>` : renderPeer(member)
+  const shownWindows = detailsOf ? windows : windows.slice(0, windowsMax)
   const renderWindow = (window: SwarmView['windows'][number]) => {
     const peers = members.filter(member => member.window?.key === window.key)
-    const shown = peers.length <= peersPerWindowMax ? peers : peers.slice(0, peersPerWindowMax - 1)
+    const shown = detailsOf || peers.length <= peersPerWindowMax ? peers : peers.slice(0, peersPerWindowMax - 1)
     return html`<li class="window ${window.place} ${window.device}" part="window"><b>${windowTitle(window, t)}</b>
-      <div>${repeat(shown, ({ id }) => id, renderPeer)}${renderRest(peers.length - shown.length)}</div></li>`
+      <div>${repeat(shown, ({ id }) => id, renderMember)}${renderRest(peers.length - shown.length)}</div></li>`
   }
   return html`<ul class="windows" aria-label=${t('Where the peers run')}>
-    ${repeat(windows.slice(0, windowsMax), ({ key }) => key, renderWindow)}
-    ${windows.length > windowsMax ? html`<li class="window"><b>${t('More')}</b><div>${renderRest(windows.length - windowsMax)}</div></li>` : nothing}
+    ${repeat(shownWindows, ({ key }) => key, renderWindow)}
+    ${windows.length > shownWindows.length ? html`<li class="window"><b>${t('More')}</b><div>${renderRest(windows.length - windowsMax)}</div></li>` : nothing}
     ${after}
   </ul>`
 }

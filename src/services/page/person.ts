@@ -10,8 +10,6 @@ import type { Room } from '../../network/room/room.ts'
 import { load, loadText, save, saveText } from './web-storage.ts'
 
 export const colorCount = 8
-/** The lower indexes belong to the person and to the peers that a new swarm runs on its first page. */
-const firstTabNameIndex = 4
 /** How long a page waits for its predecessor in the tab to release the name. */
 const takeOverMs = 500
 
@@ -81,22 +79,27 @@ export function profileIn(
   animals: readonly string[],
   fallback?: Profile,
 ): Profile {
-  const { name, color } =
-    tabIndex === 0 ? personProfile(animals) : (fallback ?? generatedProfile(firstTabNameIndex + tabIndex - 1, animals))
+  const { name, color } = tabIndex === 0 ? personProfile(animals) : (fallback ?? generatedProfile(tabIndex, animals))
   return { name: tabName() || name, color }
 }
 
 export const tabNameIndex = (): number => heldName?.index ?? load('sessionStorage', tabNameIndexKey, uint) ?? 0
 
-/** The name of this tab in a lab, once it has claimed one. A name that the person has chosen goes to the room's first tab. */
-export function nameOfTabIn(
+/** A tab has the same number on every page. It is 0 for the person, whose tab is called Tab 1. */
+export interface TabProfile extends Profile {
+  readonly number: number
+}
+
+/** The profile of this tab in a lab, once it has claimed a name. A name that the person has chosen goes to the room's first tab. */
+export function profileOfTabIn(
   { tabIndex }: Pick<Room, 'tabIndex'>,
   animals: readonly string[],
   isShort: boolean,
-): string {
-  const index = tabNameIndex()
-  const generated = index === 0 ? generatedPerson(animals) : generatedProfile(index, animals, { isShort })
-  return (tabIndex === 0 ? chosenName() : tabName()) || generated.name
+): TabProfile {
+  const number = tabNameIndex()
+  const generated = generatedProfile(number, animals, { isShort })
+  const generatedName = number === 0 ? generatedPerson(animals).name : generated.name
+  return { name: (tabIndex === 0 ? chosenName() : tabName()) || generatedName, color: generated.color, number }
 }
 
 /** Reserves a generated name for this tab: the one that it prefers or had last, unless another tab has that. */
@@ -106,7 +109,7 @@ export function claimTabName(preferredIndex?: number): Promise<void> {
     if (wanted === heldName?.index) return
     releaseTabName()
     await lockTabName(wanted ?? 0, wanted === null ? 0 : takeOverMs)
-    for (let index = firstTabNameIndex; heldName === null; index++) await lockTabName(index, 0)
+    for (let index = 1; heldName === null; index++) await lockTabName(index, 0)
     save('sessionStorage', tabNameIndexKey, heldName.index)
     notify()
   })

@@ -14,7 +14,15 @@ import { canReach, watchReachability } from '../reachability.ts'
 import { type BrowserPeer, BrowserPeers, type BrowserTab, type Lease, thisBrowserTab } from './browser-peers.ts'
 import { KnownNames } from './known-names.ts'
 import type { PageRoom } from './page-room.ts'
-import { generatedProfile, onProfileChange, type Profile, personProfile, profileIn, showNameIn } from './person.ts'
+import {
+  generatedProfile,
+  onProfileChange,
+  type Profile,
+  personProfile,
+  profileIn,
+  showNameIn,
+  type TabProfile,
+} from './person.ts'
 import { type CountedReference, ReferenceCountedMap } from './reference-counted.ts'
 import { SameBrowserPeers } from './same-browser-peers.ts'
 import { SwarmFaults } from './swarm-faults.ts'
@@ -54,13 +62,14 @@ export const acquirePageSwarm = (
 ): Promise<CountedReference<PageSwarm>> =>
   swarms.acquire(key, async attempt => attempt.hold(new PageSwarm(await openRoom(), animals, peerCount), closeSwarm))
 
-/** Shows a room that the page has joined by other means. The page's member is the only local peer. */
+/** Shows a room that the page has joined by other means. The page's member is the only local peer, and `profile` numbers its tab. */
 export const acquireSwarmOfRoom = (
   room: RoomWithServices,
   animals: readonly string[],
+  profile?: TabProfile,
 ): Promise<CountedReference<PageSwarm>> =>
   swarms.acquire(`${room.id} ${room.self}`, attempt =>
-    attempt.hold(new PageSwarm(null, animals).borrow(room), closeSwarm),
+    attempt.hold(new PageSwarm(null, animals).borrow(room, profile), closeSwarm),
   )
 
 export class PageSwarm {
@@ -93,6 +102,7 @@ export class PageSwarm {
   #hasLookedAround = false
   #settlingTimer: ReturnType<typeof setTimeout> | undefined
   #isRefreshScheduled = false
+  #borrowedTabIndex = 0
 
   constructor(
     pageRoom: PageRoom | null,
@@ -123,8 +133,9 @@ export class PageSwarm {
     })
   }
 
-  borrow(room: RoomWithServices): this {
-    this.#addPeer(room, randomInteger(24), profileIn(room, this.#animals), true)
+  borrow(room: RoomWithServices, profile?: TabProfile): this {
+    this.#borrowedTabIndex = profile?.number ?? room.tabIndex
+    this.#addPeer(room, profile?.number ?? randomInteger(24), profile ?? profileIn(room, this.#animals), true)
     this.#refresh()
     return this
   }
@@ -388,7 +399,7 @@ export class PageSwarm {
     const widgets = [...new Set(this.#widgets)]
     const own = {
       widgets,
-      tab: (this.#browser?.own?.number ?? this.peers[0]?.room.tabIndex ?? 0) + 1,
+      tab: (this.#browser?.own?.number ?? this.#borrowedTabIndex) + 1,
       device: thisDeviceKind(),
     }
     const inBrowser = this.view.members.filter(({ place }) => place === 'tab')

@@ -134,7 +134,7 @@ test('without storage, every activity starts and another tab can join', async ({
   await expect(first.getByText('Could not start')).toHaveCount(0)
   const opening = context.waitForEvent('page')
   await activityOn(first).getByRole('button', { name: 'Invite' }).click()
-  await first.getByRole('button', { name: 'Open another tab' }).click()
+  await first.getByRole('button', { name: 'Open a tab' }).click()
   const second = await opening
   await expect(second).toHaveURL(/#room=\w{32}&meet=tabs$/)
   // The activities load in any order, so the first one is known only once all of them have started.
@@ -167,7 +167,7 @@ test('an element follows a link after the page’s router has rewritten it, and 
   const [host, guest] = [await openWindow(context), await openWindow(context)]
   await host.goto(`${deck}#/3?room=team&lab=ping`)
   await guest.goto(`${deck}?protocol=ping&run-on=devices&room=team`) // an old link
-  for (const tab of [host, guest]) await expect(tab.locator('.hosts li')).toHaveCount(2)
+  for (const tab of [host, guest]) await expect(tab.locator('swarm-live-cluster .member')).toHaveCount(2)
   await runOn(host, 'Simulator')
   await expect(host.locator('[part=backend]')).toHaveText('Simulation')
   expect([host.url(), guest.url()]).toEqual([`${deck}#/1`, `${deck}?protocol=ping&run-on=devices&room=team#/1`])
@@ -178,11 +178,11 @@ test('a live lab on someone else’s page rejoins its run after a reload', async
   for (const tab of [ann, bob]) {
     await tab.goto(`${site.origin}deck.html`)
     await runOn(tab, 'Browser tabs')
-    await expect(tab.locator('.hosts')).toBeVisible()
+    await expect(tab.locator('swarm-live-cluster .windows')).toBeVisible()
   }
-  await expect(ann.locator('.hosts li')).toHaveCount(2)
+  await expect(ann.locator('swarm-live-cluster .member')).toHaveCount(2)
   await ann.reload()
-  await expect(ann.locator('.hosts li:not(.absent)')).toHaveCount(2)
+  await expect(ann.locator('swarm-live-cluster .window:not(.closed) .member')).toHaveCount(2)
 })
 
 test('a damaged invitation link gets a clear error', async ({ page }) => {

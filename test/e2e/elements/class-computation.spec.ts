@@ -67,7 +67,7 @@ async function joinAll(protocol: string, context: BrowserContext): Promise<reado
     const page = await openWindow(context)
     await page.goto(`${site.origin}demo/lab.html?protocol=${protocol}&room=class`)
     await enterName(page, name)
-    await expect(page.locator('swarm-live-cluster .hosts li').first()).toContainText(/\(you\)\s*n\d/)
+    await expect(page.locator('swarm-live-cluster .window.here')).toContainText(/n\d/)
     await openSection(page, 'More faults')
     await page.getByText('Client request', { exact: true }).click()
     return page

@@ -157,7 +157,7 @@ async function withNode(page: Page): Promise<Page> {
   await page.waitForFunction(() => document.querySelector<SwarmLab>('swarm-lab')?.session?.ownNode(), null, {
     polling: 100,
   })
-  await page.locator('swarm-live-cluster').getByRole('button', { name: 'Open another tab' }).waitFor()
+  await page.locator('swarm-live-cluster').getByRole('button', { name: 'Open a tab' }).waitFor()
   return page
 }
 

@@ -59,15 +59,14 @@ export async function enterName(page: Page, name: string): Promise<void> {
   await field.press('Enter')
 }
 
-/** Each participant and its nodes, with bots abbreviated: `Ann (you) n1 n3*`. */
+/** Each participant and its nodes, with bots abbreviated: `Ann n1 n3*`. The page's own participant comes first. */
 export const hostsOf = (page: Page): Promise<string[]> =>
   page
-    .locator('swarm-live-cluster .hosts li')
-    .evaluateAll(hosts =>
-      hosts.map(host =>
-        [...host.querySelectorAll('span')].map(part => part.textContent?.trim().replace(' (bot)', '*')).join(' '),
-      ),
-    )
+    .locator('swarm-live-cluster :is(.window:not(.closed) .member, .window.closed)')
+    .evaluateAll(hosts => hosts.map(host => host.textContent.replace(/\s+/g, ' ').replaceAll(' (bot)', '*').trim()))
+
+/** Where the participants of a live run are, such as `Tab 2 Fox n2`. */
+export const participantsOn = (page: Page): Locator => page.locator('swarm-live-cluster').getByRole('listitem')
 
 /** The player's position, as it is displayed. */
 export const placeOf = (page: Page) => page.locator('swarm-lab .place .number').textContent()

@@ -50,7 +50,7 @@ test('on a phone, the first screen has the next action, in the simulator and in 
   await expect(button('Increase Servers')).toBeVisible()
   for (const name of ['Next', 'Play']) await expect(button(name)).toBeInViewport({ ratio: 0.99 })
   await button('Browser tabs').click()
-  for (const name of ['Sell a seat', 'Open another tab']) await expect(button(name)).toBeInViewport({ ratio: 0.99 })
+  for (const name of ['Sell a seat', 'Open a tab']) await expect(button(name)).toBeInViewport({ ratio: 0.99 })
 })
 
 test('on a phone, Next scrolls to the caption, and a live run scrolls its nodes clear of the buttons', async ({
@@ -523,7 +523,7 @@ test('a link chooses the room of a lab, but not its relays', async ({ page }) =>
   const sockets: string[] = []
   page.on('websocket', socket => sockets.push(socket.url()))
   await openLab(page, 'protocol=ping&relays=wss://eve.example#room=cs101&site=s&relay=wss://eve.example')
-  await expect(page.locator('swarm-live-cluster .hosts')).toBeVisible()
+  await expect(page.locator('swarm-live-cluster .windows')).toBeVisible()
   await expect(page).toHaveURL(/#room=cs101&site=s&lab=ping$/)
   expect(sockets).toEqual([])
   await expect(page.locator('swarm-lab')).not.toHaveAttribute('relays')

@@ -33,7 +33,7 @@ test('a failure to join or restart shows a translated message and logs the detai
 
   await page.locator('swarm-lab').evaluate(lab => lab.setAttribute('nodes', '2'))
   await cluster.getByRole('button', { name: spanish('Try again') }).click()
-  await expect(cluster.locator('.hosts .node')).toHaveCount(2)
+  await expect(cluster.locator('.windows .node')).toHaveCount(2)
 
   await restartWith(cluster, { nodes: '129' })
   await expectError(
@@ -58,7 +58,7 @@ test('an error disappears when another participant starts a new run', async ({ c
     const page = await context.newPage()
     await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=new-run&nodes=2&lang=es`)
     const cluster = page.locator('swarm-live-cluster')
-    await expect(cluster.locator('.hosts .node')).toHaveCount(2)
+    await expect(cluster.locator('.windows .node')).toHaveCount(2)
     return cluster
   }
   const first = await join()
@@ -89,7 +89,7 @@ test('returning to the simulator while joining is not an error, and the next att
   await expect(page.locator('[part=backend]')).toHaveText('Simulation')
 
   await runOn(page, 'Browser tabs')
-  await expect(page.locator('.hosts .node')).toHaveCount(2)
+  await expect(page.locator('.windows .node')).toHaveCount(2)
   await expect(page.getByRole('alert')).toHaveCount(0)
 })
 
@@ -97,7 +97,7 @@ test('a link to a protected room asks for its password', async ({ page }) => {
   await page.goto(`${site.origin}demo/lab.html?protocol=ping&nodes=2&room=locked&protected=1`)
   await page.getByLabel('Password').fill('secret')
   await page.getByRole('button', { name: 'Join', exact: true }).click()
-  await expect(page.locator('.hosts .node')).toHaveCount(2)
+  await expect(page.locator('.windows .node')).toHaveCount(2)
 })
 
 test("a failure to open a class's run shows a translated message", async ({ page }) => {

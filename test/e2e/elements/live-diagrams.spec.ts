@@ -24,7 +24,7 @@ test('keeps ping’s nodes and captions apart in three tabs', async ({ newTab, c
   await enterName(page, 'Ann')
   for (const name of ['Bob', 'Cleo']) {
     const opening = context.waitForEvent('page')
-    await page.getByRole('button', { name: 'Open another tab' }).click()
+    await page.getByRole('button', { name: 'Open a tab' }).click()
     await enterName(await opening, name)
     await page.bringToFront()
   }
@@ -47,7 +47,7 @@ test('two-phase commit keeps long names apart, and says whose outcome it shows',
   await runOn(page, 'Browser tabs')
   await enterName(page, 'Alexandra Lee')
   const opening = context.waitForEvent('page')
-  await page.getByRole('button', { name: 'Open another tab' }).click()
+  await page.getByRole('button', { name: 'Open a tab' }).click()
   const other = await opening
   await expect(page.locator('.restart-notice')).toContainText('tab joined')
   await page.getByRole('button', { name: 'Start a transaction' }).click()
@@ -55,5 +55,5 @@ test('two-phase commit keeps long names apart, and says whose outcome it shows',
   await expect(network.getByText('booked for Alexandra Lee')).toHaveCount(3)
   await expect.poll(() => overlapsIn(network)).toEqual([])
   await other.getByRole('button', { name: 'Start a transaction' }).click()
-  await expect(page.locator('.action-outcome')).toContainText('You: Start a transaction. Committed')
+  await expect(page.locator('.action-outcome')).toContainText('Alexandra Lee: Start a transaction. Committed')
 })

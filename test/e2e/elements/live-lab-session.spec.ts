@@ -46,11 +46,11 @@ test('tabs become nodes, share injected faults, and continue their recording in 
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
   await runOn(ann, 'Browser tabs')
   await enterName(ann, 'Ann')
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2* n3* n4* n5*'])
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann n1 n2* n3* n4* n5*'])
   await runOn(bob, 'Browser tabs')
   await enterName(bob, 'Bob')
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann n1 n3* n5*', 'Bob n2 n4*'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob n2 n4*', 'Ann n1 n3* n5*'])
   for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
   await expect(restartNoticeOf(ann)).toContainText('Bob’s tab joined, so the lab restarted.')
   await expect(restartNoticeOf(bob)).toContainText('this tab joined, so the lab restarted in every tab.')
@@ -85,22 +85,22 @@ test('tabs become nodes, share injected faults, and continue their recording in 
   await runOn(ann, 'Simulator')
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
   await expect(ann).not.toHaveURL(/room=/)
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann’s tab left n1 n3* n5*'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob n2 n4*', 'Ann’s tab left n1 n3* n5*'])
   await expect(noticeOf(bob)).toContainText('The run has lost its quorum: 2 of 5 nodes are reachable.')
   await bob.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n1 n2* n3* n4* n5*'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob n1 n2* n3* n4* n5*'])
   await expect(noticeOf(bob)).toHaveCount(0)
   expect(errors).toEqual([])
 })
 
 test('closing a tab crashes its node', async ({ context }) => {
   const [ann, bob] = [await joinAs('Ann', context, '&nodes=3'), await joinAs('Bob', context, '&nodes=3')]
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob n2'])
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann n1 n3*', 'Bob n2'])
   const hasStarted = ({ session }: SwarmLab) =>
     session!.history.nodeAt(session!.members[1]!, session!.history.length).node !== undefined
   await expect.poll(() => ann.locator('swarm-lab').evaluate(hasStarted)).toBe(true)
   await bob.close({ runBeforeUnload: true })
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob’s tab left n2'])
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann n1 n3*', 'Bob’s tab left n2'])
   await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
 })
 
@@ -140,7 +140,7 @@ test('a restart with new settings applies to everyone, and each page keeps the p
   context,
 }) => {
   const [ann, bob] = [await joinAs('Ann', context), await joinAs('Bob', context)]
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob n2 n4*', 'Ann n1 n3* n5*'])
   await openSection(bob, 'More faults')
   const nodes = bob.locator('.setup label', { hasText: 'Nodes' }).locator('input')
   await nodes.fill('4')
@@ -153,7 +153,7 @@ test('a restart with new settings applies to everyone, and each page keeps the p
   await nodes.fill('3')
   await nodes.dispatchEvent('change')
   await expect(bob.locator('swarm-live-cluster .confirmation')).toBeFocused()
-  expect(await hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
+  expect(await hostsOf(bob)).toEqual(['Bob n2 n4*', 'Ann n1 n3* n5*'])
   await bob.getByRole('button', { name: 'Restart for all 2 participants' }).click()
   await expect.poll(async () => (await hostsOf(ann)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
   await expect.poll(async () => (await hostsOf(bob)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
@@ -249,16 +249,16 @@ test.describe('on laptops', () => {
     const bob = await browsers[1]!.newPage()
     await bob.goto(await ann.getByLabel('Invitation link').inputValue())
     await enterName(bob, 'Bob')
-    await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2* n3* n4* n5*', 'Bob client'])
+    await expect.poll(() => hostsOf(ann)).toEqual(['Ann n1 n2* n3* n4* n5*', 'Bob client'])
     await bob.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
     await expect(restartNoticeOf(ann)).toHaveText('The lab switched to a run that Bob started.')
-    await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
-    await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
+    await expect.poll(() => hostsOf(ann)).toEqual(['Ann n1 n3* n5*', 'Bob n2 n4*'])
+    await expect.poll(() => hostsOf(bob)).toEqual(['Bob n2 n4*', 'Ann n1 n3* n5*'])
     for (const page of [ann, bob])
       await expect(page.locator('.badge[part=backend]')).toHaveText('Live on several devices')
     await bob.reload()
-    await expect.poll(() => hostsOf(bob), { timeout: 15_000 }).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
-    await expect.poll(() => hostsOf(ann), { timeout: 15_000 }).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
+    await expect.poll(() => hostsOf(bob), { timeout: 15_000 }).toEqual(['Bob n2 n4*', 'Ann n1 n3* n5*'])
+    await expect.poll(() => hostsOf(ann), { timeout: 15_000 }).toEqual(['Ann n1 n3* n5*', 'Bob n2 n4*'])
     await expect.poll(() => statusOf(ann, 'n2')).toBe('up')
   })
 
@@ -276,7 +276,7 @@ test('a live lab is accessible in every language and color scheme, and fits ever
   const page = await openLab(context, 'protocol=raft&room=axe')
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await enterName(page, '<img src=x onerror=x>')
-  await expect(page.locator('swarm-live-cluster .who')).toContainText('<img src=x')
+  await expect(page.locator('swarm-live-cluster .peer')).toContainText('<img src=x')
   const title = { en: 'Participants', es: 'Participantes', pt: 'Participantes' }
   await expectAccessible(page, {
     async inEachLanguage(language) {

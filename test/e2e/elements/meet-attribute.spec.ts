@@ -85,7 +85,7 @@ test('each element discloses third-party servers once, and explains why a device
     1,
   )
   await ann.getByRole('button', { name: 'Start without a lesson' }).click()
-  await expect(ann.locator('swarm-live-cluster .hosts')).toBeVisible()
+  await expect(ann.locator('swarm-live-cluster .windows')).toBeVisible()
   await expect(
     shown(
       ann,
@@ -100,11 +100,11 @@ test('a lab contacts public servers only after each device has agreed', async ({
   const [ann, bob] = [await visit(browser, lab), await visit(browser, lab)]
   for (const page of [ann, bob]) {
     await runOn(page, 'Other devices')
-    await expect(page.locator('.hosts li')).toHaveCount(1)
+    await expect(page.locator('swarm-live-cluster .member')).toHaveCount(1)
   }
   expect([...socketHosts]).toEqual([])
   for (const page of [ann, bob]) await page.getByRole('button', { name: 'Use public servers' }).click()
-  await expect(ann.locator('.hosts li')).toHaveCount(2)
+  await expect(ann.locator('swarm-live-cluster .member')).toHaveCount(2)
   await expect(ann.getByLabel('Invitation link')).toHaveValue(/#room=cs101&meet=anywhere&lab=ping$/)
   expect([...socketHosts]).toEqual([new URL(relay.url).host])
 })

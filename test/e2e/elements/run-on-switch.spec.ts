@@ -12,6 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const switchOn = (page: Page) => page.getByRole('group', { name: 'Run on' })
 const ownersOn = (page: Page) => page.locator('swarm-diagram .owner')
+const ownLabelOn = (page: Page) => page.locator('swarm-diagram .owner[data-own]')
 
 test('the simulation is hidden until the tab has joined the live run', async ({ page }) => {
   // This link holds the page just before it joins, at the password prompt.
@@ -20,7 +21,7 @@ test('the simulation is hidden until the tab has joined the live run', async ({ 
   await expect(page.locator('swarm-diagram')).toBeAttached()
   await expect(page.locator('swarm-diagram')).toBeHidden()
   await page.getByRole('button', { name: 'Join', exact: true }).click()
-  await expect(ownersOn(page).filter({ hasText: 'You' }).first()).toBeVisible()
+  await expect(ownLabelOn(page).first()).toBeVisible()
 })
 
 test('a restart is announced above the diagram, and all tabs follow a switch to other devices', async ({ context }) => {
@@ -52,9 +53,9 @@ test('a restart is announced above the diagram, and all tabs follow a switch to 
 
 test('the embedding page takes run-on from its URL', async ({ page }) => {
   await page.goto(`${site.origin}demo/embed.html?lab=gossip&run-on=tabs`)
-  await expect(ownersOn(page).filter({ hasText: 'You' })).toBeVisible()
+  await expect(ownLabelOn(page)).toBeVisible()
   await page.goto(`${site.origin}demo/embed.html?lab=gossip&run-on=devices&room=cs101`)
-  await expect(ownersOn(page).filter({ hasText: 'You' })).toBeVisible()
+  await expect(ownLabelOn(page)).toBeVisible()
   await expect(page).toHaveURL(/embed.html\?lab=gossip#room=cs101&lab=gossip$/)
   await page.goto(`${site.origin}demo/embed.html?lab=gossip&run-on=off`)
   await expect(page.locator('swarm-diagram')).toBeVisible()

@@ -194,7 +194,7 @@ export function runChecklist(host: Host): void {
     const { element } = await open(tabs, 'gossip')
     await expectPeers(element, 4)
     await element.getByRole('button', { name: 'Invite', exact: true }).click()
-    const button = element.getByRole('button', { name: 'Open another tab' })
+    const button = element.getByRole('button', { name: 'Open a tab' })
     if (host.secondTab !== 'button') {
       await expect(element).toContainText(
         host.secondTab === 'none' ? 'cannot connect to your other tabs' : 'open this page again',

@@ -46,7 +46,7 @@ test('cursors: two tabs on a static host see each other, and public servers need
     await ann.getByLabel('Your name').fill('<b>Ann</b>')
     const [bob] = await Promise.all([
       ann.context().waitForEvent('page'),
-      ann.getByRole('link', { name: 'Open another tab' }).click(),
+      ann.getByRole('link', { name: 'Open a tab' }).click(),
     ])
     const annsCursor = bob.locator('.pointer', { hasText: '<b>Ann</b>' })
     await expect(annsCursor).toBeAttached()

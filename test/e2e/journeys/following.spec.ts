@@ -3,6 +3,7 @@
 // @module-tag ci
 
 import { expect, type Page } from '@playwright/test'
+import { participantsOn } from '../elements/lab-sections.ts'
 import { test } from './visitor.ts'
 
 const demoOn = (page: Page) => page.getByRole('tablist', { name: 'Live demos' }).getByRole('tab', { selected: true })
@@ -12,10 +13,7 @@ test('tabs follow their opener into a live lab and back, until they are navigate
   const openTab = async () => {
     await first.bringToFront()
     const opening = context.waitForEvent('page')
-    await first
-      .getByRole('button', { name: /^Open a(nother)? tab$/ })
-      .first()
-      .click()
+    await first.locator('.hero > swarm-invite').getByRole('button', { name: 'Open a tab' }).click()
     const tab = await opening
     await expect(tab.getByRole('button', { name: 'Following' })).toBeVisible()
     return tab
@@ -27,8 +25,12 @@ test('tabs follow their opener into a live lab and back, until they are navigate
   await first.getByRole('tab', { name: 'DHT lookup' }).click()
   for (const tab of [second, third]) await expect(demoOn(tab)).toHaveText('DHT lookup')
 
+  const fox = first.locator('.hero > swarm-invite').getByText('Fox', { exact: true })
+  const foxColor = String(await fox.getAttribute('class'))
   await first.getByRole('button', { name: 'Run the lab on 3 tabs' }).click()
-  await expect(first.locator('swarm-live-cluster').getByText('3 participants')).toBeAttached({ timeout: 30_000 })
+  const windows = [/This tab\s*Elk\s*n\d/, /Tab 2\s*Fox\s*n\d/, /Tab 3\s*Owl\s*n\d/]
+  await expect(participantsOn(first)).toHaveText(windows, { timeout: 30_000 })
+  await expect(participantsOn(first).getByText('Fox')).toHaveClass(foxColor)
   await expect(third).toHaveURL(/protocol=kademlia/)
 
   await first.goBack()

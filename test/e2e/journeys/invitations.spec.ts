@@ -6,14 +6,12 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import WebSocket from 'ws'
 import { joinRoom } from '../../../src/services/join-room.ts'
 import { PeerProcess } from '../../support/peer-process.ts'
-import { enterName, runOn } from '../elements/lab-sections.ts'
+import { enterName, participantsOn, runOn } from '../elements/lab-sections.ts'
 import { startClass } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
 import { openRoomsExample } from './rooms-example.ts'
 import { cardOn, expectFullMesh, expectPeers, inviteDevice, openActivity, overviewOn, runExperiment } from './swarm.ts'
 import { test, type Visit } from './visitor.ts'
-
-const participantsOn = (page: Page) => page.getByRole('list', { name: 'Nodes by participant' }).getByRole('listitem')
 
 function recordSockets(page: Page): string[] {
   const sockets: string[] = []
@@ -92,7 +90,7 @@ test('a live lab keeps its run when it goes from tabs to devices', async ({ newT
   await enterName(ann, 'Ann')
   await runOn(bob, 'Browser tabs')
   await enterName(bob, 'Bob')
-  await expect(participantsOn(ann).filter({ hasText: /^(Ann|Bob).*n\d/s })).toHaveCount(2)
+  await expect(participantsOn(ann).filter({ hasText: /(Ann|Bob).*n\d/s })).toHaveCount(2)
   await expect(ann.locator('swarm-diagram .owner').filter({ hasText: 'Bob' }).first()).toBeVisible()
   const before = await shownRunOn(ann)
   expect(sockets.flat()).toEqual([])
@@ -103,7 +101,7 @@ test('a live lab keeps its run when it goes from tabs to devices', async ({ newT
   )
   const guest = await newDevice()
   await guest.goto(await ann.getByLabel('Invitation link').inputValue({ timeout: 15_000 }))
-  await expect(participantsOn(guest).filter({ hasText: /^(Ann|Bob).*n\d/s })).toHaveCount(2)
+  await expect(participantsOn(guest).filter({ hasText: /(Ann|Bob).*n\d/s })).toHaveCount(2)
   expect(await before.evaluate(({ lab, session }) => lab.session === session)).toBe(true)
 })
 
@@ -143,11 +141,11 @@ test('tabs keep their names from the home page in a lab, whichever of them opens
   const first = await newTab()
   await expectPeers(first, 4)
   const second = await newTab()
-  await expect(second).toHaveTitle('Bee · Tabswarm')
+  await expect(second).toHaveTitle('Fox · Tabswarm')
   await runPingIn(second)
-  await expect(participantsOn(second)).toHaveText([/^Bee\s*\(you\)/])
+  await expect(participantsOn(second)).toHaveText([/This tab\s*Fox/])
   await runPingIn(first)
-  await expect(participantsOn(first).filter({ hasText: /^Elk\s*\(you\)/ })).toBeVisible()
+  await expect(participantsOn(first)).toHaveText([/This tab\s*Elk/, /Tab 2\s*Fox/])
 })
 
 const linkOf: Record<string, (visit: Visit) => Promise<string>> = {

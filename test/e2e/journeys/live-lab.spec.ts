@@ -3,10 +3,8 @@
 // @module-tag ci
 
 import { expect, type Page } from '@playwright/test'
-import { enterName, runOn } from '../elements/lab-sections.ts'
+import { enterName, participantsOn, runOn } from '../elements/lab-sections.ts'
 import { test } from './visitor.ts'
-
-const participantsOn = (page: Page) => page.getByRole('list', { name: 'Nodes by participant' }).getByRole('listitem')
 
 /** The node that the diagram shows as the only leader. */
 async function leaderOn(page: Page): Promise<string | null> {
@@ -30,19 +28,19 @@ test('run Raft in three tabs, close the leader’s tab and see a new leader', as
   for (const name of ['Bob', 'Cleo']) {
     await first.bringToFront()
     const opening = context.waitForEvent('page')
-    await first.getByRole('button', { name: 'Open another tab' }).click()
+    await first.getByRole('button', { name: 'Open a tab' }).click()
     const tab = await opening
     await enterName(tab, name)
-    await expect(participantsOn(tab).first()).toContainText(/\(you\)\s*n\d/)
+    await expect(participantsOn(tab).first()).toContainText(new RegExp(`This tab\\s*${name}\\s*n\\d`))
     tabs.set(name, tab)
   }
   const last = tabs.get('Cleo')!
-  await expect(participantsOn(last).filter({ hasText: /^(Ann|Bob|Cleo).*n\d/s })).toHaveCount(3)
-  await expect(last.locator('swarm-diagram').getByText('You', { exact: true }).first()).toBeVisible()
+  await expect(participantsOn(last).filter({ hasText: /(Ann|Bob|Cleo).*n\d/s })).toHaveCount(3)
+  await expect(last.locator('swarm-diagram .owner[data-own]').first()).toHaveText('Cleo')
 
   let leader: string | null = null
   await expect.poll(async () => (leader = await leaderOn(last))).not.toBeNull()
-  const host = (await participantsOn(last).filter({ hasText: leader! }).innerText()).match(/^\w+/)![0]
+  const host = await participantsOn(last).filter({ hasText: leader! }).locator('.peer').innerText()
   const survivor = host === 'Cleo' ? first : last
   const hostedNodes = (await participantsOn(survivor).filter({ hasText: host }).innerText()).match(/n\d/g)!
   await tabs.get(host)!.close({ runBeforeUnload: true })

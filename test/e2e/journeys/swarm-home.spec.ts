@@ -23,7 +23,7 @@ test('a second tab joins by itself, and peers can be added, disconnected and clo
 
   const [second] = await Promise.all([
     first.context().waitForEvent('page'),
-    first.getByRole('button', { name: 'Open another tab' }).click(),
+    first.getByRole('button', { name: 'Open a tab' }).click(),
   ])
   await expectFullMesh(second, 5)
   await expect(first.getByRole('img', { name: /^Bee, another tab/ })).toBeVisible()

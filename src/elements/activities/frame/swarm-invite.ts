@@ -3,12 +3,17 @@
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { BrowserPeer } from '../../../services/page/browser-peers.ts'
-import { canOpenTab, canOpenWindow, openTab } from '../../../services/page/browser-tabs.ts'
+import { canOpenTab, openTab } from '../../../services/page/browser-tabs.ts'
 import type { PageRoom } from '../../../services/page/page-room.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { SwarmView } from '../../../services/page/swarm-members.ts'
 import { ConnectionNotice, connectionNoticeStyles } from '../../room/connection-notice.ts'
-import { renderAnotherTab, renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
+import {
+  renderAnotherTab,
+  renderInvitation,
+  renderOpenWindow,
+  renderPublicServerConsent,
+} from '../../room/invitation-view.ts'
 import { renderWindows, windowsStyles } from '../../room/windows.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
@@ -28,7 +33,6 @@ const styles = css`
   .open > button { border-color: var(--ink); }
   .open > button:not(:last-child) { border-start-end-radius: 0; border-end-end-radius: 0; }
   .open > button + button { padding-inline: 0.5em; border-inline-start: 0; border-start-start-radius: 0; border-end-start-radius: 0; }
-  .open svg { display: block; inline-size: 1.25em; fill: none; stroke: currentColor; stroke-width: 1.5; }
   .actions > .quiet { max-inline-size: 16em; font-size: var(--small); }
   .window button.reopen { min-block-size: 0; padding: 0 var(--space-1); border: 0; background: none; font-size: var(--small); line-height: 1.25; text-decoration: underline; }
   .buttons { display: flex; flex-wrap: wrap; gap: var(--space-2); }
@@ -117,15 +121,9 @@ export class SwarmInvite extends LitElement {
     // Until the swarm has loaded, the page's own address is the best guess.
     const open = (asWindow: boolean) => () =>
       swarm ? swarm.openTab({ asWindow }) : openTab(location.href, { asWindow })
-    const label = t('Open a small window beside this one')
     return html`<div class="open">
       <button type="button" part="button" @click=${open(false)}><span aria-hidden="true">+ </span>${t('Open a tab')}</button>
-      ${
-        canOpenWindow()
-          ? html`<button type="button" part="button" aria-label=${label} title=${label} @click=${open(true)}>
-              <svg viewBox="0 0 18 14" aria-hidden="true"><path d="M1 1h9v12H1zM12.5 4H17v9h-4.5z"></path></svg></button>`
-          : nothing
-      }
+      ${renderOpenWindow(open(true), t)}
     </div>`
   }
 

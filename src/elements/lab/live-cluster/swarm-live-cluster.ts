@@ -13,23 +13,30 @@ import type { ActionReport } from '../../../services/live-lab/action-feed.ts'
 import { type LiveActionOptions, performLiveAction } from '../../../services/live-lab/live-action.ts'
 import type { LiveLabSession } from '../../../services/live-lab/live-lab-session.ts'
 import { liveNodesMax, TooManyNodesError } from '../../../services/live-lab/too-many-nodes-error.ts'
+import { openTab } from '../../../services/page/browser-tabs.ts'
 import { type JoinAttempt, Joiner, type JoinState } from '../../../services/page/joiner.ts'
 import { KnownNames, nameLengthMax } from '../../../services/page/known-names.ts'
 import { onPageLinkChange, pageLinkFields } from '../../../services/page/page-link.ts'
 import type { PageRoom } from '../../../services/page/page-room.ts'
-import { claimTabName, nameOfTabIn, onProfileChange, rename, showNameIn } from '../../../services/page/person.ts'
+import { claimTabName, onProfileChange, profileOfTabIn, rename, showNameIn } from '../../../services/page/person.ts'
+import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { ConnectionNotice } from '../../room/connection-notice.ts'
-import { renderAnotherTab, renderInvitation, renderPublicServerConsent } from '../../room/invitation-view.ts'
+import {
+  renderAnotherTab,
+  renderInvitation,
+  renderOpenWindow,
+  renderPublicServerConsent,
+} from '../../room/invitation-view.ts'
 import { joinErrorText, RoomSettingError } from '../../room/join-error.ts'
 import { openPageRoom } from '../../room/room-from-attributes.ts'
 import { animalsIn } from '../../shared/animal-names.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { LiveLinkEvent, LiveSessionOpenedEvent } from '../events.ts'
-import { absenceText } from '../node-owners.ts'
 import { requireLab } from '../session/open-from-attributes.ts'
-import { hostedNodesText, lostQuorumText, nodeLabel, restartText } from './node-labels.ts'
+import { hostedNodesText, lostQuorumText, restartText } from './node-labels.ts'
+import { renderParticipants } from './participants.ts'
 import { liveClusterStyles } from './styles.ts'
 
 type ClusterOperation = 'join' | 'restart'
@@ -38,6 +45,8 @@ interface Joined {
   readonly live: LiveLabSession
   readonly names: { nameOf(peer: PeerId): string }
   readonly pageRoom: PageRoom
+  /** Knows where the participants run. */
+  readonly swarm: PageSwarm
 }
 
 const tooManyNodeMessages = {
@@ -65,6 +74,7 @@ const runFailedMessage = msg(
  * @fires {CustomEvent} swarm-link - The link to the live run changed.
  * @csspart live-cluster
  * @csspart qr
+ * @csspart window
  */
 export class SwarmLiveCluster extends LitElement {
   static override readonly styles = [baseStyles, liveClusterStyles]
@@ -285,14 +295,22 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   async #open(attempt: JoinAttempt, pageRoom: PageRoom): Promise<Joined> {
-    const [lab, { LiveLabSession }] = await Promise.all([
+    const [lab, { LiveLabSession }, { acquireSwarmOfRoom }] = await Promise.all([
       requireLab(this.protocol),
       import('../../../services/live-lab/live-lab-session.ts'),
+      import('../../../services/page/swarm.ts'),
       claimTabName(),
     ])
     await this.#language.loaded
     const room = await attempt.enter(pageRoom)
-    showNameIn(room, () => this.name || nameOfTabIn(room, animalsIn(this.#language.t), pageRoom.isOwn))
+    const profile = () => profileOfTabIn(room, animalsIn(this.#language.t), pageRoom.isOwn)
+    showNameIn(room, () => this.name || profile().name)
+    const acquiring = acquireSwarmOfRoom(room, animalsIn(this.#language.t), profile())
+    const { value: swarm } = await attempt.hold(acquiring, ({ release }) => release())
+    await attempt.hold(
+      swarm.subscribe(() => this.requestUpdate()),
+      stop => stop(),
+    )
     const known = new KnownNames(room)
     const names = { nameOf: (peer: PeerId) => known.nameOf(peer) ?? `${this.#language.t('Guest')} ${peer.slice(-4)}` }
     const opening = LiveLabSession.open({
@@ -315,7 +333,7 @@ export class SwarmLiveCluster extends LitElement {
     room.on('peer-change', () => this.#redraw())
     const stopFollowingName = onProfileChange(() => this.#redraw())
     await attempt.hold(stopFollowingName, stop => stop())
-    return { live, names, pageRoom }
+    return { live, names, pageRoom, swarm }
   }
 
   #redraw(): void {
@@ -401,11 +419,11 @@ export class SwarmLiveCluster extends LitElement {
       rename(live.room, (target as HTMLInputElement).value.trim().slice(0, nameLengthMax))
     }
     return html`<p class="unseen" role="status">${t('{participants, plural, one {You are the only participant} other {{participants} participants}}', { participants: everyone.length })}</p>
-      ${this.#renderWallet(joined, t) ?? this.#renderHosts(joined, t)}
+      ${renderParticipants(live, joined.swarm.view, joined.names.nameOf, t)} ${this.#renderWallet(joined)}
       <div role="status">${this.#renderNotice(joined, t)}</div>
       ${this.#renderWorkloadSwitch(live, t)} ${this.#renderInvitation(joined, t)}
       <p class="row">
-        <span class="another-tab">${this.renderAnotherTab()}</span>
+        <span class="another-tab">${this.renderAnotherTab()} ${renderOpenWindow(() => openTab(joined.pageRoom.tabLink, { asWindow: true }), t)}</span>
         <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
           @click=${() => this.#toggleConfirmation()}>${t('Restart for everyone…')}</button></p>
       ${
@@ -442,28 +460,13 @@ export class SwarmLiveCluster extends LitElement {
     return nothing
   }
 
-  #renderHosts(joined: Joined, t: Translator): TemplateResult {
-    const { cluster, session } = joined.live
-    const peers = new Set([cluster.self, ...cluster.otherParticipants, ...cluster.nodes.map(node => node.peer)])
-    const renderHost = (peer: PeerId) => {
-      const nodes = cluster.nodes.filter(node => node.peer === peer)
-      const host = nodes[0] && session.hostOf(nodes[0].id)
-      const absence = host && absenceText(host, t)
-      return html`<li class=${absence ? 'absent' : ''}><span class="who">${absence ?? listedNameOf(peer, joined, t)}</span>
-        ${nodes.length === 0 ? html`<span class="quiet">${t('client')}</span>` : nodes.map(node => html`<span class="node">${nodeLabel(node, t)}</span>`)}
-      </li>`
-    }
-    return html`<ul class="hosts" aria-label=${t('Nodes by participant')}>${[...peers].map(renderHost)}</ul>`
-  }
-
-  /** The wallet also lists the participants. Returns null if the lab has no wallet. */
-  #renderWallet(joined: Joined, t: Translator): TemplateResult | null {
+  #renderWallet(joined: Joined): TemplateResult | typeof nothing {
     const { cluster, session } = joined.live
     const wallet = session.lab.onRealPeers?.wallet
-    if (wallet === undefined) return null
+    if (wallet === undefined) return nothing
     void loadElement('swarm-miners')
     const names = new Map(
-      cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, listedNameOf(peer, joined, t)]),
+      cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, joined.names.nameOf(peer)]),
     )
     return html`<swarm-miners .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-miners>`
   }
@@ -475,6 +478,3 @@ export class SwarmLiveCluster extends LitElement {
 
 /** Error text can come from other peers, so it is truncated. */
 const errorLengthMax = 300
-
-const listedNameOf = (peer: PeerId, { live, names }: Joined, t: Translator): string =>
-  peer === live.cluster.self ? `${names.nameOf(peer)} (${t('you')})` : names.nameOf(peer)

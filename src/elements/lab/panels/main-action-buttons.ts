@@ -86,7 +86,7 @@ export class MainActionButtons {
     const text = result === false ? refusal : [...new Set(sentences)].join(' ')
     // Next to other participants' actions, an outcome has to say whose it is.
     const isAmbiguous = text !== '' && session.isLive && Boolean(this.#cluster()?.actionsOfOthers().length)
-    const subject = isAmbiguous ? html`<b>${t('You')}:</b> ${this.#pressedLabel}. ` : nothing
+    const subject = isAmbiguous ? html`<b>${this.#cluster()?.userName}:</b> ${this.#pressedLabel}. ` : nothing
     return html`<p class="action-outcome" ?data-unavailable=${result === false} role="status">${subject}${text}</p>
       ${renderActionsOfOthers(this.#cluster(), context)}`
   }

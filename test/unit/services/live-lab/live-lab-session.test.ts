@@ -104,7 +104,7 @@ test('gossip needs no quorum, and a closed tab is named once rather than on each
   await wait(3000)
   expect(bob.cluster.nodes.filter(node => node.isReachable)).toHaveLength(4)
   expect(bob.cluster.hasQuorum).toBe(true)
-  expect([...ownerLabelsOf(atEnd(bob), english).values()]).toEqual(['ANN’s tab left', 'You', ...Array(6).fill('Bot')])
+  expect([...ownerLabelsOf(atEnd(bob), english).values()]).toEqual(['ANN’s tab left', 'BOB', ...Array(6).fill('Bot')])
   const crashed = drawSession(bob.session).nodes.filter(({ badge }) => badge === 'crashed')
   expect(crashed.map(({ caption }) => caption)).toEqual([undefined, 'crashed', 'crashed', 'crashed'])
 })
