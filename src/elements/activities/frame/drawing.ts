@@ -28,17 +28,18 @@ export const drawingStyles = css`
   .drawing .link { fill: none; stroke: var(--line); stroke-width: 1.5; }
   .member .disc { fill: var(--hue); stroke: var(--hue); stroke-width: 2; transition: fill 0.25s; }
   .member text.inside { fill: var(--on-hue); font-weight: 700; }
+  .member.compact text.halo { font-size: 11px; }
   .member:is(.hollow, .offline) .disc { fill: var(--ground); }
   .member:is(.hollow, .offline) text.inside { fill: var(--ink); }
   .member.offline .disc { stroke-dasharray: 4 4; }
   .arrow { color: var(--hue, var(--accent)); }
   .arrow.muted { color: var(--field); }
   .arrow.faulty { color: var(--vermillion); }
-  .arrow line { stroke: currentColor; stroke-width: var(--arrow-width, 2.5); }
-  .arrow:is(.muted, .faulty) line { stroke-dasharray: 5 5; }
   .arrow :is(path, circle) { fill: currentColor; }
+  .arrow .shaft { fill: none; stroke: currentColor; stroke-width: var(--arrow-width, 2.5); }
+  .arrow:is(.muted, .faulty) .shaft { stroke-dasharray: 5 5; }
   .arrow circle { opacity: 0; animation: travel ${stepDurationMs * 0.9}ms ease-in-out; }
-  @keyframes travel { from { opacity: 1; } to { opacity: 1; translate: var(--dx) var(--dy); } }
+  @keyframes travel { from { opacity: 1; offset-distance: 0%; } to { opacity: 1; offset-distance: 100%; } }
 `
 
 /** `label` says what the drawing shows, for a reader who cannot see it. */
@@ -53,27 +54,35 @@ export interface PeerOptions extends Point {
   readonly notes?: readonly string[]
   /** Where the notes go. With `none`, only screen readers get them. */
   readonly notesAt?: 'above' | 'below' | 'none'
+  /** Only screen readers get any further notes. */
+  readonly notesMax?: number
+  /** Sets the notes in smaller type. */
+  readonly isCompact?: boolean
 }
 
 /** Every generated name fits, such as "Puma42". */
-const nameWidthMax = 7 * characterWidth
+export const nameWidthMax = 7 * characterWidth
+
+export const discHalfWidthOf = (name: string, radius: number): number =>
+  radius < 9 ? radius : Math.max(radius, (fitText(name, nameWidthMax).length * characterWidth) / 2 + 5)
 
 /** A disc in the peer's color, which widens to hold its name. Below a radius of 9, it is only a dot. */
 export function renderPeer(peers: PeerDirectory, id: PeerId, options: PeerOptions): SVGTemplateResult {
-  const { x, y, radius, isHollow = false, notesAt = 'below' } = options
+  const { x, y, radius, isHollow = false, notesAt = 'below', notesMax, isCompact = false } = options
   const member = peers.get(id)
   const label = peers.nameOf(id)
   const inside = fitText(label, nameWidthMax)
-  const halfWidth = radius < 9 ? radius : Math.max(radius, (inside.length * characterWidth) / 2 + 5)
+  const halfWidth = discHalfWidthOf(label, radius)
   const notes = [peers.noteOf(id), ...(options.notes ?? [])].filter(note => note !== '')
-  const firstY = notesAt === 'above' ? -radius - 7 - (notes.length - 1) * 15 : radius + 16
-  const lines = notesAt === 'none' ? [] : notes
-  return svg`<g class="member ${peers.hueOf(id)} ${isHollow ? 'hollow' : ''} ${member?.isOnline ? '' : 'offline'}"
+  const lines = notesAt === 'none' ? [] : notes.slice(0, notesMax)
+  const lineHeight = isCompact ? 13 : 15
+  const firstY = notesAt === 'above' ? -radius - 7 - (lines.length - 1) * lineHeight : radius + 1 + lineHeight
+  return svg`<g class="member ${peers.hueOf(id)} ${isHollow ? 'hollow' : ''} ${member?.isOnline ? '' : 'offline'} ${isCompact ? 'compact' : ''}"
       data-place=${member?.place ?? 'gone'} role="img" aria-label=${[label, ...notes].join(', ')} transform="translate(${x} ${y})">
     <title>${label}</title>
     <rect class="disc" x=${-halfWidth} y=${-radius} width=${2 * halfWidth} height=${2 * radius} rx=${radius}></rect>
     ${radius < 9 ? nothing : svg`<text class="inside" y="4.5">${inside}</text>`}
-    ${lines.map((note, index) => svg`<text class="halo ${note === peers.noteOf(id) ? 'quiet' : ''}" y=${firstY + index * 15}>${note}</text>`)}
+    ${lines.map((note, index) => svg`<text class="halo ${note === peers.noteOf(id) ? 'quiet' : ''}" y=${firstY + index * lineHeight}>${note}</text>`)}
   </g>`
 }
 
@@ -87,23 +96,40 @@ export interface ArrowOptions {
   /** Sends a dot along the arrow once. Use `keyed(replay.frame, …)` to send it again. */
   readonly isMoving?: boolean
   readonly label?: string
+  /** Bends the arrow toward this point. */
+  readonly control?: Point
+}
+
+/** A point on a quadratic Bézier curve. */
+export function pointOnCurve(from: Point, control: Point, to: Point, share: number): Point {
+  const mix = (axis: keyof Point) =>
+    (1 - share) ** 2 * from[axis] + 2 * share * (1 - share) * control[axis] + share ** 2 * to[axis]
+  return { x: mix('x'), y: mix('y') }
+}
+
+/** Moves `along` the direction from one point to another, and `aside` to its left. */
+function shifted(point: Point, from: Point, to: Point, along: number, aside: number): Point {
+  const angle = Math.atan2(to.y - from.y, to.x - from.x)
+  return {
+    x: point.x + Math.cos(angle) * along + Math.sin(angle) * aside,
+    y: point.y + Math.sin(angle) * along - Math.cos(angle) * aside,
+  }
 }
 
 export function renderArrow(from: Point, to: Point, options: ArrowOptions = {}): SVGTemplateResult {
   const { style = '', gap = 0, offset = 0, isMoving = false, label = '' } = options
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
-  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length]
-  const at = (along: number, aside = 0): Point => ({
-    x: from.x + dx * along + dy * (offset + aside),
-    y: from.y + dy * along - dx * (offset + aside),
-  })
-  const margin = Math.min(gap, 0.4 * length)
-  const [start, base, tip, middle] = [at(margin), at(length - margin - 8), at(length - margin), at(length / 2)]
-  const head = [tip, at(length - margin - 10, 5), at(length - margin - 10, -5)].map(({ x, y }) => `${x} ${y}`)
+  const { control = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 } } = options
+  const margin = Math.min(gap, 0.4 * Math.hypot(to.x - from.x, to.y - from.y))
+  const start = shifted(from, from, control, margin, offset)
+  const bend = shifted(control, from, to, 0, offset)
+  const atTip = (back: number, aside = 0) => shifted(to, control, to, -margin - back, offset + aside)
+  const text = (...points: Point[]) => points.map(({ x, y }) => `${x} ${y}`).join(' ')
+  const curveTo = (end: Point) => `M${text(start)}Q${text(bend, end)}`
+  const middle = pointOnCurve(start, bend, atTip(0), 0.5)
   return svg`<g class="arrow ${style}" aria-hidden="true">
-    <line x1=${start.x} y1=${start.y} x2=${base.x} y2=${base.y}></line>
-    <path d="M${head.join('L')}z"></path>
-    ${isMoving ? svg`<circle r="6" cx=${start.x} cy=${start.y} .style=${`--dx: ${tip.x - start.x}px; --dy: ${tip.y - start.y}px`}></circle>` : nothing}
+    <path class="shaft" d=${curveTo(atTip(8))}></path>
+    <path d="M${text(atTip(0), atTip(10, 5), atTip(10, -5))}z"></path>
+    ${isMoving ? svg`<circle r="6" .style=${`offset-path: path('${curveTo(atTip(0))}')`}></circle>` : nothing}
     ${label === '' ? nothing : svg`<text class="halo quiet" x=${middle.x} y=${middle.y + 4}>${label}</text>`}
   </g>`
 }

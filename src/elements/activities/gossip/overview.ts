@@ -1,8 +1,6 @@
-// Draws how the newest rumor spread. A few peers sit on a ring, ordered so that the rumor travels from left to right. A larger
-// swarm is grouped by hop.
+// Draws how the newest rumor spread. Up to 12 peers keep their seats on a ring, and a larger swarm is grouped by hop.
 
 import { css, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
-import { keyed } from 'lit/directives/keyed.js'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
@@ -13,7 +11,8 @@ import type { Arrival } from '../../../services/activities/gossip/spread.ts'
 import { namedPeersMax, type PeerDirectory, type Scene } from '../../../services/activities/scene.ts'
 import type { Snapshot } from '../../../services/activities/session.ts'
 import type { Size } from '../frame/content.ts'
-import { type PeerOptions, renderArrow, renderDrawing, renderPeer, ringLayout } from '../frame/drawing.ts'
+import { renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
+import { placePeers, type Route, routeBetween } from './layout.ts'
 
 /** With more peers, a line between every two of them would hide the arrows. */
 const linkedPeersMax = 6
@@ -21,26 +20,30 @@ const legendHeight = 24
 
 export const gossipOverviewStyles = css`
   .drawing .link { opacity: 0.6; }
-  .drawing .link.mesh { stroke: var(--line); stroke-width: 12; opacity: 1; }
-  .arrow.muted { --arrow-width: 1.5; }
+  .drawing .link.mesh { stroke: var(--line); stroke-width: 9; stroke-linecap: round; opacity: 1; }
+  .arrow.muted { --arrow-width: 1.5; transition: opacity 1.5s; }
+  .arrow.faded { opacity: 0; }
   .arrow.repair { --arrow-width: 3.5; --hue: var(--green); }
   .ring .member { transition: transform 0.5s; }
 `
 
-type Picture = Scene<GossipReport> & GossipPicture & { readonly frame: number }
+type Picture = Scene<GossipReport> & GossipPicture
+
+/** Undefined unless both peers have a seat. */
+type Router = (from: PeerId, to: PeerId) => Route | undefined
 
 export function renderGossipOverview(
-  { scene, picture: moment, replay }: Snapshot<GossipReport, GossipPicture>,
+  { scene, picture: moment }: Snapshot<GossipReport, GossipPicture>,
   size: Size,
 ): TemplateResult {
-  const picture = { ...scene, ...moment, frame: replay.frame }
+  const picture = { ...scene, ...moment }
   const area = { width: size.width, height: size.height - legendHeight }
   const isNamed = scene.peers.members.length <= namedPeersMax
   const body = svg`${isNamed ? renderRing(picture, area) : renderHops(picture, area)}${renderLegend(picture, size, isNamed)}`
   return renderDrawing(size, scene.t('How the rumor spread'), body)
 }
 
-/** Peers that the first wave missed come last, so a repair moves nobody. */
+/** Peers that the first wave missed come last, so a repair moves no dot. */
 function hopOf({ spread }: Picture, id: PeerId): number {
   const first = spread?.firsts.get(id)
   return id === spread?.author ? 0 : first?.wave === 0 ? first.hop : Number.MAX_SAFE_INTEGER
@@ -65,51 +68,60 @@ function noteOf({ t, standings, peers }: Picture, id: PeerId): string {
 }
 
 function renderRing(picture: Picture, size: Size): SVGTemplateResult {
-  const { peers, spread, shown, frame } = picture
-  const ids = peers.members.map(({ id }) => id)
-  // On a crowded ring, the notes of neighbors would touch.
-  const slots = [...ringLayout(ids, size, ids.length <= (size.height < 300 ? 6 : size.width / 48)).values()]
-  // Before the first rumor, the ring keeps the order of the chips.
-  if (spread !== null) slots.sort((a, b) => Math.round(a.x - b.x) || a.y - b.y)
-  const byHop = ids.toSorted((a, b) => hopOf(picture, a) - hopOf(picture, b))
-  const places = new Map(byHop.map((id, index) => [id, slots[index]!]))
-  const arrows = shown
-    .filter(({ from, to }) => from !== to && places.has(from) && places.has(to))
-    .toSorted((a, b) => b.index - a.index)
-    .map(arrival => renderArrival(picture, arrival, places))
-  const renderMember = (id: PeerId) => {
-    const isHollow = spread !== null && !knows(picture, id)
-    return renderPeer(peers, id, { ...places.get(id)!, isHollow, notes: [noteOf(picture, id)] })
+  const { peers, spread, shown } = picture
+  const places = placePeers(peers, size)
+  const route: Router = (a, b) => {
+    const from = places.get(a)
+    const to = places.get(b)
+    return from && to && from !== to ? routeBetween(from, to, [...places.values()], size) : undefined
   }
-  return svg`<g class="ring">${renderLinks(picture, places)}${keyed(frame, arrows)}${repeat(ids, id => id, renderMember)}</g>`
+  // An arrow keeps its element from step to step, so that it can fade.
+  const renderArrivals = (arrivals: readonly Arrival[]) =>
+    repeat(
+      arrivals,
+      ({ to, index }) => `${spread?.id} ${to} ${index}`,
+      arrival => renderArrival(picture, arrival, route),
+    )
+  const members = repeat(
+    places,
+    ([id]) => id,
+    ([id, place]) =>
+      renderPeer(peers, id, {
+        ...place,
+        isHollow: spread !== null && !knows(picture, id),
+        notes: [noteOf(picture, id)],
+      }),
+  )
+  return svg`<g class="ring">${renderLinks(picture, route)}${renderArrivals(shown.filter(isDuplicate))}
+    ${renderArrivals(shown.filter(arrival => !isDuplicate(arrival)))}${members}</g>`
 }
 
-function renderArrival(
-  { t, peers, spread, traveling }: Picture,
-  arrival: Arrival,
-  places: ReadonlyMap<PeerId, PeerOptions>,
-): SVGTemplateResult {
-  const from = places.get(arrival.from)!
-  const isRepair = arrival.index === 0 && arrival.via === 'anti-entropy'
-  return renderArrow(from, places.get(arrival.to)!, {
-    style: arrival.index > 0 ? 'muted' : isRepair ? 'repair' : peers.hueOf(spread!.author!),
-    gap: from.radius + 5,
-    offset: arrival.index > 0 ? from.radius / 3 : 0,
-    isMoving: traveling?.includes(arrival) ?? false,
-    label: isRepair && arrival.wave === spread!.steps.at(-1)![0]!.wave ? t('anti-entropy') : '',
-  })
+const isDuplicate = ({ index }: Arrival): boolean => index > 0
+const isRepair = ({ index, via }: Arrival): boolean => index === 0 && via === 'anti-entropy'
+
+/** A duplicate fades once it has arrived, which leaves the tree of first copies. */
+function renderArrival({ peers, spread, traveling }: Picture, arrival: Arrival, route: Router): unknown {
+  const path = route(arrival.from, arrival.to)
+  if (path === undefined) return nothing
+  const { from, to, control } = path
+  const isMoving = traveling?.includes(arrival) ?? false
+  if (isDuplicate(arrival))
+    return renderArrow(from, to, { control, isMoving, offset: 7, style: isMoving ? 'muted' : 'muted faded' })
+  const style = isRepair(arrival) ? 'repair' : peers.hueOf(spread?.author ?? arrival.from)
+  return renderArrow(from, to, { control, isMoving, style })
 }
 
 /** Rumor mongering can use any link. Gossipsub uses only its mesh. */
-function renderLinks({ peers, reports }: Picture, places: ReadonlyMap<PeerId, PeerOptions>): unknown {
+function renderLinks({ peers, reports }: Picture, route: Router): unknown {
   const online = peers.members.filter(({ isOnline }) => isOnline).map(({ id }) => id)
   const isInMesh = (a: PeerId, b: PeerId) => reports.get(a)?.mesh?.includes(b) ?? false
   return online.flatMap((a, index) =>
     online.slice(index + 1).map(b => {
       const isMesh = isInMesh(a, b) || isInMesh(b, a)
-      if (!isMesh && places.size > linkedPeersMax) return nothing
-      const [from, to] = [places.get(a)!, places.get(b)!]
-      return svg`<line class="link ${isMesh ? 'mesh' : ''}" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}></line>`
+      const path = isMesh || peers.members.length <= linkedPeersMax ? route(a, b) : undefined
+      if (path === undefined) return nothing
+      const { from, control, to } = path
+      return svg`<path class="link ${isMesh ? 'mesh' : ''}" d="M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}"></path>`
     }),
   )
 }
@@ -166,16 +178,21 @@ function hopTitle(hop: number, lastHop: number, t: Translator): string {
   return t('hop {hop}', { hop: hop === lastHop ? `${hop}+` : hop })
 }
 
-function renderLegend({ t, peers, spread }: Picture, { width, height }: Size, hasArrows: boolean): unknown {
+function renderLegend({ t, peers, spread, shown }: Picture, { width, height }: Size, hasArrows: boolean): unknown {
   if (spread?.author == null) return nothing
-  const y = height - 16
+  const y = height - 14
+  const count = shown.filter(isDuplicate).length
+  const hasRepair = hasArrows && shown.some(isRepair)
+  const renderKey = (x: number, style: string, text: string) =>
+    svg`${renderArrow({ x, y }, { x: x + 26, y }, { style })}<text class="quiet start" x=${x + 32} y=${y + 4}>${text}</text>`
   const firstWave = [...spread.firsts.values()].filter(({ wave }) => wave === 0)
   const isTimed = firstWave.length > 0 && shareClock([spread.author, ...firstWave.map(({ to }) => to)], peers)
   const duration = Math.max(1, ...firstWave.map(({ sinceAuthorMs }) => sinceAuthorMs))
   const timing =
-    width < 480 ? t('really {duration} ms', { duration }) : t('Slow motion: it really took {duration} ms', { duration })
-  return svg`${hasArrows ? svg`${renderArrow({ x: 14, y }, { x: 48, y }, { style: 'muted' })}<text class="quiet start" x="54" y=${y + 4}>${t('duplicate')}</text>` : nothing}
-    ${isTimed ? svg`<text class="quiet end" x=${width - 14} y=${y + 4}>${timing}</text>` : nothing}`
+    width < 600 ? t('really {duration} ms', { duration }) : t('Slow motion: it really took {duration} ms', { duration })
+  return svg`${hasArrows ? renderKey(14, 'muted', t('{count, plural, one {# duplicate} other {# duplicates}}', { count })) : nothing}
+    ${hasRepair ? renderKey(160, 'repair', t('anti-entropy')) : nothing}
+    ${isTimed && !(hasRepair && width < 420) ? svg`<text class="quiet end" x=${width - 14} y=${y + 4}>${timing}</text>` : nothing}`
 }
 
 /** The clocks of different devices can be seconds apart, which would make a time between them meaningless. */

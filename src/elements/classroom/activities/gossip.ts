@@ -30,7 +30,7 @@ const styles = css`
   .drawing .push.repair { stroke: var(--green); stroke-dasharray: 4 3; }
   .informed { transition: translate 0.5s; }
   .informed circle { fill: var(--blue); }
-  .informed.latest circle { fill: var(--vermillion); }
+  .informed.latest circle { fill: var(--purple); }
   .informed.away circle, .uninformed circle { fill: var(--ground); stroke: var(--field); stroke-width: 1.5; }
   :is(.informed, .uninformed).away circle { stroke-dasharray: 2 2; }
   .drawing text.tally { font-size: 36px; font-weight: 700; }

@@ -1,0 +1,109 @@
+// Where the gossip overview puts up to 12 peers, and the lines between them. A peer's seat follows from its number, so it is
+// the same in every tab, and does not change when the peer restarts or when others come and go.
+
+import type { PeerId } from '../../../engine/core/ids.ts'
+import type { PeerDirectory } from '../../../services/activities/scene.ts'
+import type { SwarmMember } from '../../../services/page/swarm-members.ts'
+import type { Size } from '../frame/content.ts'
+import { discHalfWidthOf, type PeerOptions, type Point, pointOnCurve } from '../frame/drawing.ts'
+
+const axes = [
+  { x: -1, y: 0 },
+  { x: 1, y: 0 },
+  { x: 0, y: -1 },
+  { x: 0, y: 1 },
+]
+const corners = (x: number, y: number): Point[] => [
+  { x: -x, y: -y },
+  { x, y },
+  { x, y: -y },
+  { x: -x, y },
+]
+/** The rings are squarer than an ellipse, which leaves room for notes. The ninth seat moves those in the corners aside a little. */
+const smallRing = [...axes, ...corners(0.72, 0.9)]
+const largeRing = [...axes, ...corners(0.53, 0.92), ...corners(0.93, 0.48)]
+const seats = [...largeRing.keys()]
+
+/** The space between a disc and a line. */
+const clearance = 4
+
+export interface Place extends PeerOptions {
+  readonly halfWidth: number
+}
+
+export interface Route {
+  readonly from: Point
+  readonly to: Point
+  readonly control: Point
+}
+
+/** A guest's number is large and random. It starts in a corner, so that it never takes the seat of a peer that is restarting. */
+function seatsOf(members: readonly SwarmMember[]): Map<PeerId, number> {
+  const taken = new Map<PeerId, number>()
+  for (const { id, number = Infinity } of members) {
+    const own = number < seats.length ? [number] : []
+    const spare = Number.isFinite(number) ? [0, 1, 2, 3].map(turn => axes.length + ((number + turn) % 4)) : []
+    const seat = [...own, ...spare, ...seats].find(seat => ![...taken.values()].includes(seat))
+    if (seat !== undefined) taken.set(id, seat)
+  }
+  return taken
+}
+
+export function placePeers(peers: PeerDirectory, { width, height }: Size): Map<PeerId, Place> {
+  const taken = seatsOf(peers.members)
+  const lastSeat = Math.max(0, ...taken.values())
+  const isLarge = lastSeat >= smallRing.length
+  const isShort = height < 300
+  const notesMax = isLarge && isShort ? 1 : 2
+  const radiusMax = (isShort ? 18 : 28) * (isLarge ? 0.62 : 1)
+  const radius = isLarge || lastSeat < axes.length ? radiusMax : 0.8 * radiusMax
+  const isCompact = isShort || isLarge
+  const radiusX = Math.min(width / 2 - 44, 280)
+  const radiusY = height / 2 - radiusMax - 6 - notesMax * (isCompact ? 13 : 16)
+  const places = new Map<PeerId, Place>()
+  for (const [id, seat] of taken) {
+    const { x, y } = (isLarge ? largeRing : smallRing)[seat] ?? { x: 0, y: 0 }
+    places.set(id, {
+      x: width / 2 + x * radiusX,
+      y: height / 2 + y * radiusY,
+      radius,
+      halfWidth: discHalfWidthOf(peers.nameOf(id), radius),
+      notesAt: y < 0 ? 'above' : 'below',
+      notesMax,
+      isCompact,
+    })
+  }
+  return places
+}
+
+const touches = ({ x, y, radius, halfWidth }: Place, point: Point): boolean =>
+  Math.hypot(Math.max(0, Math.abs(point.x - x) - (halfWidth - radius)), point.y - y) < radius + clearance
+
+function coversNotes({ x, y, radius, notesAt, notesMax = 0 }: Place, point: Point): boolean {
+  const outward = (point.y - y) * (notesAt === 'above' ? -1 : 1) - radius
+  return Math.abs(point.x - x) < 24 && outward > 0 && outward < 13 * notesMax
+}
+
+const between = (from: Point, to: Point, share: number): Point => ({
+  x: from.x + (to.x - from.x) * share,
+  y: from.y + (to.y - from.y) * share,
+})
+
+const shares = Array.from({ length: 21 }, (_, index) => index / 20)
+
+/** Runs from edge to edge. It bends toward the ring's center if it would otherwise pass under a third peer or a note. */
+export function routeBetween(from: Place, to: Place, places: readonly Place[], { width, height }: Size): Route {
+  const center = { x: width / 2, y: height / 2 }
+  const isHidden = (point: Point) =>
+    places.some(place => coversNotes(place, point) || (place !== from && place !== to && touches(place, point)))
+  const isClear = (control: Point) => !shares.some(share => isHidden(pointOnCurve(from, control, to, share)))
+  const control =
+    [0, 0.25, 0.5, 0.75].map(pull => between(between(from, to, 0.5), center, pull)).find(isClear) ?? center
+  const edgeOf = (place: Place) => {
+    const length = Math.hypot(control.x - place.x, control.y - place.y)
+    let distance = place.radius
+    while (distance < length - 4 && touches(place, between(place, control, distance / length))) distance++
+    return between(place, control, distance / length)
+  }
+  return { from: edgeOf(from), to: edgeOf(to), control }
+}
