@@ -3,12 +3,14 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Size } from '../frame/content.ts'
-import type { Point } from '../frame/drawing.ts'
+import { nameWidthMax, type Point } from '../frame/drawing.ts'
 
 export const lineHeight = 17
 export const legendLineHeight = 20
 export const bitWidth = 7.9
 const margin = 12
+/** The asker's contacts, two hops and a check. */
+const legendLinesMax = 4
 
 /** How much room the named peers' labels need. */
 export interface LabelWidths {
@@ -64,11 +66,15 @@ function inColumns(
   { width, height }: Size,
 ): ColumnLayout {
   const spacing = spread(peers, named, margin, width - margin, peers.length > named.length ? columnWidth : 150)
-  const hasNameLine = widths.name > 38
-  const radius = hasNameLine ? 18 : spacing.pitch < 100 ? 22 : 24
-  const legend = { x: Math.max(margin + 4, width / 2 - 150), y: height - 3 * legendLineHeight - 6, lineCount: 3 }
-  const arcs = legend.y - 62
-  const leaves = arcs - (hasNameLine ? 4 : 3) * lineHeight - radius - 4
+  const hasNameLine = widths.name > nameWidthMax + 1
+  const radius = hasNameLine ? 16 : 20
+  const legend = {
+    x: Math.max(margin + 4, width / 2 - 150),
+    y: height - legendLinesMax * legendLineHeight - 6,
+    lineCount: legendLinesMax,
+  }
+  const arcs = legend.y - 54
+  const leaves = arcs - (hasNameLine ? 5 : 4) * lineHeight - radius - 4
   const along = { root: 46, leaves, arcs, end: legend.y - 12 }
   return { type: 'columns', ...spacing, radius, hasNameLine, along, legend, point: (x, y) => ({ x, y }) }
 }
@@ -82,7 +88,7 @@ function inRows(
   const top = 28
   const dotsHeight = peers.length > named.length ? 70 : 0
   const spareLines = Math.floor((height - top - 6 - dotsHeight - 26 * named.length) / legendLineHeight)
-  const lineCount = Math.max(1, Math.min(3, spareLines))
+  const lineCount = Math.max(1, Math.min(legendLinesMax, spareLines))
   const legend = { x: margin, y: height - lineCount * legendLineHeight - 3, lineCount }
   const pitchMax = dotsHeight === 0 ? 64 : Math.min(28, (legend.y - top - dotsHeight) / named.length)
   const spacing = spread(peers, named, top, legend.y - 2, pitchMax)
@@ -91,8 +97,9 @@ function inRows(
   const tag = arcs - (width < 400 ? 20 : 62)
   const distance = tag - gap - Math.max(16, widths.distance)
   const bits = distance - Math.max(gap, 11) - widths.bits
-  const name = bits - gap - Math.max(44, widths.name, spacing.pitch >= 26 ? widths.note : 0)
-  const along = { root: margin + 6, leaves: name - 14, arcs, end: width - margin }
+  // A row that is too low for a note has an arrow before the name instead.
+  const name = bits - gap - Math.max(44, ...(spacing.pitch >= 26 ? [widths.name + 4, widths.note] : [widths.name + 14]))
+  const along = { root: margin + 6, leaves: name - 16, arcs, end: width - margin }
   const cells = { name, bits, distance, tag }
   const radius = Math.min(8, spacing.pitch / 2 - 2.5)
   return { type: 'rows', ...spacing, radius, cells, along, legend, point: (y, x) => ({ x, y }) }

@@ -1,18 +1,25 @@
-// Draws the ID tree with the key's path down to its closest peer, each peer's distance, the replicas, and a lookup's hops.
+// Draws the ID tree with the key's path down to its closest peer, each peer's distance, the replicas, whom the asker knows,
+// and its lookup's hops.
 
 import { nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { stepText } from '../../../services/activities/dht/captions.ts'
+import { routingText, stepText } from '../../../services/activities/dht/captions.ts'
 import { heightOf, type IdTree, idTreeOf } from '../../../services/activities/dht/id-tree.ts'
 import { bitsOf, type DhtReport } from '../../../services/activities/dht/report.ts'
-import { replicaAt, type Step, type Story } from '../../../services/activities/dht/story.ts'
+import {
+  acquaintanceAt,
+  replicaAt,
+  type Step,
+  type Story,
+  shownOperationOf,
+} from '../../../services/activities/dht/story.ts'
 import { fitText } from '../../../services/activities/fit-text.ts'
 import type { ReplayState } from '../../../services/activities/replay.ts'
 import type { Scene } from '../../../services/activities/scene.ts'
 import type { Snapshot } from '../../../services/activities/session.ts'
 import type { Size } from '../frame/content.ts'
-import { type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
+import { discHalfWidthOf, type PeerOptions, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
 import {
   bitWidth,
   type ColumnLayout,
@@ -41,7 +48,7 @@ export function renderDhtOverview(
     if (story.named.includes(peer))
       return layout.type === 'columns' ? renderColumn(peer, layout, view) : renderRow(peer, layout, view)
     const place = layout.point(layout.positions.get(peer)!, layout.along.leaves)
-    return svg`<g aria-hidden="true">${renderPeer(peers, peer, { ...place, radius: layout.dotRadius, notesAt: 'none' })}</g>`
+    return svg`<g aria-hidden="true">${renderKnownPeer(peer, { ...place, radius: layout.dotRadius }, view)}</g>`
   }
   const label = t('The tree of peer IDs, and the path to the key “{key}”', { key: story.key })
   return renderDrawing(size, label, [
@@ -79,6 +86,31 @@ function noteOf(peer: PeerId, view: View): string {
   const { holders, closest } = view.story
   return holders.includes(peer) && !closest.includes(peer) ? view.t('old copy') : view.peers.noteOf(peer)
 }
+
+function acquaintanceText(peer: PeerId, { t, peers, story, position }: View): string {
+  const known = acquaintanceAt(story, position, peer)
+  if (known === null) return ''
+  if (known.type === 'referred') return t('via {name}', { name: peers.nameOf(known.by) })
+  return { asker: t('asker'), contact: t('known', {}, 'peer'), unknown: t('unknown', {}, 'peer') }[known.type]
+}
+
+/** A peer in the asker's routing table has a ring in the asker's color, and any other peer is hollow. */
+function renderKnownPeer(peer: PeerId, options: PeerOptions, view: View): SVGTemplateResult {
+  const { peers, story, position } = view
+  const type = acquaintanceAt(story, position, peer)?.type
+  const disc = renderPeer(peers, peer, {
+    ...options,
+    notesAt: 'none',
+    isHollow: type === 'unknown' || type === 'referred',
+  })
+  const { x, y, radius } = options
+  const gap = radius < 9 ? 3.5 : 5
+  const halfWidth = discHalfWidthOf(peers.nameOf(peer), radius) + gap
+  const ring = svg`<rect class="contact ${askerHueOf(view)}" x=${x - halfWidth} y=${y - radius - gap} width=${2 * halfWidth} height=${2 * (radius + gap)} rx=${radius + gap}></rect>`
+  return svg`${type === 'contact' ? ring : nothing}${disc}`
+}
+
+const askerHueOf = ({ peers, story: { focus } }: View): string => (focus === null ? '' : peers.hueOf(focus.caller))
 
 interface Edge {
   readonly from: Point
@@ -182,9 +214,10 @@ function renderDisc(peer: PeerId, layout: Layout, view: View): SVGTemplateResult
     t('ID {id}', { id: story.ids.of(peer) }),
     t('distance {distance}', { distance: story.ids.distance(peer, story.key) }),
     replica === 'current' ? t('stores “{key}”', { key: story.key }) : replica === 'idle' ? t('old copy') : '',
+    acquaintanceText(peer, view),
   ]
   const place = layout.point(layout.positions.get(peer)!, layout.along.leaves)
-  return renderPeer(view.peers, peer, { ...place, radius: layout.radius, notes, notesAt: 'none' })
+  return renderKnownPeer(peer, { ...place, radius: layout.radius, notes }, view)
 }
 
 /** The bits that the ID shares with the key's hash are bold. */
@@ -207,14 +240,16 @@ function renderColumn(peer: PeerId, layout: ColumnLayout, view: View): SVGTempla
   const { t, peers, story } = view
   const { positions, along, radius, pitch, hasNameLine } = layout
   const x = positions.get(peer)!
-  const lineY = (index: number) => along.leaves + radius + lineHeight * (index + Number(hasNameLine) + 1)
+  const lineY = (index: number) => along.leaves + radius + 3 + lineHeight * (index + Number(hasNameLine) + 1)
   const distance = story.ids.distance(peer, story.key)
+  const isKnown = acquaintanceAt(story, view.position, peer)?.type !== 'unknown'
   return svg`${renderDisc(peer, layout, view)}<g aria-hidden="true">
     ${renderTag(peer, { x, y: along.leaves - radius - 7 }, Math.min(90, pitch - 6), view)}
     ${hasNameLine ? svg`<text class="strong" x=${x} y=${lineY(-1)}>${fitText(peers.nameOf(peer), pitch)}</text>` : nothing}
     <text class="mono" x=${x} y=${lineY(0)}>${renderBits(peer, story)}</text>
     <text class=${story.closest.includes(peer) ? 'strong' : 'quiet'} x=${x} y=${lineY(1)}>${t('distance {distance}', { distance })}</text>
     <text class="note quiet" x=${x} y=${lineY(2) - 2}>${noteOf(peer, view)}</text>
+    <text class="acquaintance ${isKnown ? askerHueOf(view) : 'quiet'}" x=${x} y=${lineY(3) - 3}>${fitText(acquaintanceText(peer, view), 1.1 * pitch)}</text>
   </g>`
 }
 
@@ -254,44 +289,53 @@ function renderArcs(layout: Layout, view: View): SVGTemplateResult[] {
       const [from, to] = [positions.get(step.from), positions.get(peer)]
       const isGone = step.type === 'search' && index < position
       const isPending = step.type === 'store' && index > position
-      return from === undefined || to === undefined || isGone || isPending ? [] : [{ step, index, peer, from, to }]
+      return from === undefined || to === undefined || isGone || isPending ? [] : [{ step, index, from, to }]
     }),
   )
   arcs.sort((left, right) => Math.abs(left.to - left.from) - Math.abs(right.to - right.from))
-  const startOf = (peer: PeerId) =>
-    along.arcs - (layout.type === 'columns' && noteOf(peer, view) === '' ? lineHeight - 2 : 0)
+  // In columns, an arc ends at the line that says how the asker knows the peer. Copies have no such line.
+  const start = along.arcs - (layout.type === 'columns' && shownOperationOf(story) === null ? lineHeight - 2 : 0)
   const text = (across: number, along: number) => Object.values(point(across, along)).join(' ')
-  return arcs.flatMap(({ step, index, peer, from, to }, rank) => {
+  return arcs.flatMap(({ step, index, from, to }, rank) => {
     if (index > position) return []
-    const [start, tip] = [startOf(step.from), startOf(peer)]
     const apex = along.arcs + (along.end - along.arcs) * (0.2 + (0.8 * (rank + 1)) / Math.max(2, arcs.length))
     const bend = Math.sign(to - from) * Math.min(Math.abs(to - from) / 2, 36)
-    const path = `M${text(from, start)}Q${text(from, apex)} ${text(from + bend, apex)}L${text(to - bend, apex)}Q${text(to, apex)} ${text(to, tip + 7)}`
+    const path = `M${text(from, start)}Q${text(from, apex)} ${text(from + bend, apex)}L${text(to - bend, apex)}Q${text(to, apex)} ${text(to, start + 7)}`
     const dot = svg`<circle class="message ${step.type === 'copy' || step.type === 'store' ? '' : 'round-trip'}" r="5.5" .style=${`offset-path: path('${path}')`}></circle>`
     return svg`<g class="arc ${styleOf(step, view)}" aria-hidden="true">
       <path class="line" d=${path}></path>
-      <path d="M${text(to, tip)}L${text(to - 5, tip + 9)}L${text(to + 5, tip + 9)}z"></path>
+      <path d="M${text(to, start)}L${text(to - 5, start + 9)}L${text(to + 5, start + 9)}z"></path>
       ${index === position ? keyed(frame, dot) : nothing}
       ${step.type === 'hop' ? renderHopNumber(step.call.hop, point((from + to) / 2, apex)) : nothing}
     </g>`
   })
 }
 
-/** If the steps need more lines than there are, the latest ones are shown, and the final check is the first to go. */
+/** If the lines do not all fit, the final check is the first to go, and then the earliest ones. */
 function renderLegend({ legend }: Layout, view: View): SVGTemplateResult[] {
   const { story, position, size } = view
+  const focus = shownOperationOf(story)
   const played = story.steps.slice(0, position + 1)
-  const isShort = position >= story.steps.length && played.length > legend.lineCount
-  const shown = played.filter(({ type }) => !isShort || type !== 'check').slice(-legend.lineCount)
-  return shown.map((step, index) => {
-    const y = legend.y + (index + 0.5) * legendLineHeight
-    const marker =
-      step.type === 'hop'
-        ? renderHopNumber(step.call.hop, { x: legend.x + 9, y })
-        : svg`<path class="line" d="M${legend.x} ${y}h18"></path>`
-    return svg`<g class="arc step ${styleOf(step, view)}">${marker}
-      <text class="start ${isMuted(step) ? 'quiet' : ''}" x=${legend.x + 26} y=${y + 4.5}>${fitText(stepText(step, view.story.focus?.operation.value ?? '', view), 1.12 * (size.width - legend.x - 30))}</text></g>`
-  })
+  const isShort = position >= story.steps.length && played.length >= legend.lineCount
+  const lines = played
+    .filter(({ type }) => !isShort || type !== 'check')
+    .map(step => ({
+      style: `step ${styleOf(step, view)}`,
+      marker:
+        step.type === 'hop'
+          ? renderHopNumber(step.call.hop, { x: 9, y: 0 })
+          : svg`<path class="line" d="M0 0h18"></path>`,
+      text: stepText(step, story.focus?.operation.value ?? '', view),
+    }))
+  if (focus !== null) {
+    const marker = svg`<circle class="contact" cx="9" r="7.5"></circle><circle class="sample" cx="9" r="4.5"></circle>`
+    lines.unshift({ style: `routing ${askerHueOf(view)}`, marker, text: routingText(focus, view) })
+  }
+  return lines.slice(-legend.lineCount).map(
+    ({ style, marker, text }, index) =>
+      svg`<g class="arc ${style}" transform="translate(${legend.x} ${legend.y + (index + 0.5) * legendLineHeight})">${marker}
+        <text class="start" x="26" y="4.5">${fitText(text, 1.12 * (size.width - legend.x - 30))}</text></g>`,
+  )
 }
 
 /** While there are no messages to show, this works out one holder's distance as an example. */

@@ -16,6 +16,11 @@ const overviewStyles = css`
   .replica text { font-size: 12px; }
   .replica.idle rect { fill: var(--ground); stroke: var(--field); stroke-dasharray: 3 3; }
   .replica.idle text { fill: var(--quiet); }
+  .contact { fill: var(--ground); stroke: var(--hue); stroke-width: 2; }
+  .sample { fill: var(--field); }
+  .drawing text.acquaintance { font-size: 12px; }
+  .drawing text.acquaintance:not(.quiet) { fill: var(--hue); font-weight: 700; }
+  .drawing .step.muted text { fill: var(--quiet); }
   .arc { color: var(--hue); fill: currentColor; }
   .arc.muted { color: var(--field); }
   .arc .line { fill: none; stroke: currentColor; stroke-width: 2.5; }

@@ -3,13 +3,16 @@
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { fitText } from '../fit-text.ts'
 import { type CardContext, type Scene, silenceCaption } from '../scene.ts'
-import { replicaCount } from './report.ts'
-import type { Focus, Step, Story } from './story.ts'
+import { expectedHops } from './plan.ts'
+import { byDistance, type DhtReport, replicaCount } from './report.ts'
+import { acquaintanceAt, type Focus, onlinePeersOf, type Step, type Story } from './story.ts'
 
 const quotedWidthMax = 150
 
-export function captionOf(story: Story, isReplaying: boolean, context: Scene<unknown>): string {
+/** `position` is the replay's. */
+export function captionOf(story: Story, position: number, context: Scene<DhtReport>): string {
   const { t, peers } = context
+  const isReplaying = position < story.steps.length
   const { focus, change, closest, holders } = story
   const key = fitText(story.key, quotedWidthMax)
   const isPast = !story.isNews && !isReplaying && change === null
@@ -22,7 +25,7 @@ export function captionOf(story: Story, isReplaying: boolean, context: Scene<unk
     )
   if (change !== null && holders.length === 0 && context.silent.length > 0) return silenceCaption(context)
   if (change !== null) return changeText(story, key, context)
-  return isReplaying ? progressText(focus, key, context) : outcomeText(story, focus, key, context)
+  return isReplaying ? progressText(story, focus, position, context) : outcomeText(story, focus, key, context)
 }
 
 const storedText = (key: string, holders: readonly PeerId[], { t, peers }: CardContext): string =>
@@ -31,22 +34,62 @@ const storedText = (key: string, holders: readonly PeerId[], { t, peers }: CardC
     names: peers.listOf(holders),
   })
 
-function progressText({ caller, operation }: Focus, key: string, { t, peers }: CardContext): string {
-  const values = { key, name: peers.nameOf(caller) }
-  if (operation.type === 'put')
-    return t('Before “{key}” can be stored, a lookup has to find the two peers that are closest to its hash.', values)
-  return peers.isYou(caller)
-    ? t(
-        'You look up “{key}”. Your k-buckets hold only a few peers, so you ask the one that is closest to the key.',
-        values,
-      )
-    : t(
-        '{name} looks up “{key}”. Its k-buckets hold only a few peers, so it asks the one that is closest to the key.',
-        values,
-      )
+const contactsOf = ({ operation: { contacts, key } }: Focus, { peers }: CardContext): string =>
+  peers.listOf(byDistance(contacts, key))
+
+/** Says whom the asker knows, and whom it does not. */
+export function routingText(focus: Focus, context: CardContext): string {
+  const { t, peers } = context
+  const { caller, operation } = focus
+  const values = { name: peers.nameOf(caller), contacts: contactsOf(focus, context) }
+  if (operation.contacts.length === 0) return t('{name} knows no other peer', values)
+  return peers.members.every(({ id, isOnline }) => !isOnline || id === caller || operation.contacts.includes(id))
+    ? t('{name} knows all the other peers', values)
+    : t('{name} knows only {contacts}', values)
 }
 
-function outcomeText(story: Story, { caller, operation }: Focus, key: string, { t, peers }: CardContext): string {
+function progressText(story: Story, focus: Focus, position: number, context: CardContext): string {
+  const { t, peers } = context
+  const next = story.steps[position]?.to[0] ?? focus.caller
+  const values = {
+    key: fitText(story.key, quotedWidthMax),
+    name: peers.nameOf(focus.caller),
+    next: peers.nameOf(next),
+  }
+  const routing = routingText(focus, context)
+  if (focus.operation.type === 'put')
+    return `${t('Before “{key}” can be stored, a lookup has to find the two peers that are closest to its hash.', values)} ${routing}.`
+  const known = acquaintanceAt(story, position, next)
+  if (known?.type === 'referred')
+    return t('{name} did not know {next}, but {by} did. With that referral, {name} can now ask {next} for “{key}”.', {
+      ...values,
+      by: peers.nameOf(known.by),
+    })
+  return `${routing}. ${t('To look up “{key}”, it asks {next}, the closest contact that it has not asked yet.', values)}`
+}
+
+/** Among a few peers, only some need a referral to reach a replica. Such a peer may run in another window. */
+function referralText(story: Story, { caller, operation }: Focus, scene: Scene<DhtReport>): string {
+  const { t, peers, reports } = scene
+  const tables = { reports, online: onlinePeersOf(scene) }
+  const far = peers.members.find(
+    ({ id, isOnline, window }) =>
+      isOnline && window !== null && id !== caller && expectedHops(tables, id, story.key) > 1,
+  )
+  if (far !== undefined)
+    return t('Try it from {name}, which knows neither holder and has to hop.', { name: peers.nameOf(far.id) })
+  const referred = operation.calls.map(({ to }) => to).filter(peer => !operation.contacts.includes(peer))
+  return referred.length === 0
+    ? ''
+    : t('{name} did not know {names}, and needed a referral to check there too.', {
+        name: peers.nameOf(caller),
+        names: peers.listOf(referred),
+      })
+}
+
+function outcomeText(story: Story, focus: Focus, key: string, scene: Scene<DhtReport>): string {
+  const { t, peers } = scene
+  const { caller, operation } = focus
   const { type, calls, source, closest } = operation
   if (operation.hasFailed) return t('The request for “{key}” failed, because the closest peers did not reply.', { key })
   if (type === 'put' && calls.length === 0)
@@ -76,25 +119,30 @@ function outcomeText(story: Story, { caller, operation }: Focus, key: string, { 
       },
     )
   }
-  const values = { key, value, name: peers.nameOf(source.peer), hops: source.hops }
-  if (source.hops === 0)
-    return t('The lookup found “{key}” = “{value}” without any hops, because {name} has its own replica.', values)
-  if (source.hops === 1)
-    return t(
-      'The lookup found “{key}” = “{value}” in one hop, because {name} has a replica and was already in a k-bucket.',
-      values,
-    )
+  const values = {
+    key,
+    value,
+    name: peers.nameOf(source.peer),
+    hops: source.hops,
+    caller: peers.nameOf(caller),
+    contacts: contactsOf(focus, scene),
+  }
+  if (source.hops < 2) {
+    const found =
+      source.hops === 0
+        ? t('The lookup found “{key}” = “{value}” without any hops, because {name} has its own replica.', values)
+        : t('The lookup found “{key}” = “{value}” in one hop, because {caller} already knew {name}.', values)
+    return `${found} ${referralText(story, focus, scene)}`.trim()
+  }
+  const found = t(
+    'The lookup found “{key}” = “{value}” on {name} in {hops} hops, because {caller} knew only {contacts}.',
+    values,
+  )
   const path = story.steps.flatMap(step => (step.type === 'hop' && step.call.tookMs !== null ? step.to : []))
   const distances = [caller, ...path].map(peer => story.ids.distance(peer, story.key))
   return distances.every((distance, index) => index === 0 || distance < distances[index - 1]!)
-    ? t(
-        'The lookup found “{key}” = “{value}” on {name} in {hops} hops. Each hop got closer to the key by XOR distance: {distances}.',
-        {
-          ...values,
-          distances: distances.join(' → '),
-        },
-      )
-    : t('The lookup followed referrals, and found “{key}” = “{value}” on {name} in {hops} hops.', values)
+    ? `${found} ${t('Each hop got closer by XOR distance: {distances}.', { distances: distances.join(' → ') })}`
+    : found
 }
 
 function changeText({ change, closest, holders }: Story, key: string, { t, peers }: CardContext): string {
@@ -138,7 +186,7 @@ export function stepText(step: Step, value: string, { t, peers }: CardContext): 
       if (tookMs === null) return t('{name} does not reply', { name: names })
       if (hasValue) return t('{name} returns “{value}”', { name: names, value })
       if (referrals.length === 0) return t('{name} knows no other peer', { name: names })
-      return t('{name} refers the lookup to {next}', { name: names, next: peers.nameOf(referrals[0]!) })
+      return t('{name} refers the lookup to {next}', { name: names, next: peers.listOf(referrals) })
     }
   }
 }

@@ -37,7 +37,7 @@ export interface Tables {
 }
 
 /** The hop at which a lookup would reach a replica, if each peer refers it to its closest contact. */
-function expectedHops({ reports, online }: Tables, caller: PeerId, key: string): number {
+export function expectedHops({ reports, online }: Omit<Tables, 'local'>, caller: PeerId, key: string): number {
   const holders = byDistance(online, key).slice(0, replicaCount)
   const path = [caller]
   while (!holders.includes(path.at(-1)!)) {
@@ -68,7 +68,17 @@ export function chooseKey(tables: Tables): { readonly key: string; readonly isId
     unused.find(key => isClosestHere(key) && takesTwoHops(key, visitor)) ??
     unused.find(key => isClosestHere(key) && takesTwoHops(key)) ??
     unused.find(key => holdersOf(key).some(peer => local.includes(peer)) && takesTwoHops(key))
+  // Failing that, this page's lookup should still show something that its peer does not know.
   const takesAHop = (key: string) => local.some(peer => expectedHops(tables, peer, key) > 0)
-  const key = ideal ?? unused.find(key => takesTwoHops(key)) ?? unused.find(takesAHop) ?? unused[0] ?? candidateKeys[0]!
+  const needsReferral = (key: string) =>
+    local.some(peer => holdersOf(key).some(holder => holder !== peer && !reports.get(peer)?.contacts.includes(holder)))
+  const key =
+    ideal ??
+    unused.find(key => takesTwoHops(key)) ??
+    unused.find(key => takesAHop(key) && takesTwoHops(key, online)) ??
+    unused.find(key => takesAHop(key) && needsReferral(key)) ??
+    unused.find(takesAHop) ??
+    unused[0] ??
+    candidateKeys[0]!
   return { key, isIdeal: ideal !== undefined }
 }

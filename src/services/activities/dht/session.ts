@@ -76,7 +76,7 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
   }
 
   protected captionOf(story: Story, scene: Scene<DhtReport>): string {
-    return captionOf(story, this.replay.isPlaying, scene)
+    return captionOf(story, this.replay.position, scene)
   }
 
   /** The picture shows only one of several concurrent lookups. */

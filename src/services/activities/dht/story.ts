@@ -89,6 +89,26 @@ export function replicaAt(
   return closest.includes(peer) ? 'current' : 'idle'
 }
 
+/** How the peer that runs the operation knows another one. */
+export type Acquaintance =
+  /** A `contact` was in the asker's routing table from the start. */
+  { readonly type: 'asker' | 'contact' | 'unknown' } | { readonly type: 'referred'; readonly by: PeerId }
+
+/** The operation whose messages the story shows. Once the closest peers have changed, it shows their copies instead. */
+export const shownOperationOf = ({ focus, change }: Story): Focus | null => (change === null ? focus : null)
+
+/** A referral counts once the replay has shown the reply that carried it. Null while no operation is shown. */
+export function acquaintanceAt(story: Story, position: number, peer: PeerId): Acquaintance | null {
+  const focus = shownOperationOf(story)
+  if (focus === null) return null
+  const { caller, operation } = focus
+  if (peer === caller) return { type: 'asker' }
+  if (operation.contacts.includes(peer)) return { type: 'contact' }
+  const asked = story.steps.slice(0, position).flatMap(({ to }) => to)
+  const referral = operation.calls.find(({ to, referrals }) => asked.includes(to) && referrals.includes(peer))
+  return referral === undefined ? { type: 'unknown' } : { type: 'referred', by: referral.to }
+}
+
 function changeSince(
   { caller, operation }: Focus,
   online: readonly PeerId[],

@@ -1,41 +1,15 @@
 // The DHT overview names up to 12 peers, draws the bystanders of a larger swarm as dots, and stays legible at every size.
 
-import { render } from 'lit'
-import { afterEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { renderDhtOverview } from '../../../../../src/elements/activities/dht/overview.ts'
 import { dhtStyles } from '../../../../../src/elements/activities/dht/styles.ts'
 import type { Size } from '../../../../../src/elements/activities/frame/content.ts'
-import { frameStyles } from '../../../../../src/elements/activities/frame/styles.ts'
-import { baseStyles } from '../../../../../src/elements/shared/base-styles.ts'
 import { lookupAmong } from '../../../services/activities/dht/lookups.ts'
 import { snapshotOf } from '../../../services/activities/scenes.ts'
+import { illegibleLabelsIn, mountDrawing } from '../drawings.ts'
 
-afterEach(() => document.body.replaceChildren())
-
-function draw({ scene, story }: ReturnType<typeof lookupAmong>, size: Size, position = story.steps.length): ShadowRoot {
-  const host = document.body.appendChild(document.createElement('div'))
-  Object.assign(host.style, { width: `${size.width}px`, height: `${size.height}px` })
-  const root = host.attachShadow({ mode: 'open' })
-  root.adoptedStyleSheets = [baseStyles, frameStyles, ...dhtStyles].map(({ styleSheet }) => styleSheet!)
-  render(renderDhtOverview(snapshotOf(scene, story, position), size), root)
-  return root
-}
-
-function illegibleLabelsIn(root: ShadowRoot): string[] {
-  const bounds = root.host.getBoundingClientRect()
-  const labels = [...root.querySelectorAll('text')]
-    .map(label => ({ text: label.textContent, box: label.getBoundingClientRect() }))
-    .filter(({ box }) => box.width > 0)
-  const overlapX = (a: DOMRect, b: DOMRect) => Math.min(a.right, b.right) - Math.max(a.left, b.left)
-  const overlapY = (a: DOMRect, b: DOMRect) => Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)
-  return labels.flatMap(({ text, box }, index) => [
-    ...(overlapX(box, bounds) < box.width - 2 || overlapY(box, bounds) < box.height - 3 ? [`cut off: ${text}`] : []),
-    ...labels
-      .slice(index + 1)
-      .filter(other => overlapX(box, other.box) > 4 && overlapY(box, other.box) > 7)
-      .map(other => `“${other.text}” covers “${text}”`),
-  ])
-}
+const draw = ({ scene, story }: ReturnType<typeof lookupAmong>, size: Size, position = story.steps.length) =>
+  mountDrawing(renderDhtOverview(snapshotOf(scene, story, position), size), size, dhtStyles)
 
 const wide = { width: 690, height: 414 }
 const sizes = [{ width: 890, height: 414 }, wide, { width: 430, height: 414 }, { width: 356, height: 260 }]
@@ -48,6 +22,20 @@ it('shows only the hops that the replay has reached', () => {
   )
   expect(stepsAt(0)).toEqual([referral])
   expect(stepsAt(3)).toEqual([referral, value, check])
+})
+
+it.for(sizes)('shows whom the asker knows, before and after a referral, at $width × $height', size => {
+  const standingsAt = (position: number) => {
+    const picture = draw(lookupAmong(5), size, position)
+    expect(picture.querySelector('.routing')?.textContent).toMatch(/Capybara \d+ knows only Capybara \d+/)
+    expect(picture.querySelectorAll('rect.contact')).toHaveLength(1)
+    expect(picture.querySelectorAll('.member.hollow')).toHaveLength(3)
+    return [...picture.querySelectorAll('.member')]
+      .map(disc => disc.ariaLabel?.split(', ').at(-1)?.split(' ')[0])
+      .sort()
+  }
+  expect(standingsAt(0)).toEqual(['asker', 'known', 'unknown', 'unknown', 'unknown'])
+  expect(standingsAt(1)).toEqual(['asker', 'known', 'unknown', 'via', 'via'])
 })
 
 it.for(sizes.flatMap(size => [5, 8, 12, 40].map(count => ({ ...size, count }))))(

@@ -1,4 +1,4 @@
-// Whatever the peers' IDs are, the suggested key and starting peer make a real lookup take two hops.
+// Whatever the peers' IDs are, the suggested key and starting peer make a real lookup take two hops, or at least a referral.
 
 // @module-tag ci
 
@@ -7,6 +7,7 @@ import { type PeerId, peerId } from '../../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../../src/network/discovery/in-memory.ts'
 import { DhtModel } from '../../../../../src/services/activities/dht/dht-model.ts'
 import { chooseKey, chooseReader, peersForTwoHops } from '../../../../../src/services/activities/dht/plan.ts'
+import { byDistance } from '../../../../../src/services/activities/dht/report.ts'
 import { join, leaveRooms } from '../../../network/room/in-memory-rooms.ts'
 import { advanceTimeUntilSettled as settled } from '../../../network/simulated-time.ts'
 import { modelOptionsFor } from '../open-model.ts'
@@ -39,4 +40,22 @@ it.for(swarms)('swarm $swarm, with $count peers', async ({ count, swarm }) => {
     { hop: 2, hasValue: true, to: source!.peer },
   ])
   expect(chooseKey(tables()).key, 'the next round has another key').not.toBe(key)
+})
+
+it.for([0, 1, 2, 3, 4, 5, 6, 7])('among four tabs, each shows a referral if its peer needs any (%i)', async swarm => {
+  const network = new InMemoryNetwork()
+  const online = [0, 1, 2, 3].map(index => peerId(`s${swarm}p${index}`))
+  const models = new Map(online.map(id => [id, new DhtModel(modelOptionsFor(join(network, id)))]))
+  await vi.advanceTimersByTimeAsync(1000)
+  const partial = [...models].filter(([, { report }]) => report.contacts.length < 3)
+  expect(partial.length).toBeGreaterThanOrEqual(2)
+  for (const [id, model] of partial) {
+    const reports = new Map([...models].map(([id, { report }]) => [id, report]))
+    const { key } = chooseKey({ online, local: [id], reports })
+    expect(byDistance(online, key).slice(0, 2)).not.toContain(id)
+    await settled(model.put(key, 'Friday'))
+    await settled(model.get(key))
+    const { contacts = [], calls = [] } = model.report.operation ?? {}
+    expect(calls.some(({ to, hasValue }) => hasValue && !contacts.includes(to))).toBe(true)
+  }
 })
