@@ -37,12 +37,16 @@ export interface Route {
   readonly control: Point
 }
 
-/** A guest's number is large and random. It starts in a corner, so that it never takes the seat of a peer that is restarting. */
+/**
+ * Guests have large numbers, which several may share. A guest's ID chooses a corner instead, so that it does not take the seat
+ * of a peer that is away.
+ */
 function seatsOf(members: readonly SwarmMember[]): Map<PeerId, number> {
   const taken = new Map<PeerId, number>()
   for (const { id, number = Infinity } of members) {
     const own = number < seats.length ? [number] : []
-    const spare = Number.isFinite(number) ? [0, 1, 2, 3].map(turn => axes.length + ((number + turn) % 4)) : []
+    const corner = id.charCodeAt(id.length - 1)
+    const spare = Number.isFinite(number) ? [0, 1, 2, 3].map(turn => axes.length + ((corner + turn) % 4)) : []
     const seat = [...own, ...spare, ...seats].find(seat => ![...taken.values()].includes(seat))
     if (seat !== undefined) taken.set(id, seat)
   }

@@ -54,7 +54,7 @@ it('fades a duplicate once it has arrived, and keeps count of it', () => {
 
 it('keeps every peer in its place, whoever starts the rumor, leaves or joins', () => {
   const all = memberIds(6)
-  const numbers = [0, 1, 2, 3, 4, 70_001]
+  const numbers = [0, 1, 2, 3, 4, 1000]
   const placesOf = (indexes: readonly number[]) => {
     const ids = indexes.flatMap(index => all[index] ?? [])
     const picture = draw(ids, Infinity, laptop, id => ({ number: numbers[all.indexOf(id)] ?? 0 }))
