@@ -86,7 +86,7 @@ export class RoomGroup<Status> {
   channel<Message>(
     name: string,
     options: ChannelOptions<never, never, Message>,
-  ): Pick<Channel<never, never, Message>, 'send' | 'onMessage'> {
+  ): Pick<Channel<never, never, Message>, 'send' | 'onMessage' | 'describePayload'> {
     const channel = this.#room.channel(`${this.#name}/${name}`, {
       mayBeBroadcast: () => false,
       isTransient: () => true,
@@ -95,6 +95,7 @@ export class RoomGroup<Status> {
     })
     return {
       send: (to, message) => channel.send(to, message),
+      describePayload: schema => channel.describePayload(schema),
       onMessage: listener => {
         const stop = channel.onMessage(listener)
         const forget = this.#leaveHandlers.add(stop)

@@ -80,6 +80,7 @@ export function libp2pNetworkAdapter({
       dialRuleFor = ruleFor
       manager?.selectNeighbors()
     },
+    linkTo: peer => manager?.connectors.get(peer)?.report ?? null,
     routeTo(peer) {
       const route = manager?.connectors.get(peer)?.route ?? null
       return route === directRoute && node.dialer.usesTurn(peer) ? turnRoute : route

@@ -10,6 +10,7 @@ import { startTimeout } from '../base/async/unthrottled-timers.ts'
 import { decodeGreeting, encodeGreeting } from '../base/versions/greeting.ts'
 import { routeOf } from '../transport/libp2p/dialer-transport.ts'
 import type { Libp2pNode } from '../transport/libp2p/node.ts'
+import type { LinkReport } from '../transport/link-report.ts'
 import { directRoute, type PeerRoute } from '../transport/network-adapter.ts'
 import { type DirectConnectionFailure, NegotiationError } from '../transport/webrtc/negotiation.ts'
 import { DialBackoff } from './dial-backoff.ts'
@@ -63,6 +64,7 @@ export class PeerConnector {
   readonly #listener: PeerConnectorListener
   readonly #abortController = new AbortController()
   #stream: PeerStream | null = null
+  #report: LinkReport | null = null
   /** No longer read. It stays open until the dialing peer has switched too, so that it is never without a link. */
   #replacedStream: PeerStream | null = null
   /** Outlasts the stream, or a peer could skip its pause by reconnecting. */
@@ -86,11 +88,16 @@ export class PeerConnector {
     return this.#stream?.route ?? null
   }
 
+  get report(): LinkReport | null {
+    return this.#stream && this.#report
+  }
+
   uses(connection: Connection): boolean {
     return this.#stream?.connection === connection
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
+    if (this.#report !== null) this.#report.sentBytes += bytes.length
     return this.#stream?.send(bytes)
   }
 
@@ -325,6 +332,7 @@ export class PeerConnector {
         if (count++ === 0 && greeted !== null) return greeted(bytes)
         if (peerStream !== this.#stream) return void peerStream.pauseUntil(() => new Promise(() => {}))
         this.#closeReplacedStream()
+        if (this.#report !== null) this.#report.receivedBytes += bytes.length
         this.#listener.received(bytes)
       },
       receiving: () => peerStream === this.#stream && this.#listener.receiving(),
@@ -338,6 +346,8 @@ export class PeerConnector {
     this.#closeReplacedStream()
     this.#replacedStream = this.#stream
     this.#stream = peerStream
+    const setup = this.#node.dialer.takeSetup(this.#peer, peerStream.route)
+    this.#report = { setup, verifiedMs: performance.now(), sentBytes: 0, receivedBytes: 0 }
     this.#stalledMs = null
     // Start in a new task, or a peer could extend its time slice by opening another stream.
     void peerStream.pauseUntil(() => this.#pause.then(nextTask))

@@ -2,7 +2,9 @@
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Schema } from '../../engine/core/schema.ts'
 import { decodeValue, encodeValue, type Validator } from '../base/encoding/validator.ts'
+import type { InspectionHints } from '../transport/traffic-tap.ts'
 import { RequestError, type RequestOptions } from './request-response.ts'
 
 export interface MessageDelivery {
@@ -18,6 +20,8 @@ export interface ChannelTransport {
   send(to: PeerId, message: Uint8Array, delivery: MessageDelivery): Promise<void> | undefined
   broadcast(message: Uint8Array, isTransient: boolean): Promise<void>
   addMessageListener(listener: PeerMessageListener): () => void
+  describePayload(schema: Schema<unknown>): void
+  reportDropped(to: PeerId, encode: () => Uint8Array, droppedBy: 'cut' | 'loss'): void
 }
 
 /**
@@ -52,6 +56,8 @@ export interface ChannelOptions<
   readonly isBackground?: (message: MessageInput) => boolean
   /** Built-in features set this to false, so that an application gets `undelivered` events only for its own channels. @internal */
   readonly reportsUndelivered?: boolean
+  /** How an inspector treats the channel. Null hides one that only wraps other channels, which report for themselves. @internal */
+  readonly inspection?: InspectionHints | null
 }
 
 export type PeerRequestHandler = (from: PeerId, question: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>
@@ -148,6 +154,16 @@ export class Channel<
     const bytes = this.#encode('message', message)
     assert(this.#options.mayBeBroadcast(message), 'the channel allows this message to be broadcast')
     await this.#transport.broadcast(bytes, this.#options.isTransient(message))
+  }
+
+  /** Tells an inspector how to decode the protocol messages that this channel carries as bytes. @internal */
+  describePayload(schema: Schema<unknown>): void {
+    this.#transport.describePayload(schema)
+  }
+
+  /** Shows an inspector a message that an injected fault has stopped before it reached the channel. @internal */
+  reportDropped(to: PeerId, message: () => MessageInput, droppedBy: 'cut' | 'loss'): void {
+    this.#transport.reportDropped(to, () => this.#encode('message', message()), droppedBy)
   }
 
   /** Throws a `MalformedError` that names the invalid field. */

@@ -21,6 +21,7 @@ import { type Announcement, introductionsChannelName, type RoomMessage, roomMess
 import type { RequestHandler } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax, roomMembersMax } from '../transport/network-adapter.ts'
+import type { TrafficTap } from '../transport/traffic-tap.ts'
 import type { RoomLimits } from './limits.ts'
 import { MemberSession } from './member-session.ts'
 
@@ -36,7 +37,13 @@ const endDescriptions: Readonly<Record<SessionEndReason, string>> = {
   closed: 'this peer went offline',
 }
 
+/** The channels report these themselves, because only they can decode the payload. */
+const channelMessageTypes: readonly string[] = ['message', 'background', 'broadcast', 'request', 'response', 'part']
+/** An inspector cannot decode what gossip and streams carry, so it could not find the secrets in them. */
+const ownMessageFormat = { schema: roomMessage, secretFields: ['rpcs', 'bytes'] }
+
 export interface RoomMembershipOptions {
+  readonly tap: TrafficTap
   readonly adapter: RoomNetworkAdapter
   readonly name: string
   readonly presenceSchema: Validator<unknown>
@@ -277,13 +284,21 @@ export class RoomMembership {
 
   #send(to: PeerId, bytes: Uint8Array, delivery?: Delivery): Promise<void> | undefined {
     this.#options.budget.sent(bytes.length)
+    this.#reportOwnMessage('out', to, bytes)
     return this.#adapter.send(to, bytes, delivery)
+  }
+
+  #reportOwnMessage(direction: 'in' | 'out', peer: PeerId, bytes: Uint8Array): void {
+    const { report } = this.#options.tap
+    if (report === null || channelMessageTypes.includes(decodeOrNull(roomMessage, bytes, 'room')?.type ?? '')) return
+    report({ direction, peer, channel: null, kind: 'message', bytes, format: ownMessageFormat })
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
     if (this.#isClosed || this.#bannedPeers.has(from)) return // The message arrived before the connection closed.
     const member = this.#members.get(from) ?? this.#addMember(from)
     if (!member.isConnected) this.#memberConnected(from, member) // Its first message can precede the adapter's notification.
+    this.#reportOwnMessage('in', from, bytes)
     const { account } = member
     const { budget, limits, limitExceeded } = this.#options
     budget.measure(account, () => {

@@ -96,6 +96,8 @@ export class RecordReplication {
       isBackground: () => true,
       isTransient: ({ type }) => type === 'digest' || type === 'differs',
       reportsUndelivered: false,
+      // Only its topic's schema could tell whether a value holds a secret. The roster's backup does.
+      inspection: { isUpkeep: true, secretFields: ['value'] },
     })
     this.#channel.onMessage((from, message) => this.#receive(from, message))
     store.isPresent = author => room.peers.has(author)

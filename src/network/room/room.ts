@@ -23,6 +23,8 @@ import { nameBytesMax, payloadBytesMax, presenceBytesMax, roomMessage, truncateT
 import { RequestError, type RequestOptions } from '../messaging/request-response.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { Channel, ChannelOptions } from '../messaging/typed-channel.ts'
+import type { LinkReport } from '../transport/link-report.ts'
+import { TrafficTap } from '../transport/traffic-tap.ts'
 import type { DirectConnectionFailure } from '../transport/webrtc/negotiation.ts'
 import type { IceOptions } from '../transport/webrtc/prepared-peer-connection.ts'
 import type { RoomEvents } from './events.ts'
@@ -101,6 +103,8 @@ export class Room<Presence = unknown> {
   readonly libp2p: unknown
   /** Starts gossipsub on a further topic, signed with this member's key. The caller carries its RPCs. @internal */
   readonly openGossipsub: OpenGossipNetwork
+  /** Reports the messages of this peer and of its subrooms to an inspector. @internal */
+  readonly tap: TrafficTap
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
   readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('peer-change', peer))
@@ -148,6 +152,7 @@ export class Room<Presence = unknown> {
   }: RoomOptions<Presence>) {
     this.self = adapter.self
     this.#adapter = adapter
+    this.tap = adapter.tap ?? new TrafficTap()
     this.id = id
     this.#address = address ?? null
     this.#servers = servers
@@ -164,6 +169,7 @@ export class Room<Presence = unknown> {
     this.#invitations = invitations ?? null
     this.#budget = new Budget({ ...defaultLimits, ...limits }, now)
     this.#channels = new ChannelRegistry({
+      tap: this.tap,
       charge: (member, work) => this.charge(member, work),
       request: (to, channel, question, options) => this.#request(to, channel, question, options),
       send: (to, channel, bytes, { isTransient, isBackground }) =>
@@ -179,6 +185,7 @@ export class Room<Presence = unknown> {
     this.#replication = new RecordReplication(this, recordStore)
     this.#membership = new RoomMembership({
       adapter,
+      tap: this.tap,
       name: truncateText(name, nameBytesMax),
       presenceSchema: this.#presenceSchema,
       limits: { ...defaultLimits, ...limits },
@@ -239,6 +246,11 @@ export class Room<Presence = unknown> {
   /** The random number that identifies the current page load of a member, or of this peer. @internal */
   sessionOf(member: PeerId): number | null {
     return member === this.self ? this.#membership.session : (this.#member(member)?.session ?? null)
+  }
+
+  /** How the link to a member came about, and what it has carried. Null if there is none. @internal */
+  linkTo(member: PeerId): LinkReport | null {
+    return this.#adapter.linkTo?.(member) ?? null
   }
 
   /** This peer's display name. */

@@ -44,6 +44,7 @@ export class ReportExchange<Report> {
       mayBeBroadcast: () => false,
       isTransient: () => true,
       reportsUndelivered: false,
+      inspection: { isUpkeep: true },
     })
     const sendAgain = (peer: PeerId) => {
       this.#sent.delete(peer)

@@ -15,7 +15,7 @@ import type { Durable, Message, Protocol, ProtocolSchema } from '../../engine/co
 import { toError } from '../../engine/core/to-error.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import { instantNetwork, networkLatency } from '../../engine/faults/network-conditions.ts'
-import type { TraceEvent } from '../../engine/trace/event.ts'
+import type { MessageLostTraceEvent, TraceEvent } from '../../engine/trace/event.ts'
 import { type StorageEntry, StorageError } from '../../storage/storage.ts'
 import { type ForwardingResult, NodeHost } from '../node/node-host.ts'
 import { type Membership, slowestRoundTripMs } from '../reachability.ts'
@@ -69,6 +69,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     const { manifest, protocol, clock, warn } = options
     const [lowMs, highMs] = options.latencyMs?.(manifest.config) ?? [0, 0]
     this.options = options
+    options.channel.describePayload(schemasOf(protocol.schema).message)
     this.manifest = manifest
     this.initialMembers = manifest.nodes.slice(0, manifest.initialCount).map(({ id }) => id)
     this.members = new MemberList(this.initialMembers)
@@ -80,6 +81,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
       roundTripMs: () => slowestRoundTripMs(options.room),
       onEvent: event => {
         this.log.append(encodeEvent(event, this.isClosed))
+        if (event.type === 'lost') this.#reportLost(event)
         options.onEvent(event)
       },
       isSendable: (from, message) => this.#isSendable(from, message),
@@ -203,6 +205,16 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     this.#outboxes.set(peer, outbox)
     const bytes = encode(schemasOf(protocol.schema).message, message)
     return outbox.send({ runId: this.manifest.id, from, to, bytes, cause }) ? 'sent' : 'loss'
+  }
+
+  /** A cluster's faults stop a message before it reaches the room, where an inspector would see it. */
+  #reportLost({ from, to, message, reason, cause }: MessageLostTraceEvent<V>): void {
+    const { channel, protocol, self } = this.options
+    const peer = hostOf(this, to)
+    if (peer === undefined || peer === self || (reason !== 'cut' && reason !== 'loss')) return
+    const bytes = () => encode(schemasOf(protocol.schema).message, message)
+    const fields = { runId: this.manifest.id, from, to, cause: cause ?? 0 }
+    channel.reportDropped(peer, () => ({ type: 'nodeMessage', ...fields, bytes: bytes() }), reason)
   }
 
   #conditionsEntry(): string {

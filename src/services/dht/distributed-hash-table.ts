@@ -2,7 +2,7 @@
 // implementation loads with the first local or remote request.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { bytesOf } from '../../engine/core/schema.ts'
+import { bytesOf, type Schema } from '../../engine/core/schema.ts'
 import { deadline, raceWithSignal } from '../../network/base/async/deadline.ts'
 import { loadOnce } from '../../network/base/async/load-once.ts'
 import { sleep } from '../../network/base/async/sleep.ts'
@@ -36,7 +36,9 @@ export interface DhtRoom extends Omit<NodeMembership, 'on'>, Pick<Room, 'on' | '
   channel(name: string, options: ChannelOptions<never, never, Uint8Array>): DhtChannel
 }
 
-export type DhtChannel = Pick<Channel<Uint8Array, Uint8Array>, 'send' | 'onMessage'>
+export type DhtChannel = Pick<Channel<Uint8Array, Uint8Array>, 'send' | 'onMessage'> & {
+  describePayload?(schema: Schema<unknown>): void
+}
 
 /** A key-value store that is spread across the members of a room. It is available as `room.dht`. */
 export class DistributedHashTable {

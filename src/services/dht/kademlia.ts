@@ -47,6 +47,7 @@ export class RoomKademlia {
   constructor(room: NodeMembership, channel: DhtChannel, { options = dhtOptions, ...rest }: RoomKademliaOptions = {}) {
     this.#room = room
     this.#channel = channel
+    channel.describePayload?.(messageSchema)
     this.#options = options
     this.#node = runNode({
       protocol: kademlia(options),

@@ -34,7 +34,11 @@ export class RoomMedia {
 
   /** @internal */
   constructor(room: Room) {
-    const channel = room.channel('tabswarm media', { request: mediaRequest, response: description })
+    const channel = room.channel('tabswarm media', {
+      request: mediaRequest,
+      response: description,
+      inspection: { secretFields: 'all' }, // A session description has ICE passwords and IP addresses.
+    })
     this.#open = loadOnce(async () => {
       const { MediaConnections } = await import('./media-connections.ts')
       this.#connections = new MediaConnections(room, channel, media => this.#events.emit('stream', media))

@@ -10,7 +10,11 @@ import { fullMeshNeighborsMax } from '../../transport/network-adapter.ts'
 
 /** Any message opens a connection and keeps it for a minute, so an empty one is enough. */
 export function stayConnectedWithHosts(room: Room, introducedPeers: () => readonly PeerId[]): void {
-  const channel = room.channel('tabswarm hosts', { isTransient: () => true, reportsUndelivered: false })
+  const channel = room.channel('tabswarm hosts', {
+    isTransient: () => true,
+    reportsUndelivered: false,
+    inspection: { isUpkeep: true },
+  })
   const stop = startInterval(connectionLifetimeMsMin / 2, () => {
     const [{ self, peers }, introduced] = [room, introducedPeers()]
     if (introduced.length <= fullMeshNeighborsMax) return

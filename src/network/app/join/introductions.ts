@@ -66,6 +66,8 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
         mayBeBroadcast: () => false, // Every neighbor of the recipient would forward a copy.
         isTransient: () => true, // Dials are retried, and sessions resend what a tunnel loses.
         reportsUndelivered: false,
+        // Signaling includes the password exchange, ICE passwords and IP addresses.
+        inspection: { isUpkeep: true, secretFields: 'all' },
       })
       channel.onMessage((from, bytes) => forwarder?.receive(from, bytes))
       const update = () => {

@@ -17,6 +17,7 @@ export interface Arrival {
   readonly byteCount: number
   readonly isTransient: boolean
   deliver(): void
+  lost?(): void
 }
 
 interface Entry extends Arrival {
@@ -47,7 +48,10 @@ export class Inbox {
 
   /** Returns false if too much is waiting. One arrival always fits, however large. */
   add(arrival: Arrival): boolean {
-    if (arrival.isTransient && isLost(this.#impairment?.lossPerMille ?? 0)) return true
+    if (arrival.isTransient && isLost(this.#impairment?.lossPerMille ?? 0)) {
+      arrival.lost?.()
+      return true
+    }
     if (this.#byteCount > messageBudgetBytes) return arrival.isTransient
     this.#byteCount += arrival.byteCount + entryOverheadBytes
     this.#entries.push({ ...arrival, arrivedMs: performance.now(), delayMs: null })

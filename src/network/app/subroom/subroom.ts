@@ -91,9 +91,12 @@ export class Subroom implements RoomLike {
       isTransient: message => 'isTransient' in message && message.isTransient,
       isBackground: message => 'isBackground' in message && message.isBackground,
       reportsUndelivered: false,
+      inspection: null,
     })
     const stopAnswering = this.#transport.onRequest((request, context) => this.#answer(request, context))
     this.#channels = new ChannelRegistry({
+      tap: parent.tap,
+      isCut: peer => this.#faults.isCut(this.self, peer),
       charge: (member, work) => parent.charge(member, work),
       request: (to, channel, bytes, requestOptions) => this.#request(to, channel, bytes, requestOptions),
       send: (to, channel, bytes, delivery) => this.#send(to, channel, assertPayloadFits(bytes), delivery, false),
@@ -293,7 +296,9 @@ export class Subroom implements RoomLike {
       if (decoded !== null) session.streams.receive(decoded)
     }
     const isTransient = message.type !== 'stream' && message.isTransient
-    this.#enqueue(session, { byteCount: message.bytes.length, isTransient, deliver })
+    const lost = () =>
+      'channel' in message && this.#channels.report('in', from, message.channel, 'message', message.bytes, 'loss')
+    this.#enqueue(session, { byteCount: message.bytes.length, isTransient, deliver, lost })
   }
 
   /** Returns null if what the member has sent must be dropped. A broadcast has no epoch, since it has many receivers. */

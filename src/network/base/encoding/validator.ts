@@ -80,6 +80,10 @@ export function decodeValue<Output>(
   }
 }
 
+/** The schema of the bytes that `encodeValue` writes. */
+export const encodingOf = (validator: Validator<unknown>): Schema<unknown> =>
+  '~standard' in validator ? input : validator
+
 /** The encoding of a channel without schemas. Channels and records enforce their own, lower size limits. */
 const input = jsonOrBytes(bytesOf(multipartBytesMax))
 

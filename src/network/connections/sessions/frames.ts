@@ -4,6 +4,7 @@
 import { concatBytes } from '../../../engine/core/bytes.ts'
 import { bool, type Infer, intBetween, nullable, uint, variantOf } from '../../../engine/core/schema.ts'
 import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
+import type { TrafficFormat } from '../../transport/traffic-tap.ts'
 import { pingIntervalsMs } from './liveness.ts'
 
 /** The first byte of a control frame. No message may start with it. */
@@ -27,6 +28,8 @@ const sessionFrame = variantOf({
   goodbye: { received },
 })
 export type SessionFrame = Infer<typeof sessionFrame>
+
+export const frameFormat: TrafficFormat = { schema: sessionFrame, isUpkeep: true }
 
 export const encodeFrame = (frame: SessionFrame): Uint8Array =>
   concatBytes(Uint8Array.of(frameTag), encodeWithSchema(sessionFrame, frame))

@@ -12,7 +12,8 @@ import {
   type NetworkAdapterListener,
   type PeerRoute,
 } from '../../transport/network-adapter.ts'
-import { decodeFrame, frameTag } from './frames.ts'
+import { TrafficTap } from '../../transport/traffic-tap.ts'
+import { decodeFrame, frameFormat, frameTag } from './frames.ts'
 import { pingIntervalsMs, tickMs } from './liveness.ts'
 import { PeerSession, type SessionEnd } from './peer-session.ts'
 import type { RoomAdapterListener, RoomNetworkAdapter } from './room-network-adapter.ts'
@@ -54,6 +55,7 @@ export function peerSessions(links: LinkAdapter): PeerSessionAdapter {
   return {
     ...links,
     closed: table.closed,
+    tap: table.tap,
     open: listener => table.open(listener),
     peers: () => table.peers(),
     unconnectedPeers: () => links.unconnectedPeers?.().filter(peer => !sessions.get(peer)?.isEstablished) ?? [],
@@ -79,6 +81,7 @@ export function peerSessions(links: LinkAdapter): PeerSessionAdapter {
 
 class SessionTable {
   readonly sessions = new Map<PeerId, PeerSession>()
+  readonly tap = new TrafficTap()
   readonly #drained = withResolvers<void>()
   readonly closed = this.#drained.promise.then(() => this.#closeNow())
   readonly #links: LinkAdapter
@@ -178,7 +181,10 @@ class SessionTable {
     const session = new PeerSession({
       pingsFirst: this.#links.self < peer,
       pingIntervalMs: () => pingIntervalMsFor(this.sessions.size),
-      write: bytes => void this.#links.send(peer, bytes),
+      write: bytes => {
+        this.#reportFrame('out', peer, bytes)
+        void this.#links.send(peer, bytes)
+      },
       stalled: stalledMs => this.#links.setStalled(peer, stalledMs),
       changed: () => this.#listener?.statusChanged?.(peer),
       ended: end => this.#sessionEnded(peer, session, end),
@@ -203,7 +209,20 @@ class SessionTable {
     this.#lingering.delete(peer)
   }
 
+  #reportFrame(direction: 'in' | 'out', peer: PeerId, bytes: Uint8Array): void {
+    if (bytes[0] === frameTag)
+      this.tap.report?.({
+        direction,
+        peer,
+        channel: null,
+        kind: 'message',
+        bytes: bytes.subarray(1),
+        format: frameFormat,
+      })
+  }
+
   #receive(from: PeerId, bytes: Uint8Array): void {
+    this.#reportFrame('in', from, bytes)
     const isFrame = bytes[0] === frameTag
     if (!isFrame && this.sessions.get(from)?.receiveMessage(bytes)) return this.#listener?.receive(from, bytes)
     if (isFrame && this.#receiveFrame(from, bytes)) return

@@ -2,7 +2,9 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { VersionTracker } from '../../base/versions/version-tracker.ts'
+import type { LinkReport } from '../../transport/link-report.ts'
 import type { DialRule, NetworkAdapter, NetworkAdapterListener, PeerRoute } from '../../transport/network-adapter.ts'
+import type { TrafficTap } from '../../transport/traffic-tap.ts'
 import type { SessionEnd, SessionStatus } from '../sessions/peer-session.ts'
 import type { Delivery } from '../sessions/resend-buffer.ts'
 
@@ -16,6 +18,8 @@ export interface RoomAdapterListener extends NetworkAdapterListener {
 export interface RoomNetworkAdapter extends NetworkAdapter {
   /** Where the adapter reports peers of other versions. */
   readonly versions?: VersionTracker
+  /** Where the adapter reports its own messages. The room adds the others. */
+  readonly tap?: TrafficTap
   open(listener: RoomAdapterListener): () => void
   /** The caller must not modify the bytes afterward. */
   send(to: PeerId, bytes: Uint8Array, delivery?: Delivery): Promise<void> | undefined
@@ -23,6 +27,7 @@ export interface RoomNetworkAdapter extends NetworkAdapter {
   /** Forgets messages that the peer has not acknowledged, so that they are not sent again. */
   discard?(peer: PeerId, shouldDiscard: (bytes: Uint8Array) => boolean): void
   routeTo?(peer: PeerId): PeerRoute | null
+  linkTo?(peer: PeerId): LinkReport | null
   pauseReading?(peer: PeerId, delayMs: number): void
   ban?(peer: PeerId): void
   /** Discovered peers without a connection. */

@@ -6,10 +6,12 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { toError } from '../../../engine/core/to-error.ts'
 import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../../base/async/handshake-deadline.ts'
 import { decodeOrNull, encodeWithSchema } from '../../base/encoding/schema-codec.ts'
+import { setAsLatest } from '../../base/limits/least-recently-used.ts'
 import { RateLimiter } from '../../base/limits/rate-limiter.ts'
+import type { LinkSetup } from '../link-report.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { TunnelPort } from '../message-ports/tunnel.ts'
-import { directRoute, type NetworkAdapter, type PeerRoute } from '../network-adapter.ts'
+import { directRoute, type NetworkAdapter, type PeerRoute, roomMembersMax } from '../network-adapter.ts'
 import { Negotiation } from './negotiation.ts'
 import {
   createPeerConnection,
@@ -32,6 +34,9 @@ export const sessionsPerPeerMax = 6
  * connections. The burst leaves room for a script that rejoins several times per second.
  */
 export const sessionRate = { perSecond: 16, capacity: 64 } as const
+
+/** A dial that starts later than this after the peer was discovered is a new attempt, with a timeline of its own. */
+const promptDialMsMax = 10_000
 
 /** A network adapter used for discovery, signaling and tunnels. Its name becomes the route of its tunnels. */
 export interface SignalingAdapter {
@@ -76,6 +81,10 @@ export class Dialer {
   readonly #sessions = new Map<string, DialSession>()
   readonly #sessionRate = new RateLimiter<string>(sessionRate)
   readonly #turn = new TurnDetector(() => this.#listener?.peersChanged(this.peers()))
+  /** When each signaling adapter discovered the peers that it lists. */
+  readonly #foundMs = new WeakMap<SignalingAdapter, ReadonlyMap<PeerId, number>>()
+  /** Of the ports that have opened but are not a link yet, by route and peer. */
+  readonly #setups = new Map<string, LinkSetup>()
   #listener: DialerListener | null = null
   /** In order of preference. An adapter that is open has the function that closes it. */
   readonly #signaling = new Map<SignalingAdapter, (() => void) | null>()
@@ -140,6 +149,13 @@ export class Dialer {
     return this.#turn.isUsedFor(peer)
   }
 
+  /** Hands over the timeline of the latest port that opened on this route. */
+  takeSetup(peer: PeerId, route: PeerRoute): LinkSetup | null {
+    const setup = this.#setups.get(`${route} ${peer}`) ?? null
+    this.#setups.delete(`${route} ${peer}`)
+    return setup
+  }
+
   async dial(peer: PeerId, route: PeerRoute, signal: HandshakeSignal): Promise<Port> {
     const signalingAdapters = this.#adaptersReaching(peer)
     const signaling =
@@ -148,13 +164,13 @@ export class Dialer {
     if (!this.#isWithinRate('dial', route, peer)) throw new Error('it is dialed too often')
     const session = newSessionNumber()
     if (route === directRoute) {
-      const negotiation = this.#startNegotiation(signaling.adapter, peer, session, signal)
+      const negotiation = this.#startNegotiation(signaling, peer, session, signal)
       if (negotiation === null) throw new Error('this page has too many peer connections')
       void negotiation.offer()
       return await negotiation.port
     }
     if (!this.#mayAddSession(signaling.adapter, peer)) throw new Error('this page opens too many tunnels')
-    const port = this.#openTunnel(signaling.adapter, peer, session)
+    const port = this.#openTunnel(signaling, peer, session)
     signaling.adapter.send(peer, encodeWithSchema(signalingMessage, { type: 'openTunnel', session }))
     return port
   }
@@ -167,7 +183,9 @@ export class Dialer {
   }
 
   #peersChanged(signaling: SignalingAdapter, peers: readonly PeerId[]): void {
-    const remaining = new Set(peers)
+    const known = this.#foundMs.get(signaling)
+    const remaining = new Map(peers.map(peer => [peer, known?.get(peer) ?? performance.now()]))
+    this.#foundMs.set(signaling, remaining)
     for (const session of [...this.#sessions.values()]) {
       if (session.adapter !== signaling.adapter || remaining.has(session.peer)) continue
       if (session.type === 'tunnel') session.port.remoteClosed()
@@ -208,12 +226,12 @@ export class Dialer {
     const { name: route, adapter } = signaling
     if (this.#listener?.isBanned(from) || !this.#mayAddSession(adapter, from)) return false
     if (message.type === 'openTunnel' && carriesTunnels(signaling)) {
-      this.#listener?.accepted(from, route, this.#openTunnel(adapter, from, message.session))
+      this.#listener?.accepted(from, route, this.#openTunnel(signaling, from, message.session))
       return true
     }
     if (message.type !== 'offer' || !isWebRtcAvailable()) return false
     const deadline = new HandshakeDeadline(handshakeBackoff.maxMs)
-    const negotiation = this.#startNegotiation(adapter, from, message.session, deadline.signal)
+    const negotiation = this.#startNegotiation(signaling, from, message.session, deadline.signal)
     if (negotiation === null) {
       deadline.clear()
       return false
@@ -235,19 +253,33 @@ export class Dialer {
 
   /** Returns null if the page has run out of peer connections. */
   #startNegotiation(
-    adapter: NetworkAdapter,
+    signaling: SignalingAdapter,
     peer: PeerId,
     session: number,
     signal: HandshakeSignal,
   ): Negotiation | null {
     const { self, sign, ice } = this.#options
+    const { adapter } = signaling
     const send = (message: SignalingMessage): void =>
       void adapter.send(peer, encodeWithSchema(signalingMessage, message))
     const preparedConnection = this.#preparedConnection ?? createPeerConnection(ice)
     if (preparedConnection === null) return null
     this.#preparedConnection = null
-    const opened = (mayUseTurn: boolean) => this.#turn.watch(peer, preparedConnection.connection, mayUseTurn)
-    const negotiation = new Negotiation({ self, peer, session, preparedConnection, sign, send, signal, opened })
+    const start = this.#startOfSetup(signaling, peer)
+    const opened = (mayUseTurn: boolean) => {
+      this.#keepSetup(peer, directRoute, { ...start, webRtc: negotiation.setup })
+      return this.#turn.watch(peer, preparedConnection.connection, mayUseTurn)
+    }
+    const negotiation: Negotiation = new Negotiation({
+      self,
+      peer,
+      session,
+      preparedConnection,
+      sign,
+      send,
+      signal,
+      opened,
+    })
     const forget = this.#addSession(session, { type: 'direct', peer, negotiation, adapter })
     negotiation.port.then(forget, () => {
       if (forget()) send({ type: 'end', session })
@@ -260,7 +292,19 @@ export class Dialer {
     return sessions.length < sessionsPerPeerMax
   }
 
-  #openTunnel(adapter: NetworkAdapter, peer: PeerId, session: number): TunnelPort {
+  #startOfSetup(signaling: SignalingAdapter, peer: PeerId): Pick<LinkSetup, 'signaling' | 'foundMs'> {
+    const nowMs = performance.now()
+    const foundMs = this.#foundMs.get(signaling)?.get(peer) ?? nowMs
+    return { signaling: signaling.name, foundMs: nowMs - foundMs <= promptDialMsMax ? foundMs : nowMs }
+  }
+
+  #keepSetup(peer: PeerId, route: PeerRoute, setup: Omit<LinkSetup, 'openedMs'>): void {
+    setAsLatest(this.#setups, `${route} ${peer}`, { ...setup, openedMs: performance.now() }, roomMembersMax)
+  }
+
+  #openTunnel(signaling: SignalingAdapter, peer: PeerId, session: number): TunnelPort {
+    const { adapter } = signaling
+    this.#keepSetup(peer, signaling.name, this.#startOfSetup(signaling, peer))
     const port = new TunnelPort({
       send: bytes => adapter.send(peer, encodeWithSchema(signalingMessage, { type: 'tunnelData', session, bytes })),
       closedLocally: () =>

@@ -1,14 +1,16 @@
 // Negotiates one WebRTC connection: exchanges the offer, the answer and ICE candidates until the data channel opens.
 
+import { encodedLength } from '../../../engine/core/codec.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { HandshakeSignal } from '../../base/async/handshake-deadline.ts'
+import type { WebRtcSetup } from '../link-report.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { closePeerConnection } from './close-peer-connection.ts'
 import { compactSdp, expandSdp, isValidCandidate, isValidSessionDescription } from './compact-sdp.ts'
 import { DataChannelPort } from './data-channel-port.ts'
 import { encodeSignedStatement, isSignatureValid, type SignedStatement } from './description-signature.ts'
 import type { PreparedPeerConnection } from './prepared-peer-connection.ts'
-import type { SignalingMessage } from './signaling-messages.ts'
+import { type SignalingMessage, signalingMessage } from './signaling-messages.ts'
 
 /** Even a computer with VPNs and containers has only about a dozen candidates. */
 export const negotiatedCandidatesMax = 32
@@ -57,6 +59,7 @@ export class NegotiationError extends Error {
 export class Negotiation {
   /** Resolves with the open port, or rejects with an error that describes the progress made. */
   readonly port: Promise<Port>
+  readonly setup: WebRtcSetup
   readonly #options: NegotiationOptions
   readonly #connection: RTCPeerConnection
   #progress = 'started'
@@ -78,6 +81,7 @@ export class Negotiation {
     this.#options = options
     const { connection, channel } = options.preparedConnection
     this.#connection = connection
+    this.setup = { connection: new WeakRef(connection), describedMs: null, descriptionBytes: 0, pathFoundMs: null }
     const port = new DataChannelPort(connection, channel)
     this.port = new Promise((resolve, reject) => {
       this.#resolve = resolve
@@ -89,6 +93,9 @@ export class Negotiation {
       if (credentialErrorCodes.includes(errorCode)) this.#rejectingTurnUrl = url
     }
     this.#connection.onicecandidate = ({ candidate }) => this.#handleLocalCandidate(candidate)
+    this.#connection.oniceconnectionstatechange = () => {
+      if (connection.iceConnectionState === 'connected') this.setup.pathFoundMs ??= performance.now()
+    }
     this.#connection.onconnectionstatechange = () => {
       if (this.#connection.connectionState === 'failed') this.fail('no pair of candidates connects', 'unreachable')
     }
@@ -119,6 +126,7 @@ export class Negotiation {
     await this.#failOnError(async () => {
       await this.#connection.setRemoteDescription({ type: message.type, sdp: expandSdp(description) })
       this.#progress = `${message.type} received`
+      this.#countDescription(message)
       for (const candidate of this.#earlyRemoteCandidates.splice(0)) preparedConnection.addRemoteCandidate(candidate)
       if (message.type === 'offer') await this.#sendDescription('answer', await this.#connection.createAnswer())
     })
@@ -172,9 +180,16 @@ export class Negotiation {
     const signature = await sign(encodeSignedStatement({ role, from: self, to: peer, session, description }))
     if (this.#isSettled) return
     this.#progress = `${role} sent`
-    send({ type: role, session, description, signature })
+    const message = { type: role, session, description, signature }
+    send(message)
+    this.#countDescription(message)
     this.#isDescriptionSent = true
     for (const candidate of this.#unsentLocalCandidates.splice(0)) this.#sendCandidate(candidate)
+  }
+
+  #countDescription(message: SignalingMessage): void {
+    this.setup.describedMs = performance.now()
+    this.setup.descriptionBytes += encodedLength(signalingMessage, message)
   }
 
   #handleLocalCandidate(candidate: RTCIceCandidate | null): void {
@@ -210,6 +225,7 @@ export class Negotiation {
     this.#options.signal.removeEventListener('abort', this.#abort)
     this.#connection.onicecandidate = null
     this.#connection.onicecandidateerror = null
+    this.#connection.oniceconnectionstatechange = null
     this.#connection.onconnectionstatechange = null
     settle()
   }

@@ -28,7 +28,7 @@ describe('the streams of a peer', () => {
   afterEach(() => void vi.useRealTimers())
 
   function connect(events: unknown[], msPerMessage = 1) {
-    const node = { self: peerId('a'), dialer: { routesTo: () => [] } } as unknown as Libp2pNode
+    const node = { self: peerId('a'), dialer: { routesTo: () => [], takeSetup: () => null } } as unknown as Libp2pNode
     const connector = new PeerConnector(node, peerId('b'), {
       received(bytes) {
         events.push(Number(new TextDecoder().decode(bytes)))
