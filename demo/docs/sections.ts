@@ -59,7 +59,10 @@ export const docsSections: readonly DocsSection[] = [
       'swarm-event-log',
     ],
   },
-  { title: 'Elements: collaboration', slugs: ['swarm-room', 'swarm-files', 'swarm-editor', 'swarm-board'] },
+  {
+    title: 'Elements: collaboration',
+    slugs: ['swarm-room', 'swarm-files', 'swarm-editor', 'swarm-board', 'swarm-inspector'],
+  },
   {
     title: 'Elements: live demos',
     slugs: [

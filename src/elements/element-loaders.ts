@@ -39,6 +39,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-invite': () => import('./activities/frame/swarm-invite.ts').then(module => module.SwarmInvite),
   'swarm-room': () => import('./room/swarm-room.ts').then(module => module.SwarmRoom),
   'swarm-files': () => import('./room/files/swarm-files.ts').then(module => module.SwarmFiles),
+  'swarm-inspector': () => import('./inspector/swarm-inspector.ts').then(module => module.SwarmInspector),
   'swarm-vote': () => import('./activities/vote/swarm-vote.ts').then(module => module.SwarmVote),
   'swarm-classroom': () => import('./classroom/swarm-classroom.ts').then(module => module.SwarmClassroom),
   'swarm-document': () => import('./activities/document/swarm-document.ts').then(module => module.SwarmDocument),

@@ -10,9 +10,10 @@ const others = tags('editor board mining double-spend queues consistency transac
 
 /** Only a frame's height is exact. Padding in percent follows the element's width, which a media query cannot. */
 export const reservedSpaceCss = `
-:where(swarm-lab, ${framed}, ${others}) { inline-size: -moz-available; inline-size: -webkit-fill-available; inline-size: stretch }
+:where(swarm-lab, swarm-inspector, ${framed}, ${others}) { inline-size: -moz-available; inline-size: -webkit-fill-available; inline-size: stretch }
 :where(:is(${others}):is([slide], ${slideSelector} *)) { max-block-size: 540px; overflow: auto }
 :where(:is(swarm-lab, ${framed}, ${others}):not(:defined, [hidden])) { display: block; min-block-size: 480px }
+:where(swarm-inspector:not(:defined, [hidden])) { display: block; min-block-size: 448px }
 :where(swarm-lab:not(:defined, [compact], ${framed})) { min-block-size: 704px }
 :where(:is(${framed}):not(:defined))::before {
   content: '';

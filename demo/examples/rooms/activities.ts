@@ -1,10 +1,11 @@
-// Runs two of Tabswarm's live demos among the members of the room.
+// Runs two of Tabswarm's live demos among the members of the room, and shows its connections and messages.
 
 import type { Room } from 'tabswarm'
 import { hasFlag, setFlags } from './presence.ts'
 
 const vote = document.querySelector<HTMLDetailsElement>('#vote')!
 const gossip = document.querySelector<HTMLDetailsElement>('#gossip')!
+const inspector = document.querySelector<HTMLDetailsElement>('#inspector')!
 
 export function offerActivities(room: Room, signal: AbortSignal): void {
   const createWidget = (tag: string) => Object.assign(document.createElement(tag), { joinedRoom: room })
@@ -13,6 +14,12 @@ export function offerActivities(room: Room, signal: AbortSignal): void {
   gossip.ontoggle = () => {
     gossip.querySelector('swarm-gossip')?.remove()
     if (gossip.open) gossip.append(createWidget('swarm-gossip'))
+  }
+
+  // The inspector captures messages for as long as it is in the page.
+  inspector.ontoggle = () => {
+    inspector.querySelector('swarm-inspector')?.remove()
+    if (inspector.open) inspector.append(Object.assign(document.createElement('swarm-inspector'), { room }))
   }
 
   // A vote keeps running when its section is collapsed, because the other voters need this page's replica.
@@ -30,7 +37,7 @@ export function offerActivities(room: Room, signal: AbortSignal): void {
   signal.addEventListener('abort', room.subscribe(followVoters))
   followVoters()
 
-  for (const section of [vote, gossip]) {
+  for (const section of [vote, gossip, inspector]) {
     section.hidden = false
     signal.addEventListener('abort', () => {
       Object.assign(section, { hidden: true, open: false, ontoggle: null })

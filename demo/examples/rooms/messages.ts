@@ -40,6 +40,7 @@ export const text = translate({
     },
     vote: 'Hold a vote in this room',
     gossip: 'Watch gossip spread through this room',
+    inspector: 'Inspect this room’s connections and messages',
   },
   es: {
     title: 'Chat, archivos y llamadas',
@@ -80,6 +81,7 @@ export const text = translate({
     },
     vote: 'Votar en esta sala',
     gossip: 'Mira cómo se difunde un rumor en esta sala',
+    inspector: 'Inspecciona las conexiones y los mensajes de esta sala',
   },
   pt: {
     title: 'Chat, arquivos e chamadas',
@@ -119,5 +121,6 @@ export const text = translate({
     },
     vote: 'Fazer uma votação nesta sala',
     gossip: 'Veja um rumor se espalhar nesta sala',
+    inspector: 'Inspecione as conexões e as mensagens desta sala',
   },
 })

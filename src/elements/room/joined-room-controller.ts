@@ -1,14 +1,18 @@
-// This controller sets an element's `joinedRoom` to the room of a <swarm-room> in the same document or shadow root.
+// This controller sets an element's room property to the room of a <swarm-room> in the same document or shadow root.
 
 import type { LitElement, ReactiveController } from 'lit'
 import type { Room } from '../../network/room/room.ts'
 
-export class JoinedRoomController implements ReactiveController {
-  readonly #host: LitElement & { joinedRoom: Room | null }
+export class JoinedRoomController<Property extends string> implements ReactiveController {
+  readonly #host: LitElement
+  readonly #values: Record<Property, Room | null>
+  readonly #property: Property
   #connection = new AbortController()
 
-  constructor(host: LitElement & { joinedRoom: Room | null }) {
+  constructor(host: LitElement & Record<NoInfer<Property>, Room | null>, property: Property) {
     this.#host = host
+    this.#values = host
+    this.#property = property
     host.addController(this)
   }
 
@@ -16,7 +20,7 @@ export class JoinedRoomController implements ReactiveController {
     this.#connection = new AbortController()
     const root = this.#host.getRootNode() as Document // or a shadow root, which gets the same events
     root.addEventListener('swarm-joined', this.#followRoom, { signal: this.#connection.signal })
-    this.#host.requestUpdate('joinedRoom')
+    this.#host.requestUpdate(this.#property)
   }
 
   hostDisconnected(): void {
@@ -28,9 +32,9 @@ export class JoinedRoomController implements ReactiveController {
     const source = event.composedPath()[0] as HTMLElement
     if (source.getRootNode() !== this.#host.getRootNode()) return
     const { room } = event.detail
-    this.#host.joinedRoom ??= room
+    this.#values[this.#property] ??= room
     const forgetRoom = () => {
-      if (this.#host.joinedRoom === room) this.#host.joinedRoom = null
+      if (this.#values[this.#property] === room) this.#values[this.#property] = null
     }
     source.addEventListener('swarm-left', forgetRoom, { once: true })
   }

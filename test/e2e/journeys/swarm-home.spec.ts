@@ -18,8 +18,8 @@ test('a second tab joins by itself, and peers can be added, disconnected and clo
   await expectFullMesh(first, 4)
   await expect(activityOn(first).getByText('all in this tab')).toBeVisible()
   await first.getByRole('button', { name: '4 peers over WebRTC' }).click()
-  await expect(first.getByRole('region', { name: 'Connections' })).toContainText(/WebRTC, \d+ ms/)
-  await first.keyboard.press('Escape')
+  await expect(first.locator('swarm-inspector')).toContainText(/direct, <?\d+ ms/)
+  await first.getByRole('button', { name: 'Diagram' }).click()
 
   const [second] = await Promise.all([
     first.context().waitForEvent('page'),

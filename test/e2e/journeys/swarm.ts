@@ -85,13 +85,16 @@ export async function expectPeers(page: Page, count: number): Promise<void> {
   await expect(status).toHaveText(new RegExp(`^\\s*${count} peer`), { timeout: 30_000 })
 }
 
-/** Waits until the graph of connections shows this many peers, and a link between every two of them. */
+/** Waits until the Network view shows this many peers, and a link between every two of them. */
 export async function expectFullMesh(page: Page, count: number): Promise<void> {
   await activityOn(page).locator('[part="status"]').click()
-  const panel = activityOn(page).locator('[part="panel"]')
-  await expect(panel.locator('.member')).toHaveCount(count, { timeout: 30_000 })
-  await expect(panel.locator('.link')).toHaveCount((count * (count - 1)) / 2, { timeout: 30_000 })
-  await panel.getByRole('button', { name: 'Close' }).click()
+  const map = activityOn(page).locator('swarm-inspector')
+  await expect(map.locator('.member')).toHaveCount(count, { timeout: 30_000 })
+  await expect(map.locator('.link')).toHaveCount((count * (count - 1)) / 2, { timeout: 30_000 })
+  // A narrow frame has a menu in place of the buttons.
+  const views = activityOn(page).locator('.views:visible')
+  if (await views.evaluate(element => element.localName === 'select')) await views.selectOption('diagram')
+  else await views.getByRole('button').first().click()
 }
 
 /** Fails if the frame would need scrolling, or if a label of the overview is cut off or covers another. */

@@ -46,6 +46,7 @@ const browser = [
   'lab services',
   'activities',
   'activity definitions',
+  'inspector',
   'locales',
   'diagrams',
   'diagram model',
@@ -111,6 +112,7 @@ const codeModules: readonly CodeModule[] = [
       'locales',
       'activities',
       'activity definitions',
+      'inspector',
     ],
   },
   // Tools and lessons read these, and must not load an activity's code with them.
@@ -118,6 +120,12 @@ const codeModules: readonly CodeModule[] = [
     name: 'activity definitions',
     path: /^src\/services\/(activities\/(catalog|groups-setting|(.*\/)?definition)|voting\/limits)\.ts$/,
     mayImport: ['core', 'locales'],
+  },
+  // It labels windows and faults, so it needs a translator.
+  {
+    name: 'inspector',
+    path: /^src\/services\/(inspector\/|page\/injected-faults\.ts)/,
+    mayImport: ['core', 'network', 'services', 'locales'],
   },
   // They write captions, so they need a translator.
   {
@@ -133,6 +141,7 @@ const codeModules: readonly CodeModule[] = [
       'locales',
       'diagram model',
       'activity definitions',
+      'inspector',
     ],
     packages: ['arithmetic'],
   },

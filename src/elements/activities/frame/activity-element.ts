@@ -239,7 +239,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   #renderNetwork(): Content {
     const { swarm } = this
     if (this.#viewName !== 'network' || swarm === null || !this.#isDrawn) return nothing
-    const options = { t: this.language.t, size: this.#size, timelineOf: this.#timelineOf }
+    const options = { timelineOf: this.#timelineOf, isPaused: this.#paused !== null }
     return html`<div class="network" part="network">${renderNetworkView(swarm, options)}</div>`
   }
 

@@ -1,16 +1,16 @@
-// The status in an activity's top bar, and the graph of real connections that it opens.
+// The status in an activity's top bar, and the Network view that it opens.
 
-import { html, nothing, svg, type TemplateResult } from 'lit'
+import { html, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { namedPeersMax, PeerDirectory } from '../../../services/activities/scene.ts'
+import type { InspectorSource } from '../../../services/inspector/source.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
-import type { SwarmLink, SwarmView } from '../../../services/page/swarm-members.ts'
-import type { Size } from './content.ts'
-import { renderDrawing, renderPeer, ringLayout } from './drawing.ts'
+import type { SwarmView } from '../../../services/page/swarm-members.ts'
+import { windowTitle } from '../../../services/page/windows.ts'
+import { loadElement } from '../../element-loaders.ts'
 
-/** More labels than this would cover each other. */
-const timedLinksMax = 5
+/** The inspector would start a new capture for a new object. */
+const sources = new WeakMap<PageSwarm, InspectorSource>()
 
 /** Counts the peers that are connected to another one. */
 export const connectedCountOf = ({ links }: SwarmView): number =>
@@ -41,46 +41,40 @@ export function limitationsText({ view, pageRoom }: PageSwarm, t: Translator): s
 }
 
 export interface NetworkViewOptions {
-  readonly t: Translator
-  readonly size: Size
   /** The peer whose connection timeline a caption's link has asked for. */
   readonly timelineOf: PeerId | null
+  readonly isPaused: boolean
 }
 
-export function renderNetworkView(
-  swarm: PageSwarm,
-  { t, size: { width, height } }: NetworkViewOptions,
-): TemplateResult {
-  const { members, links } = swarm.view
-  const peers = new PeerDirectory(members, t, id => swarm.nameOf(id))
-  const size = { width: width - 32, height: Math.max(240, height - 110) }
-  const places = ringLayout(
-    members.map(({ id }) => id),
-    size,
-    members.length <= Math.min(namedPeersMax, size.width / 48),
-  )
-  const timed = links.filter(({ roundTripMs }) => roundTripMs !== null)
-  const renderLabel = ({ a, b, route, roundTripMs }: SwarmLink) => {
-    const [from, to] = [places.get(a)!, places.get(b)!]
-    const share = Math.abs(from.y - to.y) < 1 ? 0.35 : 0.55 // Diagonals cross in the middle.
-    const text = width < 480 ? `${roundTripMs} ms` : `${routeName(route, t)}, ${roundTripMs} ms`
-    return svg`<text class="halo quiet" x=${from.x + (to.x - from.x) * share} y=${from.y + (to.y - from.y) * share + 4}>${text}</text>`
-  }
-  const graph = svg`
-    ${links.map(({ a, b, route }) => svg`<line class="link" data-route=${route} x1=${places.get(a)!.x} y1=${places.get(a)!.y} x2=${places.get(b)!.x} y2=${places.get(b)!.y}></line>`)}
-    ${timed.length <= timedLinksMax ? timed.map(renderLabel) : nothing}
-    ${[...places].map(([id, place]) => renderPeer(peers, id, place))}`
-  const discovery = {
-    none: t('These peers found each other without a server.'),
-    relay: t('Devices find each other through this site’s relay.'),
-    public: t('Devices find each other through public servers.'),
-  }
-  return html`<div class="graph">${renderDrawing(size, t('Peers and their connections'), graph)}</div>
-    <p class="quiet">${swarm.pageRoom ? discovery[swarm.pageRoom.servers] : ''} ${limitationsText(swarm, t)}</p>`
+export function renderNetworkView(swarm: PageSwarm, { timelineOf, isPaused }: NetworkViewOptions): TemplateResult {
+  const source = sources.get(swarm) ?? sourceOfSwarm(swarm)
+  sources.set(swarm, source)
+  void loadElement('swarm-inspector')
+  return html`<swarm-inspector .source=${source} .timelinePeer=${timelineOf} .isPaused=${isPaused}></swarm-inspector>`
 }
 
-function routeName(route: string, t: Translator): string {
-  if (route === 'direct') return 'WebRTC'
-  if (route === 'turn') return 'TURN'
-  return route === 'tabs' ? 'BroadcastChannel' : t('relayed')
-}
+export const sourceOfSwarm = (swarm: PageSwarm): InspectorSource => ({
+  get rooms() {
+    return swarm.peers.map(({ room }) => room)
+  },
+  faults: swarm.faults,
+  subscribe: listener => swarm.subscribe(listener),
+  view(t) {
+    const { members, windows, links } = swarm.view
+    const discovery = {
+      none: t('These peers found each other without a server.'),
+      relay: t('Devices find each other through this site’s relay.'),
+      public: t('Devices find each other through public servers.'),
+    }
+    return {
+      members: members.map(member => ({ ...member, name: swarm.nameOf(member.id) || t('Guest') })),
+      windows: windows.map(window => ({
+        title: windowTitle(window, t),
+        peers: members.filter(member => member.window?.key === window.key).map(({ id }) => id),
+        isOwn: window.place === 'here',
+      })),
+      links: links.map(({ a, b, route }) => ({ a, b, route })),
+      note: `${limitationsText(swarm, t)} ${swarm.pageRoom ? discovery[swarm.pageRoom.servers] : ''}`.trim(),
+    }
+  },
+})

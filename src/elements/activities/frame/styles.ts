@@ -100,7 +100,7 @@ export const frameStyles = css`
   .has-panel > .overview { visibility: hidden; }
   .network { grid-area: overview / overview / card / card; z-index: 1; min-inline-size: 0; min-block-size: 0; background: var(--ground); }
   .shows-network > .overview { visibility: hidden; }
-  .graph .link:not([data-route='direct']) { stroke-dasharray: 6 4; }
+  .network > swarm-inspector { display: block; block-size: 100%; border: 0; border-radius: 0; }
 
   .shows-network > .side { display: none; }
   .side { grid-area: card; display: flex; flex-direction: column; gap: var(--space-2); min-block-size: 0; padding: 0.85em 0.85em var(--space-1); background: var(--raised); font-size: var(--control-text); overflow-wrap: anywhere; }

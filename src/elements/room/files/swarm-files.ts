@@ -9,6 +9,7 @@ import { FileError, type RoomFile } from '../../../services/files/room-files.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
 import { downloadFile } from '../../shared/download-file.ts'
+import { formatBytes } from '../../shared/format-bytes.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { JoinedRoomController } from '../joined-room-controller.ts'
 import { AutomaticDownloads } from './automatic-downloads.ts'
@@ -82,7 +83,7 @@ export class SwarmFiles extends LitElement {
     this.readingCount = 0
     this.problems = []
     this.isDropping = false
-    new JoinedRoomController(this)
+    new JoinedRoomController(this, 'joinedRoom')
   }
 
   override disconnectedCallback(): void {
@@ -296,13 +297,4 @@ export class SwarmFiles extends LitElement {
       if (!signal.aborted) this.problems = [...this.problems, problem]
     }
   }
-}
-
-const byteUnits = ['byte', 'kilobyte', 'megabyte', 'gigabyte'] as const
-
-/** Three digits at most, such as 1.5 MB. */
-export function formatBytes(bytes: number, language: string): string {
-  const power = Math.min(byteUnits.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3))
-  const options = { style: 'unit', unit: byteUnits[power]!, unitDisplay: 'short', maximumSignificantDigits: 3 } as const
-  return new Intl.NumberFormat(language, options).format(bytes / 1000 ** power)
 }

@@ -1,7 +1,7 @@
 // Sizes of files as people read them.
 
 import { expect, it } from 'vitest'
-import { formatBytes } from '../../../../../src/elements/room/files/swarm-files.ts'
+import { formatBytes } from '../../../../src/elements/shared/format-bytes.ts'
 
 it.each([
   [0, '0 byte'],
