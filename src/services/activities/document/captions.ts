@@ -67,6 +67,11 @@ function forkCaption({ branches, hasTrunkEdits, hasBranchEdits, witness }: Fork,
           'Neither side has seen the other’s edits, so they are concurrent. The replicas can merge them once the peers reconnect.',
         )
   }
+  const isOnlyPeerHere = peers.members.every(({ id }) => id === witness.id || !peers.isLocal(id))
+  if (hasBranchEdits && peers.isYou(witness.id) && isOnlyPeerHere && peers.members.some(({ isOnline }) => isOnline))
+    return t(
+      'No other replica has your offline edit yet. To cause a conflict, type in another tab or on another device before you reconnect.',
+    )
   if (hasBranchEdits)
     return t(
       '{name} edited the text while offline. No other replica has that edit yet, so the replicas have diverged.',

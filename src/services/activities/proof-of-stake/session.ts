@@ -37,7 +37,9 @@ export class ProofOfStakeSession extends ChainSession<Definition, ValidatorModel
 
   protected advance(scene: Scene<StakeReport>): Consensus | null {
     const consensus = consensusOf(scene)
-    if (consensus !== null) this.history.follow(consensus)
+    // A validator that is moving to another tab is back within a slot, so that is no outage.
+    const isMoving = scene.peers.members.some(member => member.isMoving)
+    if (consensus !== null && !isMoving) this.history.follow(consensus)
     return consensus
   }
 

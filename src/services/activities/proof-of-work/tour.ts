@@ -100,7 +100,7 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     this.partition(this.secondSide)
   }
 
-  #duringPartition({ isForked, main }: BlockTree): Experiment {
+  #duringPartition({ isForked, main, rival }: BlockTree): Experiment {
     const { t, session } = this
     const { actor } = session
     const [first = [], second = []] = [0, 1].map(side => this.#models.filter(({ report }) => report.side === side))
@@ -108,7 +108,7 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     if (!isForked && !isOneSided)
       return { label: t('Mine on both sides'), run: signal => this.#fork(first, second, signal) }
     const { blocks, work } = actor.report
-    if (!isForked && (work < main.work || blocks[0]?.miner !== actor.cluster.self))
+    if (!isForked && (work < main.work || rival?.work === main.work || blocks[0]?.miner !== actor.cluster.self))
       return { label: t('Mine on your side'), run: () => session.perform('mine', {}) }
     return this.healExperiment(() => this.#isInSync)
   }

@@ -17,7 +17,6 @@ import {
 } from '../../../engine/core/schema.ts'
 import type { Pbft } from '../../../protocols/pbft/schemas.ts'
 import { digestOf } from '../../../protocols/shared/byzantine-replicas/signed-requests.ts'
-import { load, save } from '../../page/web-storage.ts'
 import { type VoteCommand, voteCommand } from '../../voting/ballot-box.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import { hash, votersMax } from '../../voting/election.ts'
@@ -53,6 +52,7 @@ const broadcast = record({
   from: replicaIndexes,
 })
 export type Broadcast = Infer<typeof broadcast>
+export const broadcasts = list(broadcast, broadcastsMax)
 type Content = Omit<Broadcast, 'to' | 'from'>
 
 const reportedVote = record({
@@ -73,7 +73,7 @@ const reportedVote = record({
   checkCode: textOf(64),
   /** Whether this peer's ballot will arrive without anybody's help. */
   isCasting: bool,
-  broadcasts: list(broadcast, broadcastsMax),
+  broadcasts,
 })
 export type ReportedVote = Infer<typeof reportedVote>
 
@@ -86,10 +86,6 @@ export const voteReport = record({
 })
 export type VoteReport = Infer<typeof voteReport>
 
-/** PBFT does not keep the messages that it has sent, so a tab saves them to draw the same picture after a reload. */
-const savedBroadcasts = record({ id: hash, broadcasts: list(broadcast, broadcastsMax) })
-const saveDelayMs = 200
-
 const keyOf = ({ phase, view, sequenceNumber, digest }: Content): string => [phase, view, sequenceNumber, digest].join()
 
 /** Describes one vote on behalf of one peer. */
@@ -98,17 +94,17 @@ export class VoteReporter {
   readonly #self: PeerId
   readonly #replicas: readonly PeerId[]
   readonly #broadcasts = new Map<string, Broadcast>()
-  readonly #storageKey: string
-  #isSaveScheduled = false
 
-  /** `instance` tells apart the activities in which this peer votes at the same time. */
-  constructor(vote: CurrentVote, self: PeerId, instance: string) {
+  /** `earlier` is what the peer had recorded of this vote before it restarted. */
+  constructor(vote: CurrentVote, self: PeerId, earlier: readonly Broadcast[] = []) {
     this.vote = vote
     this.#self = self
-    this.#storageKey = `tabswarm ${instance} sent by ${self}`
-    const saved = load('sessionStorage', this.#storageKey, savedBroadcasts)
-    if (saved?.id === vote.id) for (const sent of saved.broadcasts) this.#broadcasts.set(keyOf(sent), sent)
+    for (const sent of earlier) this.#broadcasts.set(keyOf(sent), sent)
     this.#replicas = primaryOrderOf(vote.committee, vote.election.traitors)
+  }
+
+  get broadcasts(): Broadcast[] {
+    return [...this.#broadcasts.values()]
   }
 
   /** `to` is null if the recipient is unreachable. Returns whether this is news, which retransmitted and forwarded copies are not. */
@@ -146,7 +142,7 @@ export class VoteReporter {
       counts: result.counts,
       checkCode,
       isCasting,
-      broadcasts: [...this.#broadcasts.values()],
+      broadcasts: this.broadcasts,
     }
   }
 
@@ -156,17 +152,7 @@ export class VoteReporter {
     const known = this.#broadcasts.get(key)
     if (index < 0 || (known ? known[end].includes(index) : this.#broadcasts.size === broadcastsMax)) return false
     this.#broadcasts.set(key, { to: [], from: [], ...content, ...known, [end]: [...(known?.[end] ?? []), index] })
-    this.#saveSoon()
     return true
-  }
-
-  #saveSoon(): void {
-    if (this.#isSaveScheduled) return
-    this.#isSaveScheduled = true
-    setTimeout(() => {
-      this.#isSaveScheduled = false
-      save('sessionStorage', this.#storageKey, { id: this.vote.id, broadcasts: [...this.#broadcasts.values()] })
-    }, saveDelayMs)
   }
 }
 

@@ -39,8 +39,9 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
 
   protected override explainLoss(peer: PeerId, { picture: { summary } }: SnapshotOf<ByzantineVoteSession>): string {
     const { t } = this
-    if (!summary?.vote.replicas.includes(peer))
-      return t('It was not a replica in any vote, so no quorum depends on it.')
+    if (summary === null) return t('No vote has started yet, so no quorum depends on it.')
+    if (!summary.vote.replicas.includes(peer))
+      return t('It is not one of the vote’s replicas, so no quorum depends on it.')
     const { vote, absent, verdict } = summary
     const { quorum } = vote
     if (verdict.type === 'violated') return t('The other replicas still have the proof that agreement was violated.')
@@ -86,7 +87,8 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
   async #hold(traitors: readonly PeerId[], signal: AbortSignal): Promise<void> {
     const { session } = this
     await session.waitFor(() => session.isReady, signal)
-    await this.growTo(session.models.size + votersMin - 1 - session.actor.others.length, signal)
+    if (traitors.length > 0 || !this.isOneOfSeveral)
+      await this.growTo(session.models.size + votersMin - 1 - session.actor.others.length, signal)
     await session.waitFor(() => session.isReady, signal)
     const visitor = session.actor
     const question = visitor.nextQuestion(session.firstQuestion)

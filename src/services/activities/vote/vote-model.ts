@@ -17,10 +17,12 @@ import { areTraitorsSilent, type FaceChoice } from '../../voting/two-faced-repli
 import { VoteSession } from '../../voting/vote-session.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
-import { type VoteReport, VoteReporter, voteReport } from './report.ts'
+import { broadcasts, type VoteReport, VoteReporter, voteReport } from './report.ts'
 
 /** A peer that is offline must not hold up the other peers' ballots for long. */
 const turnMsMax = 4000
+/** A vote has many messages, which only the overview needs. */
+const saveDelayMs = 200
 
 /** What the peer will do in the next vote. Its session saves the vote itself. */
 const intent = record({
@@ -33,8 +35,15 @@ const intent = record({
 })
 type Intent = Infer<typeof intent>
 
+/** PBFT does not keep its messages, so the peer saves those of the vote `voteId` to draw the same picture after a restart. */
+const savedVoter = record({ intent, broadcasts })
+export type VoterDisk = ModelDisk<Infer<typeof savedVoter>>
+
 /** @public */
-export const intentFormat = new SavedFormat('role in a vote', 1, intent)
+export const voterFormat = new SavedFormat('voter', 1, savedVoter)
+
+export const openVoterDisk = (options: ModelOptions, question: string): Promise<VoterDisk> =>
+  openModelDisk(options, voterFormat, voteChannelName(question))
 
 /**
  * Lets the peers of a page cast their preset ballots one at a time. Their replicas share a thread, so concurrent ballots
@@ -83,8 +92,10 @@ export class VoteModel implements ActivityModel<VoteReport> {
   readonly #roles: Records<boolean | null>
   /** Remembered when a member leaves and returns. */
   readonly #excluded = new Set<PeerId>()
-  readonly #disk: ModelDisk<Intent>
+  readonly #disk: VoterDisk
   #intent: Intent
+  #broadcasts: Infer<typeof broadcasts>
+  #saveTimer: ReturnType<typeof setTimeout> | undefined
   #reporter: VoteReporter | null = null
   #report: VoteReport | null = null
   #queuedVote: CurrentVote | null = null
@@ -92,26 +103,28 @@ export class VoteModel implements ActivityModel<VoteReport> {
   #problem: StartProblem | null = null
 
   static async open(options: VoteModelOptions): Promise<VoteModel> {
-    return new VoteModel(options, await openModelDisk(options, intentFormat, voteChannelName(options.question)))
+    return new VoteModel(options, await openVoterDisk(options, options.question))
   }
 
   /** Throws if this peer already takes part in the vote. */
-  constructor(options: VoteModelOptions, disk: ModelDisk<Intent> = noDisk) {
+  constructor(options: VoteModelOptions, disk: VoterDisk = noDisk) {
     const { room, question, signal } = options
     this.#room = room
     this.#options = options
     this.#disk = disk
-    this.#intent = disk.saved ?? { role: 'honest', voteId: '', presetChoice: null }
+    this.#intent = disk.saved?.intent ?? { role: 'honest', voteId: '', presetChoice: null }
+    this.#broadcasts = disk.saved?.broadcasts ?? []
     this.session = new VoteSession(room, {
       question,
       faceFor: options.faceFor,
       changed: () => this.#followVote(),
       sent: (vote, to, message) => {
         if (vote === this.#reporter?.vote && this.#reporter.addSent(canReach(room, to) ? to : null, message))
-          this.#changed()
+          this.#keepBroadcastsOf(this.#reporter)
       },
       received: (vote, from, message) => {
-        if (vote === this.#reporter?.vote && this.#reporter.addReceived(from, message)) this.#changed()
+        if (vote === this.#reporter?.vote && this.#reporter.addReceived(from, message))
+          this.#keepBroadcastsOf(this.#reporter)
       },
     })
     this.instance = this.session.name
@@ -120,6 +133,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
     const stops = [this.#roles.subscribe(this.#changed), watchReachability(room, this.#changed)]
     signal.addEventListener('abort', () => {
       for (const stop of stops) stop()
+      if (this.#saveTimer !== undefined) this.#save()
       this.session.close()
       if (!room.signal.aborted) this.#roles.publish(null)
     })
@@ -235,9 +249,21 @@ export class VoteModel implements ActivityModel<VoteReport> {
     this.#options.onChange()
   }
 
+  #save(): void {
+    clearTimeout(this.#saveTimer)
+    this.#saveTimer = undefined
+    void this.#disk.save(() => ({ intent: this.#intent, broadcasts: this.#broadcasts }))
+  }
+
+  #keepBroadcastsOf({ broadcasts }: VoteReporter): void {
+    this.#broadcasts = broadcasts
+    this.#saveTimer ??= setTimeout(() => this.#save(), saveDelayMs)
+    this.#changed()
+  }
+
   #intend(changes: Partial<Intent>): void {
     this.#intent = { ...this.#intent, ...changes }
-    void this.#disk.save(() => this.#intent)
+    this.#save()
     const isTraitor = this.#intent.role !== 'honest'
     if (isTraitor !== this.isTraitor()) this.#roles.publish(isTraitor)
     this.#changed()
@@ -247,7 +273,8 @@ export class VoteModel implements ActivityModel<VoteReport> {
     if (this.#options.signal.aborted || this.#room.signal.aborted) return
     const { vote } = this.session
     if (vote !== (this.#reporter?.vote ?? null)) {
-      this.#reporter = vote && new VoteReporter(vote, this.id, this.session.name)
+      if (vote?.id !== this.#intent.voteId) this.#broadcasts = []
+      this.#reporter = vote && new VoteReporter(vote, this.id, this.#broadcasts)
       this.#problem = null
       if (vote?.isVoter && vote.id !== this.#intent.voteId) this.#takeRoleIn(vote)
     }

@@ -5,7 +5,13 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool, type Infer, intBetween, list, nullable, peer, record } from '../../../engine/core/schema.ts'
 import { startInterval } from '../../../network/base/async/unthrottled-timers.ts'
 import type { ModelOptions } from '../../activities/activity-model.ts'
-import { BallotQueue, type Question, VoteModel } from '../../activities/vote/vote-model.ts'
+import {
+  BallotQueue,
+  openVoterDisk,
+  type Question,
+  VoteModel,
+  type VoterDisk,
+} from '../../activities/vote/vote-model.ts'
 import { load, save } from '../../page/web-storage.ts'
 import { canReach } from '../../reachability.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
@@ -45,23 +51,30 @@ export class GroupVote {
   #mustBeHonest = false
   readonly #pending = new Set<string>()
 
-  constructor(options: ModelOptions, host: ClassHost, question: Question) {
+  static async open(options: ModelOptions, host: ClassHost, question: Question): Promise<GroupVote> {
+    return new GroupVote(options, host, question, await openVoterDisk(options, ''))
+  }
+
+  private constructor(options: ModelOptions, host: ClassHost, question: Question, disk: VoterDisk) {
     const { room, signal, onChange } = options
     this.#options = options
     this.#host = host
     this.question = question
     this.#storageKey = `tabswarm class vote ${room.id} ${room.self}`
     this.#decision = load('sessionStorage', this.#storageKey, decision)
-    this.model = new VoteModel({
-      ...options,
-      question: '',
-      presetChoice: null,
-      queue: new BallotQueue(),
-      faceFor: honest =>
-        this.mustBeHonest
-          ? 0
-          : (this.#decision?.faces.find(({ voter }) => voter === honest)?.face as 0 | 1 | null | undefined),
-    })
+    this.model = new VoteModel(
+      {
+        ...options,
+        question: '',
+        presetChoice: null,
+        queue: new BallotQueue(),
+        faceFor: honest =>
+          this.mustBeHonest
+            ? 0
+            : (this.#decision?.faces.find(({ voter }) => voter === honest)?.face as 0 | 1 | null | undefined),
+      },
+      disk,
+    )
     this.#ready = room.records('class vote ready', bool)
     this.#ready.publish(this.#decision !== null)
     for (const stop of [this.#ready.subscribe(onChange), startInterval(tickMs, () => this.#tick())])

@@ -22,7 +22,7 @@ export class ClassVoteSession extends ByzantineVoteSession {
     const { GroupVote } = await import('./group-vote.ts')
     options.signal.throwIfAborted()
     const { question, choices } = this.settings
-    this.groupVote = new GroupVote(options, this.host, { question, options: choices, isSecret: false })
+    this.groupVote = await GroupVote.open(options, this.host, { question, options: choices, isSecret: false })
     return this.groupVote.model
   }
 

@@ -265,12 +265,15 @@ describe('an open vote', () => {
   }, 60_000)
 })
 
-it('keeps a role that was chosen after the latest vote', async () => {
+it('keeps the messages of the latest vote, and a role that was chosen after it', async () => {
   const peers = await start(vote)
   await vote.change(peers, 'Elk')
   peers.model('Fox').setTraitor(true)
-  await pass(20)
+  await pass(1000)
+  const broadcasts = peers.model('Fox').report.vote?.broadcasts
+  expect(broadcasts?.length).toBeGreaterThan(0)
   await peers.move(['Fox'])
   await until(() => peers.model('Fox').session.vote !== null)
+  expect(peers.model('Fox').report.vote?.broadcasts).toEqual(broadcasts)
   expect(peers.models.map(model => model.isTraitor(peerId('Fox')))).toEqual(names.map(() => true))
 }, 60_000)

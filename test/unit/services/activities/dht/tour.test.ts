@@ -2,10 +2,10 @@
 
 // @module-tag ci
 
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { dhtActivity } from '../../../../../src/services/activities/dht/definition.ts'
 import { DhtTour } from '../../../../../src/services/activities/dht/tour.ts'
-import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+import { closePage, expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
 
 const openPage = swarmPages(dhtActivity, DhtTour)
 
@@ -61,4 +61,18 @@ it('emits an event for each of several concurrent lookups', async () => {
   await settle(Promise.all(callers.map(caller => tour.session.perform('get', { key: 'exam' }, caller))))
   await until(() => tour.experiment?.isBusy === false && events.length > 0)
   expect(events.map(([, { caller }]) => caller).sort()).toEqual(callers)
+})
+
+it('begins a new visit by storing another value, although the peers still have the last one', async () => {
+  const earlier = openPage()
+  await settle(earlier.session.perform('put', { key: 'exam', value: 'Monday' }))
+  closePage(earlier)
+  await vi.advanceTimersByTimeAsync(60_000)
+
+  const tour = openPage({}, { isNewVisit: true })
+  await expectCaption(tour, /^In a DHT, the peers whose IDs are closest/)
+  await runExperiment(tour, /tore a value$/)
+  await expectCaption(tour, /^“(?!exam”).*” is stored on/)
+  await settle(tour.session.perform('get', { key: 'exam' }))
+  await expectCaption(tour, 'found “exam” = “Monday”')
 })

@@ -5,7 +5,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { gossipActivity } from '../../../../../src/services/activities/gossip/definition.ts'
 import { GossipTour } from '../../../../../src/services/activities/gossip/tour.ts'
-import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+import { closePage, expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
 
 const openPage = swarmPages(gossipActivity, GossipTour)
 /** Anti-entropy runs at random moments, and now and then overtakes a push. */
@@ -57,6 +57,21 @@ it('tells a newcomer how it caught up, and not how the rumor started', async () 
   await expectCaption(second, 'Owl starts a rumor.')
   await until(() => events.length > 0)
   expect(events).toMatchObject([['rumor', { text: 'News', author: 'Owl' }]])
+})
+
+it.each([true, false])('starts a new visit without the rumor of the last one, with autoplay: %s', async autoplay => {
+  const earlier = openPage({ autoplay: true })
+  await until(() => earlier.experiment?.label === 'Take Fox offline' && !earlier.experiment.isBusy)
+  closePage(earlier)
+  await vi.advanceTimersByTimeAsync(60_000)
+
+  const tour = openPage({ autoplay }, { isNewVisit: true })
+  const { captions, events } = follow(tour)
+  if (!autoplay) await runExperiment(tour, 'Spread a rumor')
+  await until(() => events.length > 0)
+  expect(captions[0]).toContain('pushes it to 2 random peers')
+  expect(events).toMatchObject([['rumor', { text: 'Free pizza at noon' }]])
+  expect(tour.session.actor.rumors.map(({ text }) => text)).toEqual(['The exam is on Friday', 'Free pizza at noon'])
 })
 
 it('does not replay what other pages did while the activity was hidden', async () => {

@@ -160,7 +160,7 @@ it('refuses options that do not fit on a ballot', async () => {
 it('reports a bounded number of messages', async () => {
   await voters.open('ann ben')
   await voters.hold()
-  const reporter = new VoteReporter(voters.get('ann').session.vote!, peerId('ann'), 'vote')
+  const reporter = new VoteReporter(voters.get('ann').session.vote!, peerId('ann'))
   for (let view = 0; view <= broadcastsMax; view++)
     reporter.addSent(peerId('ben'), { type: 'commit', proposal: { view, sequenceNumber: 1, digest: '' } })
   expect(reporter.report(false).broadcasts).toHaveLength(broadcastsMax)
