@@ -83,6 +83,7 @@ export class PageSwarm {
   readonly #animals: readonly string[]
   readonly #peers = new Map<LocalPeer, Records<MemberRecord>>()
   readonly #tab: BrowserTab
+  readonly #device = thisDeviceKind()
   readonly #sameBrowserPeers = new SameBrowserPeers(() => this.#scheduleRefresh())
   readonly #widgets: string[] = []
   /** Every member that the view has held, as it was last seen. */
@@ -400,7 +401,7 @@ export class PageSwarm {
     const own = {
       widgets,
       tab: (this.#browser?.own?.number ?? this.#borrowedTabIndex) + 1,
-      device: thisDeviceKind(),
+      device: this.#device,
     }
     const inBrowser = this.view.members.filter(({ place }) => place === 'tab')
     for (const [{ id, room, number, color, isVisitor }, records] of this.#peers) {

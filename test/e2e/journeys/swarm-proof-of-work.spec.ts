@@ -4,10 +4,13 @@
 
 import { expect, type Page } from '@playwright/test'
 import {
+  activityOn,
   captionOn,
   cardOn,
+  expectExperiment,
   expectPeers,
   expectToFit,
+  expectWindows,
   nextButtonOn,
   openActivity,
   openMenu,
@@ -18,6 +21,7 @@ import {
 import { test, type Visit } from './visitor.ts'
 
 const drawn = (tab: Page, name: string | RegExp) => overviewOn(tab).getByRole('img', { name })
+const block = (tab: Page, name: string | RegExp) => overviewOn(tab).getByRole('button', { name })
 const mine = (tab: Page) => cardOn(tab).getByRole('button', { name: 'Mine a block' }).click()
 
 async function openChain(newTab: Visit, peerCount: number): Promise<Page> {
@@ -31,68 +35,80 @@ test('the suggested experiments fork the chain, and a reorganization unconfirms 
   const first = await openChain(newTab, 4)
   await runExperiment(first, 'Mine a block')
   await expect(cardOn(first)).toContainText(/50 coins.*Hash\s*000[\da-f]{61}\s*✓\s*Target\s*000f/s)
-  const second = await openChain(newTab, 5)
+  await expect(overviewOn(first).locator('.delivery')).toHaveCount(3)
+  const second = await openChain(newTab, 4)
   const tabs = [first, second]
-  await expect(drawn(first, 'Bee, another tab, height 1')).toBeVisible()
+  await expect(drawn(first, 'Fox, Tab 2, height 1')).toBeVisible()
 
   const labels = await nextButtonOn(first).evaluateHandle(button => {
     const seen = new Set<string>()
     new MutationObserver(() => seen.add(button.textContent)).observe(button, { subtree: true, characterData: true })
     return seen
   })
-  await runExperiment(first, 'Pay 10 coins to Owl')
-  await expect(drawn(second, 'Block 2, Fox, Elk → Owl 10')).toBeVisible()
+  await runExperiment(first, 'Pay 10 coins to Yak')
+  await expect(block(second, 'Block 2, Owl, Elk → Yak 10')).toBeVisible()
   await runExperiment(first, 'Partition the network')
   expect(await labels.evaluate(seen => [...seen])).not.toContain('Mine a block to confirm')
-  await expect(captionOn(first)).toContainText('Elk and Fox cannot reach Owl, Yak, and Bee')
+  await expect(captionOn(first)).toContainText('Elk and Owl cannot reach Fox and Yak')
 
   await runExperiment(first, 'Mine on both sides')
   for (const tab of tabs) {
     await expect(captionOn(tab)).toContainText('which lacks their payment')
-    await expect(drawn(tab, /^Block 3,/)).toHaveCount(2)
-    await expect(drawn(tab, /^Yak: 10 coins/)).toBeVisible()
+    await expect(block(tab, /^Block 3,/)).toHaveCount(2)
+    await expect(drawn(tab, /^Yak: 50 coins/)).toBeVisible()
     await expectToFit(tab)
   }
 
   await runExperiment(first, 'Heal the partition')
   for (const tab of tabs) {
-    await expect(drawn(tab, /height 4$/)).toHaveCount(5)
-    await expect(captionOn(tab)).toContainText(/1 block was abandoned by .*Bee.* A payment is unconfirmed again/)
-    await expect(drawn(tab, 'Block 3, Owl, Owl → Yak 10, abandoned')).toBeVisible()
-    await expect(drawn(tab, /^Yak: 0 coins/)).toBeVisible()
+    await expect(drawn(tab, /height 4$/)).toHaveCount(4)
+    await expect(captionOn(tab)).toContainText(
+      /Yak’s 40 coins vanished.*1 block was abandoned by Fox and Yak.* A payment is unconfirmed again/,
+    )
+    await expect(block(tab, 'Block 3, Yak, Yak → Elk 10, abandoned')).toBeVisible()
+    await expect(drawn(tab, /^Yak: 10 coins, 40 lost/)).toBeVisible()
     await expectToFit(tab)
   }
+
+  await block(second, /^Block 2,/).press('Enter')
+  const copy = activityOn(second).locator('swarm-mining')
+  await expect(copy.locator('.validity')).toHaveText(['Valid', 'Valid', 'Valid'])
+  await copy.getByLabel('Reward and payments').first().fill('Fox +1000')
+  await expect(copy.locator('.validity').nth(1)).toContainText('Invalid: the previous block’s hash has changed.')
+  await second.keyboard.press('Escape')
+  await expect(block(second, 'Block 2, Owl, Elk → Yak 10')).toBeFocused()
 
   await runExperiment(second, 'Mine a block to confirm')
   for (const tab of tabs) {
     await expect(captionOn(tab)).toContainText('The payment is confirmed again')
-    await expect(drawn(tab, /^Yak: 10 coins/)).toBeVisible()
-    await expect(nextButtonOn(tab)).toHaveText('Partition it again')
+    await expect(drawn(tab, /^Yak: 0 coins/)).toBeVisible()
   }
+  await expectExperiment(first, 'Partition it again')
 })
 
 test('the chain outlasts a reload, an offline miner and the tab that started it', async ({ newTab }) => {
   const first = await openChain(newTab, 4)
-  const second = await openChain(newTab, 5)
+  const second = await openChain(newTab, 4)
+  await expect(drawn(first, 'Fox, Tab 2, height 0')).toBeVisible()
   await mine(second)
-  await cardOn(second).getByLabel('Pay to').selectOption('Fox')
+  await cardOn(second).getByLabel('Pay to').selectOption('Owl')
   await cardOn(second).getByRole('button', { name: 'Pay' }).click()
-  await expect(cardOn(second)).toContainText('10 to Fox: pending')
+  await expect(cardOn(second)).toContainText('10 to Owl: pending')
   await runExperiment(first, 'Mine a block to confirm')
-  await expect(cardOn(second)).toContainText('10 to Fox: 1 confirmation')
+  await expect(cardOn(second)).toContainText('10 to Owl: 1 confirmation')
   await second.reload()
   await expect(cardOn(second)).toContainText('40 coins', { timeout: 30_000 })
 
-  await setOnline(second, 'You', false)
+  await setOnline(second, 'Fox', false)
   await mine(second)
   await expect(cardOn(second)).toContainText('90 coins')
-  await runExperiment(second, 'Go back online')
-  await expect(drawn(first, /height 3$/)).toHaveCount(5, { timeout: 30_000 })
+  await runExperiment(second, 'Reconnect Fox')
+  await expect(drawn(first, /height 3$/)).toHaveCount(4, { timeout: 30_000 })
 
   await first.close()
   const third = await newTab()
   await openActivity(third, 'Proof of work')
-  await expect(drawn(third, 'Block 3, Bee')).toBeVisible({ timeout: 30_000 })
+  await expect(block(third, 'Block 3, Fox')).toBeVisible({ timeout: 30_000 })
   await expect(cardOn(second)).toContainText('90 coins')
 
   await (await openMenu(third)).getByRole('button', { name: 'Restart the chain' }).click()
@@ -103,8 +119,8 @@ test('a chain that was started offline yields to the older one, and says so', as
   const first = await newTab()
   await expectPeers(first, 4)
   const second = await newTab()
-  await expectPeers(second, 5)
-  await setOnline(second, 'You', false)
+  await expectWindows(second, ['Tab 1 Elk Owl Yak', 'This tab Fox'])
+  await setOnline(second, 'Fox', false)
   await openActivity(first, 'Proof of work')
   await runExperiment(first, 'Mine a block')
   await expect(cardOn(first)).toContainText('50 coins')
@@ -114,9 +130,9 @@ test('a chain that was started offline yields to the older one, and says so', as
     await expect(cardOn(second)).toContainText(`${coins} coins`)
   }
 
-  await runExperiment(second, 'Go back online')
+  await runExperiment(second, 'Reconnect Fox')
   await expect(captionOn(second)).toContainText('gave it up and joined the older one', { timeout: 30_000 })
-  for (const tab of [first, second]) await expect(drawn(tab, /height 1$/)).toHaveCount(5)
-  await expect(drawn(second, 'You: 0 coins')).toBeVisible()
+  for (const tab of [first, second]) await expect(drawn(tab, /height 1$/)).toHaveCount(4)
+  await expect(drawn(second, 'Fox: 0 coins')).toBeVisible()
   await expect(captionOn(first)).toContainText('You mined block 1')
 })

@@ -10,6 +10,7 @@ import type { Card } from '../frame/content.ts'
 export const cardStyles = css`
   .miner { display: flex; flex-wrap: wrap; gap: var(--space-2); align-items: center; }
   .miner .big { flex: 1 1 100%; white-space: nowrap; }
+  .miner .lost { padding-inline: 0.3em; border-radius: var(--radius-control); background: var(--bad-ground); box-shadow: inset 0 0 0 2px var(--vermillion); }
   .miner button { flex: 1; }
   .attempt { display: grid; grid-template-columns: auto minmax(0, 1fr) 1em; column-gap: var(--space-2); margin: 0; padding: var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-control); background: var(--ground); font-size: var(--small); }
   .attempt dt { grid-column: 1; color: var(--quiet); }
@@ -22,9 +23,11 @@ export const cardStyles = css`
 export function renderCard(model: MinerModel, context: CardContext): Card {
   const { t } = context
   const toggle = ({ target }: Event) => model.setMining((target as HTMLInputElement).checked)
+  const lostCoins = model.report.reorganization?.lostCoins ?? 0
   return {
     main: html`<div class="miner">
-      <p class="big number">${t('{coins, plural, one {# coin} other {# coins}}', { coins: model.balance })}</p>
+      <p class="big number">${t('{coins, plural, one {# coin} other {# coins}}', { coins: model.balance })}
+        ${lostCoins === 0 ? nothing : html`<span class="lost" role="img" aria-label=${t('{coins} lost in the reorganization', { coins: lostCoins })}>−${lostCoins}</span>`}</p>
       <button type="button" class="primary" @click=${() => model.mineBlock()}>${t('Mine a block')}</button>
     </div>`,
     details: html`${renderAttempt(model, context)}

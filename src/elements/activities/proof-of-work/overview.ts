@@ -1,20 +1,21 @@
-// Draws the end of the block tree with each peer at its tip, and below it the mempool and the balances.
+// Draws the end of the block tree with each peer at its tip, and what a reorganization undid. The ledger goes below it.
 
 import { css, nothing, type SVGTemplateResult, svg } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import type { MinerReport, ReportedBlock, ReportedPayments } from '../../../services/activities/chains/miner-model.ts'
+import type { MinerReport, ReportedBlock } from '../../../services/activities/chains/miner-model.ts'
 import { fitText } from '../../../services/activities/fit-text.ts'
-import type { BlockTree } from '../../../services/activities/proof-of-work/block-tree.ts'
-import { type CardContext, namedPeersMax } from '../../../services/activities/scene.ts'
+import type { BlockTree, Reorganization } from '../../../services/activities/proof-of-work/block-tree.ts'
+import { lossText, ownerName } from '../../../services/activities/proof-of-work/captions.ts'
+import type { CardContext } from '../../../services/activities/scene.ts'
 import type { Snapshot } from '../../../services/activities/session.ts'
 import type { Content, Size } from '../frame/content.ts'
-import { type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
+import { discHalfWidthOf, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
+import { ledgerHeightOf, ledgerStyles, paymentsText, renderDeliveries, renderLedger } from './ledger.ts'
 import { layOutTree, type PlacedBlock, type TreeLayout } from './tree-layout.ts'
 
-const shortHeightMax = 340
-
 export const overviewStyles = css`
+  ${ledgerStyles}
   .moving { transition: translate 0.6s ease-in-out; }
   .block, .parent-link { animation: appear 0.6s ease-in; }
   @keyframes appear { from { opacity: 0; } }
@@ -22,40 +23,54 @@ export const overviewStyles = css`
   .block.abandoned rect { fill: var(--raised); stroke: var(--field); stroke-width: 1.5; stroke-dasharray: 5 4; }
   .block.abandoned text { fill: var(--quiet); }
   .block.abandoned .paid { text-decoration: line-through; }
+  .block.undone rect { fill: var(--bad-ground); stroke: var(--vermillion); stroke-width: 2; }
+  .block.undone text { fill: var(--ink); }
+  .block[role='button'] { cursor: pointer; }
+  .block[role='button']:hover rect { stroke-width: 4; }
   .drawing .parent-link { fill: none; stroke: var(--field); stroke-width: 1.5; transition: d 0.6s ease-in-out; }
   .drawing .parent-link.skips { stroke-dasharray: 1 5; stroke-linecap: round; stroke-width: 2; }
   .drawing :is(.narrow text, .tiny .member text, text.note) { font-size: 12px; }
   .partition line { stroke: var(--vermillion); stroke-width: 2; stroke-dasharray: 6 5; }
   .mining-ring { fill: none; stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 2 3; }
-  .balance .track { fill: var(--raised); }
-  .balance .bar { fill: var(--hue); transition: width 0.6s ease-in-out; }
 `
 
-/** A class leaves the ledger out, because it has a leaderboard. */
+export interface OverviewOptions {
+  /** A class leaves the ledger out, because it has a leaderboard. */
+  readonly hasLedger?: boolean
+  /** Makes the blocks buttons. */
+  readonly select?: (block: ReportedBlock) => void
+}
+
 export function renderOverview(
   { scene, picture: tree }: Snapshot<MinerReport, BlockTree | null>,
   size: Size,
-  hasLedger = true,
+  { hasLedger = true, select }: OverviewOptions = {},
 ): Content {
   if (tree === null) return nothing
-  const hasOneRow = tree.reports.size <= balanceColumnsMax(size)
-  const ledgerHeight = size.height < shortHeightMax ? (hasOneRow ? 72 : 88) : hasOneRow ? 102 : 124
-  const treeHeight = size.height - (hasLedger ? ledgerHeight : 0)
-  const layout = layOutTree(tree, { width: size.width, height: treeHeight })
-  const margin = size.width < 600 ? 10 : 20
+  const { t } = scene
+  const treeHeight = size.height - (hasLedger ? ledgerHeightOf(tree, size) : 0)
+  const discWidth = Math.max(...[...tree.reports.keys()].map(id => 2 * discHalfWidthOf(scene.peers.nameOf(id), 9)))
+  const layout = layOutTree(tree, { width: size.width, height: treeHeight }, discWidth)
+  const hasHint = select !== undefined && tree.rival === undefined && (tree.main.blocks[0]?.height ?? 0) > 0
+  const hint = fitText(t('Select a block to inspect it or tamper with it.'), size.width * 1.15)
   return renderDrawing(
     size,
-    scene.t('The latest blocks, each peer’s tip, and the balances'),
-    svg`<g class=${layout.block.width < 110 ? 'narrow' : ''}>${renderTree(scene, tree, layout, size.width)}</g>
-      <g transform="translate(${margin} ${treeHeight})">${hasLedger ? renderLedger(scene, tree, size, { width: size.width - 2 * margin, height: ledgerHeight }) : nothing}</g>`,
+    t('The latest blocks, each peer’s tip, and the balances'),
+    svg`<g class=${layout.block.width < 110 ? 'narrow' : ''}>${renderTree(scene, tree, layout, size.width, select)}</g>
+      ${hasHint && layout.elsewhere.length === 0 ? svg`<text class="quiet note" x=${size.width / 2} y="22">${hint}</text>` : nothing}
+      ${hasLedger ? renderLedger(scene, tree, size) : renderDeliveries(scene, tree, layout.discs, 16, false)}`,
   )
 }
 
-const balanceColumnsMax = ({ width }: Size): number => (width < 600 ? 4 : 6)
-
 const moveTo = ({ x, y }: Point): string => `translate: ${x}px ${y}px`
 
-function renderTree(scene: CardContext, tree: BlockTree, layout: TreeLayout, width: number): SVGTemplateResult {
+function renderTree(
+  scene: CardContext,
+  tree: BlockTree,
+  layout: TreeLayout,
+  width: number,
+  select: OverviewOptions['select'],
+): SVGTemplateResult {
   const { t, peers } = scene
   const { blocks, links, discs, counts, partition, mostWork, abandoned, elsewhere } = layout
   const label = (at: Point | null, text: string) =>
@@ -83,32 +98,71 @@ function renderTree(scene: CardContext, tree: BlockTree, layout: TreeLayout, wid
     ${repeat(
       blocks,
       ({ block }) => block.hash,
-      placed => renderBlock(scene, placed, layout.block),
+      placed => renderBlock(scene, tree, placed, layout.block, select),
     )}
     <g class="most-work">${label(mostWork, t('most work'))}</g>${label(abandoned, t('abandoned'))}
+    ${tree.reorganization && layout.afterAbandoned ? renderUndone(scene, tree.reorganization, layout.afterAbandoned) : nothing}
     ${elsewhere.length === 0 ? nothing : svg`<text class="start quiet note" x="10" y="14">${fitText(t('On other blocks: {names}', { names: peers.listOf(elsewhere) }), Math.min(width, mostWork?.x ?? width) - 40)}</text>`}
     ${repeat(drawn, id => id, renderDisc)}
     ${counts.map(({ x, y, count, isTotal }) => svg`<text class="peer-count strong" x=${x} y=${y + 4}>${isTotal ? t('{count, plural, one {# peer} other {# peers}}', { count }) : `+${count}`}</text>`)}`
 }
 
-function renderBlock(scene: CardContext, placed: PlacedBlock, { width, height }: Size): SVGTemplateResult {
+/** Lists what the reorganization took back, next to the abandoned blocks. */
+function renderUndone(
+  scene: CardContext,
+  { losses, abandoned }: Reorganization,
+  { x, y, width }: NonNullable<TreeLayout['afterAbandoned']>,
+): SVGTemplateResult {
+  const { t, peers } = scene
+  const isRoomy = width >= 230
+  const payments = abandoned
+    .filter(({ payments }) => payments.count > 0)
+    .slice(0, 2)
+    .map(({ payments }) => t('Undone: {payments}', { payments: paymentsText(scene, payments, width - 50) }))
+  const lost = losses
+    .slice(0, 3 - payments.length)
+    .map(loss => (isRoomy ? lossText(loss, scene) : `${peers.nameOf(loss.peer)} −${loss.coins}`))
+  const lines = [...lost, ...payments]
+  const pitch = isRoomy ? 21 : 16
+  return svg`<g class="undone-list" transform="translate(${x} ${y + 5 - ((lines.length - 1) * pitch) / 2})">
+    ${lines.map((line, row) => svg`<text class="start ${row < lost.length ? 'loss' : ''}" y=${row * pitch}>${fitText(line, width * 1.1)}</text>`)}
+  </g>`
+}
+
+function renderBlock(
+  scene: CardContext,
+  tree: BlockTree,
+  placed: PlacedBlock,
+  { width, height }: Size,
+  select: OverviewOptions['select'],
+): SVGTemplateResult {
   const { t, peers } = scene
   const { block, isAbandoned } = placed
-  const { hash, payments, miner } = block
+  const { hash, payments, miner, reward } = block
   const pitch = Math.min(22, height / 3.4)
   // The text of a narrow block is smaller than `fitText` assumes.
   const room = width < 110 ? width * 1.08 : width - 4
   const digits = hash.slice(0, width < 110 ? 8 : 9)
   const zeros = /^0*/.exec(digits)![0]
-  const title = block.height === 0 ? t('Genesis') : `#${block.height} · ${labelOf(scene, miner)}`
-  const content = payments.count === 0 ? t('no payments') : paymentsText(scene, payments, room)
-  return svg`<g class="block moving ${isAbandoned ? 'abandoned' : ''} ${miner === null ? 'hue-none' : peers.hueOf(miner)}"
-      .style=${moveTo(placed)} role="img" aria-label=${describe(scene, block, isAbandoned)}>
+  const title = block.height === 0 ? t('Genesis') : `#${block.height} · ${ownerName(scene, miner)}`
+  const withoutPayments = isAbandoned
+    ? t('{coins, plural, one {# coin} other {# coins}}', { coins: reward })
+    : t('no payments')
+  const content = payments.count === 0 ? withoutPayments : paymentsText(scene, payments, room)
+  const state = isAbandoned ? `abandoned ${tree.reorganization === null ? '' : 'undone'}` : ''
+  const selectByKey = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return
+    event.preventDefault()
+    select?.(block)
+  }
+  return svg`<g class="block moving ${state} ${miner === null ? 'hue-none' : peers.hueOf(miner)}" .style=${moveTo(placed)}
+      role=${select ? 'button' : 'img'} tabindex=${select ? 0 : nothing} aria-label=${describe(scene, block, isAbandoned)}
+      @click=${() => select?.(block)} @keydown=${selectByKey}>
     <title>${hash}</title>
     <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx="9"></rect>
     <text class="strong" y=${4 - pitch}>${fitText(title, room - 8)}</text>
     <text class="mono" y="4"><tspan class="quiet">${zeros}</tspan>${digits.slice(zeros.length)}…</text>
-    <text class=${payments.count === 0 ? 'quiet' : 'paid'} y=${4 + pitch}>${fitText(content, room)}</text>
+    <text class=${payments.count === 0 && !isAbandoned ? 'quiet' : 'paid'} y=${4 + pitch}>${fitText(content, room)}</text>
   </g>`
 }
 
@@ -117,83 +171,8 @@ function describe(scene: CardContext, { height, miner, payments }: ReportedBlock
   if (height === 0) return t('Genesis block')
   const parts = [
     t('Block {number}', { number: height }),
-    labelOf(scene, miner),
+    ownerName(scene, miner),
     paymentsText(scene, payments, Infinity),
   ]
   return [...parts, isAbandoned ? t('abandoned') : ''].filter(part => part !== '').join(', ')
-}
-
-const labelOf = ({ t, peers }: CardContext, id: PeerId | null): string => (id === null ? t('Guest') : peers.nameOf(id))
-
-/** "Yak → Owl 10", or only the number of payments if there are several or the names are too long. */
-function paymentsText(scene: CardContext, { count, first }: ReportedPayments, width: number): string {
-  if (first === null) return ''
-  const arrow = width < 105 ? '→' : ' → '
-  const text = `${labelOf(scene, first.payer)}${arrow}${labelOf(scene, first.payee)} ${first.amount}`
-  if (count === 1 && fitText(text, width) === text) return text
-  return scene.t('{count, plural, one {# payment} other {# payments}}', { count })
-}
-
-function renderLedger(scene: CardContext, tree: BlockTree, whole: Size, { width, height }: Size): SVGTemplateResult {
-  const { t } = scene
-  const isShort = whole.height < shortHeightMax
-  const pending =
-    tree.mempool.count === 0
-      ? ''
-      : t('Mempool: {payments}', { payments: paymentsText(scene, tree.mempool, width - 200) })
-  const pillWidth = pending.length * 7 + 20
-  const heading = tree.isForked && pending === '' ? t('Balances, each on its peer’s branch') : t('Balances')
-  const top = isShort ? 24 : 32
-  return svg`<text class="start ${isShort ? 'strong' : 'heading'}" y=${top - 10}>${heading}</text>
-    ${
-      pending === ''
-        ? nothing
-        : svg`<g class="mempool" transform="translate(${width - pillWidth} ${top - 27})">
-          <rect class="info" width=${pillWidth} height="23" rx="11.5"></rect><text x=${pillWidth / 2} y="16">${pending}</text>
-        </g>`
-    }
-    <g transform="translate(0 ${top})">${renderBalances(scene, tree, balanceColumnsMax(whole), { width, height: height - top - 2 })}</g>`
-}
-
-function renderBalances(
-  { t, peers }: CardContext,
-  { reports }: BlockTree,
-  columnsMax: number,
-  size: Size,
-): SVGTemplateResult[] {
-  let accounts = [...reports].map(([id, { balance }]) => ({
-    name: peers.nameOf(id),
-    note: peers.noteOf(id),
-    hue: peers.hueOf(id),
-    balance,
-  }))
-  const isAggregated = accounts.length > namedPeersMax
-  const roomyColumns = Math.max(3, Math.floor(size.width / 150))
-  if (isAggregated) {
-    const others = accounts.sort((a, b) => b.balance - a.balance).splice(2 * roomyColumns - 1)
-    const name = t('{count, plural, one {# other} other {# others}}', { count: others.length })
-    accounts = [
-      ...accounts,
-      { name, note: '', hue: 'hue-none', balance: others.reduce((sum, a) => sum + a.balance, 0) },
-    ]
-  }
-  const needsRoom = accounts.length > columnsMax && accounts.some(({ name }) => name.length > 8)
-  const rows = isAggregated ? 2 : Math.min(3, Math.ceil(accounts.length / (needsRoom ? roomyColumns : columnsMax)))
-  const columns = Math.max(3, Math.ceil(accounts.length / rows))
-  const gap = size.width < 500 ? 8 : 16
-  const [width, pitch] = [(size.width + gap) / columns - gap, size.height / rows]
-  const thickness = pitch > 60 ? 14 : pitch > 25 ? 6 : 3
-  const baseline = thickness + (pitch > 60 ? 18 : pitch > 40 ? 15 : 13)
-  const largest = Math.max(100, ...accounts.map(({ balance }) => balance))
-  return accounts.map(({ name, note, hue, balance }, index) => {
-    const coins = balance.toLocaleString(t.language)
-    const label = [t('{name}: {coins, plural, one {# coin} other {# coins}}', { name, coins: balance }), note]
-    return svg`<g class="balance ${hue}" role="img" aria-label=${label.filter(part => part !== '').join(', ')}
-        transform="translate(${(index % columns) * (width + gap)} ${Math.floor(index / columns) * pitch})">
-      <rect class="track" width=${width} height=${thickness} rx="3"></rect>
-      <rect class="bar" width=${(width * balance) / largest} height=${thickness} rx="3"></rect>
-      <text class="start" y=${baseline}>${fitText(name, width - 4 - coins.length * 8)} <tspan class="strong">${coins}</tspan></text>
-      ${pitch < 40 ? nothing : svg`<text class="start quiet note" y=${baseline + 15}>${fitText(note, width + 16)}</text>`}
-    </g>`
-  })
 }

@@ -1,25 +1,24 @@
 // The <swarm-proof-of-work> element lets the peers of a swarm mine a shared blockchain, fork it and reorganize it.
 
-import { css, html, type PropertyValues, type TemplateResult } from 'lit'
-import type { MinerModel } from '../../../services/activities/chains/miner-model.ts'
+import { html, type PropertyValues, type TemplateResult } from 'lit'
+import type { MinerModel, ReportedBlock } from '../../../services/activities/chains/miner-model.ts'
+import { blocksAround } from '../../../services/activities/proof-of-work/block-tree.ts'
+import { ownerName } from '../../../services/activities/proof-of-work/captions.ts'
 import { proofOfWorkActivity } from '../../../services/activities/proof-of-work/definition.ts'
 import type { ProofOfWorkSession } from '../../../services/activities/proof-of-work/session.ts'
+import { describeProofOfWork } from '../../../services/activities/proof-of-work/text.ts'
 import { ProofOfWorkTour } from '../../../services/activities/proof-of-work/tour.ts'
+import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { TourOptions } from '../../../services/activities/tour.ts'
 import { pageMiner } from '../../../services/mining/page-miner.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
+import { loadElement } from '../../element-loaders.ts'
 import { payFormStyles } from '../chains/pay-form.ts'
 import { ActivityElement, type View } from '../frame/activity-element.ts'
 import type { Card, Content, Size } from '../frame/content.ts'
 import { cardStyles, renderCard } from './card.ts'
+import { paymentsText } from './ledger.ts'
 import { overviewStyles, renderOverview } from './overview.ts'
-
-const tableStyles = css`
-  .nodes { inline-size: 100%; border-collapse: collapse; font-size: var(--small); }
-  .nodes :is(th, td) { padding: var(--space-1) var(--space-2) var(--space-1) 0; font-weight: 400; text-align: start; }
-  .nodes thead { color: var(--quiet); }
-  .nodes tbody tr { border-block-start: 1px solid var(--line); }
-`
 
 /**
  * A live proof-of-work blockchain. Each peer can mine and pay, and a partition makes the chain fork.
@@ -37,7 +36,7 @@ const tableStyles = css`
  * @csspart status
  */
 export class SwarmProofOfWork extends ActivityElement<ProofOfWorkTour> {
-  static override readonly styles = [ActivityElement.styles, payFormStyles, overviewStyles, cardStyles, tableStyles]
+  static override readonly styles = [ActivityElement.styles, payFormStyles, overviewStyles, cardStyles]
 
   static {
     ActivityElement.implement(SwarmProofOfWork, proofOfWorkActivity)
@@ -58,7 +57,11 @@ export class SwarmProofOfWork extends ActivityElement<ProofOfWorkTour> {
   }
 
   protected renderOverview(view: View<ProofOfWorkTour>, size: Size): Content {
-    return renderOverview(view, size)
+    return renderOverview(view, size, { select: block => this.#inspect(view, block, size) })
+  }
+
+  protected override describe(view: View<ProofOfWorkTour>): readonly TextSection[] {
+    return describeProofOfWork(view)
   }
 
   protected renderCard(model: MinerModel, { scene }: View<ProofOfWorkTour>): Card {
@@ -69,20 +72,20 @@ export class SwarmProofOfWork extends ActivityElement<ProofOfWorkTour> {
     const { isPartitioned, secondSide } = tour
     return html`<button type="button" ?disabled=${!isPartitioned && secondSide.length === 0}
         @click=${() => tour.partition(isPartitioned ? [] : secondSide)}>${isPartitioned ? t('Heal the partition') : t('Partition the network')}</button>
-      <button type="button" @click=${() => this.showPanel(t('Nodes'), renderNodes)}>${t('Inspect the nodes')}</button>
       <button type="button" @click=${() => session.perform('restart', {}).catch(console.warn)}>${t('Restart the chain')}</button>`
   }
-}
 
-function renderNodes({ t, scene: { peers }, picture }: View<ProofOfWorkTour>): TemplateResult {
-  const titles = [t('Peer'), t('Balance'), t('Height'), t('Tip'), t('Mempool')]
-  return html`<table class="nodes number">
-      <thead><tr>${titles.map(title => html`<th scope="col">${title}</th>`)}</tr></thead>
-      <tbody>${[...(picture?.reports ?? [])].map(
-        ([id, { balance, blocks, mempool }]) => html`<tr>
-          <th scope="row"><i class="dot ${peers.hueOf(id)}"></i> ${peers.nameOf(id)} <span class="quiet">${peers.noteOf(id)}</span></th>
-          <td>${balance}</td><td>${blocks[0]!.height}</td><td class="mono">${blocks[0]!.hash.slice(0, 10)}</td><td>${mempool.count}</td>
-        </tr>`,
-      )}</tbody>
-    </table>`
+  /** The copy is taken once, so neither new blocks nor the visitor's edits pass between it and the real chain. */
+  #inspect({ t, scene, picture: tree }: View<ProofOfWorkTour>, selected: ReportedBlock, size: Size): void {
+    if (tree === null) return
+    const fittingCount = size.width < 650 ? 2 : 3
+    const blocks = blocksAround(tree, selected, fittingCount).map(({ header, height, miner, reward, payments }) => {
+      const parts = [`${ownerName(scene, miner)} +${reward}`, paymentsText(scene, payments, Infinity)]
+      const payment = height === 0 ? '' : parts.filter(part => part !== '').join(', ')
+      return { header, height, payment, isSelected: height === selected.height }
+    })
+    loadElement('swarm-mining').catch(console.warn)
+    const title = selected.height === 0 ? t('Genesis block') : t('Block {number}', { number: selected.height })
+    this.showPanel(title, () => html`<swarm-mining .blocks=${blocks}></swarm-mining>`)
+  }
 }

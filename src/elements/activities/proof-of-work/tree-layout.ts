@@ -40,6 +40,8 @@ export interface TreeLayout {
   readonly partition: Point | null
   readonly mostWork: Point | null
   readonly abandoned: Point | null
+  /** The free space after an abandoned tip, from its left edge. */
+  readonly afterAbandoned: (Point & { readonly width: number }) | null
 }
 
 function measure({ width, height }: Size) {
@@ -52,7 +54,8 @@ function measure({ width, height }: Size) {
   return { margin, gap, block, columnCount, laneOffset: Math.min(76, (height - block.height) / 2 - 20) }
 }
 
-export function layOutTree(tree: BlockTree, size: Size): TreeLayout {
+/** `discWidth` holds the longest name. */
+export function layOutTree(tree: BlockTree, size: Size, discWidth = 0): TreeLayout {
   const { margin, gap, block, columnCount, laneOffset } = measure(size)
   const { main } = tree
   // Until the sides of a partition have blocks of their own, they need a column's room for their peers.
@@ -81,7 +84,7 @@ export function layOutTree(tree: BlockTree, size: Size): TreeLayout {
       const placed = { block: next, isAbandoned, x: xOf(next), y: isCommon ? middle : yOf(lane) }
       const edge = { x: placed.x - block.width / 2, y: placed.y }
       const from = parent ? { x: parent.x + block.width / 2, y: parent.y } : { x: edge.x - margin, y: edge.y }
-      if (next.height > 0) link(next.hash, from, edge, parent?.block.hash !== next.parent)
+      if (next.height > 0) link(next.hash, from, edge, parent?.block.hash !== next.header.previousHash)
       blocks.set(next.hash, placed)
       parent = placed
     }
@@ -92,12 +95,16 @@ export function layOutTree(tree: BlockTree, size: Size): TreeLayout {
       width: Math.min(240, size.width - 4 - start.x),
       height: block.height + (lanes.length === 1 ? 60 : 14),
     }
-    return tree.reports.size > namedPeersMax ? placeDots(lane.peers, start, area) : placeDiscs(lane.peers, start, area)
+    return tree.reports.size > namedPeersMax
+      ? placeDots(lane.peers, start, area)
+      : placeDiscs(lane.peers, start, area, discWidth)
   })
 
   const placed = [...blocks.values()]
   const mainTip = blocks.get(main.blocks[0]!.hash)!
   const rival = lanes.find(lane => lane !== main)
+  const abandonedTip = rival?.peers.length === 0 ? blocks.get(rival.blocks[0]!.hash) : undefined
+  const freeX = (abandonedTip?.x ?? 0) + block.width / 2 + gap / 2
   const beside = ({ x, y }: Point) => ({ x, y: y > middle ? y + block.height / 2 + 15 : y - block.height / 2 - 7 })
   const commonEnd = Math.max(0, ...placed.filter(({ y }) => y === middle).map(({ x }) => x + block.width / 2))
   const stragglers = lanes.flatMap(lane => lane.stragglers)
@@ -105,7 +112,7 @@ export function layOutTree(tree: BlockTree, size: Size): TreeLayout {
     stragglers.filter(id => tree.reports.get(id)!.blocks[0]!.hash === hash)
   for (const { x, y, block: tip } of placed) {
     const below = { x: x - block.width / 2, y: y + block.height / 2 + 15 }
-    crowds.push(placeDiscs(stragglersAt(tip), below, { width: block.width, height: 30 }))
+    crowds.push(placeDiscs(stragglersAt(tip), below, { width: block.width, height: 30 }, discWidth))
   }
   const located = new Set([
     ...lanes.flatMap(({ peers }) => peers),
@@ -120,29 +127,36 @@ export function layOutTree(tree: BlockTree, size: Size): TreeLayout {
     elsewhere: [...tree.reports.keys()].filter(id => !located.has(id)),
     partition: tree.isPartitioned && rival ? { x: commonEnd + gap, y: middle } : null,
     mostWork: rival && rival.work < main.work ? beside(mainTip) : null,
-    abandoned: rival?.peers.length === 0 ? beside(blocks.get(rival.blocks[0]!.hash)!) : null,
+    abandoned: abandonedTip ? beside(abandonedTip) : null,
+    afterAbandoned: abandonedTip ? { x: freeX, y: abandonedTip.y, width: size.width - 4 - freeX } : null,
   }
 }
 
-/** Long branches do not fit. Their tips matter most, then the block that they share, and then the latest blocks. */
-function chooseHeights({ main, rival }: BlockTree, count: number): number[] {
-  const [tip, rivalTip] = [main.blocks[0]!, rival?.blocks[0]]
-  const isRelevant = rival !== undefined && (rival.peers.length > 0 || tip.height - rivalTip!.height < count)
+/** Long branches do not fit. Their tips matter most, then the block that they share, what was undone, and the latest blocks. */
+function chooseHeights({ main, rival, reorganization }: BlockTree, count: number): number[] {
+  const [tip] = main.blocks
+  const rivalTip = rival?.blocks[0]
+  const isRecent = (tip?.height ?? 0) - (rivalTip?.height ?? 0) < count
+  const isRelevant = rival !== undefined && (rival.peers.length > 0 || reorganization !== null || isRecent)
   const fork = isRelevant ? [rivalTip, rival.blocks.find(block => includes(main.blocks, block))] : []
-  const heights = [tip, ...fork, ...main.blocks].flatMap(block => block?.height ?? [])
+  const heights = [tip, ...fork, ...(reorganization?.abandoned ?? []), ...main.blocks].flatMap(
+    block => block?.height ?? [],
+  )
   return [...new Set(heights)].slice(0, count).sort((a, b) => a - b)
 }
 
 /** Fills the area to the right of `start` with the largest discs that fit. */
-function placeDiscs(ids: readonly PeerId[], start: Point, { width, height }: Size): Crowd {
-  const gridOf = (radius: number) => [width, height].map(length => Math.max(1, Math.floor(length / (2 * radius + 4))))
+function placeDiscs(ids: readonly PeerId[], start: Point, { width, height }: Size, discWidth: number): Crowd {
+  const pitchOf = (radius: number) => Math.max(2 * radius + 4, discWidth + 1)
+  const gridOf = (radius: number) =>
+    [width / pitchOf(radius), height / (2 * radius + 4)].map(count => Math.max(1, Math.floor(count)))
   const capacityOf = (radius: number) => gridOf(radius)[0]! * gridOf(radius)[1]!
   const radius = [21, 18, 15].find(radius => capacityOf(radius) >= ids.length) ?? 13
   const cellCount = Math.min(ids.length, capacityOf(radius))
   const rows = Math.ceil(cellCount / gridOf(radius)[0]!)
   const columns = Math.ceil(cellCount / rows)
   const cellAt = (index: number) => ({
-    x: start.x + ((index % columns) + 0.5) * (2 * radius + 4),
+    x: start.x + ((index % columns) + 0.5) * pitchOf(radius),
     y: start.y + (Math.floor(index / columns) - (rows - 1) / 2) * (2 * radius + 4),
   })
   const named = cellCount < ids.length ? ids.slice(0, cellCount - 1) : ids

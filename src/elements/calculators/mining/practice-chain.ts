@@ -12,38 +12,57 @@ type BlockProblem = 'tooLittleWork' | 'wrongPreviousHash' | 'invalidAncestor'
 export interface PracticeBlock {
   readonly payment: string
   readonly header: BlockHeader
+  /** The genesis block has height 0. It needs no work, and cannot be edited. */
+  readonly height: number
+  /** Draws attention to the block. */
+  readonly isSelected?: boolean
 }
 
 /** Mines every block except the last, which is left for the user. */
 export function initialChain(payments: readonly string[], work: number): readonly PracticeBlock[] {
-  let chain: readonly PracticeBlock[] = payments.map(payment => ({ payment, header: emptyHeader }))
+  let chain: readonly PracticeBlock[] = payments.map((payment, index) => ({
+    payment,
+    height: index + 1,
+    header: { ...emptyHeader, merkleRoot: merkleRootOf(payment) },
+  }))
   for (const index of payments.keys()) {
     const header = headerToMine(chain, index, work)
     const isLast = index === payments.length - 1
-    chain = chain.with(index, { payment: payments[index]!, header: isLast ? header : findNonce(header)! })
+    chain = chain.with(index, { ...chain[index]!, header: isLast ? header : findNonce(header)! })
   }
   return chain
 }
 
-/** A fresh header to mine, built from the block's current payment and its predecessor's current hash. */
-export const headerToMine = (chain: readonly PracticeBlock[], index: number, work: number): BlockHeader => ({
-  ...emptyHeader,
-  previousHash: index === 0 ? noBlockHash : hashOfHeader(chain[index - 1]!.header),
-  merkleRoot: merkleRootOf(chain[index]!.payment),
-  bits: bitsForWork(work),
-})
+/** A fresh header to mine, which names its predecessor's current hash. Without `work`, the block keeps its target. */
+export function headerToMine(chain: readonly PracticeBlock[], index: number, work?: number): BlockHeader {
+  const { header } = chain[index]!
+  const parent = chain[index - 1]
+  return {
+    ...header,
+    previousHash: parent === undefined ? header.previousHash : hashOfHeader(parent.header),
+    bits: work === undefined ? header.bits : bitsForWork(work),
+    nonce: 0,
+  }
+}
 
-/** Editing the payment changes the Merkle root, and therefore the header's hash. */
-export const withPayment = (
+/**
+ * Editing the payment changes the Merkle root, and therefore the header's hash. A copied block's text only summarizes its
+ * transactions, so typing the `original` text again has to restore that block's root.
+ */
+export function withPayment(
   chain: readonly PracticeBlock[],
   index: number,
   payment: string,
-): readonly PracticeBlock[] =>
-  chain.with(index, { payment, header: { ...chain[index]!.header, merkleRoot: merkleRootOf(payment) } })
+  original?: PracticeBlock,
+): readonly PracticeBlock[] {
+  const block = chain[index]!
+  const merkleRoot = payment === original?.payment ? original.header.merkleRoot : merkleRootOf(payment)
+  return chain.with(index, { ...block, payment, header: { ...block.header, merkleRoot } })
+}
 
 export function problemOf(chain: readonly PracticeBlock[], index: number): BlockProblem | null {
-  const { header } = chain[index]!
-  if (!meetsTarget(hashOfHeader(header), targetOf(header.bits)!)) return 'tooLittleWork'
+  const { header, height } = chain[index]!
+  if (height > 0 && !meetsTarget(hashOfHeader(header), targetOf(header.bits) ?? 0n)) return 'tooLittleWork'
   if (index === 0) return null
   if (header.previousHash !== hashOfHeader(chain[index - 1]!.header)) return 'wrongPreviousHash'
   return problemOf(chain, index - 1) === null ? null : 'invalidAncestor'

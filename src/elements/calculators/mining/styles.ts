@@ -21,5 +21,15 @@ export const miningStyles = css`
   .validity { min-block-size: 3em; }
   .validity::before { content: '✓ '; font-weight: 700; }
   .invalid .validity::before { content: '✗ '; }
+  .copy { gap: var(--space-2); font-size: var(--small); }
+  .copy ol { gap: var(--space-2); }
+  .copy li { gap: var(--space-1); padding: var(--space-2); border-color: var(--line); }
+  .copy li[aria-current='true'] { border-color: var(--ink); }
+  .copy li.invalid { border-color: var(--vermillion); background: var(--bad-ground); }
+  .copy dl { display: grid; grid-template-columns: auto minmax(0, 1fr); column-gap: var(--space-2); justify-self: stretch; line-height: 1.35; }
+  .copy dd { margin: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  .copy .valid button { display: none; }
+  .copy .validity { min-block-size: 0; }
+  .copy [role='status'] { min-block-size: 0; }
   [role='status'] { min-block-size: 1.5em; }
 `

@@ -1,7 +1,8 @@
 // The <swarm-mining> element.
 
-import { html, LitElement, nothing, type TemplateResult } from 'lit'
+import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { hashOfHeader } from '../../../algorithms/blockchain/block-header.ts'
+import { targetOf } from '../../../algorithms/blockchain/difficulty.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { MiningPool } from '../../../services/mining/mining-pool.ts'
 import { renderHeading } from '../../embed/embed-button.ts'
@@ -43,12 +44,15 @@ const problemMessages = {
 export class SwarmMining extends LitElement {
   static override readonly styles = [baseStyles, miningStyles]
   static override readonly properties = {
+    blocks: { attribute: false },
     chain: { state: true },
     workBits: { state: true },
     search: { state: true },
     result: { state: true },
   }
 
+  /** Consecutive blocks of a real chain, oldest first. The element shows their headers, and lets the user tamper with a copy. @internal */
+  declare blocks: readonly PracticeBlock[] | null
   declare private chain: readonly PracticeBlock[]
   declare private workBits: number
   declare private search: CurrentSearch | null
@@ -58,7 +62,8 @@ export class SwarmMining extends LitElement {
 
   constructor() {
     super()
-    this.chain = initialChain(payments, initialWork)
+    this.blocks = null
+    this.chain = []
     this.workBits = workBits.initial
     this.search = this.result = null
   }
@@ -68,12 +73,20 @@ export class SwarmMining extends LitElement {
     this.search?.stop.abort()
   }
 
-  protected override willUpdate(): void {
-    if (this.#visibility.isHidden) this.search?.stop.abort()
+  protected override willUpdate(changes: PropertyValues): void {
+    if (this.#visibility.isHidden || changes.has('blocks')) this.search?.stop.abort()
+    if (changes.has('blocks')) this.chain = this.blocks ?? initialChain(payments, initialWork)
   }
 
   protected override render(): TemplateResult {
     const { t } = this.#language
+    const chain = html`<ol>${this.chain.map((_, index) => this.#renderBlock(index))}</ol>
+      <p class="number" role="status">${this.#resultText}</p>`
+    if (this.blocks !== null)
+      return html`<section part="mining" class="copy">
+        <p>${t('Edit a block’s payments to see the chain break. This is your own copy, so the real chain does not change.')}</p>
+        ${chain}
+      </section>`
     return html`<section part="mining" aria-labelledby="title">
       ${renderHeading(this, t('Mine a block yourself'), t)}
       <p>${t('As in Bitcoin, mining searches for a nonce that puts the block’s hash below the target. Mine the last block, then edit an earlier payment to see which blocks must be mined again.')}</p>
@@ -81,33 +94,41 @@ export class SwarmMining extends LitElement {
         <input type="range" min=${workBits.min} max=${workBits.max} .value=${`${this.workBits}`}
           aria-valuetext=${this.#averageHashes} @input=${this.#changeDifficulty} />
         <span class="number quiet">${this.#averageHashes}</span></label>
-      <ol>${this.chain.map((_, index) => this.#renderBlock(index))}</ol>
-      <p class="number" role="status">${this.#resultText}</p>
+      ${chain}
     </section>`
   }
 
   #renderBlock(index: number): TemplateResult {
     const { t } = this.#language
-    const { payment, header } = this.chain[index]!
+    const { payment, header, height, isSelected = false } = this.chain[index]!
     const problem = problemOf(this.chain, index)
     const isSearched = this.search?.index === index
-    return html`<li class=${problem === null ? 'valid' : 'invalid'}>
-      <h4>${t('Block {number}', { number: index + 1 })}</h4>
-      <label>${t('Payment')}
-        <input .value=${payment} maxlength="64" autocomplete="off" spellcheck="false" ?disabled=${this.search !== null}
+    const isCopy = this.blocks !== null
+    const title = height === 0 ? t('Genesis block') : t('Block {number}', { number: height })
+    const field = (name: string, value: string | number) => html`<dt>${name}</dt><dd title=${value}>${value}</dd>`
+    const otherFields = () => [
+      field(t('Merkle root'), header.merkleRoot),
+      field(t('Timestamp'), header.time),
+      field(t('Target'), (targetOf(header.bits) ?? 0n).toString(16).padStart(64, '0')),
+    ]
+    return html`<li class=${problem === null ? 'valid' : 'invalid'} aria-current=${isSelected}>
+      <h4>${title}</h4>
+      <label>${isCopy ? t('Reward and payments') : t('Payment')}
+        <input .value=${payment} maxlength="64" autocomplete="off" spellcheck="false" ?disabled=${this.search !== null || height === 0}
           @input=${({ target }: InputEvent) => this.#changePayment(index, (target as HTMLInputElement).value)} /></label>
       <dl>
-        <dt>${t('Hash of the previous block')}</dt><dd>${header.previousHash}</dd>
-        <dt>${t('Nonce')}</dt><dd>${header.nonce}</dd>
+        ${field(isCopy ? t('Parent hash') : t('Hash of the previous block'), header.previousHash)}
+        ${isCopy ? otherFields() : nothing}
+        ${field(t('Nonce'), header.nonce)}
         <dt>${t('Hash')}</dt><dd class="hash">${hashOfHeader(header)}</dd>
       </dl>
-      <p class="validity">${problem === null ? t('Valid') : t(problemMessages[problem])}</p>
+      <p class="validity" aria-live=${isCopy ? 'polite' : nothing}>${problem === null ? t('Valid') : t(problemMessages[problem])}</p>
       ${
         isSearched
           ? html`<button type="button" @click=${() => this.search?.stop.abort()}>${t('Stop')}</button>
             <p class="number quiet">${this.#progressText}</p>`
-          : html`<button type="button" class=${problem === null ? '' : 'primary'} ?disabled=${this.search !== null}
-              aria-label=${`${t('Mine')}: ${t('Block {number}', { number: index + 1 })}`} @click=${() => void this.#mine(index)}>${t('Mine')}</button>`
+          : html`<button type="button" class=${problem === null ? '' : 'primary'} ?disabled=${this.search !== null || height === 0}
+              aria-label=${`${t('Mine')}: ${title}`} @click=${() => void this.#mine(index)}>${t('Mine')}</button>`
       }
     </li>`
   }
@@ -132,7 +153,7 @@ export class SwarmMining extends LitElement {
     if (this.result.type !== 'found') return t('Stopped.')
     const { index, hashes, seconds } = this.result
     return t('Block {block} found after {hashes} hashes, in {seconds} seconds.', {
-      block: index + 1,
+      block: this.chain[index]?.height ?? 0,
       hashes: this.#number(hashes),
       seconds: this.#number(seconds, 1),
     })
@@ -147,7 +168,7 @@ export class SwarmMining extends LitElement {
   }
 
   #changePayment(index: number, payment: string): void {
-    this.chain = withPayment(this.chain, index, payment)
+    this.chain = withPayment(this.chain, index, payment, this.blocks?.[index])
     this.result = null
   }
 
@@ -161,7 +182,8 @@ export class SwarmMining extends LitElement {
     }
     const pool = new MiningPool()
     try {
-      const header = await pool.mine(headerToMine(this.chain, index, 2 ** this.workBits), {
+      const work = this.blocks === null ? 2 ** this.workBits : undefined
+      const header = await pool.mine(headerToMine(this.chain, index, work), {
         signal: stop.signal,
         onProgress,
       })

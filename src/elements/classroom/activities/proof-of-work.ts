@@ -38,7 +38,7 @@ export const views: ActivityViews<ClassProofOfWorkSession> = {
       scene,
       size,
       id => scene.reports.get(id)?.balance ?? 0,
-      area => renderOverview(snapshot, area, false),
+      area => renderOverview(snapshot, area, { hasLedger: false }),
     )
   },
 }

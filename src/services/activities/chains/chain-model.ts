@@ -93,9 +93,8 @@ export abstract class ChainModel<V extends ProtocolSchema = any, Node = any, Rep
   }
 
   get balance(): number {
-    const { node, cluster } = this
-    const accounts = node === undefined ? [] : this.wallet.accountsIn(node)
-    return accounts.find(({ owner }) => owner === cluster.ownNode)?.amount ?? 0
+    const { node } = this
+    return node === undefined ? 0 : this.balanceIn(node)
   }
 
   /** The other peers that have a node. */
@@ -133,6 +132,10 @@ export abstract class ChainModel<V extends ProtocolSchema = any, Node = any, Rep
   /** Starts over from a new genesis block, with the peers that are present. */
   restart(): Promise<void> {
     return this.cluster.restart()
+  }
+
+  protected balanceIn(node: Node): number {
+    return this.wallet.accountsIn(node).find(({ owner }) => owner === this.cluster.ownNode)?.amount ?? 0
   }
 
   /** Idle nodes keep polling each other, which must not cause redraws. */

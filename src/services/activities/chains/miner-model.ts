@@ -1,7 +1,7 @@
 // One peer of a proof-of-work chain runs a full node, and a deliberately slow miner that only works on request.
 
 import { blockHash } from '../../../algorithms/blockchain/block-hash.ts'
-import { type BlockHeader, hashOfHeader } from '../../../algorithms/blockchain/block-header.ts'
+import { type BlockHeader, blockHeader, hashOfHeader } from '../../../algorithms/blockchain/block-header.ts'
 import { targetOf } from '../../../algorithms/blockchain/difficulty.ts'
 import { findNonce } from '../../../algorithms/blockchain/nonce-search.ts'
 import { amount, type Payment, paymentId } from '../../../algorithms/blockchain/transaction.ts'
@@ -31,13 +31,33 @@ const reportedBlocksMax = 8
 /** A report names peers instead of nodes. Null stands for an owner that is no peer's node. */
 const owner = nullable(peer)
 const payments = record({ count: uint, first: nullable(record({ payer: owner, payee: owner, amount })) })
-const reportedBlock = record({ hash: blockHash, parent: blockHash, height: uint, miner: owner, payments })
+const reportedBlock = record({
+  hash: blockHash,
+  header: blockHeader,
+  height: uint,
+  miner: owner,
+  reward: amount,
+  payments,
+})
+const reorganization = record({
+  /** The tip that the peer gave up. */
+  abandonedTip: blockHash,
+  blocks: uint,
+  /** The height of the tip that it switched to. */
+  height: uint,
+  /** How far its own balance fell. */
+  lostCoins: amount,
+  unconfirmedPayments: uint,
+  droppedPayments: uint,
+})
 
 export const minerReport = record({
   runId: runIdSchema,
   /** The end of its chain, starting with the tip. */
   blocks: list(reportedBlock, reportedBlocksMax),
-  /** The recent blocks that it stores but does not follow. */
+  /** The peer that sent it its tip. Null if it mined that block itself, or if their link has been cut since. */
+  sender: owner,
+  /** The blocks that `reorganization` undid, or else the recent ones that it stores but does not follow. */
   abandoned: list(reportedBlock, reportedBlocksMax),
   /** The expected number of hashes behind its chain. */
   work: uint,
@@ -46,8 +66,8 @@ export const minerReport = record({
   isMining: bool,
   /** Null unless the network is partitioned. */
   side: nullable(intBetween(0, 1)),
-  /** What its latest switch of branches undid, until it learns of a block that was mined afterward. */
-  reorganization: nullable(record({ blocks: uint, unconfirmedPayments: uint, droppedPayments: uint })),
+  /** Its latest switch of branches, until the visitor moves on by mining a block or partitioning the network. */
+  reorganization: nullable(reorganization),
 })
 export type MinerReport = Infer<typeof minerReport>
 export type ReportedBlock = Infer<typeof reportedBlock>
@@ -72,8 +92,9 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
   #wantsToMine = false
   #isPaused = false
   #nextNonce = 0
-  /** The mempool before the current step. */
-  #mempool: readonly Payment[] = []
+  #sender: MinerReport['sender'] = null
+  /** The node before the current step. */
+  #earlier: FullNode | undefined
 
   static async open(options: ChainOptions): Promise<MinerModel> {
     return new MinerModel(await openChainCluster(protocol, options), options)
@@ -83,11 +104,17 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     super(cluster, options)
     this.#miners = options.room.records('proof-of-work miner', bool)
     options.signal.addEventListener('abort', () => this.#stopMiner?.())
+    const rememberNode = () => {
+      this.#earlier ??= this.node && { ...this.node }
+    }
+    rememberNode()
+    cluster.on('change', rememberNode)
     cluster.watch(event => {
       if (event.type === 'step') this.#observe(event)
     })
     cluster.on('run', () => {
-      this.attempt = this.#reorganization = null
+      this.attempt = this.#reorganization = this.#sender = null
+      this.#earlier = undefined
       this.setMining(false)
     })
     const stopFollowing = options.faults?.subscribe(() => this.#followPartition())
@@ -105,6 +132,7 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     return {
       runId: cluster.manifest.id,
       ...this.#recentBlocks(),
+      sender: this.#sender,
       mempool: this.#summarize(node?.mempool ?? []),
       balance: this.balance,
       isMining: this.isMining,
@@ -146,8 +174,13 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     return this.options.faults?.active.sideOf(this.cluster.self) ?? null
   }
 
+  get #otherMinerCount(): number {
+    return this.cluster.otherParticipants.filter(other => this.#miners.get(other)).length
+  }
+
   #followPartition(): void {
     if (this.#side !== null) this.#reorganization = null
+    if (this.#sender !== null && this.options.faults?.active.isCut(this.cluster.self, this.#sender)) this.#sender = null
     this.options.onChange()
   }
 
@@ -156,16 +189,20 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     if (chain === undefined) return { blocks: [], abandoned: [], work: 0 }
     const summarize = ([hash, { block, height }]: readonly [string, StoredBlock]): ReportedBlock => ({
       hash,
-      parent: block.header.previousHash,
+      header: block.header,
       height,
       miner: this.peerOf(block.coinbase.owner) ?? null,
+      reward: block.coinbase.amount,
       payments: this.#summarize(block.payments),
     })
     const blocks: ReportedBlock[] = []
     for (const entry of branchFrom(chain, chain.tip)) if (blocks.push(summarize(entry)) === reportedBlocksMax) break
-    const abandoned = [...chain.blocks]
-      .filter(([hash, { height }]) => height > blocks.at(-1)!.height && !blocks.some(block => block.hash === hash))
-      .slice(-reportedBlocksMax)
+    const undone = this.#reorganization
+    const abandoned = undone
+      ? [...branchFrom(chain, undone.abandonedTip)].slice(0, Math.min(undone.blocks, reportedBlocksMax)).reverse()
+      : [...chain.blocks]
+          .filter(([hash, { height }]) => height > blocks.at(-1)!.height && !blocks.some(block => block.hash === hash))
+          .slice(-reportedBlocksMax)
     return { blocks, abandoned: abandoned.map(summarize), work: chain.blocks.get(chain.tip)!.chainWork }
   }
 
@@ -186,7 +223,7 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
   #tryNonces(): void {
     const header = this.#nextHeader()
     if (header === null) return
-    const minerCount = 1 + this.cluster.otherParticipants.filter(other => this.#miners.get(other)).length
+    const minerCount = 1 + this.#otherMinerCount
     const count = Math.ceil((workOf(header) * miningTickMs) / blockTimeMs / minerCount)
     const found = findNonce(header, { first: this.#nextNonce, count })
     this.#nextNonce += count
@@ -201,26 +238,32 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
 
   #observe(step: Step<ProofOfWork>): void {
     const { node } = this
-    const earlier = this.#mempool
-    this.#mempool = node?.mempool ?? []
+    const earlier = this.#earlier ?? node
+    this.#earlier = node && { ...node }
+    if (node === undefined || earlier === undefined) return
     // A node neither saves nor emits anything when it hears of a payment.
-    if (node === undefined || (this.#mempool.length === earlier.length && !this.isVisibleStep(step))) return
-    const events = step.effects.flatMap(effect => (effect.type === 'emit' ? [effect.event] : []))
+    if (node.mempool.length === earlier.mempool.length && !this.isVisibleStep(step)) return
+    const { input, effects } = step
+    const events = effects.flatMap(effect => (effect.type === 'emit' ? [effect.event] : []))
+    const { blocks, tip } = node.blockchain
+    const { block, height } = blocks.get(tip)!
     const hasMined = events.some(({ type }) => type === 'foundBlock')
-    if (hasMined || (step.input.type === 'message' && step.input.message.type === 'blocks')) {
+    if (hasMined) this.attempt = { nonce: block.header.nonce, hash: tip, minedHeight: height }
+    if (tip !== earlier.blockchain.tip) {
       this.#nextNonce = 0
-      this.#reorganization = null
+      this.#sender = input.type === 'message' ? (this.peerOf(input.from) ?? null) : null
     }
-    if (hasMined) {
-      const { blocks, tip } = node.blockchain
-      const { block, height } = blocks.get(tip)!
-      this.attempt = { nonce: block.header.nonce, hash: tip, minedHeight: height }
-    }
+    // Continuous mining would replace a reorganization before anyone could read about it.
+    const isNewBlock = hasMined || (input.type === 'message' && input.message.type === 'blocks')
+    if (isNewBlock && !this.isMining && this.#otherMinerCount === 0) this.#reorganization = null
     const reorganized = events.find(event => event.type === 'reorganised')
     if (reorganized !== undefined) {
-      const waited = new Set(earlier.map(paymentId))
+      const waited = new Set(earlier.mempool.map(paymentId))
       this.#reorganization = {
+        abandonedTip: earlier.blockchain.tip,
         blocks: reorganized.undoneBlocks,
+        height,
+        lostCoins: Math.max(0, this.balanceIn(earlier) - this.balance),
         unconfirmedPayments: node.mempool.filter(payment => !waited.has(paymentId(payment))).length,
         droppedPayments: events.filter(({ type }) => type === 'paymentUndone').length,
       }

@@ -30,15 +30,25 @@ export interface BlockTree {
   readonly mempool: ReportedPayments
   /** The main branch's tip, if it was mined while this page was watching. */
   readonly newBlock: (ReportedBlock & { readonly miner: PeerId }) | null
-  /** The latest switch of branches, if it happened while this page was watching. */
+  /** How each peer got its tip, if another peer sent it while this page was watching. */
+  readonly deliveries: readonly Delivery[]
+  /** The largest current switch of branches, if it happened while this page was watching. */
   readonly reorganization: Reorganization | null
 }
 
+export interface Delivery {
+  readonly block: ReportedBlock
+  readonly from: PeerId
+  readonly to: PeerId
+}
+
 /** The figures are the largest among the peers that have switched. */
-export type Reorganization = NonNullable<MinerReport['reorganization']> & {
+export interface Reorganization extends Omit<NonNullable<MinerReport['reorganization']>, 'lostCoins' | 'height'> {
   readonly peers: readonly PeerId[]
-  /** The hash of the tip that they switched to. */
-  readonly tip: string
+  /** As far back as they are known, starting with the tip. */
+  readonly abandoned: readonly ReportedBlock[]
+  /** The peers whose balance fell, starting with the largest loss. */
+  readonly losses: readonly { readonly peer: PeerId; readonly coins: number }[]
 }
 
 /** Null until a node has reported its chain. */
@@ -62,9 +72,12 @@ export function blockTreeOf(scene: Scene<MinerReport>): BlockTree | null {
   }
   const main = branches[0]!
   const followed = isPartitioned ? branches.find(({ side }) => side !== main.side) : branches[1]
-  const [stale] = all
-    .flatMap(({ abandoned }) => abandoned.filter(block => !includes(main.blocks, block)))
-    .sort((a, b) => b.height - a.height)
+  const reorganization = isPartitioned ? null : reorganizationOf(reports, known, scene)
+  const [stale] =
+    reorganization?.abandoned ??
+    all
+      .flatMap(({ abandoned }) => abandoned.filter(block => !includes(main.blocks, block)))
+      .sort((a, b) => b.height - a.height)
   return {
     reports,
     isPartitioned,
@@ -73,7 +86,8 @@ export function blockTreeOf(scene: Scene<MinerReport>): BlockTree | null {
     isForked: followed !== undefined && !includes(main.blocks, followed.blocks[0]!) && followed.blocks[0]!.height > 0,
     mempool: all.map(({ mempool }) => mempool).reduce((a, b) => (b.count > a.count ? b : a)),
     newBlock: newBlockOf(main, scene),
-    reorganization: reorganizationOf(main, reports, scene),
+    deliveries: deliveriesOf(reports, scene),
+    reorganization,
   }
 }
 
@@ -82,23 +96,48 @@ function newBlockOf({ blocks: [tip] }: Branch, scene: Scene<MinerReport>): Block
   return hasWitnessed(scene, tip.miner, ({ blocks }) => includes(blocks, tip)) ? { ...tip, miner: tip.miner } : null
 }
 
+function deliveriesOf(reports: ReadonlyMap<PeerId, MinerReport>, scene: Scene<MinerReport>): Delivery[] {
+  return [...reports].flatMap(([to, { sender: from, blocks }]) => {
+    const [block] = blocks
+    if (from === null || from === to || block === undefined) return []
+    return hasWitnessed(scene, to, first => includes(first.blocks, block)) ? { block, from, to } : []
+  })
+}
+
 function reorganizationOf(
-  { blocks: [tip] }: Branch,
   reports: ReadonlyMap<PeerId, MinerReport>,
+  known: ReadonlyMap<string, ReportedBlock>,
   scene: Scene<MinerReport>,
 ): Reorganization | null {
-  const switches = [...reports].flatMap(([id, { reorganization, blocks }]) => {
-    const isAtSameTip = (first: MinerReport) => first.blocks[0]?.hash === blocks[0]?.hash
-    return reorganization !== null && hasWitnessed(scene, id, isAtSameTip) ? { id, ...reorganization } : []
+  const all = [...reports].flatMap(([peer, { reorganization }]) => {
+    const shows = (first: MinerReport) => first.reorganization?.abandonedTip === reorganization?.abandonedTip
+    return reorganization !== null && hasWitnessed(scene, peer, shows) ? { peer, ...reorganization } : []
   })
-  if (tip === undefined || switches.length === 0) return null
+  const [largest] = all.toSorted((a, b) => b.blocks - a.blocks || b.height - a.height)
+  if (largest === undefined) return null
+  const { abandonedTip, blocks } = largest
+  const tip = known.get(abandonedTip)
+  const abandoned = tip === undefined ? [] : ancestry(tip, known).slice(0, blocks)
+  const hashes = [abandonedTip, ...abandoned.map(({ hash }) => hash)]
+  const switches = all.filter(other => hashes.includes(other.abandonedTip))
   return {
-    peers: switches.map(({ id }) => id),
-    tip: tip.hash,
-    blocks: Math.max(...switches.map(({ blocks }) => blocks)),
+    abandonedTip,
+    blocks,
+    abandoned,
+    peers: switches.map(({ peer }) => peer),
+    losses: switches
+      .flatMap(({ peer, lostCoins: coins }) => (coins > 0 ? { peer, coins } : []))
+      .sort((a, b) => b.coins - a.coins),
     unconfirmedPayments: Math.max(...switches.map(({ unconfirmedPayments }) => unconfirmedPayments)),
     droppedPayments: Math.max(...switches.map(({ droppedPayments }) => droppedPayments)),
   }
+}
+
+/** Up to `count` consecutive blocks around this one, oldest first. Its descendants come before its ancestors. */
+export function blocksAround({ main, rival }: BlockTree, block: ReportedBlock, count: number): ReportedBlock[] {
+  const blocks = [main.blocks, rival?.blocks ?? []].find(blocks => includes(blocks, block)) ?? [block]
+  const first = Math.max(0, blocks.findIndex(({ hash }) => hash === block.hash) - count + 1)
+  return blocks.slice(first, first + count).reverse()
 }
 
 export const includes = (blocks: readonly ReportedBlock[], { hash }: ReportedBlock): boolean =>
@@ -118,7 +157,8 @@ function currentReports({ peers, reports }: Scene<MinerReport>): Map<PeerId, Min
 /** Heights must fall, so that a forged report cannot make a cycle. */
 function ancestry(tip: ReportedBlock, known: ReadonlyMap<string, ReportedBlock>): ReportedBlock[] {
   const blocks = [tip]
-  for (let block = known.get(tip.parent); block?.height === tip.height - blocks.length; block = known.get(block.parent))
+  const parentOf = ({ header }: ReportedBlock) => known.get(header.previousHash)
+  for (let block = parentOf(tip); block?.height === tip.height - blocks.length; block = parentOf(block))
     blocks.push(block)
   return blocks
 }

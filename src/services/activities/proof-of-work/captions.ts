@@ -1,6 +1,8 @@
 // Says what the block tree shows, and why.
 
+import type { PeerId } from '../../../engine/core/ids.ts'
 import { deepEqual } from '../../../engine/core/state-value.ts'
+import type { ReportedPayments } from '../chains/miner-model.ts'
 import type { CardContext } from '../scene.ts'
 import { type BlockTree, type Branch, includes, type Reorganization } from './block-tree.ts'
 
@@ -9,7 +11,7 @@ export function captionOf(tree: BlockTree, context: CardContext): string {
   if (tree.isPartitioned && tree.rival !== undefined) return partitionCaption(tree.main, tree.rival, context)
   return tree.reorganization === null
     ? chainCaption(tree, context)
-    : reorganizationCaption(tree.reorganization, context)
+    : reorganizationCaption(tree, tree.reorganization, context)
 }
 
 function forkCaption({ main, isPartitioned }: BlockTree, rival: Branch, { t, peers }: CardContext): string {
@@ -44,17 +46,58 @@ function partitionCaption(main: Branch, rival: Branch, { t, peers }: CardContext
   })
 }
 
-function reorganizationCaption(reorganization: Reorganization, { t, peers }: CardContext): string {
-  const { blocks, unconfirmedPayments: unconfirmed, droppedPayments: dropped } = reorganization
-  const cause = t(
-    '{count, plural, one {Reorganization: the branch with the most work won, and # block was abandoned by {names}.} other {Reorganization: the branch with the most work won, and # blocks were abandoned by {names}.}}',
-    { count: blocks, names: peers.listOf(reorganization.peers) },
+/** A block can pay an owner that is no peer's node. */
+export const ownerName = ({ t, peers }: CardContext, id: PeerId | null): string =>
+  id === null ? t('Guest') : peers.nameOf(id)
+
+/** "Yak pays Owl 10 coins", and how many other payments there are. */
+export function paymentsSentence({ count, first }: ReportedPayments, context: CardContext): string {
+  const { t } = context
+  if (first === null) return t('no payments')
+  return t(
+    '{payer} pays {payee} {amount, plural, one {# coin} other {# coins}}{others, plural, =0 {} one {, and # more payment} other {, and # more payments}}',
+    {
+      payer: ownerName(context, first.payer),
+      payee: ownerName(context, first.payee),
+      amount: first.amount,
+      others: Math.max(0, count - 1),
+    },
   )
-  if (unconfirmed > 0)
-    return `${cause} ${t('{count, plural, one {A payment is unconfirmed again.} other {# payments are unconfirmed again.}}', { count: unconfirmed })}`
-  if (dropped > 0)
-    return `${cause} ${t('{count, plural, one {A payment is no longer valid.} other {# payments are no longer valid.}}', { count: dropped })}`
-  return `${cause} ${t('{count, plural, one {Its reward is gone.} other {Their rewards are gone.}}', { count: blocks })}`
+}
+
+export const lossText = ({ peer, coins }: Reorganization['losses'][number], { t, peers }: CardContext): string =>
+  t('{coins, plural, one {{name}’s coin vanished.} other {{name}’s # coins vanished.}}', {
+    name: peers.nameOf(peer),
+    coins,
+  })
+
+export function reorganizationCaption(tree: BlockTree, reorganization: Reorganization, context: CardContext): string {
+  const { t, peers } = context
+  const { blocks, losses, unconfirmedPayments: unconfirmed, droppedPayments: dropped } = reorganization
+  const loss = losses.find(({ peer }) => peers.isYou(peer)) ?? losses[0]
+  const sentences = [
+    ...(loss === undefined ? [] : [lossText(loss, context)]),
+    t(
+      '{count, plural, one {Reorganization: the branch with the most work won, and # block was abandoned by {names}.} other {Reorganization: the branch with the most work won, and # blocks were abandoned by {names}.}}',
+      { count: blocks, names: peers.listOf(reorganization.peers) },
+    ),
+  ]
+  // Continuous mining soon confirms those payments again.
+  if (unconfirmed > 0 && tree.mempool.count > 0)
+    sentences.push(
+      t('{count, plural, one {A payment is unconfirmed again.} other {# payments are unconfirmed again.}}', {
+        count: unconfirmed,
+      }),
+    )
+  else if (dropped > 0)
+    sentences.push(
+      t('{count, plural, one {A payment is no longer valid.} other {# payments are no longer valid.}}', {
+        count: dropped,
+      }),
+    )
+  else
+    sentences.push(t('{count, plural, one {Its reward is gone.} other {Their rewards are gone.}}', { count: blocks }))
+  return sentences.join(' ')
 }
 
 function chainCaption({ main, rival, mempool, newBlock }: BlockTree, { t, peers }: CardContext): string {

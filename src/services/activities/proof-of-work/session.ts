@@ -46,7 +46,7 @@ export class ProofOfWorkSession extends ChainSession<Definition, MinerModel, Min
     }
     // While the tree is forked, more peers are about to switch.
     if (reorganization !== null && !isForked)
-      this.announce('reorganization', reorganization.tip, {
+      this.announce('reorganization', reorganization.abandonedTip, {
         peers: reorganization.peers.map(id => peers.nameOf(id)),
         abandonedBlocks: reorganization.blocks,
       })

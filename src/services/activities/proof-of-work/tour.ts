@@ -1,15 +1,20 @@
 // Mines a block, pays, partitions the network, mines on both sides, and heals the partition to show a reorganization.
+// If another device has joined, the tour goes straight to cutting it off, so that its coins vanish.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { sleep } from '../../../network/base/async/sleep.ts'
 import type { PageSwarm } from '../../page/swarm.ts'
+import type { SwarmMember } from '../../page/swarm-members.ts'
 import type { MinerModel } from '../chains/miner-model.ts'
 import { ChainTour, paidCoins } from '../chains/tour.ts'
 import { stepDurationMs } from '../replay.ts'
 import type { SnapshotOf } from '../session.ts'
 import type { Experiment, TourOptions } from '../tour.ts'
-import type { BlockTree } from './block-tree.ts'
+import { type BlockTree, type Branch, includes } from './block-tree.ts'
 import { ProofOfWorkSession } from './session.ts'
+
+/** One experiment mines no more, however far behind its side is. */
+const minedBlocksMax = 5
 
 export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
   protected override readonly explainsPartitions = true
@@ -18,12 +23,14 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     super(swarm, host => new ProofOfWorkSession(host, options))
   }
 
-  /** The peers that a partition cuts off: half of this page's, so that it can mine on both sides, and half of the others. */
+  /**
+   * The peers that a partition cuts off: a device's, or else half of this page's, so that it can mine on both sides, and half
+   * of the others.
+   */
   get secondSide(): PeerId[] {
-    const { recipients, cluster } = this.session.actor
-    const members = this.session.snapshot?.scene.peers.members ?? []
-    const online = members.filter(({ isOnline }) => isOnline).map(({ id }) => id)
-    const ids = online.filter(id => id === cluster.self || recipients.includes(id))
+    const device = this.#deviceToCutOff
+    if (device.length > 0) return device.map(({ id }) => id)
+    const ids = this.#miners.map(({ id }) => id)
     const local = ids.filter(id => this.swarm.peers.some(peer => peer.id === id))
     const remote = ids.filter(id => !local.includes(id))
     return [...local.slice(Math.ceil(local.length / 2)), ...remote.slice(Math.floor(remote.length / 2))]
@@ -48,6 +55,9 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     const confirmer = models.find(({ report }) => report.mempool.count > 0)
     if (confirmer !== undefined)
       return { label: t('Mine a block to confirm'), run: signal => this.#mine(confirmer, signal) }
+    const device = this.#deviceToCutOff
+    if (device.length > 0 && !tree.isForked)
+      return { label: this.#cutOffLabel(device), run: signal => this.#partition(signal) }
     const payer = models.find(({ balance }) => balance >= paidCoins)
     const isAlone = secondSide.length === 0 && !swarm.canAddPeer
     if (payer === undefined || tree.isForked || isAlone)
@@ -60,6 +70,11 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
       }
     const label = tree.rival === undefined ? t('Partition the network') : t('Partition it again')
     return { label, run: signal => this.#partition(signal) }
+  }
+
+  /** Nothing interrupts the story of a device, which takes turns between two screens. */
+  protected override isBetweenRounds(): boolean {
+    return this.#deviceToCutOff.length === 0
   }
 
   protected override explainLoss(peer: PeerId, { scene }: SnapshotOf<ProofOfWorkSession>): string {
@@ -82,6 +97,33 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     return [...this.session.models.values()]
   }
 
+  /** The members that are online and on the chain. */
+  get #miners(): SwarmMember[] {
+    const { recipients, cluster } = this.session.actor
+    const members = this.session.snapshot?.scene.peers.members ?? []
+    return members.filter(({ id, isOnline }) => isOnline && (id === cluster.self || recipients.includes(id)))
+  }
+
+  /** The peers of a phone or tablet, preferably this one, or else of another computer. Empty if there is only one device. */
+  get #deviceToCutOff(): SwarmMember[] {
+    const miners = this.#miners
+    // A public swarm lets a page cut off only its own peers.
+    const mayCutOff = ({ id }: SwarmMember) => this.swarm.faults.mayInject({ type: 'cut', from: id, to: null })
+    const away = miners.filter(member => member.place === 'device' && mayCutOff(member))
+    if (away.length === 0) return []
+    const here = miners.filter(({ place }) => place !== 'device' && place !== 'unknown')
+    if (here.some(isHandheld)) return here
+    const key = (away.find(isHandheld) ?? away[0])?.window?.key
+    return away.filter(({ window }) => window?.key === key)
+  }
+
+  #cutOffLabel(device: readonly SwarmMember[]): string {
+    const { t } = this
+    const [first] = device
+    if (first?.window?.device !== 'phone') return t('Cut off {name}', { name: first?.name ?? '' })
+    return first.place === 'device' ? t('Cut off the phone') : t('Cut off this phone')
+  }
+
   async #payAndConfirm(payer: MinerModel, payee: PeerId, signal: AbortSignal): Promise<void> {
     await payer.pay(payee, paidCoins)
     await sleep(2 * stepDurationMs, signal) // Time to see it in the mempool.
@@ -95,22 +137,55 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
   }
 
   async #partition(signal: AbortSignal): Promise<void> {
-    if (!this.isOneOfSeveral) await this.growTo(2, signal)
+    if (this.secondSide.length === 0) await this.growTo(2, signal)
     await this.#untilInSync(signal)
+    // A device that has only just joined would otherwise fork from the genesis block.
+    const hasCaughtUp = ({ id }: SwarmMember) => this.session.snapshot?.picture?.main.peers.includes(id)
+    await this.session.waitFor(() => this.#deviceToCutOff.every(hasCaughtUp), signal)
     this.partition(this.secondSide)
   }
 
-  #duringPartition({ isForked, main, rival }: BlockTree): Experiment {
+  #duringPartition(tree: BlockTree): Experiment {
+    const { t } = this
+    const [first = [], second = []] = [0, 1].map(side => this.#models.filter(({ report }) => report.side === side))
+    const heal = this.healExperiment(() => this.#isInSync)
+    if (first.length === 0 || second.length === 0) return this.#onOneSide(tree) ?? heal
+    return tree.isForked ? heal : { label: t('Mine on both sides'), run: signal => this.#fork(first, second, signal) }
+  }
+
+  /** The pages take turns: the side that is cut off mines one block, and the other side outmines it. Null once both have. */
+  #onOneSide({ main, rival, isPartitioned }: BlockTree): Experiment | null {
     const { t, session } = this
     const { actor } = session
-    const [first = [], second = []] = [0, 1].map(side => this.#models.filter(({ report }) => report.side === side))
-    const isOneSided = first.length === 0 || second.length === 0
-    if (!isForked && !isOneSided)
-      return { label: t('Mine on both sides'), run: signal => this.#fork(first, second, signal) }
-    const { blocks, work } = actor.report
-    if (!isForked && (work < main.work || rival?.work === main.work || blocks[0]?.miner !== actor.cluster.self))
-      return { label: t('Mine on your side'), run: () => session.perform('mine', {}) }
-    return this.healExperiment(() => this.#isInSync)
+    if (!isPartitioned || rival === undefined || rival.peers.length === 0) return null
+    const winners = main.side === 0 ? main : rival
+    const losers = main.side === 0 ? rival : main
+    const [losingTip] = losers.blocks
+    const hasOwnBlock = losingTip !== undefined && losingTip.height > 0 && !includes(winners.blocks, losingTip)
+    const missing = Math.min(minedBlocksMax, heightOf(losers) + (hasOwnBlock ? 1 : 2) - heightOf(winners))
+    const isPhone = this.#membersOn(losers).every(({ window }) => window?.device === 'phone')
+    if (actor.report.side === 1) {
+      const label = isPhone ? t('Mine on this phone') : t('Mine on your side')
+      if (!hasOwnBlock) return { label, run: signal => this.#mineBlocks(1, signal) }
+      return missing > 0 ? { label: t('Now mine on the other side') } : null
+    }
+    if (missing > 0)
+      return {
+        label: t('{count, plural, one {Mine a block here} other {Mine # blocks here}}', { count: missing }),
+        run: signal => this.#mineBlocks(missing, signal),
+      }
+    return hasOwnBlock ? null : { label: isPhone ? t('Now mine on the phone') : t('Now mine on the other side') }
+  }
+
+  #membersOn({ peers }: Branch): SwarmMember[] {
+    return peers.flatMap(id => this.session.snapshot?.scene.peers.get(id) ?? [])
+  }
+
+  async #mineBlocks(count: number, signal: AbortSignal): Promise<void> {
+    for (let mined = 0; mined < count; mined++) {
+      if (mined > 0) await sleep(stepDurationMs, signal) // Time to see the previous block travel.
+      await this.session.actor.mineBlock()
+    }
   }
 
   /** One side confirms a payment in a single block, and the other side outmines it. */
@@ -144,3 +219,7 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     return isSettled && (this.isPartitioned || agree)
   }
 }
+
+const isHandheld = ({ window }: SwarmMember): boolean => window !== null && window.device !== 'computer'
+
+const heightOf = ({ blocks }: Branch): number => blocks[0]?.height ?? 0

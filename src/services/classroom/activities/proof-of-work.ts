@@ -11,6 +11,9 @@ import { sideIndexOf } from '../lesson.ts'
 import { groupChainOptions } from './chain-options.ts'
 import type { ClassHost } from './class-host.ts'
 
+/** A class never stops mining, so the projector moves on from a reorganization by itself, after about a minute. */
+const reorganizationBlocks = 20
+
 export class ClassProofOfWorkSession extends ProofOfWorkSession {
   static readonly loadReportSchema = async () => (await import('../../activities/chains/miner-model.ts')).minerReport
 
@@ -24,10 +27,12 @@ export class ClassProofOfWorkSession extends ProofOfWorkSession {
   protected override adapt(scene: Scene<MinerReport>): Scene<MinerReport> {
     const { lesson } = this.host
     const sideOf = (id: PeerId) => (lesson.sides.length > 0 ? sideIndexOf(lesson, id) : null)
-    return {
-      ...scene,
-      reports: new Map([...scene.reports].map(([id, report]) => [id, { ...report, side: sideOf(id) }])),
+    const adapted = (id: PeerId, report: MinerReport): MinerReport => {
+      const { blocks, reorganization } = report
+      const age = (blocks[0]?.height ?? 0) - (reorganization?.height ?? 0)
+      return { ...report, side: sideOf(id), reorganization: age < reorganizationBlocks ? reorganization : null }
     }
+    return { ...scene, reports: new Map([...scene.reports].map(([id, report]) => [id, adapted(id, report)])) }
   }
 
   protected override captionOf(tree: BlockTree | null, scene: Scene<MinerReport>): string {

@@ -28,3 +28,15 @@ test('changing an old payment requires mining its block and all later ones again
   expect(problems(chain)).toEqual([null, null, 'wrongPreviousHash'])
   expect(problems(mined(chain, 2))).toEqual([null, null, null])
 })
+
+test('a copy of real blocks breaks when it is edited, and is whole again once the edit is undone', () => {
+  // The text of a copied block is not what its Merkle root was computed from.
+  const real = mined(initialChain(['a', 'b', 'c'], work), 2)
+    .slice(1)
+    .map(block => ({ ...block, payment: 'summary' }))
+  expect(problems(real)).toEqual([null, null])
+  const edited = withPayment(real, 0, 'forged', real[0])
+  expect(problems(edited)).toEqual(['tooLittleWork', 'wrongPreviousHash'])
+  expect(headerToMine(edited, 0)).toEqual({ ...edited[0]?.header, nonce: 0 })
+  expect(withPayment(edited, 0, 'summary', real[0])).toEqual(real)
+})

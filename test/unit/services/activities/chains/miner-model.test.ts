@@ -76,8 +76,10 @@ test('continuous mining extends the chain until it is turned off, and the report
 test('healing a partition abandons the shorter branch and unconfirms its payment', async () => {
   const [ann, bob] = await peers.open('ann', 'bob')
   await mine(bob)
+  await until(() => heightOf(ann) === 1)
+  expect(ann.report.sender).toBe('bob')
   await cutOff(bob, ann)
-  expect([ann.report.side, bob.report.side]).toEqual([0, 1])
+  expect([ann.report.side, bob.report.side, ann.report.sender]).toEqual([0, 1, null])
   await pay(bob, ann, 20)
   await mine(ann, 3)
   await mine(bob, 2)
@@ -85,7 +87,13 @@ test('healing a partition abandons the shorter branch and unconfirms its payment
 
   peers.partition(ann, [])
   await until(() => bob.report.reorganization !== null)
-  expect(bob.report.reorganization).toEqual({ blocks: 2, unconfirmedPayments: 1, droppedPayments: 0 })
+  expect(bob.report.reorganization).toMatchObject({
+    blocks: 2,
+    lostCoins: 80,
+    unconfirmedPayments: 1,
+    droppedPayments: 0,
+  })
+  expect([ann.report.sender, bob.report.sender]).toEqual([null, 'ann'])
   expect([heightOf(bob), bob.balance, bob.payment!.status.type]).toEqual([4, 50, 'pending'])
   expect(bob.report.abandoned.map(({ height }) => height)).toEqual([2, 3])
   expect(ann.report.reorganization).toBeNull()
@@ -103,8 +111,20 @@ test('a reorganization drops a payment that spends an abandoned reward', async (
   await mine(ann, 3)
   peers.partition(ann, [])
   await until(() => bob.report.reorganization !== null)
-  expect(bob.report.reorganization).toEqual({ blocks: 2, unconfirmedPayments: 0, droppedPayments: 1 })
+  expect(bob.report.reorganization).toMatchObject({ blocks: 2, unconfirmedPayments: 0, droppedPayments: 1 })
   expect(bob.payment!.status).toEqual({ type: 'dropped' })
+})
+
+test('a reorganization and its blocks outlast continuous mining', async () => {
+  const [ann, bob] = await peers.open('ann', 'bob')
+  await cutOff(bob, ann)
+  await mine(bob)
+  await mine(ann, 2)
+  ann.setMining(true)
+  peers.partition(ann, [])
+  await until(() => heightOf(bob) >= 12, 300_000)
+  expect(bob.report.reorganization).toMatchObject({ blocks: 1, lostCoins: 50 })
+  expect(bob.report.abandoned).toMatchObject([{ height: 1, miner: 'bob' }])
 })
 
 test('the groups of one room have separate chains', async () => {

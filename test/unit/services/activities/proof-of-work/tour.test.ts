@@ -2,7 +2,7 @@
 
 // @module-tag ci
 
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { proofOfWorkActivity } from '../../../../../src/services/activities/proof-of-work/definition.ts'
 import { ProofOfWorkTour } from '../../../../../src/services/activities/proof-of-work/tour.ts'
 import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
@@ -20,7 +20,7 @@ async function playUntilReorganization(tour: ProofOfWorkTour): Promise<void> {
   await runExperiment(tour, 'Mine on both sides')
   await expectCaption(tour, 'When the partition heals')
   await runExperiment(tour, 'Heal the partition')
-  await expectCaption(tour, /^Reorganization: .* A payment is unconfirmed again\.$/)
+  await expectCaption(tour, /^Owl’s 40 coins vanished\. Reorganization: .* A payment is unconfirmed again\.$/)
 }
 
 it('leads through a payment, a fork and a reorganization, and then starts over', async () => {
@@ -36,10 +36,72 @@ it('leads through a payment, a fork and a reorganization, and then starts over',
   await runExperiment(tour, 'Partition it again')
 })
 
+/** With four tabs, each runs one peer. */
+async function openTabs(count: number): Promise<[ProofOfWorkTour, ...ProofOfWorkTour[]]> {
+  const first = openPage()
+  const tabs: [ProofOfWorkTour, ...ProofOfWorkTour[]] = [first]
+  await expectCaption(first, 'Nobody has any coins yet.')
+  while (tabs.length < count) {
+    const tab = openPage()
+    tabs.push(tab)
+    await until(() => first.swarm.peers.length === 5 - tabs.length && tab.session.isReady)
+    await until(() => tabs.every(({ session }) => session.actor.recipients.length === 3))
+  }
+  return tabs
+}
+
+/** Returns the first of a laptop's tabs, and a phone's page. */
+async function openLaptopAndPhone(tabCount: number): Promise<[ProofOfWorkTour, ProofOfWorkTour]> {
+  const [laptop] = await openTabs(tabCount)
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  vi.stubGlobal('screen', { width: 390, height: 844 })
+  const phone = openPage({}, { isOwn: false })
+  await until(() => phone.session.snapshot?.picture?.main.peers.length === 5)
+  return [laptop, phone]
+}
+
+async function expectPhoneToLoseItsCoins(laptop: ProofOfWorkTour, phone: ProofOfWorkTour): Promise<void> {
+  for (const tour of [laptop, phone]) await expectCaption(tour, /^\w+’s 50 coins vanished\. Reorganization/)
+  expect([laptop.session.actor.balance, phone.session.actor.balance]).toEqual([100, 0])
+}
+
+it('cuts off a phone from the laptop, and waits for it to mine', async () => {
+  const [laptop, phone] = await openLaptopAndPhone(3)
+  await runExperiment(laptop, 'Cut off the phone')
+  await runExperiment(laptop, 'Mine 2 blocks here')
+  await until(() => laptop.experiment?.label === 'Now mine on the phone')
+  await runExperiment(phone, 'Mine on this phone')
+  await runExperiment(laptop, 'Heal the partition')
+  await expectPhoneToLoseItsCoins(laptop, phone)
+})
+
+it('lets a phone cut itself off, and offers to heal only once it has been outmined', async () => {
+  const [laptop, phone] = await openLaptopAndPhone(4)
+  await runExperiment(phone, 'Cut off this phone')
+  await runExperiment(phone, 'Mine on this phone')
+  await until(() => phone.experiment?.label === 'Now mine on the other side')
+  await runExperiment(laptop, 'Mine 2 blocks here')
+  await runExperiment(phone, 'Heal the partition')
+  await expectPhoneToLoseItsCoins(laptop, phone)
+})
+
+it('takes turns between tabs that each run one peer, without adding any', async () => {
+  const tabs = await openTabs(4)
+  const [first] = tabs
+  await runExperiment(first, 'Mine a block')
+  await runExperiment(first, 'Pay 10 coins')
+  await runExperiment(first, 'Partition the network')
+  await runExperiment(first, 'Mine 2 blocks here')
+  await runExperiment(tabs[3]!, 'Mine on your side')
+  await runExperiment(first, 'Heal the partition')
+  await expectCaption(first, 'Yak’s 50 coins vanished.')
+  expect(tabs.map(({ swarm }) => swarm.peers.length)).toEqual([1, 1, 1, 1])
+})
+
 it('shows a newcomer the chain as it is, and reports only later blocks', async () => {
   const first = openPage()
   await playUntilReorganization(first)
-  const second = openPage()
+  const second = openPage({}, { isOwn: false })
   const { captions, events } = follow(second)
   await until(() => second.session.snapshot?.picture?.main.peers.length === 5)
   expect(captions.filter(caption => /Reorganization|mined block/.test(caption))).toEqual([])
