@@ -6,8 +6,9 @@ import { expect, type Page } from '@playwright/test'
 import {
   captionOn,
   cardOn,
+  expectExperiment,
   expectToFit,
-  nextButtonOn,
+  expectWindows,
   openActivity,
   overviewOn,
   runExperiment,
@@ -25,7 +26,8 @@ test('fork the text, merge concurrent edits in two tabs, and reload', async ({ n
   await expect(cardOn(first)).toContainText('In sync with 3 peers', { timeout: 30_000 })
   const second = await newTab()
   await openActivity(second, 'Shared document')
-  await expect(cardOn(second)).toContainText('In sync with 4 peers', { timeout: 30_000 })
+  await expectWindows(first, ['This tab Elk Owl Yak', 'Tab 2 Fox'])
+  await expect(cardOn(second)).toContainText('In sync with 3 peers', { timeout: 30_000 })
 
   await runExperiment(first, 'Type a word')
   await expect(editorOn(second)).toHaveText('pizza kiwi sushi')
@@ -33,14 +35,14 @@ test('fork the text, merge concurrent edits in two tabs, and reload', async ({ n
   await expect(overviewOn(first).locator('.excerpt').last()).toHaveText('pizza kiwi sushi')
   await expectToFit(first)
 
-  await runExperiment(first, 'Take Fox offline')
+  await runExperiment(first, 'Take Owl offline')
   await runExperiment(first, 'Edit your replica')
-  await runExperiment(first, 'Edit Fox’s replica')
+  await runExperiment(first, 'Edit Owl’s replica')
   await expect(editorOn(first)).toHaveText('pizza curry sushi')
   await expect(editorOn(second)).toHaveText('pizza taco kiwi sushi')
   await expectToFit(first)
 
-  await runExperiment(first, 'Reconnect Fox')
+  await runExperiment(first, 'Reconnect Owl')
   await expect(mergedOn(first)).toBeVisible({ timeout: 30_000 })
   const clientOf = async (word: string) => {
     const id = await overviewOn(first).locator('.item', { hasText: word }).locator('.id').getAttribute('title')
@@ -57,32 +59,32 @@ test('fork the text, merge concurrent edits in two tabs, and reload', async ({ n
     ])
     await expect(overviewOn(page).locator('.tombstone')).toHaveCount(1)
     await expect(captionOn(page)).toContainText('inserted at the same position')
-    await expect(nextButtonOn(page)).toHaveText('Try another conflict')
+    await expectExperiment(page, 'Try another conflict')
   }
   await expectToFit(first)
 
   // The visitor leaves the suggested path, and the button picks up from there.
-  await setOnline(first, 'Owl', false)
+  await setOnline(first, 'Yak', false)
   await editorOn(first).press('ControlOrMeta+Home')
   await editorOn(first).pressSequentially('hot ')
   await editorOn(second).press('ControlOrMeta+End')
   await editorOn(second).pressSequentially(' tea')
-  await runExperiment(first, 'Reconnect Owl')
+  await runExperiment(first, 'Reconnect Yak')
   for (const page of [first, second]) await expect(editorOn(page)).toHaveText(`hot ${merged} tea`, { timeout: 30_000 })
   await expect(captionOn(first)).toContainText('merged the edits of both sides')
-  await expect(cardOn(first).locator('.peer-caret', { hasText: 'Bee' })).toHaveCount(1)
+  await expect(cardOn(first).locator('.peer-caret', { hasText: 'Fox' })).toHaveCount(1)
 
-  // The second tab runs only one peer, so it adds another for its own round.
-  for (const label of ['Try another conflict', 'Edit your replica', 'Edit Lynx’s replica', 'Reconnect Lynx'])
+  // The second tab runs only one peer, so its round edits the other side in the first tab.
+  for (const label of ['Try another conflict', 'Edit your replica', 'Edit Elk’s replica', 'Reconnect Elk'])
     await runExperiment(second, label)
-  await expect(overviewOn(first).locator('.merged')).toContainText('all 6 replicas', { timeout: 30_000 })
+  await expect(overviewOn(first).locator('.merged')).toContainText('all 4 replicas', { timeout: 30_000 })
   const text = await editorOn(second).innerText()
   expect(text.split(' ')).toEqual(expect.arrayContaining(['kiwi', 'tofu']))
 
   await second.close()
   await first.reload()
   await expect(editorOn(first)).toHaveText(text, { timeout: 30_000 })
-  await expect(editorOn(first).getByTitle('You')).toHaveText('taco')
+  await expect(editorOn(first).getByTitle('Elk').filter({ hasText: 'taco' })).toHaveCount(1)
 })
 
 test('a tab that goes offline stays in both tabs’ diagrams, and its edits merge when it returns', async ({
@@ -93,10 +95,11 @@ test('a tab that goes offline stays in both tabs’ diagrams, and its edits merg
   await expect(cardOn(first)).toContainText('In sync with 3 peers', { timeout: 30_000 })
   const second = await newTab()
   await openActivity(second, 'Shared document')
-  await expect(cardOn(second)).toContainText('In sync with 4 peers', { timeout: 30_000 })
+  await expectWindows(first, ['This tab Elk Owl Yak', 'Tab 2 Fox'])
+  await expect(cardOn(second)).toContainText('In sync with 3 peers', { timeout: 30_000 })
 
-  await setOnline(second, 'You', false)
-  await expect(cardOn(first)).toContainText('In sync with 3 peers')
+  await setOnline(second, 'Fox', false)
+  await expect(cardOn(first)).toContainText('In sync with 2 peers')
   await editorOn(second).press('ControlOrMeta+End')
   await editorOn(second).pressSequentially(' tea')
   await editorOn(first).press('ControlOrMeta+Home')
@@ -106,6 +109,6 @@ test('a tab that goes offline stays in both tabs’ diagrams, and its edits merg
   await expect(overviewOn(first).locator('.columns')).toContainText('offline')
   await expect(editorOn(first)).toHaveText('hot pizza sushi')
 
-  await setOnline(second, 'You', true)
+  await setOnline(second, 'Fox', true)
   for (const page of [first, second]) await expect(mergedOn(page)).toHaveText('hot pizza sushi tea')
 })

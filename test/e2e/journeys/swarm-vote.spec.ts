@@ -7,8 +7,9 @@ import {
   activityOn,
   captionOn,
   cardOn,
+  expectExperiment,
   expectToFit,
-  nextButtonOn,
+  expectWindows,
   openActivity,
   openMenu,
   overviewOn,
@@ -23,6 +24,7 @@ test.describe.configure({ timeout: 300_000 })
 
 const verdictOn = (page: Page): Locator => overviewOn(page).locator('[part="verdict"]')
 const resultsOn = (page: Page): Locator => overviewOn(page).locator('text.outcome')
+const countsOn = (page: Page, phase: string): Locator => overviewOn(page).locator(`[data-count="${phase}"]`)
 const arrowsOn = (page: Page, phase: string): Locator => overviewOn(page).locator(`[data-phase="${phase}"] .arrow`)
 
 async function expectVerdict(pages: readonly Page[], verdict: string): Promise<void> {
@@ -37,15 +39,17 @@ test('tolerate one traitor of four, and break agreement with a second', async ({
   await expectVerdict([page], 'All 4 honest replicas have the same result.')
   await expect(activityOn(page)).toContainText('n = 4 tolerates f = 1')
   await expect(resultsOn(page)).toHaveText(Array(4).fill('✓ Tabs 3–1'))
+  await expect(countsOn(page, 'PREPARE').first()).toHaveText('2/2')
 
   // Leaving the path: the visitor picks the traitor, and votes with the card.
   await (await selectPeer(page, 'Yak')).getByRole('checkbox', { name: 'Be a traitor' }).check()
-  await expect(nextButtonOn(page)).toHaveText('Vote again')
+  await expectExperiment(page, 'Vote again')
   await cardOn(page).getByRole('button', { name: 'Tabs' }).click()
   await runExperiment(page, 'Vote for Tabs')
   await expectVerdict([page], 'All 3 honest replicas have the same result.')
   await expect(captionOn(page)).toContainText(/Yak,? sent conflicting proposals/)
   await expect(arrowsOn(page, 'PRE-PREPARE').and(page.locator('.faulty'))).not.toHaveCount(0)
+  await expect(countsOn(page, 'PREPARE').and(page.locator('.faulty'))).toHaveText(['1/2'])
 
   await runExperiment(page, 'Add a second traitor')
   await expectVerdict([page], 'Agreement violated')
@@ -56,41 +60,41 @@ test('tolerate one traitor of four, and break agreement with a second', async ({
 
   await runExperiment(page, 'Make everyone honest')
   await expectVerdict([page], 'All 4 honest replicas have the same result.')
-  await expect(nextButtonOn(page)).toHaveText('Make Fox a traitor')
+  await expectExperiment(page, 'Make Fox a traitor')
 })
 
-test('follow the experiments with a second tab, whose ballot the vote waits for', async ({ newTab }) => {
-  const first = await newTab()
-  await openActivity(first, 'Byzantine vote')
-  await expect(activityOn(first)).toContainText('n = 4')
-  const second = await newTab()
-  await openActivity(second, 'Byzantine vote')
-  const tabs = [first, second]
-  for (const tab of tabs) await expect(activityOn(tab)).toContainText('n = 5 tolerates f = 1')
+test('follow the experiments with one peer in each of four tabs, and then vote by hand', async ({ newTab }) => {
+  const tabs: Page[] = []
+  for (const name of ['Elk', 'Fox', 'Owl', 'Yak']) {
+    const tab = await newTab()
+    tabs.push(tab)
+    await openActivity(tab, 'Byzantine vote')
+    await expect(tab.getByRole('list', { name: 'Where the peers run' })).toContainText(
+      new RegExp(`This tab\\s*${name}`),
+    )
+  }
+  const [first, second] = tabs as [Page, Page]
+  const windows = ['This tab Elk', 'Tab 2 Fox', 'Tab 3 Owl', 'Tab 4 Yak']
+  await expectWindows(first, windows)
 
   await runExperiment(first, 'Hold a vote')
-  await expect(captionOn(first)).toContainText('The vote is waiting for Bee. Switch tabs')
-  await expect(second).toHaveTitle(/^Elk started a vote/)
-  await cardOn(second).getByRole('button', { name: 'Tabs' }).click()
-  await expectVerdict(tabs, 'All 5 honest replicas have the same result.')
-  await expect(resultsOn(second)).toHaveText(Array(5).fill('✓ Tabs 4–1'))
-  await expect(second).not.toHaveTitle(/started a vote/)
-
-  await runExperiment(first, 'Make Fox a traitor')
-  await expect(captionOn(first)).toContainText('To count without them, choose “End voting now”.')
-  await runExperiment(first, 'End voting now')
   await expectVerdict(tabs, 'All 4 honest replicas have the same result.')
-  await expect(resultsOn(second).filter({ hasText: '✓' })).toHaveText(Array(4).fill(/Tabs 3–1|Tie 2–2|Tabs 4–0/))
+  await runExperiment(first, 'Make Fox a traitor')
+  await expectVerdict(tabs, 'All 3 honest replicas have the same result.')
   await expect(arrowsOn(second, 'PRE-PREPARE').and(second.locator('.faulty'))).not.toHaveCount(0)
-
-  await runExperiment(first, 'Add a second traitor')
-  await expectVerdict(tabs, 'No decision')
-  await runExperiment(first, 'Add another traitor')
+  await runExperiment(second, 'Add a second traitor')
   await expectVerdict(tabs, 'Agreement violated')
+  await runExperiment(first, 'Make everyone honest')
+  await expectVerdict(tabs, 'All 4 honest replicas have the same result.')
+  await expectWindows(first, windows)
 
-  await runExperiment(second, 'Make everyone honest')
-  await runExperiment(first, 'Vote for Tabs')
-  await expectVerdict(tabs, 'All 5 honest replicas have the same result.')
+  await cardOn(first).getByRole('button', { name: 'Spaces' }).click()
+  await expect(second).toHaveTitle(/^Elk started a vote/)
+  await cardOn(second).getByRole('button', { name: 'Spaces' }).click()
+  await expect(second).not.toHaveTitle(/started a vote/)
+  await expect(captionOn(first)).toContainText(/The vote is waiting for (Owl and Yak|Yak and Owl)\. Switch tabs/)
+  await runExperiment(first, 'Vote in the other tabs')
+  await expect(resultsOn(first)).toHaveText(Array(4).fill('✓ Spaces 3–1'))
 })
 
 test('a reload keeps the picture of a vote, and the name of a voter that has left', async ({ newTab }) => {
@@ -99,14 +103,13 @@ test('a reload keeps the picture of a vote, and the name of a voter that has lef
   await expect(activityOn(first)).toContainText('n = 4')
   const second = await newTab()
   await openActivity(second, 'Byzantine vote')
-  await expect(activityOn(first)).toContainText('n = 5')
+  await expectWindows(first, ['This tab Elk Owl Yak', 'Tab 2 Fox'])
   await runExperiment(first, 'Hold a vote')
-  await runExperiment(second, 'Vote for Tabs')
-  await expectVerdict([first], 'All 5 honest replicas have the same result.')
+  await expectVerdict([first], 'All 4 honest replicas have the same result.')
 
   await second.close()
   await first.reload()
   await expectVerdict([first], 'Agreement holds')
   await expect(arrowsOn(first, 'PREPARE')).not.toHaveCount(0)
-  await expect(overviewOn(first)).toContainText(/Bee\s*left/)
+  await expect(overviewOn(first)).toContainText(/Fox\s*left/)
 })

@@ -39,6 +39,7 @@ export const overviewStyles = css`
   .merged .note { color: var(--ink); font-weight: 600; }
   .holders { display: flex; flex-wrap: wrap; gap: 0.25em; align-items: center; font-size: var(--small); white-space: nowrap; }
   .holders .note { flex: 0 1 auto; overflow: hidden; text-overflow: ellipsis; }
+  .holders .note + .holder { margin-inline-start: 0.4em; }
   .holder { max-inline-size: min(100%, 9em); padding-inline: 0.55em; overflow: hidden; border: 1px solid var(--hue); border-radius: var(--radius-round); background: var(--hue); color: var(--on-hue); font-weight: 700; text-overflow: ellipsis; }
   .holder.offline { border-style: dashed; background: none; color: var(--ink); }
   .wires { display: block; inline-size: 100%; overflow: visible; }
@@ -236,7 +237,7 @@ function renderHolders(
   }
   const nameWidthOf = (id: PeerId) => Math.min(9, peers.nameOf(id).length * nameWidth + 1.3) + 0.25
   const fits = (widths: readonly number[]) => rowCount(widths, space) <= rows
-  const hasNotes = ids.length === 1 || fits(ids.flatMap(id => [nameWidthOf(id), noteOf(id).length * proseWidth]))
+  const hasNotes = ids.length === 1 || fits(ids.flatMap(id => [nameWidthOf(id), noteOf(id).length * proseWidth + 0.4]))
   let named = ids
   while (named.length > 1 && !fits([...named.map(nameWidthOf), named === ids ? 0 : 2])) named = named.slice(0, -1)
   const unnamed = ids.slice(named.length)

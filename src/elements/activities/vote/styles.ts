@@ -55,8 +55,8 @@ const overviewStyles = css`
   .miss path { stroke-width: 2.5; }
   .arrow.view-change { color: var(--quiet); }
   .arrow circle { r: 4px; }
-  .arrow path { transform-box: fill-box; transform-origin: center; scale: 0.85; }
-  .dense .arrow path { scale: 0.6; }
+  .arrow path:not(.shaft) { transform-box: fill-box; transform-origin: center; scale: 0.85; }
+  .dense .arrow path:not(.shaft) { scale: 0.6; }
 `
 
 export const voteStyles = css`

@@ -3,11 +3,12 @@
 
 import {
   createAbsolutePositionFromRelativePosition,
+  createID,
   Doc,
   decodeStateVector,
   encodeStateAsUpdate,
   encodeStateVector,
-  type RelativePosition,
+  RelativePosition,
   type Text,
   type Map as YMap,
   type YTextEvent,
@@ -31,7 +32,7 @@ import {
   type Tie,
   versionOf,
 } from './items.ts'
-import { type DocumentReport, documentReport } from './report.ts'
+import { type DocumentReport, documentReport, type Place } from './report.ts'
 
 /** Peers that use different languages must start from the same edit, so these words need no translation. */
 const defaultStarterText = 'pizza sushi'
@@ -51,7 +52,7 @@ export interface DocumentSettings {
 
 interface WordEdit {
   /** Defaults to the start of the word that changed last. */
-  readonly place?: RelativePosition | null
+  readonly place?: Place | null
   /** Also deletes the word that follows. */
   readonly replaces?: boolean
 }
@@ -167,7 +168,7 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
   }
 
   /** Where a replica with this state vector has to insert in order to collide with an insert that it has not seen. */
-  placeOfInsertMissingFrom(stateVector: ReadonlyMap<number, number>): RelativePosition | null {
+  placeOfInsertMissingFrom(stateVector: ReadonlyMap<number, number>): Place | null {
     return placeOfMissingInsert(this.#text, stateVector)
   }
 
@@ -175,8 +176,11 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
   insertWord(word: string, { place = null, replaces = false }: WordEdit = {}): void {
     const { doc } = this.document
     const { text } = this
+    const after = place?.after ? createID(place.after.client, place.after.clock) : null
+    const position = place && new RelativePosition(null, yjsTextName, after, -1)
     const index =
-      (place && createAbsolutePositionFromRelativePosition(place, doc)?.index) ?? wordStart(text, this.#current.focus)
+      (position && createAbsolutePositionFromRelativePosition(position, doc)?.index) ??
+      wordStart(text, this.#current.focus)
     const [touchesLeft, touchesRight] = [isInWord(text[index - 1]), isInWord(text[index])]
     const inserted = `${touchesLeft ? ' ' : ''}${word}${touchesLeft && !touchesRight ? '' : ' '}`
     const nextWord = (touchesLeft ? /^ \S{1,30}(?!\S)/ : /^\S{1,30}(?!\S) ?/).exec(text.slice(index))?.[0] ?? ''

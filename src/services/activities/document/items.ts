@@ -1,17 +1,18 @@
 // Reads the items of a yjs text. They form a list that includes tombstones. Each item names its neighbors at the time it was
 // inserted, its `origin` and `rightOrigin`, and yjs orders items with the same neighbors by client ID (the YATA algorithm).
 
-import { createID, type ID, type Item, RelativePosition, type Text } from 'yjs'
+import type { ID, Item, Text } from 'yjs'
 import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { charactersOf, yjsTextName } from '../../documents/plain-text.ts'
+import { charactersOf } from '../../documents/plain-text.ts'
 import {
   type DocumentReport,
   type Excerpt,
   excerptLengthMax,
   itemLengthMax,
   itemsMax,
+  type Place,
   type Run,
   shorten,
   sliceText,
@@ -93,13 +94,13 @@ export function storedItemsOf(
 }
 
 /** The place of the first insert that a replica with this state vector lacks, in terms of an item that it has. */
-export function placeOfMissingInsert(text: Text, stateVector: ReadonlyMap<number, number>): RelativePosition | null {
-  let left: ID | null = null
+export function placeOfMissingInsert(text: Text, stateVector: ReadonlyMap<number, number>): Place | null {
+  let after: Place['after'] = null
   for (const { item, isVisible } of itemsOf(text)) {
     const { client, clock } = item.id
     const knownLength = Math.min(item.length, (stateVector.get(client) ?? 0) - clock)
-    if (knownLength > 0) left = createID(client, clock + knownLength - 1)
-    if (isVisible && knownLength < item.length) return new RelativePosition(null, yjsTextName, left, -1)
+    if (knownLength > 0) after = { client, clock: clock + knownLength - 1 }
+    if (isVisible && knownLength < item.length) return { after }
   }
   return null
 }

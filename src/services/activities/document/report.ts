@@ -48,6 +48,10 @@ export const documentReport = record({
   stored: record({ items: list(item, itemsMax), start: uint, focus: uint, count: uint }),
 })
 
+/** A position that every replica understands: after the character with this ID, or else at the start. */
+export const place = record({ after: nullable(record({ client: uint, clock: uint })) })
+
+export type Place = Infer<typeof place>
 export type Run = Infer<typeof run>
 export type Version = Infer<typeof version>
 export type StoredItem = Infer<typeof item>

@@ -81,10 +81,9 @@ function waitingCaption({ vote, awaited }: VoteSummary, { t, peers }: CardContex
           chair: peers.nameOf(vote.chair),
         })
   const names = peers.listOf(awaited)
-  const waiting = awaited.every(id => peers.get(id)?.place === 'tab' && peers.get(id)?.isOnline)
-    ? t('The vote is waiting for {names}. Switch tabs to vote there.', { names })
-    : t('The vote is waiting for {names}.', { names })
-  return `${waiting} ${ending}`
+  return awaited.every(id => peers.get(id)?.place === 'tab' && peers.get(id)?.isOnline)
+    ? t('The vote is waiting for {names}. Switch tabs to vote there, or do it from here.', { names })
+    : `${t('The vote is waiting for {names}.', { names })} ${ending}`
 }
 
 function progressCaption({ vote, traitors }: VoteSummary, story: Story | null, { t, peers }: CardContext): string {

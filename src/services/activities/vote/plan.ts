@@ -11,8 +11,19 @@ export interface PlannedVote {
   readonly traitors: readonly PeerId[]
 }
 
+/** Tabs wins 3–1 among the first four peers. */
+export const presetChoiceOf = (number: number): number => (number > 0 && number % 2 === 0 ? 1 : 0)
+
+/** The ballot that a peer casts in a suggested vote. Null if it belongs to a person on another device. */
+export function plannedChoiceOf(id: PeerId, { peers, reports }: Scene<VoteReport>): number | null {
+  const member = peers.get(id)
+  if (member?.place === 'you') return 0
+  return reports.get(id)?.presetChoice ?? (member?.place === 'tab' ? presetChoiceOf(member.number ?? 0) : null)
+}
+
 /** Call this when no vote is open. */
-export function planVote({ t, peers, reports }: Scene<VoteReport>, last: VoteSummary | null): PlannedVote {
+export function planVote(scene: Scene<VoteReport>, last: VoteSummary | null): PlannedVote {
+  const { t, peers, reports } = scene
   const voters = peers.members.filter(({ id, isOnline }) => isOnline && reports.has(id)).map(({ id }) => id)
   const traitors = voters.filter(id => reports.get(id)!.isTraitor)
   if (last === null) return { label: t('Hold a vote'), traitors }
@@ -21,16 +32,13 @@ export function planVote({ t, peers, reports }: Scene<VoteReport>, last: VoteSum
   if (hasNewRoles || hasLostVoters) return { label: t('Vote again'), traitors }
 
   // Another person is never recruited. Traitors with the same choice move the count the most, which makes a split obvious.
-  const choiceOf = (id: PeerId | undefined) => (id === undefined ? null : reports.get(id)!.presetChoice)
+  const choiceOf = (id: PeerId | undefined) => (id === undefined ? null : plannedChoiceOf(id, scene))
   const rankOf = (id: PeerId) => {
-    if (peers.isYou(id)) return 3
-    if (choiceOf(id) === null) return 2
+    if (peers.isYou(id)) return 2
     return traitors.length === 0 || choiceOf(id) === choiceOf(traitors[0]) ? 0 : 1
   }
   const candidates = voters
-    .filter(
-      id => !traitors.includes(id) && (peers.isYou(id) || peers.get(id)?.place === 'tab' || choiceOf(id) !== null),
-    )
+    .filter(id => !traitors.includes(id) && choiceOf(id) !== null)
     .sort((left, right) => rankOf(left) - rankOf(right))
   const [first] = candidates
   if (traitors.length === 0 && first !== undefined) {

@@ -8,6 +8,7 @@ import type { Scene } from '../scene.ts'
 import { type ActionHandlers, ActivitySession } from '../session.ts'
 import { missCaption, startCaption, voteCaption } from './captions.ts'
 import { voteActivity } from './definition.ts'
+import { presetChoiceOf } from './plan.ts'
 import { missesIn } from './quorums.ts'
 import type { VoteReport } from './report.ts'
 import { type SentMessage, type Story, storyOf, summarize, type VoteSummary } from './summary.ts'
@@ -111,10 +112,9 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
     const { BallotQueue, VoteModel } = await import('./vote-model.ts')
     options.signal.throwIfAborted()
     this.#queue ??= new BallotQueue()
-    const presetChoice = isVisitor ? null : (number + 1) % 2
-    const isOwnChair = (chair: PeerId) => this.host.directory(this.t)?.get(chair)?.place === 'tab'
+    const presetChoice = isVisitor ? null : presetChoiceOf(number)
     const { question } = this.settings
-    return await VoteModel.open({ ...options, question, presetChoice, isOwnChair, queue: this.#queue })
+    return await VoteModel.open({ ...options, question, presetChoice, queue: this.#queue })
   }
 
   protected advance(scene: Scene<VoteReport>): VotePicture {
@@ -158,7 +158,7 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
   /** Another member may start a vote while the activity is out of sight. */
   #announceBallotRequest({ peers }: Scene<VoteReport>): void {
     const [visitor] = this.voters
-    const vote = visitor?.canCast && !visitor.isFree ? visitor.session.vote : null
+    const vote = visitor?.awaitsPerson && !visitor.isFree ? visitor.session.vote : null
     const isAsked = vote && !vote.isChair && visitor?.canReach(vote.election.chair)
     const chair = isAsked ? peers.nameOf(vote.election.chair) : null
     if (chair === this.#ballotRequest.chair) return

@@ -1,19 +1,40 @@
 // Holds an honest vote, adds traitors until agreement fails, and then makes everyone honest again.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
+import { bool, empty, type Infer, list, peer, text, uint, variantOf } from '../../../engine/core/schema.ts'
+import { waitAtMost } from '../../../network/base/async/sleep.ts'
 import type { PageSwarm } from '../../page/swarm.ts'
 import { fitText } from '../fit-text.ts'
-import type { CardContext } from '../scene.ts'
+import type { Scene } from '../scene.ts'
 import type { SnapshotOf } from '../session.ts'
+import { isInThisBrowser, TabRequests } from '../tab-requests.ts'
 import { type Experiment, Tour, type TourOptions } from '../tour.ts'
-import { planVote } from './plan.ts'
+import { plannedChoiceOf, planVote } from './plan.ts'
+import type { VoteReport } from './report.ts'
 import { ByzantineVoteSession } from './session.ts'
 import type { VoteSummary } from './summary.ts'
+import type { VoteModel } from './vote-model.ts'
 
 /** The smallest vote that tolerates a traitor. */
 const votersMin = 4
+/** The home page's other tabs start the activity when this one does. A tab that takes longer is showing another page. */
+const tabStartMs = 5000
+
+export const voteTourRequest = variantOf({
+  /** Comes before the start, so that a traitor can propose its ballots before any other is committed. */
+  prepare: { chair: peer, choice: uint },
+  start: { question: text, options: list(text), isSecret: bool, traitors: list(peer) },
+  cast: { choice: uint },
+})
+type Request = Infer<typeof voteTourRequest>
 
 export class VoteTour extends Tour<ByzantineVoteSession> {
+  readonly #tabs = new TabRequests(this, {
+    request: voteTourRequest,
+    response: empty,
+    respond: (model: VoteModel, request) => this.#respond(model, request),
+  })
+
   constructor(swarm: PageSwarm, options: TourOptions<ByzantineVoteSession>) {
     super(swarm, host => new ByzantineVoteSession(host, options))
   }
@@ -24,7 +45,7 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     if (session.isStartingVote) return { label: t('Voting…') }
     const visitor = session.actor
     // Unlike the other steps, the visitor's ballot does not wait for the replay, which can begin at any moment.
-    if (summary?.verdict.type === 'pending' && visitor.canCast) {
+    if (summary?.verdict.type === 'pending' && visitor.awaitsPerson) {
       const option = fitText(summary.vote.options[0] ?? '', 120)
       return { label: t('Vote for {option}', { option }), run: () => void visitor.cast(0) }
     }
@@ -58,7 +79,8 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
   }
 
   /** Says what an open vote is waiting for, and offers a way on. */
-  #whileOpen({ vote, awaited }: VoteSummary, { t, peers }: CardContext): Experiment {
+  #whileOpen({ vote, views, awaited }: VoteSummary, scene: Scene<VoteReport>): Experiment {
+    const { t, peers } = scene
     const { session } = this
     const { actor: visitor, voters } = session
     if (vote.phase !== 'voting') return { label: t('Voting…') }
@@ -76,6 +98,14 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
         run: visitor.session.vote?.isLatecomer ? undefined : () => visitor.session.join(),
       }
     }
+    const inTabs = awaited.filter(id => peers.get(id)?.place === 'tab' && peers.get(id)?.isOnline)
+    if (inTabs.length > 0 && inTabs.every(id => views.has(id)))
+      return {
+        label: t('{count, plural, one {Vote in the other tab} other {Vote in the other tabs}}', {
+          count: inTabs.length,
+        }),
+        run: signal => this.#castIn(inTabs, scene, signal),
+      }
     if (awaited.length === 0 || session.endableVotes.length === 0) return { label: t('Voting…') }
     const run = async (signal: AbortSignal) => {
       await session.endVoting()
@@ -84,17 +114,61 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     return { label: t('End voting now'), run }
   }
 
+  /** Votes for all of this browser's peers. People on other devices cast their own ballots. */
   async #hold(traitors: readonly PeerId[], signal: AbortSignal): Promise<void> {
     const { session } = this
     await session.waitFor(() => session.isReady, signal)
+    await waitAtMost(
+      tabStartMs,
+      session.waitFor(() => this.#hasFoundTabs, signal),
+    )
     if (traitors.length > 0 || !this.isOneOfSeveral)
-      await this.growTo(session.models.size + votersMin - 1 - session.actor.others.length, signal)
+      await this.growTo(session.models.size + votersMin - this.directory(this.t).members.length, signal)
     await session.waitFor(() => session.isReady, signal)
-    const visitor = session.actor
-    const question = visitor.nextQuestion(session.firstQuestion)
-    // A peer that is still in a stalled vote would refuse the invitation.
-    for (const voter of session.voters) if (!voter.isFree) voter.session.abandon()
+    if (session.snapshot === null) return
+    const { scene, picture } = session.snapshot
+    const online = scene.peers.members.filter(({ id, isOnline }) => isOnline && scene.reports.has(id))
+    const own = online.filter(isInThisBrowser).map(({ id }) => id)
+    // A chair invites only the peers that it can reach, so a cut link would otherwise shrink the vote instead of testing it.
+    const reachesAll = (id: PeerId) => online.every(other => !this.swarm.faults.active.isCut(id, other.id))
+    const chair = [session.actor.id, ...own].find(reachesAll) ?? session.actor.id
+    const prepare = (id: PeerId) =>
+      this.#tabs.ask(id, { type: 'prepare', chair, choice: plannedChoiceOf(id, scene) ?? 0 }, signal)
+    const question = session.actor.nextQuestion(session.firstQuestion)
     this.select(this.swarm.peers[0])
-    if (await visitor.start(question, traitors)) void visitor.cast(0)
+    // A tab that has just closed must not keep the others from voting.
+    await waitAtMost(tabStartMs, Promise.allSettled(own.map(prepare)))
+    await this.#tabs.ask(chair, { type: 'start', ...question, traitors }, signal)
+    if (session.voters.some(({ id }) => id === chair)) return
+    await session.waitFor(() => session.snapshot?.picture.summary?.vote.id !== picture.summary?.vote.id, signal)
+  }
+
+  get #hasFoundTabs(): boolean {
+    const { view, faults } = this.swarm
+    const { actor, snapshot } = this.session
+    const isFound = (id: PeerId) =>
+      snapshot?.scene.reports.has(id) && (actor.others.includes(id) || faults.active.isCut(actor.id, id))
+    return view.members.every(({ id, place, isOnline }) => place !== 'tab' || !isOnline || isFound(id))
+  }
+
+  async #castIn(voters: readonly PeerId[], scene: Scene<VoteReport>, signal: AbortSignal): Promise<void> {
+    const { session } = this
+    await Promise.all(
+      voters.map(id => this.#tabs.ask(id, { type: 'cast', choice: plannedChoiceOf(id, scene) ?? 0 }, signal)),
+    )
+    await session.waitFor(() => !session.snapshot?.picture.summary?.awaited.some(id => voters.includes(id)), signal)
+  }
+
+  async #respond(model: VoteModel, request: Request): Promise<undefined> {
+    if (request.type === 'start') {
+      const { question, options, isSecret, traitors } = request
+      await model.start({ question, options, isSecret }, traitors)
+    } else if (request.type === 'cast')
+      void model.cast(request.choice % (model.session.vote?.election.options.length ?? 1))
+    else {
+      // A peer that is still in a stalled vote would refuse the invitation.
+      if (!model.isFree) model.session.abandon()
+      model.castInNextVote(request.chair, request.choice)
+    }
   }
 }

@@ -2,7 +2,7 @@
 
 import { utf8Length } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { bool, enumOf, type Infer, nullable, record, text, uint } from '../../../engine/core/schema.ts'
+import { bool, type Infer, nullable, record, text, uint } from '../../../engine/core/schema.ts'
 import { waitAtMost } from '../../../network/base/async/sleep.ts'
 import { setAsLatest } from '../../../network/base/limits/least-recently-used.ts'
 import type { Records } from '../../../network/room/records/records.ts'
@@ -26,8 +26,7 @@ const saveDelayMs = 200
 
 /** What the peer will do in the next vote. Its session saves the vote itself. */
 const intent = record({
-  /** A person makes a peer a `volunteer` traitor, and a chair makes it a `recruit`. */
-  role: enumOf('honest', 'volunteer', 'recruit'),
+  isTraitor: bool,
   /** The latest vote that has set the role. */
   voteId: text,
   /** Null until a person has changed it. */
@@ -76,8 +75,6 @@ export interface VoteModelOptions extends ModelOptions {
   readonly question: string
   /** The option that this peer votes for on its own, as soon as a vote starts. Null if it waits for a person. */
   readonly presetChoice: number | null
-  /** Whether the chair acts for the same person. A peer that it recruits as a traitor then votes without waiting for them. */
-  readonly isOwnChair?: (chair: PeerId) => boolean
   readonly queue: BallotQueue
   readonly faceFor?: FaceChoice
 }
@@ -99,6 +96,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
   #reporter: VoteReporter | null = null
   #report: VoteReport | null = null
   #queuedVote: CurrentVote | null = null
+  #nextBallot: { readonly chair: PeerId; readonly choice: number } | null = null
   #isStarting = false
   #problem: StartProblem | null = null
 
@@ -112,7 +110,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
     this.#room = room
     this.#options = options
     this.#disk = disk
-    this.#intent = disk.saved?.intent ?? { role: 'honest', voteId: '', presetChoice: null }
+    this.#intent = disk.saved?.intent ?? { isTraitor: false, voteId: '', presetChoice: null }
     this.#broadcasts = disk.saved?.broadcasts ?? []
     this.session = new VoteSession(room, {
       question,
@@ -129,7 +127,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
     })
     this.instance = this.session.name
     this.#roles = room.records(`${this.session.name} role`, nullable(bool))
-    this.#roles.publish(this.#intent.role !== 'honest')
+    this.#roles.publish(this.#intent.isTraitor)
     const stops = [this.#roles.subscribe(this.#changed), watchReachability(room, this.#changed)]
     signal.addEventListener('abort', () => {
       for (const stop of stops) stop()
@@ -183,6 +181,11 @@ export class VoteModel implements ActivityModel<VoteReport> {
     return !vote.hasVoted || (vote.hasSendingFailed && vote.ownChoice === null)
   }
 
+  /** Whether the current vote is waiting for a person to cast this peer's ballot. */
+  get awaitsPerson(): boolean {
+    return this.canCast && !this.#isCasting
+  }
+
   /** Whether there is no vote that could still end well. A latecomer must not replace one that could. */
   get isFree(): boolean {
     const { vote } = this.session
@@ -206,7 +209,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
   }
 
   setTraitor(isTraitor: boolean): void {
-    this.#intend({ role: isTraitor ? 'volunteer' : 'honest' })
+    this.#intend({ isTraitor })
   }
 
   setPresetChoice(choice: number): void {
@@ -226,10 +229,11 @@ export class VoteModel implements ActivityModel<VoteReport> {
     this.#problem = problemWith(question)
     this.#isStarting = this.#problem === null
     this.#changed()
-    if (!this.#isStarting) return false
-    const hasBegun = await this.session.start({ ...question, traitors }, this.invitees)
+    const hasBegun = this.#isStarting && (await this.session.start({ ...question, traitors }, this.invitees))
     this.#isStarting = false
-    if (!hasBegun) this.#problem = { type: 'busy', members: this.session.busyMembers }
+    // A ballot that was meant for this vote must not preempt the person's choice in a later one.
+    this.#nextBallot = null
+    if (!hasBegun) this.#problem ??= { type: 'busy', members: this.session.busyMembers }
     this.#changed()
     return hasBegun
   }
@@ -237,6 +241,11 @@ export class VoteModel implements ActivityModel<VoteReport> {
   /** Casts this peer's ballot, unless it already has. A failure shows in the vote's `hasSendingFailed`. */
   async cast(choice: number): Promise<void> {
     if (this.canCast) await this.session.vote!.vote(choice).catch(() => {})
+  }
+
+  /** Casts this ballot as soon as the next vote starts, provided that this chair starts it. */
+  castInNextVote(chair: PeerId, choice: number): void {
+    this.#nextBallot = { chair, choice }
   }
 
   get #isCasting(): boolean {
@@ -264,7 +273,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
   #intend(changes: Partial<Intent>): void {
     this.#intent = { ...this.#intent, ...changes }
     this.#save()
-    const isTraitor = this.#intent.role !== 'honest'
+    const { isTraitor } = this.#intent
     if (isTraitor !== this.isTraitor()) this.#roles.publish(isTraitor)
     this.#changed()
   }
@@ -276,29 +285,24 @@ export class VoteModel implements ActivityModel<VoteReport> {
       if (vote?.id !== this.#intent.voteId) this.#broadcasts = []
       this.#reporter = vote && new VoteReporter(vote, this.id, this.#broadcasts)
       this.#problem = null
-      if (vote?.isVoter && vote.id !== this.#intent.voteId) this.#takeRoleIn(vote)
+      // A peer keeps the role that the chair gave it until somebody changes it.
+      if (vote?.isVoter && vote.id !== this.#intent.voteId)
+        this.#intend({ voteId: vote.id, isTraitor: vote.election.traitors.includes(this.id) })
+      const ballot = this.#nextBallot
+      this.#nextBallot = null
+      if (vote?.isVoter && vote.election.chair === ballot?.chair) this.#queueBallot(vote, ballot.choice)
     }
-    if (vote?.isVoter && vote !== this.#queuedVote && this.#votesUnaskedIn(vote)) this.#queuePresetBallot(vote)
+    if (this.presetChoice !== null && vote?.isVoter && vote !== this.#queuedVote)
+      this.#queueBallot(vote, this.presetChoice)
     this.#changed()
   }
 
-  /** A peer keeps the role that the chair gave it until somebody changes it. */
-  #takeRoleIn({ id, election }: CurrentVote): void {
-    const asTraitor = this.#intent.role === 'volunteer' ? 'volunteer' : 'recruit'
-    this.#intend({ voteId: id, role: election.traitors.includes(this.id) ? asTraitor : 'honest' })
-  }
-
-  #votesUnaskedIn({ election }: CurrentVote): boolean {
-    if (this.presetChoice !== null) return true
-    return this.#intent.role === 'recruit' && this.#options.isOwnChair?.(election.chair) === true
-  }
-
-  #queuePresetBallot(vote: CurrentVote): void {
+  #queueBallot(vote: CurrentVote, choice: number): void {
     this.#queuedVote = vote
     const cast = async () => {
       const isOpen = !this.#options.signal.aborted && vote === this.session.vote && vote.phase === 'voting'
-      const choice = (this.presetChoice ?? 0) % vote.election.options.length
-      if (isOpen && !vote.hasVoted) await vote.vote(choice).catch(() => {}) // the card reports it
+      const option = (this.presetChoice ?? choice) % vote.election.options.length
+      if (isOpen && !vote.hasVoted) await vote.vote(option).catch(() => {}) // the card reports it
     }
     // A traitor goes first. One of its faces soon falls behind, and could then no longer propose the second version.
     if (vote.election.traitors.includes(this.id)) void cast()

@@ -59,8 +59,8 @@ const cases: readonly Case[] = [
     definition: documentActivity,
     TourClass: DocumentTour,
     loss: 'Every other peer has its own replica, so the text is safe and editing goes on.',
-    steps: ['Take Fox offline', 'Edit your replica'],
-    outcome: 'To cause a conflict, type in another tab',
+    steps: ['Take Owl offline', 'Edit your replica', 'Edit Owl’s replica', 'Reconnect Owl'],
+    outcome: 'inserted at the same position',
   },
   {
     definition: proofOfWorkActivity,
@@ -80,7 +80,7 @@ const cases: readonly Case[] = [
     definition: voteActivity,
     TourClass: VoteTour,
     loss: 'The result stands: a quorum of 3 signed it, and the other peers have a copy.',
-    steps: ['Make Owl a traitor', 'End voting now', 'Add a second traitor'],
+    steps: ['Make Owl a traitor', 'Add a second traitor'],
     outcome: 'Safety is lost.',
   },
 ]
@@ -175,7 +175,9 @@ describe('an open vote', () => {
 
   it('goes on without a replica, and can be ended without its ballot', async () => {
     const [first, second] = await openTwoTabs(openPage)
-    await runExperiment(first, 'Hold a vote')
+    await until(() => first.session.voterCount === 4)
+    await settle(first.session.perform('start', {}))
+    await runExperiment(first, 'Vote for Tabs')
     await until(() => second.session.actor.canCast)
     closePage(second)
     await expectCaption(first, 'Fox’s tab closed. A quorum takes 3 replicas, and 3 are left, so the vote can go on.')

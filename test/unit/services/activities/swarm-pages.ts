@@ -84,3 +84,15 @@ export function closePage(tour: Tour): void {
   tour.swarm.close()
   tour.close()
 }
+
+/** Opens one tab after another, and waits until each has taken its peer. Four tabs leave no stand-in. */
+export async function openTabs<ItsTour extends Tour>(openPage: () => ItsTour, count: number): Promise<ItsTour[]> {
+  const tabs: ItsTour[] = []
+  const isSettled = ({ session, swarm: { view } }: Tour) =>
+    session.isReady && view.windows.length === tabs.length && view.members.every(({ isOnline }) => isOnline)
+  while (tabs.length < count) {
+    tabs.push(openPage())
+    await until(() => tabs.every(isSettled))
+  }
+  return tabs
+}

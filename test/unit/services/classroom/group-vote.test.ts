@@ -82,7 +82,7 @@ it('counts the honest ballots when the traitor stays silent', async () => {
   choose(honest, 0, 1, 1)
   lie(traitor, honest, null, null, null)
   expect(await agreedCounts(honest)).toEqual([1, 2])
-  expect(traitor.model.report.vote!.broadcasts).toEqual([])
+  expect(traitor.model.report.vote!.broadcasts.flatMap(({ to }) => to)).toEqual([])
 })
 
 it('splits the others evenly for a traitor who has not chosen after 20 s', async () => {

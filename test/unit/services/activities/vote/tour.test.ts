@@ -2,12 +2,14 @@
 
 // @module-tag ci
 
-import { expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { voteActivity } from '../../../../../src/services/activities/vote/definition.ts'
-import { VoteTour } from '../../../../../src/services/activities/vote/tour.ts'
-import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+import { VoteTour, voteTourRequest } from '../../../../../src/services/activities/vote/tour.ts'
+import { shareVerifications } from '../../voting/in-memory-votes.ts'
+import { expectCaption, follow, openTabs, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
 
 const openPage = swarmPages(voteActivity, VoteTour)
+beforeEach(shareVerifications)
 
 it('leads from an honest vote to one with too many traitors, and back', async () => {
   const tour = openPage()
@@ -22,10 +24,70 @@ it('leads from an honest vote to one with too many traitors, and back', async ()
   expect(events.map(([, { verdict }]) => verdict)).toEqual(['holds', 'holds', 'violated', 'holds'])
 }, 60_000)
 
-it('votes on the question in its settings, and asks another page for its ballot', async () => {
+/** Elk, Fox, Owl and Yak, each in a tab of its own. Only the one at `shown` is in sight. */
+async function openFourTabs(shown: number): Promise<VoteTour[]> {
+  const tabs = await openTabs(openPage, 4)
+  for (const [index, tab] of tabs.entries()) tab.setShown(index === shown)
+  return tabs
+}
+
+it.each([0, 2])(
+  'leads through the same votes from tab %i of four, with its button alone',
+  async shown => {
+    const tabs = await openFourTabs(shown)
+    const tour = tabs[shown]!
+    const { events } = follow(tour)
+    const others = tabs.filter(tab => tab !== tour).map(follow)
+    await runExperiment(tour, 'Hold a vote')
+    await runExperiment(tour, /^Make \w+ a traitor$/)
+    await expectCaption(tour, 'sent conflicting proposals')
+    await runExperiment(tour, 'Add a second traitor')
+    await runExperiment(tour, 'Make everyone honest')
+    await until(() => events.length === 4)
+    expect(events.map(([, { verdict }]) => verdict)).toEqual(['holds', 'holds', 'violated', 'holds'])
+    expect(tour.swarm.view.members).toHaveLength(4)
+    expect(others.flatMap(({ events }) => events).filter(([name]) => name === 'ballot-request')).toEqual([])
+  },
+  60_000,
+)
+
+it('lets another tab chair the vote if a cut link would leave out a voter', async () => {
+  const [tour] = (await openFourTabs(0)) as [VoteTour]
+  const [elk, fox] = tour.swarm.view.members
+  tour.swarm.faults.inject({ type: 'cut', from: elk!.id, to: fox!.id })
+  await runExperiment(tour, 'Hold a vote')
+  await expectCaption(tour, /^(Elk|Fox)’s [A-Z-]+ never reached (Fox|Elk)/)
+  expect(tour.session.snapshot?.picture.summary?.vote.counts).toEqual([3, 1])
+}, 60_000)
+
+it('offers to vote in the other tabs once a person has started a vote', async () => {
+  const [tour] = (await openFourTabs(0)) as [VoteTour]
+  await until(() => tour.session.voterCount === 4)
+  await settle(tour.session.perform('start', {}))
+  await runExperiment(tour, 'Vote for Tabs')
+  await expectCaption(tour, 'The vote is waiting for Fox, Owl, and Yak.')
+  await runExperiment(tour, 'Vote in the other tabs')
+  await expectCaption(tour, 'signed the result')
+}, 60_000)
+
+it('leaves the ballot of another device to its person, even if that device is asked for it', async () => {
+  const tour = openPage()
+  const phone = openPage({}, { isOwn: false })
+  await until(() => tour.session.voterCount === 5)
+  await runExperiment(tour, 'Hold a vote')
+  await expectCaption(tour, 'To count without them, choose “End voting now”.')
+  const { id, instance } = phone.session.actor
+  const channel = tour.swarm.peers[0]!.room.channel(`${instance} tour`, { request: voteTourRequest })
+  await expect(settle(channel.request(id, { type: 'cast', choice: 1 }))).rejects.toThrow('only this browser')
+  await runExperiment(phone, 'Vote for Tabs')
+  await expectCaption(tour, 'signed the result')
+  expect(tour.session.snapshot?.picture.summary?.vote.counts).toEqual([4, 1])
+}, 60_000)
+
+it('votes on the question in its settings, and asks another device for its ballot', async () => {
   const settings = { question: 'Zoo or sea?' }
   const first = openPage(settings)
-  const second = openPage(settings)
+  const second = openPage(settings, { isOwn: false })
   const { events } = follow(second)
   second.setShown(false)
   await until(() => first.session.voterCount === 5)
@@ -44,11 +106,11 @@ it('shows a newcomer the result of an earlier vote without replaying it', async 
   const first = openPage()
   await runExperiment(first, 'Hold a vote')
   await until(() => first.experiment?.label.endsWith('a traitor'))
-  const second = openPage()
-  const { captions, events } = follow(second)
+  const second = openPage({}, { isOwn: false })
+  const { events } = follow(second)
   await until(() => second.session.snapshot?.picture.summary?.views.size === 5)
   expect([second.session.snapshot?.replay.isPlaying, events]).toEqual([false, []])
-  expect(captions.at(-1)).toBe(first.caption)
+  expect(second.session.snapshot?.caption).toBe(first.session.snapshot?.caption)
   second.session.replayAgain()
   await until(() => second.session.snapshot?.replay.isPlaying)
 }, 60_000)
