@@ -109,5 +109,5 @@ export function faultsBetween(before: SharedFaults, after: SharedFaults): Fault[
 }
 
 /** A later fault overrides an earlier one with the same setting. */
-const settingOf = (fault: Fault): string =>
+export const settingOf = (fault: Fault): string =>
   JSON.stringify([fault.type === 'mend' ? 'cut' : fault.type, 'from' in fault && [fault.from, fault.to]])

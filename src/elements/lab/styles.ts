@@ -55,9 +55,9 @@ export const labStyles = css`
       /* The stage fills the screen, so a diagram can grow without moving the player. */
       min-block-size: calc(clamp(30rem, 100svh - 11.75rem, 48rem) - var(--diagram-trim, 0px));
       /* Code and timelines need width. The diagram's parts stay side by side, or they would push the player out of view. */
-      &:has(swarm-code, swarm-timeline) { --network-column: 17.5rem; grid-template-columns: minmax(0, 1fr) 45%; }
-      &:has(swarm-code, swarm-timeline) .caption { font-size: calc(0.9375 * var(--text)); }
-      &:has(swarm-code, swarm-timeline) .about:has(.next, .main-action) .node-hint { display: none; } /* It would wrap. */
+      &:has(swarm-code, swarm-timeline, swarm-inspector) { --network-column: 17.5rem; grid-template-columns: minmax(0, 1fr) 45%; }
+      &:has(swarm-code, swarm-timeline, swarm-inspector) .caption { font-size: calc(0.9375 * var(--text)); }
+      &:has(swarm-code, swarm-timeline, swarm-inspector) .about:has(.next, .main-action) .node-hint { display: none; } /* It would wrap. */
       & .stage:not(.waiting) { grid-template-rows: auto 1fr; }
       /* Parts of a diagram load lazily, so its space is reserved. */
       & swarm-diagram { align-self: center; align-content: center; min-block-size: var(--diagram-height); }

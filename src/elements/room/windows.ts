@@ -4,6 +4,8 @@ import { css, html, nothing, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { NetworkView } from '../../services/inspector/source.ts'
+import type { PageSwarm } from '../../services/page/swarm.ts'
 import type { SwarmMember, SwarmView } from '../../services/page/swarm-members.ts'
 import { windowTitle } from '../../services/page/windows.ts'
 import { personColorStyles } from '../shared/person-colors.ts'
@@ -82,3 +84,17 @@ export function renderWindows(
 }
 
 const renderRest = (count: number) => (count === 0 ? nothing : html`<span class="quiet">+${count}</span>`)
+
+/** The same windows, for <swarm-inspector>. */
+export function networkViewOf(swarm: PageSwarm, t: Translator): NetworkView {
+  const { members, windows, links } = swarm.view
+  return {
+    members: members.map(member => ({ ...member, name: swarm.nameOf(member.id) || t('Guest') })),
+    windows: windows.map(window => ({
+      title: windowTitle(window, t),
+      peers: members.filter(member => member.window?.key === window.key).map(({ id }) => id),
+      isOwn: window.place === 'here',
+    })),
+    links: links.map(({ a, b, route }) => ({ a, b, route })),
+  }
+}

@@ -86,6 +86,11 @@ export class LiveLabSession extends LabCluster {
     return this.config.scenario.workload ?? this.lab.onRealPeers?.workload
   }
 
+  /** What the lab adds to every message, without any fault. */
+  get latencyMs(): readonly [low: number, high: number] | undefined {
+    return this.config.latencyMs
+  }
+
   /** This page has no node, and would get one in the next run. */
   get needsNextRun(): boolean {
     const { manifest, ownNode, otherParticipants } = this.cluster

@@ -38,6 +38,18 @@ test('run Raft in three tabs, close the leader’s tab and see a new leader', as
   await expect(participantsOn(last).filter({ hasText: /(Ann|Bob|Cleo).*n\d/s })).toHaveCount(3)
   await expect(last.locator('swarm-diagram .owner[data-own]').first()).toHaveText('Cleo')
 
+  // The network view decodes Raft's messages, and its faults are the lab's.
+  const inspector = last.locator('swarm-inspector')
+  await expect(inspector).toHaveCount(0)
+  await last.getByRole('button', { name: 'Network', exact: true }).click()
+  await inspector.getByRole('button', { name: 'Messages' }).click()
+  await expect(inspector.getByText('AppendEntries').first()).toBeVisible()
+  await inspector.getByRole('button', { name: 'Cleo, This tab' }).press('Enter')
+  await inspector.getByRole('button', { name: 'Take Cleo offline' }).click()
+  await expect(last.locator('swarm-diagram .partition').first()).toBeAttached()
+  await inspector.getByRole('button', { name: 'Reconnect Cleo' }).click()
+  await last.getByRole('button', { name: 'Close the panel' }).click()
+
   let leader: string | null = null
   await expect.poll(async () => (leader = await leaderOn(last))).not.toBeNull()
   const host = await participantsOn(last).filter({ hasText: leader! }).locator('.peer').innerText()

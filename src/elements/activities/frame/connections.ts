@@ -6,8 +6,8 @@ import type { Translator } from '../../../locales/translator.ts'
 import type { InspectorSource } from '../../../services/inspector/source.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { SwarmView } from '../../../services/page/swarm-members.ts'
-import { windowTitle } from '../../../services/page/windows.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { networkViewOf } from '../../room/windows.ts'
 
 /** The inspector would start a new capture for a new object. */
 const sources = new WeakMap<PageSwarm, InspectorSource>()
@@ -60,20 +60,13 @@ export const sourceOfSwarm = (swarm: PageSwarm): InspectorSource => ({
   faults: swarm.faults,
   subscribe: listener => swarm.subscribe(listener),
   view(t) {
-    const { members, windows, links } = swarm.view
     const discovery = {
       none: t('These peers found each other without a server.'),
       relay: t('Devices find each other through this site’s relay.'),
       public: t('Devices find each other through public servers.'),
     }
     return {
-      members: members.map(member => ({ ...member, name: swarm.nameOf(member.id) || t('Guest') })),
-      windows: windows.map(window => ({
-        title: windowTitle(window, t),
-        peers: members.filter(member => member.window?.key === window.key).map(({ id }) => id),
-        isOwn: window.place === 'here',
-      })),
-      links: links.map(({ a, b, route }) => ({ a, b, route })),
+      ...networkViewOf(swarm, t),
       note: `${limitationsText(swarm, t)} ${swarm.pageRoom ? discovery[swarm.pageRoom.servers] : ''}`.trim(),
     }
   },

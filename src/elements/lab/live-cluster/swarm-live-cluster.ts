@@ -9,6 +9,7 @@ import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { MainAction } from '../../../lab/main-action.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { RoomLinkError } from '../../../network/room/link.ts'
+import type { InspectorSource } from '../../../services/inspector/source.ts'
 import type { ActionReport } from '../../../services/live-lab/action-feed.ts'
 import { type LiveActionOptions, performLiveAction } from '../../../services/live-lab/live-action.ts'
 import type { LiveLabSession } from '../../../services/live-lab/live-lab-session.ts'
@@ -47,6 +48,7 @@ interface Joined {
   readonly pageRoom: PageRoom
   /** Knows where the participants run. */
   readonly swarm: PageSwarm
+  readonly network: InspectorSource
 }
 
 const tooManyNodeMessages = {
@@ -198,6 +200,18 @@ export class SwarmLiveCluster extends LitElement {
     return pageRoom === undefined ? nothing : renderAnotherTab(() => pageRoom.tabLink, this.#language.t)
   }
 
+  /** @internal */
+  get hasJoined(): boolean {
+    return this.#joined !== null
+  }
+
+  /** The real connections and messages. Nothing is loaded or captured until this is rendered. @internal */
+  renderNetworkView(): TemplateResult | typeof nothing {
+    if (this.#joined === null) return nothing
+    void loadElement('swarm-inspector')
+    return html`<swarm-inspector .source=${this.#joined.network}></swarm-inspector>`
+  }
+
   /** The name that the other participants see. It is empty until the room is joined. */
   get userName(): string {
     return this.#joined?.live.room.name ?? ''
@@ -295,10 +309,11 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   async #open(attempt: JoinAttempt, pageRoom: PageRoom): Promise<Joined> {
-    const [lab, { LiveLabSession }, { acquireSwarmOfRoom }] = await Promise.all([
+    const [lab, { LiveLabSession }, { acquireSwarmOfRoom }, { sourceOfLiveLab }] = await Promise.all([
       requireLab(this.protocol),
       import('../../../services/live-lab/live-lab-session.ts'),
       import('../../../services/page/swarm.ts'),
+      import('./network-source.ts'),
       claimTabName(),
     ])
     await this.#language.loaded
@@ -333,7 +348,7 @@ export class SwarmLiveCluster extends LitElement {
     room.on('peer-change', () => this.#redraw())
     const stopFollowingName = onProfileChange(() => this.#redraw())
     await attempt.hold(stopFollowingName, stop => stop())
-    return { live, names, pageRoom, swarm }
+    return { live, names, pageRoom, swarm, network: sourceOfLiveLab(live, swarm) }
   }
 
   #redraw(): void {

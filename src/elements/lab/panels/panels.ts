@@ -252,10 +252,12 @@ export class LabPanels {
 
   renderSide(shown: ShownLab): TemplateResult {
     const { session, labTexts, t, challenge } = shown
+    // A class has no such element, so its students get no controls for faults this way.
+    const hasNetwork = shown.place !== null && this.#liveCluster?.hasJoined === true
     void loadElement('swarm-properties')
     return html`${this.#renderPlayTheNode(shown)} ${renderFullRecording(session, t)}
       ${renderCurrentChallenge({ session, labTexts, t, current: challenge, language: this.#language.code })}
-      ${this.#sidePanel.render(session, t, section => this.#renderExtras(section, shown))}
+      ${this.#sidePanel.render(session, hasNetwork, t, section => this.#renderExtras(section, shown))}
       <div class="property-list" role="group" tabindex="0" aria-label=${t('Properties')}>
         <swarm-properties .session=${session} .applyFix=${this.#mayRerun(session) ? this.#applyFix : null}></swarm-properties>
         ${this.#renderBugButton(shown)}
@@ -297,6 +299,7 @@ export class LabPanels {
     const hasSettings = session.history.protocol.external === undefined
     if (section === 'faults' && hasSettings && (!session.isLive || mayCrashNodes(session.run)))
       return this.#renderRunSettings(shown)
+    if (section === 'network') return this.#liveCluster?.renderNetworkView()
     if (section === 'captions' && session.run instanceof SimulatedRun)
       return this.#walkthroughEditor.value?.render(session, session.run, t)
     if (section !== 'messages' || session.run.backend !== 'simulated') return nothing

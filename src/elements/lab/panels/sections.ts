@@ -11,6 +11,7 @@ export const sectionTitles = {
   state: msg('State'),
   messages: msg('Messages'),
   timeline: msg('Timeline'),
+  network: msg('Network'),
   captions: msg('Captions'),
   faults: msg('More faults'),
 }
@@ -58,6 +59,7 @@ const views: Readonly<Record<SectionName, readonly LabView[]>> = {
   timeline: [
     { element: 'swarm-timeline', render: session => html`<swarm-timeline .session=${session}></swarm-timeline>` },
   ],
+  network: [], // <swarm-live-cluster> supplies this one, so that a simulation never refers to network code.
   captions: [], // This section has no views, because panels.ts renders the caption editor itself.
   faults: [
     {

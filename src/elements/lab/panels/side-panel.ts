@@ -30,7 +30,7 @@ export class SidePanel {
   #open(section: SectionName | null): void {
     this.#section = section
     this.#host.requestUpdate()
-    if (section !== null) void this.#host.updateComplete.then(() => reveal(this.#query('.tabs')))
+    if (section !== null) void this.#host.updateComplete.then(() => reveal(this.#query('.panel > .tabs')))
   }
 
   #close(section: SectionName): void {
@@ -54,11 +54,14 @@ export class SidePanel {
       @click=${() => this.#open(isOpen ? null : section)}>${t(sectionTitles[section])}</button>`
   }
 
-  render(session: LabSession, t: Translator, renderExtras: RenderExtras): TemplateResult {
+  /** `hasNetwork` says whether the lab has real connections to show. */
+  render(session: LabSession, hasNetwork: boolean, t: Translator, renderExtras: RenderExtras): TemplateResult {
+    if (this.#section === 'network' && !hasNetwork) this.#section = null
     const section = this.#section
-    return html`<div class="panel ${section === 'code' ? 'has-code' : ''}" part="panel">
+    return html`<div class="panel ${section === 'code' || section === 'network' ? `has-${section}` : ''}" part="panel">
       <div class="tabs">
         ${tabs.map(tab => (viewsOf(tab, session).length > 0 ? this.renderButton(tab, t) : nothing))}
+        ${hasNetwork ? this.renderButton('network', t) : nothing}
         ${section === null ? nothing : html`<button type="button" class="close" aria-label=${t('Close the panel')} @click=${() => this.#close(section)}>✕</button>`}
       </div>
       ${section === null ? nothing : keyed(section, this.#renderSection(section, session, t, renderExtras))}

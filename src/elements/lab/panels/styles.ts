@@ -84,10 +84,16 @@ export const panelsStyles = css`
   .has-code > .tabs { scroll-margin-block-end: var(--code-height); }
   .has-code > .opened { block-size: var(--code-height); }
   .has-code > .opened, .has-code > .opened > div { display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); padding: 0; }
+  .has-network { --network-height: clamp(26rem, 100svh - 15rem, 40rem); }
+  .has-network > .tabs { scroll-margin-block-end: var(--network-height); }
+  .has-network > .opened { padding: 0; }
+  .opened > swarm-inspector { display: block; block-size: var(--network-height); padding: 0; border: 0; border-start-start-radius: 0; border-start-end-radius: 0; }
   @container (inline-size >= 68rem) {
     .columns:not(:has(.column-3)) {
       & .panel:has(.opened) { flex: 1 0 20rem; min-block-size: 0; }
       & .opened { flex: 1 1 0; overflow-y: auto; }
+      /* The network view needs its height, so the participants scroll out of the column instead. */
+      & .panel.has-network:has(.opened), & .has-network > .opened { flex: none; }
       & .property-list { flex: 0 1 auto; min-block-size: 7rem; max-block-size: none; }
       & .panel:has(.opened) ~ .property-list { max-block-size: 26%; }
       /* Beside the stage, the code takes the whole column except for the verdict and any violations. */
