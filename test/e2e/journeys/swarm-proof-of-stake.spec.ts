@@ -7,8 +7,8 @@ import {
   activityOn,
   captionOn,
   cardOn,
+  expectExperiment,
   expectToFit,
-  nextButtonOn,
   openActivity,
   openMenu,
   overviewOn,
@@ -19,16 +19,18 @@ import { test, type Visit } from './visitor.ts'
 /** Most steps take several two-second slots, and more if an offline validator is drawn as proposer. */
 const expect = expectSoon.configure({ timeout: 45_000 })
 
-const verdictOn = (page: Page) => overviewOn(page).locator('.verdict')
-const finalizedSlotOn = async (page: Page) => Number(/\d+/.exec((await verdictOn(page).textContent())!))
+const finalityOn = (page: Page) => overviewOn(page).locator('.finality .headline')
+const slashingOn = (page: Page) => overviewOn(page).locator('.slashing')
+const finalizedSlotOn = async (page: Page) => Number(/\d+/.exec((await finalityOn(page).textContent())!))
 
+/** The second tab takes over Fox, with its stake. */
 async function openTwoTabs(newTab: Visit): Promise<[Page, Page]> {
   const first = await newTab()
   await openActivity(first, 'Proof of stake')
   await expect(cardOn(first)).toContainText('100 staked. Elk proposes about 25% of the blocks.')
   const second = await newTab()
   await openActivity(second, 'Proof of stake')
-  await expect(cardOn(second).locator('.balance')).toHaveText('200 coins')
+  await expect(cardOn(second).locator('.stake')).toContainText('100 staked. Fox proposes')
   return [first, second]
 }
 
@@ -39,105 +41,47 @@ test('the suggested experiments finalize a payment, stall finality, resume it an
   const tabs = await openTwoTabs(newTab)
   const [first, second] = tabs
   const follow = async (experiment: string, caption: RegExp) => {
-    await expect(nextButtonOn(first).and(first.locator('[aria-busy="false"]'))).toHaveText(experiment)
+    await expect(await expectExperiment(first, experiment)).toHaveAttribute('aria-busy', 'false')
     await runExperiment(first, experiment)
     for (const tab of tabs) await expect(captionOn(tab)).toContainText(caption)
     await expectToFit(first)
   }
 
-  await follow('Pay 10 coins to Fox', /The payment from Elk.* to Fox in slot \d+ is finalized/)
+  await follow('Pay 10 coins to Fox', /The payment from Elk to Fox is now permanent/)
   await expect(cardOn(first).locator('.balance')).toHaveText('90 coins')
-  await follow('Take Yak offline', /Without Yak, 75% of the stake still attests/)
+  await follow('Take Yak offline', /Without Yak, 75% of the stake still votes/)
   const slot = await finalizedSlotOn(second)
   await expect.poll(() => finalizedSlotOn(second)).toBeGreaterThan(slot)
 
-  await follow('Take Owl offline', /Without (Owl and Yak|Yak and Owl), only 50% of the stake attests/)
-  await expect(overviewOn(second).locator('.band.bad')).toContainText('Not justified')
-  await expect(verdictOn(second)).toContainText('Finality has stalled')
-  await expect(nextButtonOn(second)).toHaveText('Wait for finality')
+  await follow('Take Owl offline', /Without (Owl and Yak|Yak and Owl), only 50% of the stake votes/)
+  await expect(overviewOn(second).locator('.vote .headline')).toContainText('50% of the stake: too little')
+  await expect(finalityOn(second)).toContainText('Stalled')
   const stalledSlot = await finalizedSlotOn(second)
-  await follow('Reconnect both', /Finality has resumed/)
+  await follow('Reconnect both', /becoming permanent again/)
   expect(await finalizedSlotOn(second)).toBeGreaterThan(stalledSlot)
 
-  await follow('Make Yak vote twice', /two conflicting votes signed by Yak as evidence/)
-  await expect(verdictOn(second)).toContainText('Yak was slashed')
-  await expect(overviewOn(second).locator('.bar .voter')).toHaveCount(3)
-  await expect(nextButtonOn(first)).toHaveText('Add a new peer')
+  await follow('Make Yak vote twice', /proves that Yak voted twice/)
+  await expect(slashingOn(second)).toContainText('Yak voted twice')
+  await expect(overviewOn(second).locator('.tally .voter')).toHaveCount(3)
+  await expectExperiment(first, 'Add a new peer')
 })
 
-test('a second tab stakes coins from the faucet and cheats, and can restart after the first tab closes', async ({
+test('a validator keeps its stake when its tab reloads, and the others carry on after it has closed', async ({
   newTab,
 }) => {
   test.slow()
   const [first, second] = await openTwoTabs(newTab)
-  const card = cardOn(second)
-  await expect(captionOn(first)).toContainText('Bee joined the running chain and got 200 coins from the faucet')
-  await expect(nextButtonOn(second)).toHaveText('Stake your coins')
-  for (const [amount, outcome] of [
-    ['500', 'rejected: the balance was only 200 coins'],
-    ['60', '60 staked. Bee proposes about 13% of the blocks.'],
-  ] as const) {
-    await card.getByLabel('Coins to stake').fill(amount)
-    await card.getByRole('button', { name: 'Stake', exact: true }).click()
-    await expect(card).toContainText(outcome)
-    await expectToFit(second)
-  }
-  await expect(overviewOn(first).getByRole('img', { name: /^Bee, another tab, stake 60/ })).toBeVisible()
-
-  await card.getByRole('button', { name: 'Cheat: vote twice' }).click()
-  await expect(verdictOn(first)).toContainText('Bee was slashed for voting twice. Penalty: 23 of 60 staked coins.')
-  await (await openMenu(first)).getByRole('button', { name: 'Balances and stakes' }).click()
-  await expect(activityOn(first).getByRole('row', { name: 'Bee 140 37 slashed' })).toBeVisible()
-
-  await first.close()
-  await expect(nextButtonOn(second)).toHaveText('Restart the chain')
-  await runExperiment(second, 'Restart the chain')
-  await expect(card).toContainText('100 staked. The last validator cannot unstake.')
-  await expect(nextButtonOn(second)).toHaveText('Add 3 new peers')
-})
-
-test('a tab that never watched the validators sees that they have left, and keeps its coins across a reload @full', async ({
-  newTab,
-}) => {
-  test.slow()
-  const first = await newTab()
-  await openActivity(first, 'Proof of stake')
-  await expect(cardOn(first)).toContainText('100 staked')
-  await openActivity(first, 'Gossip')
-  const second = await newTab()
-  await expect(second.locator('#panel-proof-of-stake')).toBeAttached()
-  await openActivity(first, 'Proof of stake')
-  await expect(captionOn(first)).toContainText('Bee joined the running chain')
-  const grantSlot = (await finalizedSlotOn(first)) + 2
-  await expect.poll(() => finalizedSlotOn(first)).toBeGreaterThanOrEqual(grantSlot)
-  await first.close()
-
-  const expectStoppedChain = async () => {
-    await expect(captionOn(second)).toContainText('Validators with 100% of the stake are gone')
-    await expect(overviewOn(second).getByRole('img', { name: /left, stake 100, has not attested/ })).toHaveCount(4)
-    await expect(overviewOn(second).locator('.tally')).toHaveText('0%')
-    await expect(verdictOn(second)).toContainText('Finality has stalled')
-    await expect(cardOn(second).locator('.balance')).toHaveText('200 coins')
-    await expect(cardOn(second)).toContainText('Too few validators are reachable')
-    await expect(cardOn(second).getByRole('button', { name: 'Stake', exact: true })).toBeDisabled()
-    await expect(nextButtonOn(second)).toHaveText('Restart the chain')
-    await expectToFit(second)
-  }
-  await openActivity(second, 'Proof of stake')
-  await expectStoppedChain()
-  const finalizedSlot = await finalizedSlotOn(second)
   await second.reload()
-  await expectStoppedChain()
-  expect(await finalizedSlotOn(second)).toBe(finalizedSlot)
-
-  await second.setViewportSize({ width: 375, height: 700 })
-  await expect(overviewOn(second).locator('.band.bad > text')).toHaveText('Stalled')
-  await expectToFit(second)
-  await nextButtonOn(second).press('Enter')
-  await expect(verdictOn(second)).toContainText(/Finalized up to slot [1-9]/)
+  await expect(overviewOn(first).getByRole('img', { name: 'Fox, Tab 2, stake 100, voted' })).toBeVisible()
+  await expect(cardOn(second)).toContainText('100 staked. Fox proposes')
+  await second.close()
+  await expect(overviewOn(first).locator('.vote .headline')).toContainText('75% of the stake: enough')
+  const slot = await finalizedSlotOn(first)
+  await expect.poll(() => finalizedSlotOn(first)).toBeGreaterThan(slot)
+  await expect(slashingOn(first)).toHaveCount(0)
 })
 
-test('a visitor who is already a validator stakes as a new peer', async ({ newTab }) => {
+test('a visitor who is already a validator stakes as a new peer, which then cheats', async ({ newTab }) => {
   test.slow()
   const page = await newTab()
   await openActivity(page, 'Proof of stake')
@@ -147,8 +91,20 @@ test('a visitor who is already a validator stakes as a new peer', async ({ newTa
   await cardOn(page).getByRole('button', { name: 'Stake as a new peer' }).press('Enter')
   await expect(activityOn(page).getByRole('button', { name: 'Bee', pressed: true })).toBeFocused()
   await expect(cardOn(page).locator('.balance')).toHaveText('200 coins')
-  await cardOn(page).getByRole('button', { name: 'Stake', exact: true }).click()
-  await expect(cardOn(page)).toContainText('100 staked. Bee proposes about 20% of the blocks.')
-  await expect(cardOn(page).getByLabel('Pay to').locator(':checked')).toHaveText('Elk')
-  await expectToFit(page)
+  const card = cardOn(page)
+  for (const [amount, outcome] of [
+    ['500', 'rejected: the balance was only 200 coins'],
+    ['60', '60 staked. Bee proposes about 13% of the blocks.'],
+  ] as const) {
+    await card.getByLabel('Coins to stake').fill(amount)
+    await card.getByRole('button', { name: 'Stake', exact: true }).click()
+    await expect(card).toContainText(outcome)
+    await expectToFit(page)
+  }
+  await expect(card.getByLabel('Pay to').locator(':checked')).toHaveText('Elk')
+
+  await card.getByRole('button', { name: 'Cheat: vote twice' }).click()
+  await expect(slashingOn(page)).toHaveText('Bee voted twice, and lost 23 of 60 staked coins (slashing).')
+  await (await openMenu(page)).getByRole('button', { name: 'Balances and stakes' }).click()
+  await expect(activityOn(page).getByRole('row', { name: 'Bee 140 37 slashed' })).toBeVisible()
 })

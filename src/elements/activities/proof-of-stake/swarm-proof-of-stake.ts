@@ -4,7 +4,9 @@ import { css, html, nothing } from 'lit'
 import type { StakeAccount, ValidatorModel } from '../../../services/activities/chains/validator-model.ts'
 import { proofOfStakeActivity } from '../../../services/activities/proof-of-stake/definition.ts'
 import type { ProofOfStakeSession } from '../../../services/activities/proof-of-stake/session.ts'
+import { describeProofOfStake } from '../../../services/activities/proof-of-stake/text.ts'
 import { ProofOfStakeTour } from '../../../services/activities/proof-of-stake/tour.ts'
+import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { TourOptions } from '../../../services/activities/tour.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { payFormStyles } from '../chains/pay-form.ts'
@@ -12,7 +14,6 @@ import { ActivityElement, type View } from '../frame/activity-element.ts'
 import type { Card, Content, Size } from '../frame/content.ts'
 import { cardStyles, renderCard } from './card.ts'
 import { overviewStyles, renderOverview } from './overview.ts'
-import { withPacedVotes } from './vote-pacer.ts'
 
 const joinTimeoutMs = 30_000
 
@@ -49,8 +50,11 @@ export class SwarmProofOfStake extends ActivityElement<ProofOfStakeTour> {
   }
 
   protected renderOverview({ scene, picture: consensus }: View<ProofOfStakeTour>, size: Size): Content {
-    if (consensus === null) return nothing
-    return html`${withPacedVotes(consensus, shownVotes => renderOverview(consensus, shownVotes, scene, size))}`
+    return consensus === null ? nothing : renderOverview(consensus, scene, size)
+  }
+
+  protected override describe(view: View<ProofOfStakeTour>): readonly TextSection[] {
+    return describeProofOfStake(view)
   }
 
   protected renderCard(model: ValidatorModel, { t, scene, tour }: View<ProofOfStakeTour>): Card {

@@ -6,7 +6,6 @@ import type { ClassProofOfStakeSession } from '../../../services/classroom/activ
 import { payFormStyles } from '../../activities/chains/pay-form.ts'
 import { cardStyles, renderCard } from '../../activities/proof-of-stake/card.ts'
 import { overviewStyles, renderOverview } from '../../activities/proof-of-stake/overview.ts'
-import { withPacedVotes } from '../../activities/proof-of-stake/vote-pacer.ts'
 import type { ActivityViews } from './activity-views.ts'
 import { leaderboardStyles, withLeaderboard } from './leaderboard.ts'
 
@@ -34,7 +33,7 @@ export const views: ActivityViews<ClassProofOfStakeSession> = {
       scene,
       size,
       id => (scene.reports.get(id)?.balance ?? 0) + stakeOf(id),
-      area => html`${withPacedVotes(consensus, votes => renderOverview(consensus, votes, scene, area))}`,
+      area => renderOverview(consensus, scene, area),
     )
   },
 }

@@ -48,8 +48,8 @@ const slotEntry = record({
 const voter = record({
   peer,
   stake: amount,
-  /** In the current slot. */
-  hasAttested: bool,
+  /** The reported slots in which it attested to this chain. */
+  attestedSlots: list(uint, recentSlotsMax + 2),
   /** It cannot be reached, or has missed several slots in a row. */
   isSilent: bool,
   /** The evidence against it is known, but not yet in a block. */
@@ -66,6 +66,8 @@ const chainView = record({
   isLeaking: bool,
   /** The finalized, the justified and the most recent slots, oldest first. */
   slots: list(slotEntry, recentSlotsMax + 2),
+  /** The validator that is drawn for the next slot. */
+  nextProposer: nullable(peer),
   /** The validators whose stake counts in the current slot. */
   voters: list(voter, validatorsMax),
   /** The latest one in the blocks that the node still has. */
@@ -105,8 +107,13 @@ export function viewOfChain(node: ProofOfStakeNode, context: ViewContext): Chain
   const recent = Array.from({ length: recentSlotsMax }, (_, age) => slot - age)
   const shown = [...new Set([finalizedSlot, justifiedSlot, ...recent])].filter(shown => shown >= root.slot)
 
+  const latestAt = (slot: number) => branch.findLast(({ state }) => state.slot <= slot)!
+  // A node that has just caught up knows the older votes only from the blocks.
+  const includedVotes = branch.slice(-recentSlotsMax).flatMap(({ block }) => block?.votes ?? [])
+  const nextProposer = proposerOf(enterSlot(state, slot + 1, parameters), parameters)
+
   const entryOf = (slot: number): SlotEntry => {
-    const latest = branch.findLast(({ state }) => state.slot <= slot)!
+    const latest = latestAt(slot)
     const isEmpty = latest.state.slot < slot
     const block = isEmpty ? null : latest.block
     const proposer = isEmpty ? proposerOf(enterSlot(latest.state, slot, parameters), parameters) : block?.proposer
@@ -121,11 +128,14 @@ export function viewOfChain(node: ProofOfStakeNode, context: ViewContext): Chain
   }
   const voterOf = ([name, stake]: readonly [string, number]): Voter => {
     const votes = node.votes.votes.get(name) ?? []
+    const known = [...votes, ...includedVotes.filter(({ validator }) => validator === name)]
     const lastSlot = Math.max(newestVote(votes)?.slot ?? 0, state.validators.get(name)!.activeFrom, root.slot)
     return {
       peer: peerOf(name),
       stake,
-      hasAttested: votes.some(vote => vote.slot === slot),
+      attestedSlots: shown.filter(slot =>
+        known.some(vote => vote.slot === slot && vote.target.hash === latestAt(slot).hash),
+      ),
       // If every validator leaves, the slot stands still, and none of them ever misses a vote.
       isSilent: !reachableNodes.has(name) || slot - lastSlot > missedVotesMax,
       isCaught: node.votes.evidence.has(name),
@@ -138,6 +148,7 @@ export function viewOfChain(node: ProofOfStakeNode, context: ViewContext): Chain
     finalizedSlot,
     isLeaking: slot - finalizedSlot > parameters.options.leakAfterEpochs,
     slots: shown.sort((left, right) => left - right).map(entryOf),
+    nextProposer: nextProposer == null ? null : peerOf(nextProposer),
     voters: stakes.map(voterOf),
     transfer: lastTransferIn(branch.findLast(({ block }) => block?.transactions.length)?.block ?? null, peerOf),
     slashings: context.slashings.toSorted((left, right) => left.slot - right.slot).slice(-slashingsMax),

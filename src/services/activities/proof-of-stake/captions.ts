@@ -19,7 +19,7 @@ export function stakeCaption(consensus: Consensus, history: ChainHistory, contex
   if (consensus.isHalted && !consensus.isResuming) return haltText(consensus, context)
   if (caught.length > 0)
     return t(
-      'Two conflicting votes signed by {names} have been detected. The next block will include them as evidence.',
+      '{names} signed two conflicting votes, and got caught. The next block will include both votes as evidence.',
       { names: namesOf(caught, context) },
     )
   if (consensus.isStalled) return stallText(consensus, history, context)
@@ -29,13 +29,13 @@ export function stakeCaption(consensus: Consensus, history: ChainHistory, contex
   const latestSlot = Math.max(...[slashing, history.outage, transfer].map(event => event?.slot ?? -1))
   if (slashing?.slot === latestSlot)
     return t(
-      'A block included two conflicting votes signed by {name} as evidence. That validator was slashed: it loses stake and can no longer validate.',
+      'A block proves that {name} voted twice. As a penalty, it loses part of its stake and can never vote again. This is called slashing.',
       { name: peers.nameOf(slashing.peer) },
     )
   if (history.outage?.slot === latestSlot) return outageText(consensus, history, context)
   if (transfer !== null) return transferText(transfer, consensus, context)
   return t(
-    'In each slot, one validator proposes a block and all attest to it. Two thirds of the stake justify it, which finalizes the block before it.',
+    'Nobody mines here. Peers lock up coins to become validators, take turns proposing blocks, and vote on them. Each vote is called an attestation.',
   )
 }
 
@@ -68,10 +68,10 @@ function stallText(consensus: Consensus, history: ChainHistory, context: CardCon
   if (consensus.isResuming) return outageText(consensus, history, context)
   if (consensus.isLeaking)
     return t(
-      'Finality has stalled for so long that the absent validators are losing stake. This inactivity leak lasts until the others hold two thirds.',
+      'The absent validators have missed so many votes that they are losing stake. This inactivity leak lasts until the others hold two thirds.',
     )
   return t(
-    'Without {names}, only {share} of the stake attests. That is less than two thirds, so no new block can be justified or finalized.',
+    'Without {names}, only {share} of the stake votes. That is less than two thirds, so new blocks still appear, but none becomes permanent.',
     absenceOf(consensus, context),
   )
 }
@@ -80,18 +80,18 @@ function outageText(consensus: Consensus, history: ChainHistory, context: CardCo
   const { t } = context
   if (consensus.isStalled || history.isRecovering(consensus))
     return t(
-      'Two thirds of the stake are connected again. Finality will resume as soon as two slots in a row are justified.',
+      'Two thirds of the stake are connected again. Blocks will become permanent as soon as two votes in a row succeed.',
     )
   if (!history.outage?.isOver)
     return t(
-      'Without {names}, {share} of the stake still attests. That is at least two thirds, so finality continues, although some slots get no block.',
+      'Without {names}, {share} of the stake still votes. That is at least two thirds, so blocks still become permanent, although some turns are missed.',
       absenceOf(consensus, context),
     )
   if (history.outage?.hasStalled)
     return t(
-      'Finality has resumed, and the blocks from the stall are now final too. The validators waited rather than risk two conflicting histories.',
+      'Blocks are becoming permanent again, including those from the stall. The validators waited rather than risk two conflicting histories.',
     )
-  return t('A validator is back online. It downloads the blocks that it missed, and attests again.')
+  return t('A validator is back online. It downloads the blocks that it missed, and votes again.')
 }
 
 function transferText(transfer: Transfer, { finalizedSlot }: Consensus, { t, peers }: CardContext): string {
@@ -105,7 +105,7 @@ function transferText(transfer: Transfer, { finalizedSlot }: Consensus, { t, pee
       )
     case 'deposit':
       return t(
-        '{name} staked {amount, plural, one {# coin} other {# coins}}. After three slots, a new validator starts to attest, and is drawn as proposer in proportion to its stake.',
+        '{name} staked {amount, plural, one {# coin} other {# coins}}. In a few seconds it starts to vote, and to win turns as proposer in proportion to that stake.',
         { name, amount },
       )
     case 'exit':
@@ -117,11 +117,11 @@ function transferText(transfer: Transfer, { finalizedSlot }: Consensus, { t, pee
       const values = { name, payee: peers.nameOf(transfer.payee ?? transfer.peer), slot }
       return slot <= finalizedSlot
         ? t(
-            'The payment from {name} to {payee} in slot {slot} is finalized. Undoing it would now get at least a third of all stake slashed.',
+            'The payment from {name} to {payee} is now permanent, or finalized. To undo it, a third of the stake would have to cheat, and would be caught.',
             values,
           )
         : t(
-            'The payment from {name} to {payee} is in the block of slot {slot}. It becomes final when two slots in a row are justified.',
+            'The payment from {name} to {payee} is in block {slot}, but could still be undone. It becomes permanent once two votes in a row succeed.',
             values,
           )
     }

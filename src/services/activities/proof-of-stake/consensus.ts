@@ -2,14 +2,21 @@
 
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import type { ChainView, StakeReport, Voter } from '../chains/stake-report.ts'
+import type { ChainView, SlotEntry, StakeReport, Voter } from '../chains/stake-report.ts'
 import { canAdvanceSlots, stakeOf } from '../chains/voter-stakes.ts'
 import type { Scene } from '../scene.ts'
 
 /** A report that is further behind than this comes from a peer that is still catching up. */
 const lagSlotsMax = 2
 
+export interface Tally {
+  readonly entry: SlotEntry
+  readonly voted: readonly Voter[]
+}
+
 export interface Consensus extends ChainView {
+  /** The latest slot whose votes are all in. It stays until the next one's are, and is null before the first. */
+  readonly tally: Tally | null
   /** How many voters are offline or have left. */
   readonly awayCount: number
   /** Those voters, and any that have stopped attesting. */
@@ -59,17 +66,29 @@ export function consensusOf({ peers, reports }: Scene<StakeReport>): Consensus |
   const isStillVoter = ({ peer }: Voter) => reports.get(peer)?.chain?.isVoter
   const returning = absent.filter(voter => peers.get(voter.peer) !== undefined && isStillVoter(voter) !== false)
   const catchingUp = returning.filter(voter => !isAway(voter) && isStillVoter(voter))
+  const isStalled = !isSupermajority(present, voters)
   return {
     ...chain,
+    // A validator that has just left may have voted in this slot, but a full tally would contradict the news of a stall.
+    tally: tallyOf(chain, isStalled ? present : voters, present),
     voters,
     awayCount: voters.filter(isAway).length,
     absent,
-    isStalled: !isSupermajority(present, voters),
+    isStalled,
     isHalted: !canAdvanceSlots(present, voters),
     isResuming: isSupermajority([...present, ...catchingUp], voters),
     canRecover: isSupermajority([...present, ...returning], voters),
     isSplit: related.some(other => conflicts(chain, other)),
   }
+}
+
+export const votersIn = (slot: number, voters: readonly Voter[]): Voter[] =>
+  voters.filter(({ attestedSlots }) => attestedSlots.includes(slot))
+
+function tallyOf({ slot, slots }: ChainView, counted: readonly Voter[], expected: readonly Voter[]): Tally | null {
+  const isComplete = votersIn(slot, expected).length === expected.length
+  const entry = slots.findLast(entry => entry.slot <= (isComplete ? slot : slot - 1))
+  return entry === undefined || entry.slot === 0 ? null : { entry, voted: votersIn(entry.slot, counted) }
 }
 
 function conflicts(left: ChainView, right: ChainView): boolean {

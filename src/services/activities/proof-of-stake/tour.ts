@@ -64,8 +64,8 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
     if (isSupermajority(rest, voters))
       return t('The other validators hold {share} of the stake, enough to finalize blocks.', { share })
     return canAdvanceSlots(rest, voters)
-      ? t('Only {share} of the stake still attests. Finalizing a block takes two thirds.', { share })
-      : t('Only {share} of the stake still attests, so the chain has stopped.', { share })
+      ? t('Only {share} of the stake still votes. Finalizing a block takes two thirds.', { share })
+      : t('Only {share} of the stake still votes, so the chain has stopped.', { share })
   }
 
   get #consensus(): Consensus | null {

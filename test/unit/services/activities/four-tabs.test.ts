@@ -66,15 +66,15 @@ const cases: readonly Case[] = [
     definition: proofOfWorkActivity,
     TourClass: ProofOfWorkTour,
     loss: 'The other peers have the whole chain, which still records its 50 coins.',
-    steps: ['Mine a block', 'Pay 10 coins to Yak', 'Partition the network', 'Mine on your side'],
-    outcome: 'Block 4 cannot cross the partition',
+    steps: ['Mine a block', 'Pay 10 coins to Yak', 'Partition the network', 'Mine 2 blocks here'],
+    outcome: 'Block 5 cannot cross the partition',
   },
   {
     definition: proofOfStakeActivity,
     TourClass: ProofOfStakeTour,
     loss: 'The other validators hold 75% of the stake, enough to finalize blocks.',
     steps: ['Take Yak offline', 'Reconnect Yak', 'Make Fox vote twice'],
-    outcome: 'That validator was slashed',
+    outcome: 'This is called slashing',
   },
   {
     definition: voteActivity,
@@ -164,9 +164,9 @@ describe('proof of stake with a validator offline', () => {
     await until(() => first.session.snapshot?.picture?.voters.length === 4)
     for (const peer of first.swarm.peers.slice(2)) first.swarm.setOnline(peer, false)
     closePage(second)
-    await expectCaption(first, 'Fox’s tab closed. Only 50% of the stake still attests.')
+    await expectCaption(first, 'Fox’s tab closed. Only 50% of the stake still votes.')
     await runExperiment(first, 'Reconnect Yak')
-    await expectCaption(first, 'Finality has resumed')
+    await expectCaption(first, 'becoming permanent again')
   }, 60_000)
 })
 

@@ -1,7 +1,6 @@
-// The caption of proof of stake follows the state of the vote, and the pacer reveals that vote in steps.
+// The caption of proof of stake follows the state of the vote, and the tally holds until the next vote is complete.
 
-import { afterEach, expect, test, vi } from 'vitest'
-import { VotePacer } from '../../../../../src/elements/activities/proof-of-stake/vote-pacer.ts'
+import { expect, test } from 'vitest'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import type { ChainView } from '../../../../../src/services/activities/chains/stake-report.ts'
 import { stakeCaption } from '../../../../../src/services/activities/proof-of-stake/captions.ts'
@@ -11,7 +10,6 @@ import { sceneOf } from '../scenes.ts'
 import { chainWith, reportsOf } from './reports.ts'
 
 const [n1, n2, n4] = [peerId('n1'), peerId('n2'), peerId('n4')]
-afterEach(() => void vi.useRealTimers())
 
 function captionAfter(history: ChainHistory, changes: Partial<ChainView>, ...offline: string[]): string {
   const scene = sceneOf(reportsOf(4, chainWith(4, changes)), id => ({ isOnline: !offline.includes(id) }))
@@ -24,18 +22,18 @@ test('a round goes from a payment through a stall to a slashing, and then starts
   const history = new ChainHistory()
   const transfer = { type: 'pay', peer: n1, payee: n2, amount: 10, slot: 20 } as const
   const stalled = { transfer, finalizedSlot: 24, justifiedSlot: 25 }
-  expect(captionAfter(history, { transfer })).toContain('is in the block of slot 20')
+  expect(captionAfter(history, { transfer })).toContain('is in block 20')
   expect(history.stage).toBe('start')
-  expect(captionAfter(history, { transfer, slot: 22 })).toContain('in slot 20 is finalized')
+  expect(captionAfter(history, { transfer, slot: 22 })).toContain('is now permanent')
   expect(history.stage).toBe('paid')
-  expect(captionAfter(history, { transfer, slot: 23 }, 'n4')).toContain('Without n4, 75% of the stake still attests')
+  expect(captionAfter(history, { transfer, slot: 23 }, 'n4')).toContain('Without n4, 75% of the stake still votes')
   expect(captionAfter(history, { ...stalled, slot: 30 }, 'n3', 'n4')).toContain('Without n3 and n4, only 50%')
   expect(captionAfter(history, { ...stalled, slot: 40, isLeaking: true }, 'n3', 'n4')).toContain('inactivity leak')
-  expect(captionAfter(history, { ...stalled, slot: 41 })).toContain('Finality will resume')
-  expect(captionAfter(history, { slot: 43 })).toContain('Finality has resumed')
+  expect(captionAfter(history, { ...stalled, slot: 41 })).toContain('Blocks will become permanent')
+  expect(captionAfter(history, { slot: 43 })).toContain('becoming permanent again')
   expect(history.stage).toBe('recovered')
   const slashings = [{ slot: 44, peer: n4, stake: 100, penalty: 75 }]
-  expect(captionAfter(history, { slot: 44, transfer, slashings })).toContain('signed by n4 as evidence')
+  expect(captionAfter(history, { slot: 44, transfer, slashings })).toContain('proves that n4 voted twice')
   expect(history.stage).toBe('start')
 })
 
@@ -55,8 +53,8 @@ test('a validator that has left counts as away, but does not prolong a later out
     history.follow(consensusOf(scene)!)
     return stakeCaption(consensusOf(scene)!, history, scene)
   }
-  expect(captionWithout(20)).toContain('86% of the stake still attests')
-  expect(captionWithout(21, 'n6')).toContain('71% of the stake still attests')
+  expect(captionWithout(20)).toContain('86% of the stake still votes')
+  expect(captionWithout(21, 'n6')).toContain('71% of the stake still votes')
   expect(captionWithout(22)).toMatch(/^A validator is back online/)
 })
 
@@ -80,16 +78,17 @@ test('the view of a peer that is catching up is not shown, and conflicting final
   expect(consensusOf(sceneOf(reports.set(n4, { chain: chainWith(4, { slots }), balance: 0 })))!.isSplit).toBe(true)
 })
 
-test.for([
-  [4, [0, 2, 3, 4]],
-  [40, [0, 20, 30, 40]],
-] as const)('%i simultaneous votes are revealed in three steps, after which the pacer is idle', ([count, expected]) => {
-  vi.useFakeTimers()
-  const consensus = consensusOf(sceneOf(reportsOf(count, chainWith(count))))!
-  const counts: number[] = []
-  const redraw = () => void counts.push(pacer.follow(consensus).length)
-  const pacer: VotePacer = new VotePacer(redraw)
-  redraw()
-  vi.advanceTimersByTime(1000)
-  expect([counts, vi.getTimerCount()]).toEqual([expected, 0])
+test('the previous tally is held until every validator that is present has voted in the new slot', () => {
+  const tallyWith = (votedCount: number, ...offline: string[]) => {
+    const voters = chainWith(4).voters.map((voter, index) => ({
+      ...voter,
+      attestedSlots: index < votedCount ? [19, 20] : [19],
+    }))
+    const { tally } = consensusOf(
+      sceneOf(reportsOf(4, chainWith(4, { voters })), id => ({ isOnline: !offline.includes(id) })),
+    )!
+    return `${tally?.voted.length} in slot ${tally?.entry.slot}`
+  }
+  expect([0, 3, 4].map(count => tallyWith(count))).toEqual(['4 in slot 19', '4 in slot 19', '4 in slot 20'])
+  expect(tallyWith(3, 'n4')).toBe('3 in slot 20')
 })

@@ -32,8 +32,8 @@ function seenBy(model: ValidatorModel) {
 }
 
 test.for([
-  { count: 1, caption: '75% of the stake still attests' },
-  { count: 2, caption: 'only 50% of the stake attests' },
+  { count: 1, caption: '75% of the stake still votes' },
+  { count: 2, caption: 'only 50% of the stake votes' },
   { count: 3, caption: 'Validators with 75% of the stake are gone' },
   { count: 4, caption: 'Validators with 100% of the stake are gone' },
 ])(

@@ -3,7 +3,7 @@
 import { memberIds, type PeerId } from '../../../../../src/engine/core/ids.ts'
 import type { ChainView, StakeReport } from '../../../../../src/services/activities/chains/stake-report.ts'
 
-/** A healthy chain in which every member has the same stake, and has attested to the current slot. */
+/** A healthy chain in which every member has the same stake, and has attested in every slot. */
 export function chainWith(count: number, changes: Partial<ChainView> = {}): ChainView {
   const ids = memberIds(count)
   const { slot = 20, justifiedSlot = slot - 1, finalizedSlot = slot - 2 } = changes
@@ -18,7 +18,8 @@ export function chainWith(count: number, changes: Partial<ChainView> = {}): Chai
     slots: [...shown]
       .sort((a, b) => a - b)
       .map(slot => ({ slot, proposer: ids[slot % count]!, hash: `h${slot}`, ...content })),
-    voters: ids.map(peer => ({ peer, stake: 100, hasAttested: true, isSilent: false, isCaught: false })),
+    nextProposer: ids[(slot + 1) % count]!,
+    voters: ids.map(peer => ({ peer, stake: 100, attestedSlots: [...shown], isSilent: false, isCaught: false })),
     transfer: null,
     slashings: [],
     isVoter: true,

@@ -13,15 +13,15 @@ it('leads through a payment, a stall and a slashing, and then replaces the slash
   const tour = openPage()
   const { events } = follow(tour)
   await runExperiment(tour, 'Pay 10 coins to Fox')
-  await expectCaption(tour, /^The payment from Elk to Fox in slot \d+ is finalized/)
+  await expectCaption(tour, /^The payment from Elk to Fox is now permanent/)
   await runExperiment(tour, 'Take Yak offline')
-  await expectCaption(tour, 'Without Yak, 75% of the stake still attests.')
+  await expectCaption(tour, 'Without Yak, 75% of the stake still votes.')
   await runExperiment(tour, 'Take Owl offline')
-  await expectCaption(tour, 'only 50% of the stake attests')
+  await expectCaption(tour, 'only 50% of the stake votes')
   await runExperiment(tour, 'Reconnect both')
-  await expectCaption(tour, 'Finality has resumed')
+  await expectCaption(tour, 'becoming permanent again')
   await runExperiment(tour, 'Make Yak vote twice')
-  await expectCaption(tour, 'That validator was slashed')
+  await expectCaption(tour, 'This is called slashing')
   await runExperiment(tour, 'Add a new peer')
   await runExperiment(tour, 'Stake Bee’s coins')
   await runExperiment(tour, /^Pay 10 coins/)
@@ -32,16 +32,33 @@ it('leads through a payment, a stall and a slashing, and then replaces the slash
   expect(slots).toEqual([...new Set(slots)].sort((a, b) => a - b))
 }, 60_000)
 
+it('never shows a partial tally on a healthy chain, and announces each proposer before its turn', async () => {
+  const { session } = openPage()
+  const votes = new Set<number>()
+  const announced = new Map<number, unknown>()
+  session.subscribe(() => {
+    const consensus = session.snapshot?.picture
+    // The founders start a moment apart, so one of them can really miss the first vote.
+    if (consensus?.tally == null || consensus.tally.entry.slot < 2) return
+    votes.add(consensus.tally.voted.length)
+    announced.set(consensus.slot + 1, consensus.nextProposer)
+  })
+  await until(() => (session.snapshot?.picture?.slot ?? 0) >= 9)
+  expect([...votes]).toEqual([4])
+  const slots = session.snapshot?.picture?.slots ?? []
+  expect(slots.map(({ proposer }) => proposer)).toEqual(slots.map(({ slot }) => announced.get(slot)))
+})
+
 it('does not tell a newcomer about an old slashing', async () => {
   const first = openPage()
   await until(() => first.session.isReady && first.session.actor.mayEquivocate)
   await settle(first.session.perform('equivocate', {}))
-  await expectCaption(first, 'That validator was slashed')
+  await expectCaption(first, 'This is called slashing')
   await until(() => (first.session.snapshot?.picture?.slot ?? 0) > 15)
-  const second = openPage()
+  const second = openPage({}, { isOwn: false })
   const { captions, events } = follow(second)
-  await expectCaption(second, 'Bee joined the running chain')
+  await expectCaption(second, 'joined the running chain')
   expect(second.session.snapshot?.picture?.slashings).toHaveLength(1)
-  expect(captions.filter(caption => caption.includes('slashed'))).toEqual([])
+  expect(captions.filter(caption => caption.includes('slashing'))).toEqual([])
   expect(events.filter(([name]) => name === 'slashing')).toEqual([])
 }, 60_000)
