@@ -106,7 +106,7 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     'join-room': [id => id === roots.network],
     lab: [anywhere(/src\/elements\/lab\/lab-chunk\.ts/)],
     'page-room': [
-      atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm(-faults)?\.ts))/),
+      atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm(-faults|-news)?\.ts|browser-peers))/),
       // A student needs the activities' definitions to read a lesson, but none of their other code.
       id => firstPaint.has(id) && /src\/services\/(?!activities\/)|definition\.ts$/.test(id),
     ],

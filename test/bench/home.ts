@@ -64,12 +64,12 @@ async function measureConnecting(browser: Browser, url: string): Promise<boolean
     firstTab.push((await whenConnected(first, 4)) - (await navigationStartOf(first)))
     await delay(2000) // A visitor looks at the page first.
     await second.goto(url, { waitUntil: 'commit' })
-    secondTab.push((await whenConnected(first, 5)) - (await navigationStartOf(second)))
+    secondTab.push((await whenConnected(second, 4)) - (await navigationStartOf(second)))
     await context.close()
   }
   return [
     atMost('four peers are connected after navigation, s (median)', median(firstTab) / 1000, 2),
-    atMost('a second tab is connected to all of them, s (median)', median(secondTab) / 1000, 1),
+    atMost('a second tab has taken a stand-in and is connected, s (median)', median(secondTab) / 1000, 1),
   ]
 }
 

@@ -55,7 +55,8 @@ try {
     await page.locator('#swarm').evaluate(({ style }) => style.setProperty('--swarm-ground', 'var(--raised)'))
     await waitUntilSettled(page)
     while (!finalOffer.test(await nextButtonOn(page).innerText())) {
-      await nextButtonOn(page).click()
+      const skip = page.getByRole('button', { name: 'Skip', exact: true })
+      await ((await skip.isVisible()) ? skip : nextButtonOn(page)).click()
       await waitUntilSettled(page)
     }
     await capture(page, kind)

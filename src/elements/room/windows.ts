@@ -19,7 +19,7 @@ export const windowsStyles = css`
   .windows { display: flex; gap: 0.5em; min-inline-size: 0; margin: -3px; padding: 3px; overflow-x: auto; list-style: none; scrollbar-width: thin; }
   .window { flex: none; position: relative; display: grid; grid-template-rows: 1.6em 1fr; min-inline-size: 4.25em; block-size: 4.6em; overflow: hidden; border: 1px solid var(--field); border-radius: var(--radius-control); background: var(--ground); }
   .window > b { padding-inline: 0.6em; border-block-end: 1px solid var(--line); background: var(--raised); font-size: var(--small); line-height: 1.8; white-space: nowrap; }
-  .window > div { display: flex; gap: 0.25em; align-items: center; justify-content: center; padding-inline: 0.4em; }
+  .window > div { display: flex; gap: 0.35em; align-items: center; justify-content: center; padding-inline: 0.5em; }
   .window.here { border-color: var(--ink); box-shadow: 0 0 0 1px var(--ink); }
   .window:is(.phone, .tablet).device { border-radius: 1em; }
   .window.closed { border-style: dashed; }
@@ -43,7 +43,7 @@ export const windowsStyles = css`
     white-space: nowrap;
   }
   .window .peer.offline, .window button.peer.offline:hover:not(:disabled) { border-style: dashed; background: none; color: var(--ink); }
-  .window .peer[aria-pressed='true']:not(:only-child) { box-shadow: 0 0 0 2px var(--ground), 0 0 0 3.5px var(--ink); }
+  .window .peer[aria-pressed='true']:not(:only-child) { box-shadow: 0 0 0 1.5px var(--ground), 0 0 0 3px var(--ink); }
 `
 
 export interface WindowsOptions {

@@ -63,7 +63,9 @@ export class TabSteps {
   #followSwarm(): void {
     const hasLostPeer = this.#swarm.lostPeers.length > 0
     if (this.#step === 'open' && this.#otherTabs.length > 0) this.#advance()
-    if (this.#step === 'close' && hasLostPeer) this.#advance()
+    // Without storage, a closed tab leaves no peer to reopen.
+    const hasClosedTab = hasLostPeer || (this.#isOffering && this.#otherTabs.length === 0)
+    if (this.#step === 'close' && hasClosedTab) this.#advance()
     if (this.#step === 'reopen' && this.#isOffering && !hasLostPeer) this.#advance()
   }
 

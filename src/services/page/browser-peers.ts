@@ -111,6 +111,8 @@ export interface BrowserPeersOptions {
   isPresent(peer: BrowserPeer): boolean
   /** The injected faults that only the peer's own page knows about. They move with it. */
   faultsOf(peer: BrowserPeer): Infer<typeof faults>
+  /** Another tab asks this one to close. */
+  onCloseRequest(): void
   onChange(): void
   onError(error: unknown): void
 }
@@ -197,6 +199,13 @@ export class BrowserPeers {
     this.#post({ type: 'close', peer, faults: [] })
   }
 
+  /** Whether the peer's tab has gone, which a tab that crashes cannot announce. */
+  async hasTabClosed({ number, role }: BrowserPeer): Promise<boolean> {
+    const release = role === 'tab' ? await this.#lock(`own ${number}`, 0, () => {}) : null
+    release?.()
+    return release !== null
+  }
+
   /** Adopts the stand-ins that nobody runs, and gives up those that another tab has taken. */
   reconcile(): void {
     if (this.#closed.signal.aborted) return
@@ -247,7 +256,7 @@ export class BrowserPeers {
     if (peer.number >= peersMax) return
     if (type === 'stopped') this.#movedFaults.set(peer.number, faults)
     else if (peer.number === this.own?.number) {
-      if (type === 'close' && this.own.isClosable) this.#options.tab.close()
+      if (type === 'close' && this.own.isClosable) this.#options.onCloseRequest()
       // The other tab had not heard of this one yet.
       else if (type === 'changed' && peer.role !== 'tab') this.#update(this.own)
     } else if (type === 'changed') {

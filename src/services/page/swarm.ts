@@ -44,6 +44,8 @@ import { thisDeviceKind } from './windows.ts'
 const defaultPeerCount = 4
 /** The members that a page finds within this time were there before it. */
 const settlingMs = 3000
+/** A page that is still running this long after closing its tab was not allowed to. */
+const refusedCloseMs = 1000
 /** Guests come after the host's peers. */
 const firstGuestNumber = 1000
 
@@ -89,6 +91,8 @@ export class PageSwarm {
   /** Every member that the view has held, as it was last seen. */
   readonly #seen = new Map<PeerId, SwarmMember>()
   readonly #events = new EventEmitter<{ change: undefined }>()
+  /** Members whose tab has gone without a goodbye. The room still waits for them. */
+  readonly #crashed = new Set<PeerId>()
   readonly #closed = new AbortController()
   readonly #news = new SwarmNews({
     isMoving: member => this.#isMoving(member),
@@ -270,8 +274,9 @@ export class PageSwarm {
       replacesClosedTabs: !isOwn,
       profileOf: number => generatedProfile(number, this.#animals, { isShort: isOwn }),
       run: lease => this.#run(pageRoom, lease),
-      isPresent: ({ id }) => id !== null && this.peers.some(({ room }) => canReach(room, id)),
+      isPresent: ({ id }) => id !== null && this.#canReach(id),
       faultsOf: ({ id }) => (id === null ? [] : this.faults.ownFaultsOf(id)),
+      onCloseRequest: () => void this.#closeTab(pageRoom),
       onChange: () => {
         this.#refresh()
         this.#notify()
@@ -282,6 +287,30 @@ export class PageSwarm {
         this.#notify()
       },
     })
+  }
+
+  /** Chromium sends nothing once a page has closed its own tab, so the peers say goodbye first. */
+  async #closeTab(pageRoom: PageRoom): Promise<void> {
+    const rooms = this.peers.map(({ room }) => room)
+    this.#browser?.close()
+    await Promise.allSettled(rooms.map(room => room.leave()))
+    this.#tab.close()
+    setTimeout(() => this.#closed.signal.aborted || this.#claimPeers(pageRoom, null), refusedCloseMs)
+  }
+
+  /** A room waits long for a silent member, but a lock says at once whether its tab still exists. */
+  async #reachabilityChanged(id: PeerId, isReachable: boolean): Promise<void> {
+    if (isReachable) return void this.#crashed.delete(id)
+    const peer = this.#browserPeerOf(id)
+    const isSilent = () => this.peers.some(({ room }) => room.peers.has(id)) && !this.#canReach(id)
+    this.#browser?.reconcile()
+    if (peer === undefined || !isSilent() || !(await this.#browser?.hasTabClosed(peer)) || !isSilent()) return
+    this.#crashed.add(id)
+    this.#refresh()
+  }
+
+  #canReach(id: PeerId): boolean {
+    return this.peers.some(({ room }) => canReach(room, id))
   }
 
   #browserPeerOf(id: PeerId): BrowserPeer | undefined {
@@ -303,7 +332,7 @@ export class PageSwarm {
     if (isVisitor && pageRoom.isOwn) this.#tab.claimName(number)
     const profile = () => (isVisitor ? profileIn({ tabIndex: number }, this.#animals, peer) : this.#profileOf(peer))
     showNameIn(room, () => profile().name)
-    watchReachability(room, (_, isReachable) => isReachable || browser?.reconcile())
+    watchReachability(room, (id, isReachable) => void this.#reachabilityChanged(id, isReachable))
     const local = this.#addPeer(room, (pageRoom.isOwn ? 0 : firstGuestNumber) + number, profile(), isVisitor)
     for (const fault of browser?.started(number, room.self) ?? []) this.faults.inject(fault as SubroomFault)
     this.#refresh()
@@ -354,6 +383,7 @@ export class PageSwarm {
     this.#sameBrowserPeers.add(room.self)
     if (isVisitor) this.#names = new KnownNames(room)
     const records = room.records('swarm member', memberRecord)
+    this.#crashed.delete(room.self)
     const { faults } = this
     const subroom = subrooms.get(room) ?? new Subroom(room, '', { faults: faults.active })
     subrooms.set(room, subroom)
@@ -411,7 +441,9 @@ export class PageSwarm {
     }
     const { active } = this.faults
     const isInBrowser = (id: PeerId) => this.#sameBrowserPeers.has(id) || this.#browserPeerOf(id) !== undefined
-    const present = membersOfSwarm(this.#peers, own, { has: isInBrowser }, active)
+    const present = membersOfSwarm(this.#peers, own, { has: isInBrowser }, active).filter(
+      ({ id }) => !this.#crashed.has(id),
+    )
     const event = this.#news.latest
     this.#news.follow(present)
     this.#startLookingAround(present)

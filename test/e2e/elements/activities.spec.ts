@@ -13,6 +13,7 @@ import {
   expectToFit,
   inviteDevice,
   nextButtonOn,
+  runExperiment,
   selectPeer,
 } from '../journeys/swarm.ts'
 import { fixGeneratedName } from '../journeys/visitor.ts'
@@ -209,7 +210,7 @@ for (const tag of tags)
     await page.goto(`${site.origin}${tag}.html`)
     for (const width of [960, 680, 358]) {
       await page.setViewportSize({ width: width + 16, height: 900 }) // The body has a margin.
-      await nextButtonOn(page).click()
+      await runExperiment(page, /^(?!Open a tab)/)
       await expect(nextButtonOn(page)).toBeEnabled()
       await expect(captionOn(page)).toHaveText(/\w/)
       await expectToFit(page)

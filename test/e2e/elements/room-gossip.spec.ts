@@ -23,7 +23,7 @@ test('a message reaches the other member, by keyboard and in three languages', a
   await openGossip(ann)
   await expectPeers(ann, 2)
   await openGossip(eve)
-  await expect(overviewOn(ann).getByRole('img', { name: '<img src=x>, another tab' })).toBeVisible()
+  await expect(overviewOn(ann).getByRole('img', { name: '<img src=x>, Tab 2' })).toBeVisible()
 
   await cardOn(eve).getByRole('textbox', { name: 'Rumor' }).fill('Hello!')
   await eve.keyboard.press('Enter')

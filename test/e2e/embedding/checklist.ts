@@ -189,7 +189,7 @@ export function runChecklist(host: Host): void {
     }
   })
 
-  const tabTitle = 'a second tab joins the swarm, and its peer is gone once it navigates away'
+  const tabTitle = 'a second tab takes a stand-in, which is gone once it navigates away'
   test(host.secondTab === 'none' ? 'says that other tabs cannot join' : tabTitle, async ({ tabs }) => {
     const { element } = await open(tabs, 'gossip')
     await expectPeers(element, 4)
@@ -207,11 +207,11 @@ export function runChecklist(host: Host): void {
       host.secondTab === 'button'
         ? (await Promise.all([tabs.waitForEvent('page'), button.click()]))[0]
         : (await open(tabs, 'gossip')).page
-    await expectPeers(elementIn(second, 'gossip'), 5)
+    await expectPeers(elementIn(second, 'gossip'), 4)
     await expect(elementIn(second, 'gossip').locator('[part=card]')).toBeVisible()
-    await expectPeers(element, 5)
+    await expect(element.getByRole('img', { name: /, Tab 2/ })).toBeVisible()
     await (host.leave?.(second) ?? second.goto('about:blank'))
-    await expectPeers(element, 4)
+    await expectPeers(element, 3)
   })
 }
 

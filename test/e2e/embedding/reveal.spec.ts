@@ -119,7 +119,7 @@ test.describe('a deck', () => {
     expect(await page.evaluate('Reveal.getIndices().h')).toBe(2)
   })
 
-  test('adds only one peer for a frame that shows the same deck, as the speaker view does', async ({ page }) => {
+  test('moves only one peer to a frame that shows the same deck, as the speaker view does', async ({ page }) => {
     await page.goto(`${deck.url}#/1`)
     await expectPeers(page, 4)
     await page.evaluate(() =>
@@ -128,7 +128,7 @@ test.describe('a deck', () => {
     await expect(
       page.frameLocator('iframe').getByRole('group', { name: 'Peers on this page' }).locator('[aria-pressed]'),
     ).toHaveCount(1)
-    await expectPeers(page, 5)
+    await expectPeers(page, 4)
   })
 
   test('continues an activity that appears again on a later slide', async ({ page }) => {

@@ -34,7 +34,7 @@ test('a phone shows the overview and the main action at once, and switches with 
 test('a phone’s first screen has the button for the next experiment @ci', async ({ newTab }) => {
   const page = await newTab()
   await page.setViewportSize({ width: 375, height: 700 })
-  await expect(page.getByText('all in this tab')).toBeInViewport()
+  await expect(page.getByRole('list', { name: 'Where the peers run' })).toBeInViewport()
   for (const title of ['DHT lookup', 'Proof of stake']) {
     await openActivity(page, title)
     await expect(

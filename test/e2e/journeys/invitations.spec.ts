@@ -75,7 +75,7 @@ test('an invited device joins both chains without restarting them', async ({ new
   for (const page of [host, guest]) await openActivity(page, 'Proof of work')
   await expect(overviewOn(guest).getByRole('img', { name: 'Block 1, Elk' })).toBeVisible()
   // The overview can hear of the block before the guest's own miner does, which would then mine a fork.
-  await expect(overviewOn(guest).getByRole('img', { name: 'You, height 1' })).toBeVisible()
+  await expect(overviewOn(guest).getByRole('img', { name: /, you, height 1$/ })).toBeVisible()
   await cardOn(guest).getByRole('button', { name: 'Mine a block' }).click()
   await expect(overviewOn(host).getByRole('img', { name: /height 2$/ })).toHaveCount(5)
   for (const page of [host, guest]) await expect(balanceOn(page)).toHaveText('50 coins')
@@ -108,7 +108,7 @@ test('a live lab keeps its run when it goes from tabs to devices', async ({ newT
 test('a person has one name and one color on every page, and another tab has its own', async ({ newDevice }) => {
   const colorOf = async (element: Locator) => /hue-\d/.exec((await element.getAttribute('class'))!)![0]
   const page = await newDevice()
-  const name = (await cardOn(page).getAttribute('aria-label'))!.replace(' (you)', '')
+  const name = (await cardOn(page).getAttribute('aria-label'))!
   const color = await colorOf(cardOn(page))
   const visit = (section: string) => page.getByRole('banner').getByRole('link', { name: section }).click()
   const ownEntryOn = (tab: Page) => tab.locator('swarm-editor button.person')

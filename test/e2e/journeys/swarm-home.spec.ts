@@ -4,71 +4,101 @@ import { expect } from '@playwright/test'
 import {
   activityOn,
   captionOn,
+  cardOn,
   expectFullMesh,
   expectPeers,
+  expectWindows,
   inviteDevice,
   openActivity,
+  openTab,
+  runExperiment,
   selectPeer,
   setOnline,
 } from './swarm.ts'
 import { test } from './visitor.ts'
 
-test('a second tab joins by itself, and peers can be added, disconnected and closed', async ({ newTab }) => {
+test('each new tab takes a stand-in, and closing the first tab loses only its own peer', async ({ newTab }) => {
   const first = await newTab()
-  await expectFullMesh(first, 4)
-  await expect(activityOn(first).getByText('all in this tab')).toBeVisible()
-  await first.getByRole('button', { name: '4 peers over WebRTC' }).click()
-  await expect(first.locator('swarm-inspector')).toContainText(/direct, <?\d+ ms/)
-  await first.getByRole('button', { name: 'Diagram' }).click()
+  await expectWindows(first, ['This tab Elk Fox Owl Yak'])
+  await expect(cardOn(first)).toContainText('The exam is on Friday')
+  await first.getByRole('list', { name: 'Where the peers run' }).getByRole('button', { name: 'Owl' }).click()
+  await expect(cardOn(first)).toHaveAttribute('aria-label', 'Owl')
 
-  const [second] = await Promise.all([
-    first.context().waitForEvent('page'),
-    first.getByRole('button', { name: 'Open a tab' }).click(),
-  ])
-  await expectFullMesh(second, 5)
-  await expect(first.getByRole('img', { name: /^Bee, another tab/ })).toBeVisible()
-  await expect(second.getByRole('img', { name: /^(Elk|Fox|Owl|Yak), Elk’s tab/ })).toHaveCount(4)
-  await second.close()
-  await expectFullMesh(first, 4)
+  const second = await openTab(first)
+  await expectWindows(second, ['This tab Fox', 'Tab 1 Elk Owl Yak'])
+  await expect(captionOn(first)).toContainText('Fox now runs in Tab 2. It connected directly over WebRTC')
+  await expect(first).toHaveTitle('Elk · Tabswarm')
+  await expect(second).toHaveTitle('Fox · Tabswarm')
 
-  await setOnline(first, 'Fox', false)
-  await expectPeers(first, 3)
-  await expect(first.getByRole('img', { name: /^Fox, offline/ })).toBeVisible()
-  await setOnline(first, 'Fox', true)
-  await expectFullMesh(first, 4)
-
-  await selectPeer(first, 'Owl')
-  await first.getByRole('button', { name: 'Close Owl' }).click()
-  await expectFullMesh(first, 3)
-  await first.getByRole('button', { name: 'Add a peer' }).click()
-  await expectFullMesh(first, 4)
-
-  await first.reload()
-  await expectFullMesh(first, 4)
-  await expect(activityOn(first).locator('.chips button')).toHaveText(['You', 'Fox', 'Yak', 'Lynx', '+'])
+  await first.close()
+  await expectWindows(second, ['This tab Fox Owl Yak', 'Closed Reopen Elk'])
+  await expect(captionOn(second)).toContainText('Elk’s tab closed. The rumor survives')
+  const opening = second.context().waitForEvent('page')
+  await second.getByRole('list', { name: 'Where the peers run' }).getByRole('button', { name: 'Reopen Elk' }).click()
+  const reopened = await opening
+  await expectWindows(reopened, ['This tab Elk', 'Tab 2 Fox Owl Yak'])
+  // Only its own disk knows that Elk started this rumor.
+  await expect(cardOn(reopened)).toContainText('Started here.')
 })
 
-test('a tab that replaces a closed one keeps its name, and learns when the first tab leaves @ci', async ({
+test('the tour opens a tab and closes it again @ci', async ({ newTab }) => {
+  const first = await newTab()
+  for (const label of ['Take Fox offline', 'Spread another rumor', 'Reconnect Fox']) await runExperiment(first, label)
+  const opening = first.context().waitForEvent('page')
+  await runExperiment(first, 'Open a tab')
+  const second = await opening
+  await expectWindows(first, ['This tab Elk Owl Yak', 'Tab 2 Fox'])
+  for (const label of ['Try gossipsub', 'Back to rumor mongering']) await runExperiment(first, label)
+  await Promise.all([second.waitForEvent('close'), runExperiment(first, 'Now close Tab 2')])
+  await expect(captionOn(first)).toContainText('Fox’s tab closed.')
+  await openActivity(first, 'Shared document')
+  await expect(captionOn(first)).toContainText('Fox’s tab closed.')
+})
+
+test('stand-ins move between tabs without Web Locks, and stay offline if they were @ci', async ({
+  context,
   newTab,
 }) => {
+  await context.addInitScript('delete Navigator.prototype.locks')
   const first = await newTab()
   await expectPeers(first, 4)
-  const closed = await newTab()
-  await expect(closed).toHaveTitle('Bee · Tabswarm')
-  await expect(first).toHaveTitle('Elk · Tabswarm')
-  await closed.close()
-  await expect(first).toHaveTitle('Tabswarm')
-
+  await setOnline(first, 'Owl', false)
   const second = await newTab()
-  await expectFullMesh(second, 5)
-  await expect(second).toHaveTitle('Bee · Tabswarm')
-  await first.getByRole('banner').getByRole('link', { name: 'Labs' }).click()
-  await expect(captionOn(second)).toContainText('Elk’s page has left the swarm')
-  await activityOn(second).getByRole('button', { name: 'Spread', exact: true }).click()
-  await expect(captionOn(second)).not.toContainText('has left', { timeout: 5000 })
-  await openActivity(second, 'Shared document')
-  await expect(captionOn(second)).toHaveText(/\w/)
-  expect(await captionOn(second).textContent()).not.toContain('has left')
+  await expectWindows(second, ['This tab Fox', 'Tab 1 Elk Owl , offline Yak'])
+  await first.close()
+  await expectWindows(second, ['This tab Fox Owl , offline Yak', 'Closed Reopen Elk'])
+  await setOnline(second, 'Owl', true)
+  await expectPeers(second, 3)
+})
+
+test('a tab that crashes is reported as closed, and its stand-ins are adopted @ci', async ({ context, newTab }) => {
+  const first = await newTab()
+  await expectPeers(first, 4)
+  const second = await newTab()
+  await expectWindows(second, ['This tab Fox', 'Tab 1 Elk Owl Yak'])
+  const devTools = await context.newCDPSession(first)
+  await Promise.all([first.waitForEvent('crash'), void devTools.send('Page.crash').catch(() => {})])
+  await expectWindows(second, ['This tab Fox Owl Yak', 'Closed Reopen Elk'])
+})
+
+test('peers can be added, disconnected and closed, and a reload keeps them', async ({ newTab }) => {
+  const page = await newTab()
+  await expectFullMesh(page, 4)
+  await setOnline(page, 'Fox', false)
+  await expectPeers(page, 3)
+  await expect(page.getByRole('img', { name: /^Fox, offline/ })).toBeVisible()
+  await setOnline(page, 'Fox', true)
+  await expectPeers(page, 4)
+
+  await selectPeer(page, 'Owl')
+  await page.getByRole('button', { name: 'Close Owl' }).click()
+  await expectPeers(page, 3)
+  await page.getByRole('button', { name: 'Add a peer' }).click()
+  await expectPeers(page, 4)
+
+  await page.reload()
+  await expectFullMesh(page, 4)
+  await expect(activityOn(page).locator('.chips button')).toHaveText(['Elk', 'Fox', 'Yak', 'Bee', '+'])
 })
 
 test('the swarm stays private until the visitor invites a device @ci', async ({ newTab, newDevice }) => {

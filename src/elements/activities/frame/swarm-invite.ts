@@ -35,6 +35,12 @@ const styles = css`
   .open > button + button { padding-inline: 0.5em; border-inline-start: 0; border-start-start-radius: 0; border-end-start-radius: 0; }
   .actions > .quiet { max-inline-size: 16em; font-size: var(--small); }
   .window button.reopen { min-block-size: 0; padding: 0 var(--space-1); border: 0; background: none; font-size: var(--small); line-height: 1.25; text-decoration: underline; }
+  .short { display: none; }
+  @media (width < 40rem) {
+    .actions > button, .open > button { padding-inline: 0.4em; }
+    .long, .open > button + button { display: none; }
+    .short { display: block; }
+  }
   .buttons { display: flex; flex-wrap: wrap; gap: var(--space-2); }
   .connection-notice { max-inline-size: 26rem; }
   dialog { padding: var(--space-4); border: 1px solid var(--line); border-radius: var(--radius-surface); background: var(--ground); color: inherit; }
@@ -85,7 +91,7 @@ export class SwarmInvite extends LitElement {
         ${swarm === null ? nothing : this.#renderWindows(swarm)}
         <div class="actions">
           ${this.#renderOpenTab(swarm)}
-          ${this.tabOnly ? nothing : html`<button type="button" part="button" ?disabled=${swarm === null} @click=${this.#invite}><span aria-hidden="true">+ </span>${t('Invite a device')}</button>`}
+          ${this.tabOnly ? nothing : html`<button type="button" part="button" ?disabled=${swarm === null} aria-label=${t('Invite a device')} @click=${this.#invite}>${renderLabel(t('Invite a device'), t('Device'))}</button>`}
         </div>
       </div>
       <dialog aria-labelledby="title" @close=${() => (this.isOpen = false)}>
@@ -122,7 +128,7 @@ export class SwarmInvite extends LitElement {
     const open = (asWindow: boolean) => () =>
       swarm ? swarm.openTab({ asWindow }) : openTab(location.href, { asWindow })
     return html`<div class="open">
-      <button type="button" part="button" @click=${open(false)}><span aria-hidden="true">+ </span>${t('Open a tab')}</button>
+      <button type="button" part="button" aria-label=${t('Open a tab')} @click=${open(false)}>${renderLabel(t('Open a tab'), t('Tab', {}, 'browser'))}</button>
       ${renderOpenWindow(open(true), t)}
     </div>`
   }
@@ -146,3 +152,7 @@ export class SwarmInvite extends LitElement {
     this.renderRoot.querySelector('dialog')!.showModal()
   }
 }
+
+/** A phone needs the room for the windows. */
+const renderLabel = (long: string, short: string): TemplateResult =>
+  html`+ <span class="long">${long}</span><span class="short">${short}</span>`
