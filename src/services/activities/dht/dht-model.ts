@@ -35,7 +35,7 @@ import {
 const absentMax = 64
 
 /** @public */
-export const replicasFormat = new SavedFormat('list of DHT values', 1, schema.durable)
+export const replicasFormat = new SavedFormat('list of stored values', 1, schema.durable)
 
 interface DhtBucket {
   /** How many leading bits its IDs share with this peer's. */
