@@ -7,6 +7,7 @@ import {
   activityOn,
   captionOn,
   cardOn,
+  expectExperiment,
   expectToFit,
   nextButtonOn,
   openActivity,
@@ -24,7 +25,8 @@ async function openTwoTabs(newTab: Visit): Promise<[Page, Page]> {
   await expect(overviewOn(first).getByRole('img')).toHaveCount(4)
   const second = await newTab()
   await openActivity(second, 'DHT lookup')
-  for (const tab of [first, second]) await expect(overviewOn(tab).getByRole('img')).toHaveCount(5)
+  await expect(overviewOn(first).getByRole('img', { name: /^Fox, Tab 2/ })).toBeVisible()
+  await expect(overviewOn(second).getByRole('img')).toHaveCount(4)
   return [first, second]
 }
 
@@ -41,7 +43,9 @@ test('the suggested experiments find a value in two hops, and again without one 
   await runExperiment(first, 'Look it up')
   await expect(cardOn(first)).toContainText(/Friday 10:00\s*From .*, in 2 hops/)
   for (const tab of tabs) {
-    await expect(captionOn(tab)).toContainText(/in 2 hops.*XOR distance: \d+ → \d+ → \d+/)
+    await expect(captionOn(tab)).toContainText(/in 2 hops, because \w+ knew only .*XOR distance: \d+ → \d+ → \d+/)
+    await expect(overviewOn(tab).locator('.routing')).toContainText('knows only')
+    await expect(holdersOn(tab).first()).toHaveAccessibleName(/via \w+$/)
     await expect(overviewOn(tab).locator('.step')).toContainText([/refers the lookup/, /returns “Friday 10:00”/])
     await expectToFit(tab)
   }
@@ -58,7 +62,7 @@ test('the suggested experiments find a value in two hops, and again without one 
   const restored = /back online.*belongs on \S+ and \S+ again.*(keeps an old copy|keep old copies)/
   for (const tab of tabs) {
     await expect(captionOn(tab)).toContainText(restored, { timeout: 30_000 })
-    await expect(nextButtonOn(tab)).toHaveText(/^(Store another value|Add a peer and store a value)$/)
+    await expectExperiment(tab, /^(Store another value|Add a peer and store a value)$/)
   }
   await expectToFit(first)
 })
@@ -74,8 +78,8 @@ test('a value that a visitor stores outlives a closed peer, and its holders see 
   // IDs are random. If both holders are the tabs' own peers, which cannot be closed, one goes offline instead.
   const namesOfHolders = () =>
     holdersOn(first).evaluateAll(discs => discs.map(disc => disc.getAttribute('aria-label')!.split(',')[0]!))
-  const holder = (await namesOfHolders()).find(name => !['You', 'Bee'].includes(name))
-  await selectPeer(first, holder ?? 'You')
+  const holder = (await namesOfHolders()).find(name => !['Elk', 'Fox'].includes(name))
+  await selectPeer(first, holder ?? 'Elk')
   await activityOn(first)
     .getByRole('button', { name: holder ? `Close ${holder}` : 'Go offline' })
     .click()
@@ -86,8 +90,8 @@ test('a value that a visitor stores outlives a closed peer, and its holders see 
   await expect(cardOn(second)).toContainText('Room 101')
   await expect(captionOn(first)).toContainText(/Even without .*, the lookup found “<b>room<\/b>”/)
 
-  const card = await selectPeer(first, (await namesOfHolders()).find(name => name !== 'Bee')!)
-  await expect(card).toContainText('Bee asked this peer for “<b>room</b>”, and got the value.')
+  const card = await selectPeer(first, (await namesOfHolders()).find(name => name !== 'Fox')!)
+  await expect(card).toContainText('Fox asked this peer for “<b>room</b>”, and got the value.')
   await card.getByRole('button', { name: 'K-buckets and stored keys' }).click()
   await expect(activityOn(first).getByRole('table', { name: 'Stored keys' })).toContainText('Room 101')
   await expect(activityOn(first).getByRole('table', { name: 'K-buckets' })).toContainText(/[01]+…/)

@@ -2,14 +2,14 @@
 
 // @module-tag ci
 
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import {
   activityOn,
   captionOn,
   cardOn,
+  expectExperiment,
   expectPeers,
   expectToFit,
-  nextButtonOn,
   openMenu,
   overviewOn,
   runExperiment,
@@ -18,29 +18,43 @@ import {
 } from './swarm.ts'
 import { test } from './visitor.ts'
 
+const placesOn = (page: Page) =>
+  overviewOn(page)
+    .locator('.member')
+    .evaluateAll(discs => discs.map(disc => [disc.querySelector('title')?.textContent, disc.getAttribute('transform')]))
+
 test('the suggested experiments show a missed rumor, its repair, and gossipsub', async ({ newTab }) => {
   const first = await newTab()
   await expect(cardOn(first), 'one rumor spreads by itself').toContainText('“The exam is on Friday”')
+  await expectPeers(first, 4)
+  const places = await placesOn(first)
   const second = await newTab()
-  await expect(cardOn(second)).toContainText(/“The exam is on Friday”\s*Heard from .*, by anti-entropy/)
-  await expect(overviewOn(first).getByRole('img', { name: 'Bee, another tab, caught up' })).toBeVisible()
+  await expect(cardOn(second), 'Fox brings its rumors along').toContainText(/“The exam is on Friday”\s*Heard from/)
+  await expect(overviewOn(first).getByRole('img', { name: /^Fox, Tab 2/ })).toBeVisible()
 
-  await runExperiment(first, 'Take Fox offline')
-  await expect(captionOn(first)).toContainText('Fox is offline')
+  await runExperiment(first, 'Take Owl offline')
+  await expect(captionOn(first)).toContainText('Owl is offline')
   await runExperiment(first, 'Spread another rumor')
   await expect(cardOn(second)).toContainText('“Free pizza at noon”')
-  for (const tab of [first, second]) await expect(captionOn(tab)).toContainText('Fox is offline and missed the rumor')
+  for (const tab of [first, second]) {
+    await expect(captionOn(tab)).toContainText('Owl is offline and missed the rumor')
+    expect(await placesOn(tab)).toEqual(places)
+  }
   await expectToFit(first)
 
-  await runExperiment(first, 'Reconnect Fox')
+  await runExperiment(first, 'Reconnect Owl')
   for (const tab of [first, second])
-    await expect(captionOn(tab)).toContainText(/Fox missed the pushes, and got the rumor from .* by anti-entropy/)
+    await expect(captionOn(tab)).toContainText(/Owl missed the pushes, and got the rumor from .* by anti-entropy/)
   await expectToFit(second)
 
   await runExperiment(first, 'Try gossipsub')
   await expect(cardOn(first)).toContainText('“The lab has moved”')
   await expect(overviewOn(second).locator('.link.mesh')).not.toHaveCount(0)
-  await expect(nextButtonOn(second)).toHaveText('Back to rumor mongering')
+  await expectExperiment(second, 'Back to rumor mongering')
+
+  await activityOn(second).getByRole('button', { name: 'Text', exact: true }).click()
+  const text = activityOn(second).getByRole('region', { name: 'Text' })
+  await expect(text.getByRole('listitem').first()).toContainText('Hop 1: Elk sends it to')
 })
 
 test('settings reach another tab, and a rumor that was started offline spreads after reconnecting', async ({
@@ -55,17 +69,17 @@ test('settings reach another tab, and a rumor that was started offline spreads a
     await expect(activityOn(first).getByRole('status', { name: 'Fanout' })).toHaveText(fanout)
   }
 
-  await setOnline(second, 'You', false)
+  await setOnline(second, 'Fox', false)
   await cardOn(second).getByRole('textbox', { name: 'Rumor' }).fill('<b>Written offline</b>')
   await second.keyboard.press('Enter')
-  await expect(captionOn(second)).toContainText('Bee is offline, so the rumor cannot spread yet')
-  await runExperiment(second, 'Go back online')
-  await expect(await selectPeer(first, 'Fox')).toContainText('<b>Written offline</b>')
+  await expect(captionOn(second)).toContainText('Fox is offline, so the rumor cannot spread yet')
+  await runExperiment(second, 'Reconnect Fox')
+  await expect(await selectPeer(first, 'Owl')).toContainText('<b>Written offline</b>')
 
   // With a mesh degree of four, every peer is linked to all the others.
-  await expectPeers(second, 5)
+  await expectPeers(second, 4)
   await (await openMenu(first)).getByRole('radio', { name: 'libp2p gossipsub' }).check()
-  await expect(overviewOn(second).locator('.link.mesh')).toHaveCount(10)
+  await expect(overviewOn(second).locator('.link.mesh')).toHaveCount(6)
   await cardOn(second).getByRole('button', { name: 'Spread' }).click()
-  await expect(captionOn(first)).toContainText('After one hop, all 5 peers know. Gossipsub')
+  await expect(captionOn(first)).toContainText('After one hop, all 4 peers know. Gossipsub')
 })

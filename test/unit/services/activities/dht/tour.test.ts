@@ -2,7 +2,7 @@
 
 // @module-tag ci
 
-import { expect, it, vi } from 'vitest'
+import { assert, expect, it, vi } from 'vitest'
 import { dhtActivity } from '../../../../../src/services/activities/dht/definition.ts'
 import { DhtTour } from '../../../../../src/services/activities/dht/tour.ts'
 import { closePage, expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
@@ -16,7 +16,9 @@ it('leads through a lookup, a lost replica and its return, and then starts over'
   await runExperiment(tour, /store a value$/i)
   await expectCaption(tour, 'Any peer can now look it up.')
   await runExperiment(tour, /^Look it up/)
-  await expectCaption(tour, /found .* = “Friday 10:00”/)
+  await expectCaption(tour, /^\w+ knows only .*\. To look up/)
+  await expectCaption(tour, /^\w+ did not know \w+, but \w+ did\./)
+  await expectCaption(tour, /found .* = “Friday 10:00” on \w+ in 2 hops, because \w+ knew only/)
   expect(events).toMatchObject([['lookup', { key: tour.session.snapshot?.picture.key, value: 'Friday 10:00' }]])
 
   await runExperiment(tour, /^Take .* offline$/)
@@ -39,9 +41,28 @@ it('tells a newcomer where a value is, and not about an earlier lookup', async (
   await until(() => second.experiment?.isBusy === false)
   expect([captions.filter(caption => /looks up|found/.test(caption)), events]).toEqual([[], []])
 
-  await settle(first.session.perform('get', { key: 'missing' }, 'Fox'))
+  await settle(first.session.perform('get', { key: 'missing' }, 'Yak'))
   await expectCaption(second, '“missing” was not found.')
-  expect(events).toEqual([['lookup', { caller: 'Fox', key: 'missing', value: null, hops: null }]])
+  expect(events).toEqual([['lookup', { caller: 'Yak', key: 'missing', value: null, hops: null }]])
+})
+
+it('shows a referral without adding a peer, once every peer has a tab of its own', async () => {
+  const tours = [openPage()]
+  for (const count of [3, 2, 1]) {
+    await until(() => tours.every(({ session }) => session.isReady))
+    tours.push(openPage())
+    await until(() => tours[0]?.swarm.peers.length === count)
+  }
+  await until(() => tours.every(({ session }) => session.isReady && session.actor.peers.length === 3))
+  // IDs are random, and a peer can happen to know all three others.
+  const [tour] = tours.toSorted(
+    (a, b) => a.session.actor.report.contacts.length - b.session.actor.report.contacts.length,
+  )
+  assert(tour)
+  await runExperiment(tour, 'Store a value')
+  await runExperiment(tour, 'Look it up')
+  await expectCaption(tour, /in 2 hops, because \w+ knew only|Try it from \w+, which|needed a referral/)
+  expect(tour.swarm.view.members).toHaveLength(4)
 })
 
 it('offers to heal a partition that another activity has left behind', async () => {

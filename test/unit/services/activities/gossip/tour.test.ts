@@ -46,9 +46,9 @@ it('tells a newcomer how it caught up, and not how the rumor started', async () 
   await runExperiment(first, 'Reconnect Fox')
   await expectCaption(first, 'Fox missed the pushes')
 
-  const second = openPage()
+  const second = openPage({}, { isOwn: false })
   const { captions, events } = follow(second)
-  await expectCaption(second, 'Bee missed the pushes')
+  await expectCaption(second, /^(?!Fox )\w+ missed the pushes/)
   await until(() => second.experiment?.isBusy === false)
   expect(captions.filter(caption => /starts a rumor|Hop \d|Fox missed/.test(caption))).toEqual([])
   expect(events).toEqual([])
@@ -74,9 +74,22 @@ it.each([true, false])('starts a new visit without the rumor of the last one, wi
   expect(tour.session.actor.rumors.map(({ text }) => text)).toEqual(['The exam is on Friday', 'Free pizza at noon'])
 })
 
+it('does not say that a peer missed the rumor because it moved to another tab', async () => {
+  const first = openPage({ autoplay: true, fanout: 3 })
+  await expectCaption(first, everyoneKnows)
+  const second = openPage()
+  const followed = [follow(first), follow(second)]
+  await expectCaption(first, 'Fox now runs in Tab 2.')
+  await expectCaption(first, everyoneKnows)
+  await expectCaption(second, 'Every peer knows the newest rumor.')
+  expect(
+    followed.flatMap(({ captions }) => captions).filter(caption => /missed|starts a rumor|Hop \d/.test(caption)),
+  ).toEqual([])
+})
+
 it('does not replay what other pages did while the activity was hidden', async () => {
   const first = openPage({ fanout: 6 })
-  const second = openPage()
+  const second = openPage({}, { isOwn: false })
   await until(() => [first, second].every(({ session }) => session.snapshot?.scene.reports.size === 5))
   second.setShown(false)
   await runExperiment(first, 'Spread a rumor')
@@ -119,7 +132,7 @@ it('rejects an action if no peer can join', async () => {
 
 it('does not offer to heal another visitor’s partition in a public swarm', async () => {
   const first = openPage({}, { isPublic: true })
-  const second = openPage({}, { isPublic: true })
+  const second = openPage({}, { isPublic: true, isOwn: false })
   await until(() => second.session.snapshot?.scene.reports.size === 5)
   const { id } = first.swarm.peers[1]!
   first.partition([id])
@@ -129,10 +142,11 @@ it('does not offer to heal another visitor’s partition in a public swarm', asy
 
 it('ignores a partition that cuts off nobody in this activity', async () => {
   const first = openPage()
-  const second = openPage()
+  const second = openPage({}, { isOwn: false })
   await until(() => first.session.snapshot?.scene.reports.size === 5)
-  first.partition([second.swarm.peers[0]!.id])
-  await expectCaption(first, 'cannot reach Bee.')
+  const { id, name } = second.swarm.peers[0]!
+  first.partition([id])
+  await expectCaption(first, `cannot reach ${name}.`)
   second.close()
   await runExperiment(first, 'Spread a rumor')
 })
