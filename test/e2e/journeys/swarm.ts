@@ -40,7 +40,8 @@ export async function runExperiment(page: Page, label: string | RegExp): Promise
 
 /** Waits until the tour offers this experiment, and skips any step that would open or close a tab first. */
 export async function expectExperiment(page: Page, label: string | RegExp): Promise<Locator> {
-  const button = nextButtonOn(page).filter({ hasText: label })
+  // While the tour is busy it already shows the label, which such a step can still replace.
+  const button = nextButtonOn(page).filter({ hasText: label }).and(page.locator('[aria-disabled="false"]'))
   const skip = activityOn(page).getByRole('button', { name: 'Skip', exact: true })
   for (;;) {
     await button.or(skip).first().waitFor()
