@@ -43,7 +43,7 @@ test('the suggested experiments find a value in two hops, and again without one 
   await runExperiment(first, 'Look it up')
   await expect(cardOn(first)).toContainText(/Friday 10:00\s*From .*, in 2 hops/)
   for (const tab of tabs) {
-    await expect(captionOn(tab)).toContainText(/in 2 hops, because \w+ knew only .*XOR distance: \d+ → \d+ → \d+/)
+    await expect(captionOn(tab)).toContainText(/in 2 hops, because \w+ knew only .*XOR distance: \d+\s→\s\d+\s→\s\d+/)
     await expect(overviewOn(tab).locator('.routing')).toContainText('knows only')
     await expect(holdersOn(tab).first()).toHaveAccessibleName(/via \w+$/)
     await expect(overviewOn(tab).locator('.step')).toContainText([/refers the lookup/, /returns “Friday 10:00”/])

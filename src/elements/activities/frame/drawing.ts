@@ -95,16 +95,8 @@ export interface ArrowOptions {
   readonly offset?: number
   /** Sends a dot along the arrow once. Use `keyed(replay.frame, …)` to send it again. */
   readonly isMoving?: boolean
-  readonly label?: string
   /** Bends the arrow toward this point. */
   readonly control?: Point
-}
-
-/** A point on a quadratic Bézier curve. */
-export function pointOnCurve(from: Point, control: Point, to: Point, share: number): Point {
-  const mix = (axis: keyof Point) =>
-    (1 - share) ** 2 * from[axis] + 2 * share * (1 - share) * control[axis] + share ** 2 * to[axis]
-  return { x: mix('x'), y: mix('y') }
 }
 
 /** Moves `along` the direction from one point to another, and `aside` to its left. */
@@ -117,7 +109,7 @@ function shifted(point: Point, from: Point, to: Point, along: number, aside: num
 }
 
 export function renderArrow(from: Point, to: Point, options: ArrowOptions = {}): SVGTemplateResult {
-  const { style = '', gap = 0, offset = 0, isMoving = false, label = '' } = options
+  const { style = '', gap = 0, offset = 0, isMoving = false } = options
   const { control = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 } } = options
   const margin = Math.min(gap, 0.4 * Math.hypot(to.x - from.x, to.y - from.y))
   const start = shifted(from, from, control, margin, offset)
@@ -125,29 +117,9 @@ export function renderArrow(from: Point, to: Point, options: ArrowOptions = {}):
   const atTip = (back: number, aside = 0) => shifted(to, control, to, -margin - back, offset + aside)
   const text = (...points: Point[]) => points.map(({ x, y }) => `${x} ${y}`).join(' ')
   const curveTo = (end: Point) => `M${text(start)}Q${text(bend, end)}`
-  const middle = pointOnCurve(start, bend, atTip(0), 0.5)
   return svg`<g class="arrow ${style}" aria-hidden="true">
     <path class="shaft" d=${curveTo(atTip(8))}></path>
     <path d="M${text(atTip(0), atTip(10, 5), atTip(10, -5))}z"></path>
     ${isMoving ? svg`<circle r="6" .style=${`offset-path: path('${curveTo(atTip(0))}')`}></circle>` : nothing}
-    ${label === '' ? nothing : svg`<text class="halo quiet" x=${middle.x} y=${middle.y + 4}>${label}</text>`}
   </g>`
-}
-
-/** Places peers on an ellipse, the first on the left, with room for two lines of notes around it if it `hasNotes`. */
-export function ringLayout(ids: readonly PeerId[], { width, height }: Size, hasNotes = true): Map<PeerId, PeerOptions> {
-  const radiusMax = Math.min(28, height / 12)
-  const radiusX = Math.min(width / 2 - (hasNotes ? 56 : radiusMax + 8), 270)
-  const radiusY = height / 2 - radiusMax - (hasNotes ? 36 : 6)
-  const radius = Math.max(3, Math.min(radiusMax, ((radiusX + radiusY) * 1.1) / ids.length))
-  return new Map(
-    ids.map((id, index) => {
-      const angle = Math.PI + (2 * Math.PI * index) / ids.length
-      const [x, y] = ids.length === 1 ? [0, 0] : [radiusX * Math.cos(angle), radiusY * Math.sin(angle)]
-      return [
-        id,
-        { x: width / 2 + x, y: height / 2 + y, radius, notesAt: !hasNotes ? 'none' : y < -1 ? 'above' : 'below' },
-      ]
-    }),
-  )
 }

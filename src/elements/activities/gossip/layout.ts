@@ -5,7 +5,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import type { PeerDirectory } from '../../../services/activities/scene.ts'
 import type { SwarmMember } from '../../../services/page/swarm-members.ts'
 import type { Size } from '../frame/content.ts'
-import { discHalfWidthOf, type PeerOptions, type Point, pointOnCurve } from '../frame/drawing.ts'
+import { discHalfWidthOf, type PeerOptions, type Point } from '../frame/drawing.ts'
 
 const axes = [
   { x: -1, y: 0 },
@@ -92,6 +92,13 @@ const between = (from: Point, to: Point, share: number): Point => ({
   x: from.x + (to.x - from.x) * share,
   y: from.y + (to.y - from.y) * share,
 })
+
+/** A point on a quadratic Bézier curve. */
+function pointOnCurve(from: Point, control: Point, to: Point, share: number): Point {
+  const mix = (axis: keyof Point) =>
+    (1 - share) ** 2 * from[axis] + 2 * share * (1 - share) * control[axis] + share ** 2 * to[axis]
+  return { x: mix('x'), y: mix('y') }
+}
 
 const shares = Array.from({ length: 21 }, (_, index) => index / 20)
 

@@ -141,7 +141,7 @@ function outcomeText(story: Story, focus: Focus, key: string, scene: Scene<DhtRe
   const path = story.steps.flatMap(step => (step.type === 'hop' && step.call.tookMs !== null ? step.to : []))
   const distances = [caller, ...path].map(peer => story.ids.distance(peer, story.key))
   return distances.every((distance, index) => index === 0 || distance < distances[index - 1]!)
-    ? `${found} ${t('Each hop got closer by XOR distance: {distances}.', { distances: distances.join(' → ') })}`
+    ? `${found} ${t('Each hop got closer by XOR distance: {distances}.', { distances: distances.join('\u00a0→\u00a0') })}`
     : found
 }
 
