@@ -4,11 +4,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { type BrowserContext, expect, type Page } from '@playwright/test'
+import { type BrowserContext, type BrowserContextOptions, expect, type Page } from '@playwright/test'
 import gifenc from 'gifenc'
 import { PNG } from 'pngjs'
 import { startRelay } from '../../src/server/server.ts'
-import { expectPeers, runExperiment } from './journeys/swarm.ts'
+import { makeCoinsVanish, phoneOptions } from './journeys/vanishing-coins.ts'
 import { fixGeneratedName } from './journeys/visitor.ts'
 import { launchOnLoopback } from './lesson/class-network.ts'
 import { attendanceOn, joinClass, press, teach } from './lesson/class-steps.ts'
@@ -18,6 +18,8 @@ import { openWindow } from './open-window.ts'
 
 const root = join(import.meta.dirname, '../..')
 const heightPx = 600
+/** The windows and the whole activity. */
+const swarmHeightPx = 750
 const [laptopWidthPx, phoneWidthPx, gapPx] = [1040, 390, 8]
 const frameMs = 150
 const colors = 96
@@ -32,8 +34,8 @@ const relay = await startRelay({ host: '127.0.0.1', port: 0, pagesFolder: join(r
 const site = `http://127.0.0.1:${relay.port}/`
 const browser = await launchOnLoopback()
 
-const newDevice = (): Promise<BrowserContext> =>
-  browser.newContext({ colorScheme: 'light', locale: 'en', permissions: [...loopbackPermissions] })
+const newDevice = (options: BrowserContextOptions = {}): Promise<BrowserContext> =>
+  browser.newContext({ ...options, colorScheme: 'light', locale: 'en', permissions: [...loopbackPermissions] })
 
 async function newWindow(width: number, device?: BrowserContext): Promise<Page> {
   const page = await openWindow(device ?? (await newDevice()))
@@ -41,36 +43,26 @@ async function newWindow(width: number, device?: BrowserContext): Promise<Page> 
   return page
 }
 
-/** Two tabs form a swarm, and a peer catches up on a rumor. */
+/** A phone is partitioned from three tabs, and loses the coins that it mines. */
 async function recordSwarm(): Promise<Uint8Array> {
   const device = await newDevice()
   await fixGeneratedName(device)
-  const tabs = [await newWindow(laptopWidthPx, device), await newWindow(phoneWidthPx, device)] as const
+  const laptop = await newWindow(laptopWidthPx, device)
+  const phoneDevice = await newDevice(phoneOptions)
+  const phone = await phoneDevice.newPage()
+  const pages = [laptop, phone] as const
+  await laptop.setViewportSize({ width: laptopWidthPx, height: swarmHeightPx })
+  await phone.setViewportSize({ width: phoneWidthPx, height: swarmHeightPx })
   const frames: Frame[] = []
   async function record(durationMs: number): Promise<void> {
     for (const endMs = Date.now() + durationMs; Date.now() < endMs; ) {
       const startMs = Date.now()
-      const [image] = await Promise.all([sideBySide(tabs), delay(frameMs)])
+      const [image] = await Promise.all([sideBySide(pages, swarmHeightPx), delay(frameMs)])
       frames.push({ image, seconds: (Date.now() - startMs) / 1000 })
     }
   }
-  async function showSwarm(tab: Page): Promise<void> {
-    await tab.goto(site)
-    await tab.evaluate(() => scrollTo(0, document.getElementById('swarm')!.offsetTop - 8))
-  }
-  await showSwarm(tabs[0])
-  await expectPeers(tabs[0], 4)
-  await record(4000)
-  await showSwarm(tabs[1])
-  await record(4000)
-  for (const [experiment, durationMs] of [
-    ['Take Fox offline', 1500],
-    ['Spread another rumor', 5500],
-    ['Reconnect Fox', 5000],
-  ] as const) {
-    await runExperiment(tabs[0], experiment)
-    await record(durationMs)
-  }
+  await laptop.goto(site)
+  await makeCoinsVanish(laptop, phone, record)
   return encodeGif(frames)
 }
 
@@ -122,8 +114,8 @@ async function captureNotes(): Promise<Uint8Array> {
   return PNG.sync.write(await sideBySide([ann, bob]))
 }
 
-async function sideBySide(pages: readonly [Page, Page]): Promise<PNG> {
-  const image = new PNG({ width: laptopWidthPx + gapPx + phoneWidthPx, height: heightPx })
+async function sideBySide(pages: readonly [Page, Page], height = heightPx): Promise<PNG> {
+  const image = new PNG({ width: laptopWidthPx + gapPx + phoneWidthPx, height })
   image.data.fill(Buffer.from([82, 96, 111, 255]))
   for (const [index, screenshot] of (await Promise.all(pages.map(page => page.screenshot()))).entries()) {
     const part = PNG.sync.read(screenshot)

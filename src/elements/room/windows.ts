@@ -11,7 +11,7 @@ import { windowTitle } from '../../services/page/windows.ts'
 import { personColorStyles } from '../shared/person-colors.ts'
 
 /** More would crowd out whatever is next to the windows. */
-const peersPerWindowMax = 4
+export const peersPerWindowMax = 4
 const windowsMax = 8
 
 export const windowsStyles = css`
@@ -44,6 +44,9 @@ export const windowsStyles = css`
   }
   .window .peer.offline, .window button.peer.offline:hover:not(:disabled) { border-style: dashed; background: none; color: var(--ink); }
   .window .peer[aria-pressed='true']:not(:only-child) { box-shadow: 0 0 0 1.5px var(--ground), 0 0 0 3px var(--ink); }
+  @media (width < 40rem) {
+    .window .peer, .window button.peer:hover:not(:disabled) { min-inline-size: 2.5em; line-height: 2.3; }
+  }
 `
 
 export interface WindowsOptions {

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { PageSwarm } from '../page/swarm.ts'
-import type { SwarmMember } from '../page/swarm-members.ts'
+import type { SwarmLink, SwarmMember } from '../page/swarm-members.ts'
 import type { SwarmEvent } from '../page/swarm-news.ts'
 import { windowTitle } from '../page/windows.ts'
 import type { Notice } from './notices.ts'
@@ -35,7 +35,7 @@ export function swarmNotices(narrator: Narrator, t: Translator, explainLoss: (pe
   if (firstNarrators.get(event) !== narrator) return []
   const own = swarm.peers[0]?.id
   const link = swarm.view.links.find(({ a, b }) => a === own && (member.id === own || b === member.id))
-  const text = [arrivalText(event, t), link && routeText(link.route, member, swarm, t)].filter(Boolean).join(' ')
+  const text = [arrivalText(event, t), link && routeText(link, member, swarm, t)].filter(Boolean).join(' ')
   return [{ key, text, connection: link?.b }]
 }
 
@@ -57,10 +57,16 @@ function arrivalText({ type, member: { name, place, window, isStandIn } }: Swarm
     : t('{tab} has joined as a new peer, {name}.', { name, tab })
 }
 
-function routeText(route: string, member: SwarmMember, { pageRoom }: PageSwarm, t: Translator): string {
+function routeText(
+  { b, route }: SwarmLink,
+  member: SwarmMember,
+  { pageRoom, peers }: PageSwarm,
+  t: Translator,
+): string {
   if (route === 'tabs') return t('Its messages go through a BroadcastChannel for now.')
   if (route !== 'direct') return t('Its messages go through a relay, which cannot read them.')
-  return member.place !== 'device' && pageRoom?.isOwn
-    ? t('It connected directly over WebRTC, and no server was involved.')
-    : t('It is connected directly over WebRTC.')
+  const report = peers[0]?.room.linkTo(b)
+  if (!report?.setup || member.place === 'device' || !pageRoom?.isOwn) return t('It is connected directly over WebRTC.')
+  const ms = Math.round(report.verifiedMs - report.setup.foundMs)
+  return t('It connected over WebRTC in {ms} ms, and no server was involved.', { ms })
 }

@@ -15,6 +15,7 @@ import {
   selectPeer,
   setOnline,
 } from './swarm.ts'
+import { makeCoinsVanish, phoneOptions } from './vanishing-coins.ts'
 import { test } from './visitor.ts'
 
 test('each new tab takes a stand-in, and closing the first tab loses only its own peer', async ({ newTab }) => {
@@ -26,7 +27,9 @@ test('each new tab takes a stand-in, and closing the first tab loses only its ow
 
   const second = await openTab(first)
   await expectWindows(second, ['This tab Fox', 'Tab 1 Elk Owl Yak'])
-  await expect(captionOn(first)).toContainText('Fox now runs in Tab 2. It connected directly over WebRTC')
+  await expect(captionOn(first)).toContainText(/Fox now runs in Tab 2\. It connected over WebRTC in [\d,]+ ms/)
+  await first.getByRole('button', { name: 'How it connected' }).click()
+  await expect(first.locator('swarm-inspector')).toContainText('Verified Fox’s identity')
   await expect(first).toHaveTitle('Elk · Tabswarm')
   await expect(second).toHaveTitle('Fox · Tabswarm')
 
@@ -119,4 +122,13 @@ test('the swarm stays private until the visitor invites a device @ci', async ({ 
   await host.getByRole('button', { name: 'Make the swarm private' }).click()
   await expectPeers(host, 4)
   await expectFullMesh(guest, 1)
+})
+
+test('a phone’s coins vanish when its partition from three tabs heals @ci', async ({ newTab, browser }) => {
+  test.slow()
+  const laptop = await newTab()
+  const device = await browser.newContext(phoneOptions)
+  await makeCoinsVanish(laptop, await device.newPage())
+  await expect(laptop.locator('.hero .window > b')).toHaveText(['This tab', 'Tab 2', 'Tab 3', 'Phone'])
+  await device.close()
 })

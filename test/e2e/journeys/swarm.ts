@@ -21,7 +21,13 @@ export async function openActivity(page: Page, title: string): Promise<void> {
 /** Makes the card operate a peer on this page, such as "Elk" or "Fox". */
 export async function selectPeer(page: Page, name: string): Promise<Locator> {
   const chips = activityOn(page).getByRole('group', { name: 'Peers on this page' })
-  await chips.getByRole('button', { name, exact: true }).click()
+  // On a phone, the home page has only the windows.
+  const windows = page.getByRole('list', { name: 'Where the peers run' })
+  await chips
+    .or(windows)
+    .getByRole('button', { name: new RegExp(`^${name}( ?, offline)?$`) })
+    .last()
+    .click()
   return cardOn(page)
 }
 

@@ -23,6 +23,7 @@ import { dhtStyles } from './styles.ts'
  * @tag swarm-dht
  * @csspart caption
  * @csspart card
+ * @csspart chips
  * @csspart frame
  * @csspart invite
  * @csspart menu
@@ -50,7 +51,7 @@ export class SwarmDht extends ActivityElement<DhtTour> {
     return renderDhtOverview(view, size)
   }
 
-  protected override describe(view: View<DhtTour>): readonly TextSection[] {
+  protected describe(view: View<DhtTour>): readonly TextSection[] {
     return describeDht(view)
   }
 

@@ -20,6 +20,7 @@ import { overviewStyles, renderOverview } from './overview.ts'
  * @tag swarm-document
  * @csspart caption
  * @csspart card
+ * @csspart chips
  * @csspart frame
  * @csspart invite
  * @csspart menu
@@ -45,7 +46,7 @@ export class SwarmDocument extends ActivityElement<DocumentTour> {
     return renderOverview(view, size)
   }
 
-  protected override describe(view: View<DocumentTour>): readonly TextSection[] {
+  protected describe(view: View<DocumentTour>): readonly TextSection[] {
     return describeDocument(view)
   }
 

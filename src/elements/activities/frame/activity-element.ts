@@ -117,9 +117,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   protected abstract renderCard(model: ItsTour['session']['actor'], view: View<ItsTour>): Card
 
   /** The Text view, which says what the overview shows. */
-  protected describe(_view: View<ItsTour>): readonly TextSection[] {
-    return []
-  }
+  protected abstract describe(view: View<ItsTour>): readonly TextSection[]
 
   /** The one setting or fact that is worth showing next to the title. A narrow frame moves it into the menu. */
   protected renderSetting(_view: View<ItsTour>): Content {

@@ -6,6 +6,7 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { CardContext } from '../../../services/activities/scene.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { LocalPeer } from '../../../services/page/swarm-members.ts'
+import { peersPerWindowMax } from '../../room/windows.ts'
 
 /** More chips would take a third row from the card. */
 const chipsMax = 7
@@ -24,7 +25,9 @@ export function renderChips({ t, swarm, peers, selected, select }: PeerControls)
     html`<select aria-label=${t('Peer')} @change=${({ target }: Event) => select(swarm.peers[(target as HTMLSelectElement).selectedIndex]!)}>
       ${swarm.peers.map(peer => html`<option .selected=${live(peer === selected)}>${peers.nameOf(peer.id)}</option>`)}
     </select>`
-  return html`<div class="chips" role="group" aria-label=${t('Peers on this page')}>
+  // A page that shows the windows can hide this part, but only while they have room for every peer.
+  const part = swarm.peers.length <= peersPerWindowMax ? 'chips' : nothing
+  return html`<div class="chips" part=${part} role="group" aria-label=${t('Peers on this page')}>
     ${swarm.peers.length > chipsMax ? renderList() : repeat(swarm.peers, peer => peer, renderChip)}
     ${swarm.pageRoom === null ? nothing : html`<button type="button" aria-label=${t('Add a peer')} title=${t('Add a peer')} ?disabled=${!swarm.canAddPeer} @click=${() => swarm.addPeer()}>+</button>`}
   </div>`

@@ -157,7 +157,7 @@ export const frameStyles = css`
     .shows-network > .network { grid-area: overview; }
     .side { display: contents; }
     .main, .chips, .details, .presence { margin: 0; padding: var(--space-2) calc(0.75 * var(--text)); background: var(--raised); }
-    .main { grid-area: main; padding-block-start: var(--space-1); }
+    .main { grid-area: main; padding-block-start: 0.4em; }
     .chips { grid-area: chips; flex-wrap: nowrap; overflow-x: auto; padding-block-end: var(--space-1); }
     .chips button { flex: none; }
     .details { grid-area: details; padding-block: var(--space-1); }

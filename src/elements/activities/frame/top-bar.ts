@@ -117,7 +117,7 @@ export class TopBar implements ReactiveController {
   }
 
   #renderMenu(options: TopBarOptions): TemplateResult {
-    const { t, setting, isNarrow, renderMenu, labUrl, invitationRoom } = options
+    const { t, swarm, setting, isNarrow, renderMenu, labUrl, invitationRoom } = options
     const closeAfterCommand = ({ target, currentTarget }: Event) => {
       if ((target as Element).closest('button, a')?.parentElement === currentTarget) this.#closePopup()
     }
@@ -130,6 +130,7 @@ export class TopBar implements ReactiveController {
       ${isNarrow && setting !== nothing ? html`<div class="setting">${setting}</div>` : nothing}
       ${renderMenu()}
       <hr>
+      ${isNarrow && swarm?.canAddPeer ? html`<button type="button" @click=${() => swarm.addPeer()}>${t('Add a peer')}</button>` : nothing}
       ${isNarrow && invitationRoom !== null ? html`<button type="button" @click=${invite}>${t('Invite')}</button>` : nothing}
       ${renderEmbedButton(options)}
       ${labUrl === null ? nothing : html`<a href=${labUrl.href} target="_blank">${t('Study it in the lab')}</a>`}

@@ -22,6 +22,7 @@ import { gossipOverviewStyles, renderGossipOverview } from './overview.ts'
  * @tag swarm-gossip
  * @csspart caption
  * @csspart card
+ * @csspart chips
  * @csspart frame
  * @csspart invite
  * @csspart menu
@@ -46,7 +47,7 @@ export class SwarmGossip extends ActivityElement<GossipTour> {
     return renderGossipOverview(view, size)
   }
 
-  protected override describe(view: View<GossipTour>): readonly TextSection[] {
+  protected describe(view: View<GossipTour>): readonly TextSection[] {
     return describeGossip(view)
   }
 

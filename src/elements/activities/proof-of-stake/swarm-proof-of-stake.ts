@@ -29,6 +29,7 @@ const accountStyles = css`
  * @tag swarm-proof-of-stake
  * @csspart caption
  * @csspart card
+ * @csspart chips
  * @csspart frame
  * @csspart invite
  * @csspart menu
@@ -53,7 +54,7 @@ export class SwarmProofOfStake extends ActivityElement<ProofOfStakeTour> {
     return consensus === null ? nothing : renderOverview(consensus, scene, size)
   }
 
-  protected override describe(view: View<ProofOfStakeTour>): readonly TextSection[] {
+  protected describe(view: View<ProofOfStakeTour>): readonly TextSection[] {
     return describeProofOfStake(view)
   }
 

@@ -26,6 +26,7 @@ import { overviewStyles, renderOverview } from './overview.ts'
  * @tag swarm-proof-of-work
  * @csspart caption
  * @csspart card
+ * @csspart chips
  * @csspart frame
  * @csspart invite
  * @csspart menu
@@ -60,7 +61,7 @@ export class SwarmProofOfWork extends ActivityElement<ProofOfWorkTour> {
     return renderOverview(view, size, { select: block => this.#inspect(view, block, size) })
   }
 
-  protected override describe(view: View<ProofOfWorkTour>): readonly TextSection[] {
+  protected describe(view: View<ProofOfWorkTour>): readonly TextSection[] {
     return describeProofOfWork(view)
   }
 

@@ -24,6 +24,7 @@ import { voteStyles } from './styles.ts'
  * @tag swarm-vote
  * @csspart caption
  * @csspart card
+ * @csspart chips
  * @csspart frame
  * @csspart invite
  * @csspart menu
@@ -58,7 +59,7 @@ export class SwarmVote extends ActivityElement<VoteTour> {
     return renderOverview(view, size)
   }
 
-  protected override describe(view: View<VoteTour>): readonly TextSection[] {
+  protected describe(view: View<VoteTour>): readonly TextSection[] {
     return describeVote(view)
   }
 
