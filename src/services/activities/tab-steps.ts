@@ -39,15 +39,17 @@ export class TabSteps {
     if (!this.#offered.has(experiment)) this.#experimentCount++
   }
 
-  /** Null while the activity's own suggestion comes first. `isFree` says whether that could wait. */
-  suggest(isFree: boolean): Experiment | null {
+  /** Returns the activity's `own` suggestion, unless one of these steps is due. */
+  suggest(own: Experiment, isBetweenRounds: boolean): Experiment {
     this.#followSwarm()
     const { canOpenTab, view, faults } = this.#swarm
     const isDisturbed = view.members.some(({ id, isOnline }) => !isOnline || (faults.active.sideOf(id) ?? 0) > 0)
-    const isDue = this.#experimentCount >= experimentsBefore[this.#step] && (isFree || this.#isOffering)
+    const isDue = this.#experimentCount >= experimentsBefore[this.#step] && (isBetweenRounds || this.#isOffering)
     const experiment = canOpenTab && isDue && !isDisturbed ? this.#experiment() : null
-    this.#isOffering = experiment !== null
-    if (experiment === null) return null
+    this.#isOffering = experiment !== null && (this.#isOffering || own.run !== undefined)
+    if (experiment === null) return own
+    // A busy button either reports progress or names what comes next.
+    if (!this.#isOffering) return own.label.endsWith('…') ? own : { label: experiment.label }
     const skip = { label: this.#session.t('Skip'), run: () => this.#advance() }
     const offered = { ...experiment, alternatives: [...(experiment.alternatives ?? []), skip] }
     for (const one of [offered, ...offered.alternatives]) this.#offered.add(one)

@@ -68,6 +68,8 @@ export class SwarmNews {
 
   #left(member: SwarmMember): void {
     if (!this.#options.isMoving(member)) return this.#lose(member)
+    // An earlier arrival is no longer news, whereas a loss is why its stand-ins move.
+    if (this.latest?.type !== 'lost') this.latest = null
     const giveUp = () => {
       this.#moving.delete(member.id)
       this.#lost.add(member.id)
