@@ -20,13 +20,13 @@ interface Replica {
 
 const stateVector = list(record({ client: uint, clock: uint }))
 
-export const documentTourRequest = variantOf({
+const documentTourRequest = variantOf({
   stateVector: {},
   /** Where a replica with this state vector has to insert in order to collide with this one. */
   place: { stateVector },
   insert: { word: textOf(32), place: nullable(place), replaces: bool },
 })
-export const documentTourResponse = record({ stateVector, place: nullable(place) })
+const documentTourResponse = record({ stateVector, place: nullable(place) })
 
 export class DocumentTour extends Tour<DocumentSession> {
   readonly #tabs = new TabRequests(this, { request: documentTourRequest, response: documentTourResponse, respond })

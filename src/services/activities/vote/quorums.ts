@@ -6,7 +6,7 @@ import { agreementPhases, type Phase, type Round, type SentMessage, type VoteSum
 
 export type CountedPhase = 'PREPARE' | 'COMMIT'
 
-export interface QuorumCount {
+interface QuorumCount {
   /** The replicas whose message matches the proposal that this replica accepted. Its own message counts. */
   readonly senders: readonly PeerId[]
   /** The replicas whose message is for another proposal. */
