@@ -101,7 +101,11 @@ test('a live lab keeps its run when it goes from tabs to devices', async ({ newT
   )
   const guest = await newDevice()
   await guest.goto(await ann.getByLabel('Invitation link').inputValue({ timeout: 15_000 }))
-  await expect(participantsOn(guest).filter({ hasText: /(Ann|Bob).*n\d/s })).toHaveCount(2)
+  await expect(
+    participantsOn(guest)
+      .locator('.member')
+      .filter({ hasText: /(Ann|Bob).*n\d/s }),
+  ).toHaveCount(2)
   expect(await before.evaluate(({ lab, session }) => lab.session === session)).toBe(true)
 })
 
