@@ -274,7 +274,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   #suggestNext(snapshot: SnapshotOf<Session>): Experiment {
     if (this.swarm.view.members.some(({ isMoving }) => isMoving)) return { label: this.t('Moving…') }
     const own = this.suggest(snapshot)
-    return this.#tabSteps.suggest(own, this.isBetweenRounds(snapshot))
+    return this.#tabSteps.suggest(own, this.#running === null && this.isBetweenRounds(snapshot))
   }
 
   /** Null unless the tour should offer to heal a partition. */

@@ -1,7 +1,7 @@
 // Where peers run. Each tab of this browser is a window, and so is each other device, whatever tabs it has.
 
 import { enumOf, type Infer } from '../../engine/core/schema.ts'
-import type { Translator } from '../../locales/translator.ts'
+import type { TextValues } from '../../engine/core/text.ts'
 
 export const deviceKind = enumOf('computer', 'tablet', 'phone')
 export type DeviceKind = Infer<typeof deviceKind>
@@ -21,7 +21,10 @@ export function thisDeviceKind(): DeviceKind {
 }
 
 /** "This tab", "Tab 2" or "Phone". */
-export function windowTitle({ place, device, number }: SwarmWindow, t: Translator): string {
+export function windowTitle(
+  { place, device, number }: SwarmWindow,
+  t: (message: string, values?: TextValues) => string,
+): string {
   if (place === 'here') return t('This tab')
   if (place === 'tab') return t('Tab {number}', { number })
   const title = { computer: t('Computer'), tablet: t('Tablet'), phone: t('Phone') }[device]

@@ -4,7 +4,6 @@
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { replicaDecisions } from '../../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import { characterWidth, fitText } from '../../../services/activities/fit-text.ts'
 import { namedPeersMax, type Scene } from '../../../services/activities/scene.ts'
 import type { Snapshot } from '../../../services/activities/session.ts'
@@ -22,6 +21,7 @@ import {
   type VoteSummary,
 } from '../../../services/activities/vote/summary.ts'
 import { committeeMax } from '../../../services/voting/limits.ts'
+import { quorumAmong } from '../../../services/voting/tolerance.ts'
 import type { Content, Size } from '../frame/content.ts'
 import { renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
 
@@ -251,7 +251,7 @@ function renderMessages({ scene: { t }, lanes, columns, misses, playing }: Pictu
 function renderCounts(picture: Picture, layout: Layout): SVGTemplateResult {
   const { scene, summary, lanes, columns, playing } = picture
   const { t, peers, reports } = scene
-  const quorum = summary?.vote.quorum ?? replicaDecisions.quorum(lanes.length)
+  const quorum = summary?.vote.quorum ?? quorumAmong(lanes.length)
   const reachedCount = playing === undefined ? columns.length : columns.indexOf(playing) + 1
   const width = layout.countWidth - (layout.countWidth > 30 ? 6 : 2)
   const height = Math.min(24, layout.laneHeight - 4)
