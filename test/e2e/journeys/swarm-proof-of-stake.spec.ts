@@ -49,11 +49,11 @@ test('the suggested experiments finalize a payment, stall finality, resume it an
 
   await follow('Pay 10 coins to Fox', /The payment from Elk to Fox is now permanent/)
   await expect(cardOn(first).locator('.balance')).toHaveText('90 coins')
-  await follow('Take Yak offline', /Without Yak, 75% of the stake still votes/)
+  await follow('Take Fox offline', /Without Fox, 75% of the stake still votes/)
   const slot = await finalizedSlotOn(second)
   await expect.poll(() => finalizedSlotOn(second)).toBeGreaterThan(slot)
 
-  await follow('Take Owl offline', /Without (Owl and Yak|Yak and Owl), only 50% of the stake votes/)
+  await follow('Take Yak offline', /Without Fox and Yak, only 50% of the stake votes/)
   await expect(overviewOn(second).locator('.vote .headline')).toContainText('50% of the stake: too little')
   await expect(finalityOn(second)).toContainText('Stalled')
   const stalledSlot = await finalizedSlotOn(second)

@@ -10,7 +10,6 @@ import {
   expectExperiment,
   expectPeers,
   expectToFit,
-  expectWindows,
   nextButtonOn,
   openActivity,
   openMenu,
@@ -119,10 +118,12 @@ test('a chain that was started offline yields to the older one, and says so', as
   const first = await newTab()
   await expectPeers(first, 4)
   const second = await newTab()
-  await expectWindows(second, ['Tab 1 Elk Owl Yak', 'This tab Fox'])
+  await expectPeers(second, 4)
+  await expect(cardOn(second)).toHaveAccessibleName('Fox')
   await setOnline(second, 'Fox', false)
   await openActivity(first, 'Proof of work')
-  await runExperiment(first, 'Mine a block')
+  await expect(drawn(first, /height 0$/)).toHaveCount(3, { timeout: 30_000 })
+  await mine(first)
   await expect(cardOn(first)).toContainText('50 coins')
   await openActivity(second, 'Proof of work')
   for (const coins of [50, 100]) {

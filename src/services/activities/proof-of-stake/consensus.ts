@@ -9,7 +9,7 @@ import type { Scene } from '../scene.ts'
 /** A report that is further behind than this comes from a peer that is still catching up. */
 const lagSlotsMax = 2
 
-export interface Tally {
+interface Tally {
   readonly entry: SlotEntry
   readonly voted: readonly Voter[]
 }

@@ -34,17 +34,18 @@ it('leads through a payment, a stall and a slashing, and then replaces the slash
 
 it('never shows a partial tally on a healthy chain, and announces each proposer before its turn', async () => {
   const { session } = openPage()
-  const votes = new Set<number>()
+  // The founders start a moment apart, so one of them can really miss the first votes.
+  await until(() => session.snapshot?.picture?.tally?.voted.length === 4)
+  const votes = new Set<string>()
   const announced = new Map<number, unknown>()
   session.subscribe(() => {
     const consensus = session.snapshot?.picture
-    // The founders start a moment apart, so one of them can really miss the first vote.
-    if (consensus?.tally == null || consensus.tally.entry.slot < 2) return
-    votes.add(consensus.tally.voted.length)
+    if (consensus == null) return
+    votes.add(`${consensus.tally?.voted.length} in slot ${consensus.tally?.entry.slot}`)
     announced.set(consensus.slot + 1, consensus.nextProposer)
   })
-  await until(() => (session.snapshot?.picture?.slot ?? 0) >= 9)
-  expect([...votes]).toEqual([4])
+  await until(() => announced.size > 7)
+  expect([...votes].filter(tally => !tally.startsWith('4 in'))).toEqual([])
   const slots = session.snapshot?.picture?.slots ?? []
   expect(slots.map(({ proposer }) => proposer)).toEqual(slots.map(({ slot }) => announced.get(slot)))
 })
