@@ -137,7 +137,7 @@ function renderPeer(view: View, id: PeerId): TemplateResult {
       member === undefined ? t('left', {}, 'peer') : !member.isOnline && (isOffline ? t('offline') : t('unreachable')),
     ],
   ])}
-    ${member && faults?.mayInject({ type: 'cut', from: id, to: null }) ? html`<button type="button" @click=${() => view.tryFault(setOffline)}>${isOffline ? t('Reconnect {name}', { name: member.name }) : t('Take {name} offline', { name: member.name })}</button>` : nothing}
+    ${member && inspection.mayControl(id) ? html`<button type="button" @click=${() => view.tryFault(setOffline)}>${isOffline ? t('Reconnect {name}', { name: member.name }) : t('Take {name} offline', { name: member.name })}</button>` : nothing}
     ${links.length === 0 ? nothing : html`<h4>${t('Links', {}, 'network')}</h4><ul class="links">${links.map(renderItem)}</ul>`}`
 }
 

@@ -10,12 +10,12 @@ export interface Size {
   readonly height: number
 }
 
-export interface PeerBox extends Box {
+interface PeerBox extends Box {
   /** Empty if there is no room for names. */
   readonly label: string
 }
 
-export interface WindowBox extends Box {
+interface WindowBox extends Box {
   readonly title: string
   readonly isOwn: boolean
 }
@@ -35,6 +35,7 @@ export const titleHeight = 19
 const characterWidth = 6.6
 const padding = 5
 const radii = [22, 18, 15, 12]
+const labelShares = [0.6, 0.5, 0.7, 0.4, 0.78, 0.3, 0.86]
 const bends = [0, 14, -14, 28, -28, 44, -44, 60, -60]
 
 interface Group {
@@ -45,7 +46,7 @@ interface Group {
 
 type Placement = Pick<MapLayout, 'peers' | 'windows'>
 
-export const textWidth = (text: string): number => text.length * characterWidth
+const textWidth = (text: string): number => text.length * characterWidth
 
 export function layOutMap({ members, windows, links }: NetworkView, { width, height }: Size): MapLayout {
   const bounds = { x: width / 2, y: height / 2, width: width - 12, height: height - 12 }
@@ -154,7 +155,11 @@ function place(groups: readonly Group[], labels: ReadonlyMap<PeerId, string>, ra
     const [first, second] = group.peers.map(widthOf)
     for (const [rank, id] of group.peers.entries()) {
       const shift = second === undefined || first === undefined ? 0 : rank === 0 ? -(second + radius) : first + radius
-      addPeer(id, { x: x + shift / 2, y: y + (group.window === null ? 0 : titleHeight / 2) })
+      // The first peer faces the middle of the map.
+      addPeer(id, {
+        x: x + (x < bounds.x - 1 ? -shift : shift) / 2,
+        y: y + (group.window === null ? 0 : titleHeight / 2),
+      })
     }
   }
   return { peers, windows }
@@ -216,8 +221,8 @@ export interface WantedLabel {
   readonly key: string
   /** From the peer that the labels spread away from. */
   readonly path: readonly Point[]
-  /** The places along the path to try, the best first. */
-  readonly shares: readonly number[]
+  /** Ties the label to one place along the path. */
+  readonly share?: number | undefined
   /** The first that fits is used. */
   readonly texts: readonly string[]
   /** It is drawn even if it covers something. */
@@ -238,9 +243,11 @@ export function placeLabels(wanted: readonly WantedLabel[], layout: MapLayout, t
     height: titleHeight - 4,
   }))
   const obstacles = [...layout.peers.values(), ...titles, ...(layout.relay ? [layout.relay] : []), ...taken]
+  // Many links from one peer are far enough apart only near their other ends.
+  const shares = layout.peers.size > 7 ? labelShares.toSorted().reverse() : labelShares
   const placed: PlacedLabel[] = []
-  for (const { key, path, shares, texts, isRequired } of wanted) {
-    const spots = shares.map(share => pointAlong(path, share))
+  for (const { key, path, share, texts, isRequired } of wanted) {
+    const spots = (share === undefined ? shares : [share]).map(along => pointAlong(path, along))
     const candidates = texts.flatMap(text =>
       [0, -17, 17].flatMap(rise =>
         spots.map(({ x, y }) => ({ key, text, x, y: y + rise, width: 0.9 * textWidth(text), height: 13 })),

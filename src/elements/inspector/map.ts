@@ -14,8 +14,6 @@ const plainLinksMax = 6
 /** A shorter stroke is a click, or a slip. */
 const strokeLengthMin = 40
 
-const labelShares = [0.6, 0.5, 0.7, 0.4, 0.78, 0.3, 0.86]
-
 interface DrawnLink extends NetworkLink {
   readonly key: string
   readonly path: readonly Point[]
@@ -167,17 +165,18 @@ function renderLink(view: View, link: DrawnLink): SVGTemplateResult {
 
 function renderLabels(view: View, links: readonly DrawnLink[], layout: MapLayout, marks: readonly Box[]) {
   const { t, focus } = view
+  const isDetailed = view.members.length <= detailedPeersMax + 1
   const ownFault = (link: DrawnLink) => (isPartitioned(view, link) ? '' : link.fault)
   const touchesFocus = ({ a, b }: DrawnLink) => a === focus || b === focus
   const rank = (link: DrawnLink) => (link.isSelected ? 0 : ownFault(link) ? 1 : touchesFocus(link) ? 2 : 3)
   const wanted = links
-    .filter(link => link.isSelected || ownFault(link) || (link.isEmphasized && !link.isCut))
+    .filter(link => link.isSelected || ownFault(link) || (link.isEmphasized && !link.isCut && isDetailed))
     .sort((one, other) => rank(one) - rank(other))
     .slice(0, 2 * detailedPeersMax)
     .map(link => ({
       key: link.key,
       path: link.b === focus && !link.isCut ? link.path.toReversed() : link.path,
-      shares: link.isCut ? [cutShare] : labelShares,
+      share: link.isCut ? cutShare : undefined,
       texts: link.fault ? [link.fault] : [routeText(view, link), shortRoute(link.route, t)],
       isRequired: link.isSelected,
     }))

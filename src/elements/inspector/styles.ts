@@ -37,7 +37,7 @@ export const inspectorStyles = css`
   .link, .member { cursor: pointer; }
   .target { stroke: transparent; stroke-width: 14; }
   .wire { stroke: var(--field); stroke-width: 1.5; }
-  .link:not([data-route='direct']) .wire { stroke-dasharray: 7 5; }
+  .link:not([data-route='direct']) .wire { stroke-dasharray: 7 5; stroke-opacity: 1; }
   .faint .wire { stroke-width: 1; stroke-opacity: 0.45; }
   .faint .target { stroke-width: 7; }
   .link:is(.cut, .degraded) .wire { stroke: var(--vermillion); stroke-opacity: 1; }

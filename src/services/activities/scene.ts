@@ -10,18 +10,33 @@ export const namedPeersMax = 12
 /** A longer list of names would not fit a caption. */
 const listedNamesMax = 3
 
+export interface DirectoryFaults {
+  /** The members that are listed as not online only because a partition separates them from the first side. */
+  readonly partitioned: readonly PeerId[]
+  isCut(one: PeerId, other: PeerId): boolean
+}
+
+const noFaults: DirectoryFaults = { partitioned: [], isCut: () => false }
+
 /** The peers that take part in an activity, and what to call them. */
 export class PeerDirectory {
   /** In the same order on every page, as far as the pages know the same members. */
   readonly members: readonly SwarmMember[]
   readonly #t: Translator
   readonly #knownNameOf: (id: PeerId) => string | undefined
+  readonly #faults: DirectoryFaults
 
   /** `knownNameOf` also names peers that have left. */
-  constructor(members: readonly SwarmMember[], t: Translator, knownNameOf: (id: PeerId) => string | undefined) {
+  constructor(
+    members: readonly SwarmMember[],
+    t: Translator,
+    knownNameOf: (id: PeerId) => string | undefined,
+    faults = noFaults,
+  ) {
     this.members = members
     this.#t = t
     this.#knownNameOf = knownNameOf
+    this.#faults = faults
   }
 
   /** Undefined once the peer has left. */
@@ -36,6 +51,11 @@ export class PeerDirectory {
   /** Whether the peer runs on this page. */
   isLocal(id: PeerId): boolean {
     return this.isYou(id) || this.get(id)?.place === 'page'
+  }
+
+  /** Whether an injected fault stops the messages between two peers. */
+  isCut(one: PeerId, other: PeerId): boolean {
+    return this.#faults.isCut(one, other)
   }
 
   /** A peer has one name, in every sentence and drawing and on every page. */
@@ -59,6 +79,7 @@ export class PeerDirectory {
     if (member === undefined) return t('left', {}, 'peer')
     const { place, window, isOnline } = member
     if (member.isMoving) return t('moving')
+    if (this.#faults.partitioned.includes(id)) return t('partitioned')
     // A page that is offline itself cannot tell whether the others are.
     if (!isOnline)
       return this.isLocal(id) || this.members.some(other => other.isOnline) ? t('offline') : t('unreachable')

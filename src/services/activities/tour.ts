@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
+import { type ListedFault, listFaults } from '../page/injected-faults.ts'
 import type { PageSwarm } from '../page/swarm.ts'
 import type { LocalPeer, SwarmMember } from '../page/swarm-members.ts'
 import type { ActivityHost, HostedPeer } from './host.ts'
@@ -32,13 +33,17 @@ export type TourOptions<Session extends AnySession> = SessionOptions<Session['de
 /** An experiment can get stuck if a peer that it waits for leaves. The tour then offers whatever fits the new state. */
 const timeoutMs = 30_000
 const failureMs = 5000
+/** After waiting this long for a step while links have faults, the tour offers to remove them. */
+const stallMs = 10_000
+/** A step that has just run is suggested again for a moment, until the peers' reports show its effect. */
+const repeatMs = 1000
 
 export abstract class Tour<Session extends AnySession = AnySession> {
   readonly swarm: PageSwarm
   readonly session: Session
   /** The snapshot's caption, or a notice that briefly replaces it. Empty while the activity is not shown. */
   caption = ''
-  /** A partition affects all of the swarm's activities. Those that cannot draw one show its second side as offline, and offer to heal it. */
+  /** A partition affects all of the swarm's activities. Those that cannot draw one treat its second side as absent, and offer to heal it. */
   protected readonly explainsPartitions: boolean = false
   readonly #notices = new Notices(() => this.session.refresh())
   readonly #tabSteps: TabSteps
@@ -46,6 +51,11 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   #running: Experiment | null = null
   #failure: { readonly label: string; readonly timer: ReturnType<typeof setTimeout> } | null = null
   #notice: Notice | undefined
+  /** The label of the latest experiment, if some link had a fault when it ran. */
+  #lastRunWithFaults: string | null = null
+  /** Set while a fault of a link may be holding up the tour. */
+  #stall: { readonly timer: ReturnType<typeof setTimeout>; readonly isRepeated: boolean; isOverdue: boolean } | null =
+    null
   #isShown = false
 
   protected constructor(swarm: PageSwarm, openSession: (host: ActivityHost) => Session) {
@@ -125,7 +135,18 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     const present = this.swarm.view.members.filter(({ widgets }) => widgets.includes(this.session.definition.kind))
     const cutOff = this.#cutOffAmong(present)
     const members = present.map(member => (cutOff.includes(member.id) ? { ...member, isOnline: false } : member))
-    return new PeerDirectory(members, t, id => this.swarm.nameOf(id))
+    const { active } = this.swarm.faults
+    return new PeerDirectory(members, t, id => this.swarm.nameOf(id), {
+      partitioned: present.filter(({ id, isOnline }) => isOnline && cutOff.includes(id)).map(({ id }) => id),
+      isCut: (one, other) => active.isCut(one, other),
+    })
+  }
+
+  /** The faults that this page can remove. */
+  get injectedFaults(): ListedFault[] {
+    const { swarm, t } = this
+    const members = swarm.view.members.map(({ id }) => id)
+    return listFaults(swarm.faults.injected, members, id => swarm.nameOf(id) || t('Guest'), t)
   }
 
   select(peer: HostedPeer | undefined): void {
@@ -163,6 +184,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     const timer = setTimeout(stop, timeoutMs)
     session.signal.addEventListener('abort', stop)
     this.#running = next
+    this.#lastRunWithFaults = this.#linkFaults.length > 0 ? next.label : null
     this.#setFailure(null)
     try {
       await Promise.race([next.run(stopped.signal), new Promise((_, reject) => (stopped.signal.onabort = reject))])
@@ -188,6 +210,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
 
   close(): void {
     clearTimeout(this.#failure?.timer)
+    clearTimeout(this.#stall?.timer)
     this.#notices.stopTimer()
     this.session.close()
   }
@@ -266,9 +289,46 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     if (snapshot === null || !this.#isShown) return
     const partition = this.#partitionText(snapshot.scene)
     this.#next = partition === null ? this.#suggestNext(snapshot) : this.healExperiment(() => this.session.isSettled)
+    const stallNotices = this.#followStall(snapshot)
     this.#notice =
-      this.#failure === null ? this.#notices.choose([...this.#tabSteps.notices, ...this.notices()]) : undefined
+      this.#failure === null
+        ? this.#notices.choose([...stallNotices, ...this.#tabSteps.notices, ...this.notices()])
+        : undefined
     this.caption = this.#failureText ?? this.#notice?.text ?? partition ?? snapshot.caption
+  }
+
+  /** No activity's story expects these. Partitions and offline peers have steps of their own. */
+  get #linkFaults(): ListedFault[] {
+    return this.injectedFaults.filter(({ type }) => type !== 'partition' && type !== 'offline')
+  }
+
+  /**
+   * A faulty link can make a step wait forever, or leave it without effect so that it is suggested again. This then offers to
+   * remove the faults instead, and returns the explanation.
+   */
+  #followStall({ replay }: SnapshotOf<Session>): Notice[] {
+    const { t, swarm, session } = this
+    const faults = this.#linkFaults
+    const next = this.#next
+    const isRepeated = next?.run !== undefined && next.label === this.#lastRunWithFaults
+    const isStuck = faults.length > 0 && this.#running === null && !replay.isPlaying && (isRepeated || !next?.run)
+    if (!isStuck || this.#stall?.isRepeated !== isRepeated) {
+      clearTimeout(this.#stall?.timer)
+      this.#stall = null
+    }
+    if (!isStuck || next === null) return []
+    const giveUp = () => {
+      if (this.#stall !== null) this.#stall.isOverdue = true
+      session.refresh()
+    }
+    this.#stall ??= { timer: setTimeout(giveUp, isRepeated ? repeatMs : stallMs), isRepeated, isOverdue: false }
+    if (!this.#stall.isOverdue) return []
+    const run = () => {
+      for (const fault of faults.flatMap(({ undo }) => undo)) swarm.faults.inject(fault)
+    }
+    this.#next = { label: t('Remove the link faults'), run, alternatives: isRepeated ? [next] : [] }
+    const text = t('The tour is stuck, perhaps because of an injected fault: {faults}.', { faults: firstOf(faults) })
+    return [{ key: `${next.label} ${text}`, text }]
   }
 
   #suggestNext(snapshot: SnapshotOf<Session>): Experiment {
@@ -294,6 +354,12 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   get #failureText(): string | undefined {
     if (this.#failure === null) return undefined
     const experiment = this.#failure.label
+    const faults = firstOf(this.#linkFaults)
+    if (faults !== '')
+      return this.t('“{experiment}” did not finish, perhaps because of an injected fault: {faults}.', {
+        experiment,
+        faults,
+      })
     return this.t('“{experiment}” did not finish. A peer may have left or gone offline.', { experiment })
   }
 
@@ -303,3 +369,10 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     this.session.refresh()
   }
 }
+
+/** A caption has no room for more. */
+const firstOf = (faults: readonly ListedFault[]): string =>
+  faults
+    .slice(0, 2)
+    .map(({ label }) => label)
+    .join(', ')

@@ -6,7 +6,7 @@ import { toHex } from '../../engine/core/bytes.ts'
 import { ellipsize } from '../../engine/core/ellipsize.ts'
 import { isRecord, type Schema } from '../../engine/core/schema.ts'
 import type { TrafficFormat } from '../../network/transport/traffic-tap.ts'
-import { isSecretName, looksSecret } from './secrets.ts'
+import { isSecretField, looksSecret } from './secrets.ts'
 
 export interface MessageField {
   /** Such as `proposal.view`. */
@@ -33,13 +33,14 @@ export interface Dissection {
 }
 
 export const hiddenByte = -1
-export const shownBytesMax = 512
+const shownBytesMax = 512
 const fieldsMax = 40
 const textLengthMax = 120
 /** Decoding a snapshot or a page of a file would stall the page. */
 const decodedBytesMax = 131_072
 const decodedValuesMax = 5000
-/** Deeper JSON is shown as one field. */
+/** Larger or deeper JSON is shown as one field. */
+const splitBytesMax = 8192
 const depthMax = 8
 /** The fields in which a service wraps a protocol's message. */
 const wrappingFields = ['message', 'request', 'operation']
@@ -110,7 +111,8 @@ export function dissect(bytes: Uint8Array, format: TrafficFormat, knownSecrets: 
     const path = name === '' ? parent : [...parent, name]
     const isListed = secretFields === 'all' ? parts.length === 0 : secretFields.includes(name)
     const isSecret =
-      (typeof value !== 'number' && typeof value !== 'boolean' && value !== null && (isListed || isSecretName(name))) ||
+      (isListed && typeof value !== 'number') ||
+      isSecretField(name, value) ||
       (parts.length === 0 && looksSecret(searchableText(value), knownSecrets))
     const add = (text: string | null, until = end) =>
       fields.push({ path: path.join('.') || 'value', text, start, end: until, isEnvelope })
@@ -186,6 +188,7 @@ function unwrap(
 
 /** JSON is one value to its schema. Its fields can be located if the sender wrote it as `JSON.stringify` does. */
 function splitJson(root: Part, bytes: Uint8Array): Part {
+  if (bytes.length > splitBytesMax) return root
   const encoder = new TextEncoder()
   const lengthOf = (value: unknown) => encoder.encode(JSON.stringify(value)).length
   const encoded = encoder.encode(JSON.stringify(root.value))

@@ -92,14 +92,18 @@ export class Inspection {
     this.inject([faultFor({ from: a, to: b }), faultFor({ from: b, to: a })])
   }
 
+  /** Whether a fault from this page can affect all of the peer's links, rather than only those to the page's own peers. */
+  mayControl(peer: PeerId): boolean {
+    return this.source.faults?.mayInject({ type: 'cut', from: peer, to: null }) ?? false
+  }
+
   /** Separates these members from the rest. */
   partition(side: readonly PeerId[], members: readonly PeerId[]): void {
-    const { faults, rooms } = this.source
+    const { rooms } = this.source
     const rest = members.filter(id => !side.includes(id))
     if (side.length === 0 || rest.length === 0) return
     // A swarm treats the second side as the one that is cut off. In a public swarm, only the page's own peers can be on it.
-    const canMove = (peers: readonly PeerId[]) =>
-      peers.every(from => faults?.mayInject({ type: 'cut', from, to: null }))
+    const canMove = (peers: readonly PeerId[]) => peers.every(id => this.mayControl(id))
     const isOwn = (peers: readonly PeerId[]) => peers.some(id => id === rooms[0]?.self)
     const rank = (peers: readonly PeerId[]) => (canMove(peers) ? 0 : 1000) + peers.length + (isOwn(peers) ? 0.5 : 0)
     this.inject([{ type: 'partition', groups: rank(side) < rank(rest) ? [rest, side] : [side, rest] }])

@@ -21,7 +21,7 @@ export interface NetworkMember {
 }
 
 /** A tab or a device, and the peers that it runs. */
-export interface NetworkWindow {
+interface NetworkWindow {
   readonly title: string
   readonly peers: readonly PeerId[]
   readonly isOwn: boolean

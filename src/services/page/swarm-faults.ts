@@ -80,8 +80,9 @@ export class SwarmFaults {
 
   mayInject(fault: SubroomFault): boolean {
     if (this.#publishers.size === 0 || !subroomFaultTypes.includes(fault.type)) return false
-    const targets = 'node' in fault ? [fault.node] : 'from' in fault ? [fault.from, fault.to] : [null]
-    return this.#isPrivate || targets.some(target => target === null || this.#publishers.has(target))
+    const ends = 'node' in fault ? [fault.node] : 'from' in fault ? [fault.from, fault.to] : []
+    const named = ends.filter(end => end !== null)
+    return this.#isPrivate || named.length === 0 || named.some(peer => this.#publishers.has(peer))
   }
 
   /** Returns false if this page may not inject the fault. Throws if it is malformed, or if too many links have faults. */

@@ -72,8 +72,6 @@ export interface SwarmLink {
   readonly a: PeerId
   readonly b: PeerId
   readonly route: PeerRoute
-  /** Measured by the visitor's peer, so null on other links. */
-  readonly roundTripMs: number | null
 }
 
 export interface SwarmView {
@@ -88,12 +86,6 @@ export const linksOf = ({ peers }: RoomWithServices): MemberRecord['links'] =>
   [...peers.values()]
     .filter(({ route, isReachable }) => isReachable && route !== viaOtherPeers)
     .map(({ id, route }) => ({ to: id, route }))
-
-/** Ignores jitter of up to 2 ms or a quarter, which would otherwise redraw an idle page with almost every pong. */
-const steadyRoundTripMs = (measuredMs: number, shownMs: number | null): number =>
-  shownMs !== null && Math.abs(measuredMs - shownMs) <= Math.max(2, shownMs / 4)
-    ? shownMs
-    : Math.max(1, Math.round(measuredMs))
 
 /** The members that the page's peers know, in no particular order. */
 export function membersOfSwarm(
@@ -135,7 +127,6 @@ export function membersOfSwarm(
 export function viewOfSwarm(
   localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
   unordered: readonly SwarmMember[],
-  previous: SwarmView,
   faults: ActiveFaults,
 ): SwarmView {
   const ordered = unordered.toSorted((x, y) => (x.number ?? 0) - (y.number ?? 0) || (x.id < y.id ? -1 : 1))
@@ -152,17 +143,11 @@ export function viewOfSwarm(
     const pair = [link.a, link.b].sort().join()
     if (linkable.has(link.a) && linkable.has(link.b) && !links.has(pair)) links.set(pair, link)
   }
-  for (const { id, room, isVisitor } of local)
-    for (const { to, route } of linksOf(room)) {
-      const measuredMs = isVisitor ? (room.peers.get(to)?.roundTripMs ?? null) : null
-      const shownMs = previous.links.find(({ a, b }) => a === id && b === to)?.roundTripMs ?? null
-      add({ a: id, b: to, route, roundTripMs: measuredMs === null ? null : steadyRoundTripMs(measuredMs, shownMs) })
-    }
+  for (const { id, room } of local) for (const { to, route } of linksOf(room)) add({ a: id, b: to, route })
   // Where one end is on this page, that end knows better than the other end's last record.
   for (const { id } of members.filter(({ id, isOnline }) => isOnline && !isLocal(id))) {
     const published = [...localPeers.values()].map(records => records.get(id)).find(Boolean)
-    for (const { to, route } of published?.links ?? [])
-      if (!isLocal(to)) add({ a: id, b: to, route, roundTripMs: null })
+    for (const { to, route } of published?.links ?? []) if (!isLocal(to)) add({ a: id, b: to, route })
   }
   return { members, windows, links: [...links.values()] }
 }

@@ -451,7 +451,7 @@ export class PageSwarm {
       member => ({ ...member, place: 'unknown', window: null, isMoving: true, isOnline: false }) as const,
     )
     const members = [...present.filter(({ id }) => moving.every(other => other.id !== id)), ...moving]
-    const view = viewOfSwarm(this.#peers, members, this.view, active)
+    const view = viewOfSwarm(this.#peers, members, active)
     if (deepEqual(view, this.view) && event === this.#news.latest) return
     this.view = view
     for (const member of view.members) {

@@ -32,6 +32,7 @@ import { textAttribute } from '../../shared/text-attribute.ts'
 import { VisibilityController } from '../../shared/visibility-controller.ts'
 import { renderNetworkView } from './connections.ts'
 import type { Card, Content, Size } from './content.ts'
+import { renderFaultStrip } from './fault-strip.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
 import { renderChips, renderPresence } from './peer-controls.ts'
 import { attributesFor, propertyFor, SettingsController } from './settings-controller.ts'
@@ -192,6 +193,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
         togglePause: () => this.#setPaused(this.#paused === null),
         embed: () => this.#embed(),
       })}
+      ${view && this.#viewName !== 'network' ? renderFaultStrip(view.tour) : nothing}
       <div class="overview" part="overview">${this.#renderPlaceholder() ?? (view ? this.#renderView(this.#paused?.view ?? view) : nothing)}</div>
       ${this.#renderNetwork()}
       ${panel}

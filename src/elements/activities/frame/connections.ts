@@ -53,7 +53,7 @@ export function renderNetworkView(swarm: PageSwarm, { timelineOf, isPaused }: Ne
   return html`<swarm-inspector .source=${source} .timelinePeer=${timelineOf} .isPaused=${isPaused}></swarm-inspector>`
 }
 
-export const sourceOfSwarm = (swarm: PageSwarm): InspectorSource => ({
+const sourceOfSwarm = (swarm: PageSwarm): InspectorSource => ({
   get rooms() {
     return swarm.peers.map(({ room }) => room)
   },

@@ -4,6 +4,7 @@
 import { css } from 'lit'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import { drawingStyles } from './drawing.ts'
+import { faultStripStyles } from './fault-strip.ts'
 import { textViewStyles } from './text-view.ts'
 
 export const controlStyles = css`
@@ -44,6 +45,7 @@ export const frameStyles = css`
   ${personColorStyles}
   ${drawingStyles}
   ${controlStyles}
+  ${faultStripStyles}
   ${textViewStyles}
   :host { box-shadow: none !important; }
   .frame {
@@ -145,7 +147,7 @@ export const frameStyles = css`
   /* The overview and the main action come first, and what is left of the card follows the caption. */
   @container (width < 37.5em) {
     .frame {
-      grid-template: 'top' 2.875em 'overview' 16.25em 'chips' auto 'main' auto 'caption' 8.75em 'details' minmax(0, 1fr) 'presence' auto / minmax(0, 1fr);
+      grid-template: 'top' 2.875em 'overview' calc(16.25em + var(--strip, 0em)) 'chips' auto 'main' auto 'caption' 8.75em 'details' minmax(0, 1fr) 'presence' auto / minmax(0, 1fr);
       block-size: 50em;
       reading-flow: grid-rows;
     }

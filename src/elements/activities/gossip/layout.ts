@@ -94,7 +94,7 @@ const between = (from: Point, to: Point, share: number): Point => ({
 })
 
 /** A point on a quadratic Bézier curve. */
-function pointOnCurve(from: Point, control: Point, to: Point, share: number): Point {
+export function pointOnCurve(from: Point, control: Point, to: Point, share: number): Point {
   const mix = (axis: keyof Point) =>
     (1 - share) ** 2 * from[axis] + 2 * share * (1 - share) * control[axis] + share ** 2 * to[axis]
   return { x: mix('x'), y: mix('y') }

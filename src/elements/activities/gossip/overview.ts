@@ -12,7 +12,7 @@ import { namedPeersMax, type PeerDirectory, type Scene } from '../../../services
 import type { Snapshot } from '../../../services/activities/session.ts'
 import type { Size } from '../frame/content.ts'
 import { renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
-import { placePeers, type Route, routeBetween } from './layout.ts'
+import { placePeers, pointOnCurve, type Route, routeBetween } from './layout.ts'
 
 /** With more peers, a line between every two of them would hide the arrows. */
 const linkedPeersMax = 6
@@ -21,6 +21,8 @@ const legendHeight = 24
 export const gossipOverviewStyles = css`
   .drawing .link { opacity: 0.6; }
   .drawing .link.mesh { stroke: var(--line); stroke-width: 9; stroke-linecap: round; opacity: 1; }
+  .drawing .cut path { fill: none; stroke: var(--vermillion); stroke-width: 3; stroke-linecap: round; }
+  .drawing .cut .wire { stroke-width: 1.5; stroke-dasharray: 1 5; }
   .arrow.muted { --arrow-width: 1.5; transition: opacity 1.5s; }
   .arrow.faded { opacity: 0; }
   .arrow.repair { --arrow-width: 3.5; --hue: var(--green); }
@@ -118,12 +120,21 @@ function renderLinks({ peers, reports }: Picture, route: Router): unknown {
   return online.flatMap((a, index) =>
     online.slice(index + 1).map(b => {
       const isMesh = isInMesh(a, b) || isInMesh(b, a)
-      const path = isMesh || peers.members.length <= linkedPeersMax ? route(a, b) : undefined
+      const isCut = peers.isCut(a, b)
+      const path = isCut || isMesh || peers.members.length <= linkedPeersMax ? route(a, b) : undefined
       if (path === undefined) return nothing
       const { from, control, to } = path
+      if (isCut) return renderCutLink(path)
       return svg`<path class="link ${isMesh ? 'mesh' : ''}" d="M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}"></path>`
     }),
   )
+}
+
+/** A link that an injected fault has cut. The cross is off the middle, where links cross. */
+function renderCutLink({ from, control, to }: Route): SVGTemplateResult {
+  const { x, y } = pointOnCurve(from, control, to, 0.4)
+  return svg`<g class="cut" aria-hidden="true"><path class="wire" d="M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}"></path>
+    <path d="M${x - 6} ${y - 6}l12 12m0-12l-12 12"></path></g>`
 }
 
 /** One column of dots per hop, and a last one for the peers that the first wave missed. */

@@ -105,6 +105,7 @@ describe('a public swarm', () => {
     const hostile = await openPage('eve', true)
     const second = await openPage('bob', false)
     expect(second.faults.inject({ type: 'crash', node: ann, disk: 'synced' })).toBe(false)
+    expect(second.faults.mayInject({ type: 'cut', from: ann, to: null })).toBe(false)
     hostile.faults.inject({ type: 'crash', node: ann, disk: 'synced' })
     second.faults.inject({ type: 'cut', from: null, to: null })
     await wait()

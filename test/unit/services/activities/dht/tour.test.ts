@@ -3,6 +3,7 @@
 // @module-tag ci
 
 import { assert, expect, it, vi } from 'vitest'
+import { english } from '../../../../../src/locales/translator.ts'
 import { dhtActivity } from '../../../../../src/services/activities/dht/definition.ts'
 import { DhtTour } from '../../../../../src/services/activities/dht/tour.ts'
 import { closePage, expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
@@ -70,6 +71,8 @@ it('offers to heal a partition that another activity has left behind', async () 
   await until(() => tour.session.isReady)
   tour.partition(tour.swarm.peers.slice(2).map(({ id }) => id))
   await expectCaption(tour, 'The network is partitioned: Elk and Fox cannot reach Owl and Yak.')
+  const peers = tour.directory(english)
+  expect(peers.members.map(({ id }) => peers.noteOf(id))).toEqual(['you', '', 'partitioned', 'partitioned'])
   await runExperiment(tour, 'Heal the partition')
   await runExperiment(tour, /store a value$/i)
   await expectCaption(tour, 'Any peer can now look it up.')

@@ -140,6 +140,29 @@ it('does not offer to heal another visitor’s partition in a public swarm', asy
   expect([first.experiment?.label, second.experiment?.label]).toEqual(['Heal the partition', 'Spread a rumor'])
 })
 
+it('offers to remove the link faults that keep a step waiting', async () => {
+  const tour = openPage({ autoplay: false })
+  for (const label of ['Spread a rumor', 'Take Fox offline', 'Spread another rumor']) await runExperiment(tour, label)
+  await until(() => tour.experiment?.label === 'Reconnect Fox' && !tour.experiment.isBusy)
+  tour.swarm.faults.inject({ type: 'loss', perMille: 1000, from: null, to: null })
+  await runExperiment(tour, 'Reconnect Fox')
+  await expectCaption(tour, 'The tour is stuck, perhaps because of an injected fault: all ↔ all loses 100%.')
+  await runExperiment(tour, 'Remove the link faults')
+  await until(() => tour.experiment?.label === 'Try gossipsub' && !tour.experiment.isBusy)
+})
+
+it('offers to remove the link faults when a step has had no effect', async () => {
+  const tour = openPage({ autoplay: false })
+  await until(() => tour.session.isReady)
+  const [from = null, to = null] = tour.swarm.peers.map(({ id }) => id)
+  tour.swarm.faults.inject({ type: 'cut', from, to })
+  await settle(tour.runExperiment({ label: 'Spread a rumor', run() {} }))
+  await expectCaption(tour, 'The tour is stuck, perhaps because of an injected fault: Elk ↔ Fox cut.')
+  expect(tour.alternatives.map(({ label }) => label)).toEqual(['Spread a rumor'])
+  await runExperiment(tour, 'Remove the link faults')
+  expect(tour.injectedFaults).toEqual([])
+})
+
 it('ignores a partition that cuts off nobody in this activity', async () => {
   const first = openPage()
   const second = openPage({}, { isOwn: false })
