@@ -2,10 +2,10 @@
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Room } from '../../network/room/room.ts'
 import { Inspection } from '../../services/inspector/inspection.ts'
 import type { LoggedMessage } from '../../services/inspector/message-log.ts'
 import { type InspectorSource, pairKey, sourceOfRoom } from '../../services/inspector/source.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import { JoinedRoomController } from '../room/joined-room-controller.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
@@ -42,7 +42,7 @@ export class SwarmInspector extends LitElement {
   }
 
   /** The room to inspect, from `joinRoom`. Defaults to the room of a `<swarm-room>` in the same document or shadow root. */
-  declare room: Room | null
+  declare room: RoomWithServices | null
   /** Replaces `room` for a page that runs several peers, or that injects faults. A new object starts a new capture. @internal */
   declare source: InspectorSource | null
   /** Setting it opens the timeline of the link between this page's own peer and that one. @internal */
