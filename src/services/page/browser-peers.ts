@@ -58,11 +58,12 @@ export function thisBrowserTab(): BrowserTab {
   // A frame shares its tab's session storage, and a popup copies it. A deck's speaker view must not ask for the same peer.
   const isOtherView = globalThis.window !== globalThis.top || Boolean(globalThis.opener)
   const keyOf = (key: string) => (isOtherView ? `${key} in ${location.search}` : key)
-  if (canOpenTab() && !isOtherView) joinGroupOfOpener()
+  const isTab = canOpenTab() && !isOtherView
+  if (isTab) joinGroupOfOpener()
   return {
     locks: browserLocks(),
     canOpenTab: canOpenTab(),
-    isClosable: !isOtherView && tabGroup()?.isLeader === false,
+    isClosable: isTab && tabGroup()?.isLeader === false,
     nameIndex: tabNameIndex(),
     claimName: index => void claimTabName(index),
     remembered: key => load('sessionStorage', keyOf(key), uint),

@@ -25,9 +25,8 @@ export function renderChips({ t, swarm, peers, selected, select }: PeerControls)
     html`<select aria-label=${t('Peer')} @change=${({ target }: Event) => select(swarm.peers[(target as HTMLSelectElement).selectedIndex]!)}>
       ${swarm.peers.map(peer => html`<option .selected=${live(peer === selected)}>${peers.nameOf(peer.id)}</option>`)}
     </select>`
-  // A page that shows the windows can hide this part, but only while they have room for every peer.
-  const part = swarm.peers.length <= peersPerWindowMax ? 'chips' : nothing
-  return html`<div class="chips" part=${part} role="group" aria-label=${t('Peers on this page')}>
+  // A page that shows the windows can hide the `few` chips, for which the windows always have room.
+  return html`<div class="chips" part="chips ${swarm.peers.length <= peersPerWindowMax ? 'few' : ''}" role="group" aria-label=${t('Peers on this page')}>
     ${swarm.peers.length > chipsMax ? renderList() : repeat(swarm.peers, peer => peer, renderChip)}
     ${swarm.pageRoom === null ? nothing : html`<button type="button" aria-label=${t('Add a peer')} title=${t('Add a peer')} ?disabled=${!swarm.canAddPeer} @click=${() => swarm.addPeer()}>+</button>`}
   </div>`

@@ -153,17 +153,17 @@ export function missCaption(
   { t, peers }: CardContext,
 ): string | null {
   if (summary.verdict.type !== 'holds' || round.versions.length > 1 || round.view > 0) return null
-  for (const { phase, from, to } of misses) {
-    const values = { phase, sender: peers.nameOf(from), name: peers.nameOf(to) }
-    if (phase === 'PRE-PREPARE')
-      return t(
-        '{sender}’s PRE-PREPARE never reached {name}. The others still formed a quorum, and {name} caught up from the state that they signed.',
+  const hadQuorum = ({ phase, to }: SentMessage) =>
+    isCounted(phase) && progressOf(summary, round, to)?.[phase].isComplete
+  const miss = misses.find(one => one.phase === 'PRE-PREPARE' || hadQuorum(one)) ?? misses[0]
+  if (miss === undefined) return null
+  const values = { phase: miss.phase, sender: peers.nameOf(miss.from), name: peers.nameOf(miss.to) }
+  return hadQuorum(miss)
+    ? t('{sender}’s {phase} never reached {name}, but {name} still gathered a quorum from the others.', values)
+    : t(
+        '{sender}’s {phase} never reached {name}. The others still formed a quorum, and {name} caught up from the state that they signed.',
         values,
       )
-    if (isCounted(phase) && progressOf(summary, round, to)?.[phase].isComplete)
-      return t('{sender}’s {phase} never reached {name}, but {name} still gathered a quorum from the others.', values)
-  }
-  return null
 }
 
 export const phaseMeanings = {
