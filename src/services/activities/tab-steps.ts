@@ -1,5 +1,6 @@
 // The steps that every tour has in common: open a tab, close one, and reopen it. Each can be skipped.
 
+import type { PeerId } from '../../engine/core/ids.ts'
 import { canOpenWindow } from '../page/browser-tabs.ts'
 import type { PageSwarm } from '../page/swarm.ts'
 import type { SwarmMember } from '../page/swarm-members.ts'
@@ -21,6 +22,8 @@ export class TabSteps {
   readonly #offered = new WeakSet<Experiment>()
   #step: Step = 'open'
   #experimentCount = 0
+  /** The peer whose tab the tour has set out to close. */
+  #closing: PeerId | null = null
   /** Once a step is offered, it stays until it is performed or skipped, even if the activity gets busy by itself. */
   #isOffering = false
   /** Asks the visitor for what the browser does not let the page do. */
@@ -50,7 +53,7 @@ export class TabSteps {
     if (experiment === null) return own
     // A busy button either reports progress or names what comes next.
     if (!this.#isOffering) return own.label.endsWith('…') ? own : { label: experiment.label }
-    const skip = { label: this.#session.t('Skip'), run: () => this.#advance() }
+    const skip = { label: this.#session.t('Skip'), run: () => this.#goTo(this.#step === 'open' ? 'close' : 'done') }
     const offered = { ...experiment, alternatives: [...(experiment.alternatives ?? []), skip] }
     for (const one of [offered, ...offered.alternatives]) this.#offered.add(one)
     return offered
@@ -63,16 +66,18 @@ export class TabSteps {
 
   /** The visitor may do any of this without the tour. */
   #followSwarm(): void {
-    const hasLostPeer = this.#swarm.lostPeers.length > 0
-    if (this.#step === 'open' && this.#otherTabs.length > 0) this.#advance()
-    // Without storage, a closed tab leaves no peer to reopen.
-    const hasClosedTab = hasLostPeer || (this.#isOffering && this.#otherTabs.length === 0)
-    if (this.#step === 'close' && hasClosedTab) this.#advance()
-    if (this.#step === 'reopen' && this.#isOffering && !hasLostPeer) this.#advance()
+    const { lostPeers } = this.#swarm
+    const closing = this.#closing
+    if (this.#step === 'open' && this.#otherTabs.length > 0) this.#goTo('close')
+    if (this.#step === 'close' && closing !== null && this.#otherTabs.every(({ id }) => id !== closing))
+      this.#goTo('reopen')
+    // A visitor who has closed a tab already needs no more steps. The windows can reopen it.
+    if (this.#step === 'close' && lostPeers.length > 0) this.#goTo('done')
+    if (this.#step === 'reopen' && this.#isOffering && lostPeers.every(({ id }) => id !== closing)) this.#goTo('done')
   }
 
-  #advance(): void {
-    this.#step = ({ open: 'close', close: 'reopen', reopen: 'done', done: 'done' } as const)[this.#step]
+  #goTo(step: Step): void {
+    this.#step = step
     this.#experimentCount = 0
     this.#isOffering = false
     this.#request = null
@@ -95,7 +100,7 @@ export class TabSteps {
       }
     }
     if (this.#step === 'close') return this.#closeExperiment()
-    const lost = swarm.lostPeers.at(-1)
+    const lost = swarm.lostPeers.find(({ id }) => id === this.#closing)
     return lost ? { label: t('Reopen {name}', { name: lost.name }), run: opening(() => swarm.reopen(lost)) } : null
   }
 
@@ -108,6 +113,7 @@ export class TabSteps {
     const tab = windowTitle(window, t)
     const text = t('Only you can close {tab}, where {name} runs. Close it, and then come back here.', { tab, name })
     const run = (signal: AbortSignal) => {
+      this.#closing = id
       if (!swarm.canCloseTabOf(id)) return this.#ask(text)
       swarm.closeTabOf(id)
       return this.#waitForStep(signal, text)

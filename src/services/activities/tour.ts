@@ -56,6 +56,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   /** Set while a fault of a link may be holding up the tour. */
   #stall: { readonly timer: ReturnType<typeof setTimeout>; readonly isRepeated: boolean; isOverdue: boolean } | null =
     null
+  #selected: PeerId | undefined
   #isShown = false
 
   protected constructor(swarm: PageSwarm, openSession: (host: ActivityHost) => Session) {
@@ -76,6 +77,8 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     })
     this.#tabSteps = new TabSteps(swarm, this.session)
     this.session.signal.addEventListener('abort', swarm.announceWidget(this.session.definition.kind))
+    const stopFollowingWindows = swarm.onSelect(id => this.#isShown && this.select({ id }))
+    this.session.signal.addEventListener('abort', stopFollowingWindows)
     this.session.subscribe(() => this.#follow())
   }
 
@@ -119,7 +122,8 @@ export abstract class Tour<Session extends AnySession = AnySession> {
 
   /** The peer that the card operates. */
   get selected(): LocalPeer | undefined {
-    return this.swarm.selected
+    const { peers } = this.swarm
+    return peers.find(({ id }) => id === this.#selected) ?? peers[0]
   }
 
   get selectedModel(): Session['actor'] | undefined {
@@ -149,8 +153,10 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return listFaults(swarm.faults.injected, members, id => swarm.nameOf(id) || t('Guest'), t)
   }
 
-  select(peer: HostedPeer | undefined): void {
-    this.swarm.select(peer?.id)
+  select(peer: Pick<HostedPeer, 'id'> | undefined): void {
+    this.#selected = peer?.id
+    this.swarm.markSelected(peer?.id)
+    this.session.refresh()
   }
 
   /** The peers keep running while the activity is not shown, because other tabs depend on them. */
@@ -158,6 +164,8 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     if (isShown === this.#isShown) return
     this.#isShown = isShown
     this.session.setShowsOverview(isShown)
+    // An element calls this while it renders, which is no time to update the others.
+    if (isShown) queueMicrotask(() => this.swarm.markSelected(this.#selected))
   }
 
   /** Whether there is a partition that this page can heal. In a public swarm, another visitor's does not count. */

@@ -90,7 +90,7 @@ export class PageSwarm {
   readonly #widgets: string[] = []
   /** Every member that the view has held, as it was last seen. */
   readonly #seen = new Map<PeerId, SwarmMember>()
-  readonly #events = new EventEmitter<{ change: undefined }>()
+  readonly #events = new EventEmitter<{ change: undefined; select: PeerId }>()
   /** Members whose tab has gone without a goodbye. The room still waits for them. */
   readonly #crashed = new Set<PeerId>()
   readonly #closed = new AbortController()
@@ -150,7 +150,7 @@ export class PageSwarm {
     return [...this.#peers.keys()].sort((a, b) => Number(b.isVisitor) - Number(a.isVisitor) || a.number - b.number)
   }
 
-  /** The peer that the cards operate. */
+  /** The peer that the windows mark as a card's. */
   get selected(): LocalPeer | undefined {
     const { peers } = this
     return peers.find(({ id }) => id === this.#selected) ?? peers[0]
@@ -206,7 +206,19 @@ export class PageSwarm {
     }
   }
 
-  select(peer: PeerId | undefined): void {
+  /** The visitor has chosen this peer in the windows, for every card that is showing. */
+  select(peer: PeerId): void {
+    this.#events.emit('select', peer)
+    this.markSelected(peer)
+  }
+
+  onSelect(listener: (peer: PeerId) => void): () => void {
+    return this.#events.on('select', listener)
+  }
+
+  /** Tells the windows which peer a card operates, without affecting other cards. */
+  markSelected(peer: PeerId | undefined): void {
+    if (peer === this.#selected) return
     this.#selected = peer
     this.#notify()
   }

@@ -147,7 +147,7 @@ test('both host and guest are asked before their page contacts public servers', 
   const guest = await browser.newPage()
   for (const visitor of [page, guest]) await recordSockets(visitor)
   async function consent(visitor: Page): Promise<void> {
-    await expect(visitor.getByText('Those servers are run by third parties')).toBeVisible()
+    await expect(visitor.getByText('Those servers are run by third parties').filter({ visible: true })).toBeVisible()
     await expectPeers(visitor, visitor === page ? 4 : 1)
     expect(await visitor.evaluate('sockets')).toEqual([])
     await visitor.getByRole('button', { name: 'Use public servers' }).click()

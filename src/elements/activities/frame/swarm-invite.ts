@@ -35,6 +35,7 @@ const styles = css`
   .open > button + button { padding-inline: 0.5em; border-inline-start: 0; border-start-start-radius: 0; border-end-start-radius: 0; }
   .actions > .quiet { max-inline-size: 16em; font-size: var(--small); }
   .window button.reopen { min-block-size: 0; padding: 0 var(--space-1); border: 0; background: none; font-size: var(--small); line-height: 1.25; text-decoration: underline; }
+  [part='consent'] { margin-block-start: var(--space-2); }
   .short { display: none; }
   @media (width < 40rem) {
     .actions > button, .open > button { padding-inline: 0.4em; }
@@ -55,6 +56,7 @@ const styles = css`
  *
  * @tag swarm-invite
  * @csspart button
+ * @csspart consent
  * @csspart qr
  * @csspart strip
  * @csspart window
@@ -86,7 +88,6 @@ export class SwarmInvite extends LitElement {
     const { t } = this.#language
     const { swarm } = this.#connection
     const pageRoom = swarm?.pageRoom
-    if (pageRoom?.needsConsent && !this.tabOnly) return renderPublicServerConsent(pageRoom, t)
     return html`<div class="strip" part="strip">
         ${swarm === null ? nothing : this.#renderWindows(swarm)}
         <div class="actions">
@@ -94,6 +95,7 @@ export class SwarmInvite extends LitElement {
           ${this.tabOnly ? nothing : html`<button type="button" part="button" ?disabled=${swarm === null} aria-label=${t('Invite a device')} @click=${this.#invite}>${renderLabel(t('Invite a device'), t('Device'))}</button>`}
         </div>
       </div>
+      ${pageRoom?.needsConsent && !this.tabOnly ? html`<div part="consent">${renderPublicServerConsent(pageRoom, t)}</div>` : nothing}
       <dialog aria-labelledby="title" @close=${() => (this.isOpen = false)}>
         <h2 id="title">${t('Invite a device')}</h2>
         ${pageRoom && this.isOpen ? this.#renderInvitation(pageRoom, swarm!.view) : nothing}

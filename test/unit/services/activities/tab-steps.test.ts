@@ -72,3 +72,16 @@ it('asks the visitor to close a tab that the swarm did not open', async () => {
   await expectCaption(second, 'Elk’s tab closed.')
   await until(() => second.swarm.peers.length === 3)
 })
+
+it('does not offer to reopen a tab that the visitor has closed', async () => {
+  const opened: GossipTour[] = []
+  const tour = openTab(opened)
+  await playUntil(tour, /^Open a tab/)
+  await settle(tour.runExperiment())
+  closePage(opened[0]!)
+  await expectCaption(tour, 'Fox’s tab closed.')
+  const labels = new Set<string | undefined>()
+  tour.session.subscribe(() => labels.add(tour.experiment?.label))
+  await playUntil(tour, /^Back to rumor mongering/)
+  expect([...labels].join()).not.toMatch(/Reopen|Now close/)
+})
