@@ -21,7 +21,11 @@ export const isReturnVisit = (): boolean =>
   globalThis.parent !== globalThis.window || ['reload', 'back_forward'].includes(navigationEntry()?.type ?? '')
 
 /** A slide deck or a router may rewrite the fragment before any element has loaded, but the navigation entry keeps it. */
-export const openedUrl = (): string => navigationEntry()?.name || location.href
+export function openedUrl(): string {
+  const name = navigationEntry()?.name ?? ''
+  // For a local file, Firefox names the entry "document".
+  return name.includes(':') ? name : location.href
+}
 
 const linkKey = 'tabswarm page link'
 let latestLink: string | null | undefined

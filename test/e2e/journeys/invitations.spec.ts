@@ -73,7 +73,7 @@ test('an invited device joins both chains without restarting them', async ({ new
   await expect(balanceOn(host)).toHaveText('90 coins')
 
   for (const page of [host, guest]) await openActivity(page, 'Proof of work')
-  await expect(overviewOn(guest).getByRole('img', { name: 'Block 1, Elk' })).toBeVisible()
+  await expect(overviewOn(guest).getByRole('button', { name: 'Block 1, Elk' })).toBeVisible()
   // The overview can hear of the block before the guest's own miner does, which would then mine a fork.
   await expect(overviewOn(guest).getByRole('img', { name: /, you, height 1$/ })).toBeVisible()
   await cardOn(guest).getByRole('button', { name: 'Mine a block' }).click()

@@ -4,6 +4,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool, empty, type Infer, list, peer, text, uint, variantOf } from '../../../engine/core/schema.ts'
 import { waitAtMost } from '../../../network/base/async/sleep.ts'
 import type { PageSwarm } from '../../page/swarm.ts'
+import type { SwarmMember } from '../../page/swarm-members.ts'
 import { fitText } from '../fit-text.ts'
 import type { Scene } from '../scene.ts'
 import type { SnapshotOf } from '../session.ts'
@@ -19,6 +20,8 @@ import type { VoteModel } from './vote-model.ts'
 const votersMin = 4
 /** The home page's other tabs start the activity when this one does. A tab that takes longer is showing another page. */
 const tabStartMs = 5000
+/** A tab that has said that it is starting the activity gets longer, because it may still be loading. */
+const tabLoadMs = 15_000
 
 export const voteTourRequest = variantOf({
   /** Comes before the start, so that a traitor can propose its ballots before any other is committed. */
@@ -120,7 +123,11 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     await session.waitFor(() => session.isReady, signal)
     await waitAtMost(
       tabStartMs,
-      session.waitFor(() => this.#hasFoundTabs, signal),
+      session.waitFor(() => this.#hasFound(this.swarm.view.members), signal),
+    )
+    await waitAtMost(
+      tabLoadMs,
+      session.waitFor(() => this.#hasFound(this.directory(this.t).members), signal),
     )
     if (traitors.length > 0 || !this.isOneOfSeveral)
       await this.growTo(session.models.size + votersMin - this.directory(this.t).members.length, signal)
@@ -143,12 +150,13 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     await session.waitFor(() => session.snapshot?.picture.summary?.vote.id !== picture.summary?.vote.id, signal)
   }
 
-  get #hasFoundTabs(): boolean {
-    const { view, faults } = this.swarm
+  /** Whether those of the members that run in other tabs can be invited. */
+  #hasFound(members: readonly SwarmMember[]): boolean {
+    const { faults } = this.swarm
     const { actor, snapshot } = this.session
     const isFound = (id: PeerId) =>
       snapshot?.scene.reports.has(id) && (actor.others.includes(id) || faults.active.isCut(actor.id, id))
-    return view.members.every(({ id, place, isOnline }) => place !== 'tab' || !isOnline || isFound(id))
+    return members.every(({ id, place, isOnline }) => place !== 'tab' || !isOnline || isFound(id))
   }
 
   async #castIn(voters: readonly PeerId[], scene: Scene<VoteReport>, signal: AbortSignal): Promise<void> {
