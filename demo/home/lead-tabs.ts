@@ -23,7 +23,7 @@ export function leadFromHome(): WidgetListener {
 
   watchLiveRun(document.querySelector('swarm-lab') as HTMLElement, link => {
     liveLink = link
-    if (link === null) following.stop()
+    if (link === null) following.takeControl()
     lead()
   })
   // "Study it in the lab" would open a simulation in a new tab, and leave the followers behind.
@@ -37,7 +37,7 @@ export function leadFromHome(): WidgetListener {
   })
 
   return {
-    chosen: () => following.stop(),
+    chosen: () => following.takeControl(),
     shown(kind) {
       shownKind = kind
       lead()

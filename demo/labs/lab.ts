@@ -12,7 +12,7 @@ setLabFromUrl(lab)
 // Tabs that follow this one join its live run. They stay where they are while it simulates.
 const following = startFollowing(() => (lab.hasAttribute('run-on') ? null : () => lab.setAttribute('run-on', 'tabs')))
 watchLiveRun(lab, link => {
-  if (link === null) following.stop()
+  if (link === null) following.takeControl()
   following.lead(link)
 })
 

@@ -20,17 +20,18 @@ export function startFollowing(wayIntoLab: () => EnterLab | null): Following {
 }
 
 function renderNotice(following: Following, enterLab: EnterLab | null, t: Translator): unknown {
-  if (following.isFollowing) {
-    const stop = () => {
-      document.querySelector<HTMLElement>('.site .search-button')?.focus() // This button is about to disappear.
-      following.stop()
-    }
-    return html`<button type="button" class="follows" @click=${stop}
-      title=${t('This tab follows the one that opened it to other demos and into live labs.')}>
-      ${t('Following')}<span aria-hidden="true">✕</span><span class="unseen">${t('Stop')}</span></button>`
+  const { isFollowing, canFollow, tabCount } = following
+  // One button for both states, so that it keeps the focus.
+  if (isFollowing || canFollow)
+    return html`<button type="button" class="follows" @click=${() => (isFollowing ? following.takeControl() : following.follow())}
+      title=${t('A tab that follows goes to the same demos and live labs as the leading tab.')}>
+      ${isFollowing ? html`${t('Following')}<span aria-hidden="true">✕</span><span class="unseen">${t('Stop')}</span>` : t('Follow again')}</button>`
+  if (tabCount === 1 || enterLab === null) return nothing
+  const enterTogether = () => {
+    following.gather()
+    enterLab()
   }
-  if (following.followerCount === 0 || enterLab === null) return nothing
-  return html`<button type="button" class="leads" @click=${enterLab}>${t('Run the lab on {count} tabs', { count: following.followerCount + 1 })}</button>`
+  return html`<button type="button" class="leads" @click=${enterTogether}>${t('Run the lab on {count} tabs', { count: tabCount })}</button>`
 }
 
 /**

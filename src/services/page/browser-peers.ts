@@ -63,7 +63,7 @@ export function thisBrowserTab(): BrowserTab {
   return {
     locks: browserLocks(),
     canOpenTab: canOpenTab(),
-    isClosable: isTab && tabGroup()?.isLeader === false,
+    isClosable: isTab && tabGroup()?.isLeader === false && history.length === 1,
     nameIndex: tabNameIndex(),
     claimName: index => void claimTabName(index),
     remembered: key => load('sessionStorage', keyOf(key), uint),

@@ -8,7 +8,7 @@ import { test } from './visitor.ts'
 
 const demoOn = (page: Page) => page.getByRole('tablist', { name: 'Live demos' }).getByRole('tab', { selected: true })
 
-test('tabs follow their opener into a live lab and back, until they are navigated', async ({ newTab, context }) => {
+test('tabs follow their opener into a live lab and back, and outlive it', async ({ newTab, context }) => {
   const first = await newTab()
   const openTab = async () => {
     await first.bringToFront()
@@ -40,8 +40,17 @@ test('tabs follow their opener into a live lab and back, until they are navigate
   await second.bringToFront()
   await second.getByRole('tab', { name: 'Gossip' }).click()
   await first.bringToFront()
-  await expect(first.getByRole('button', { name: 'Run the lab on 2 tabs' })).toBeVisible()
+  await expect(second.getByRole('button', { name: 'Follow again' })).toBeVisible()
   await first.getByRole('tab', { name: 'Byzantine vote' }).click()
   await expect(demoOn(third)).toHaveText('Byzantine vote')
   await expect(demoOn(second)).toHaveText('Gossip')
+  await second.getByRole('button', { name: 'Follow again' }).click()
+  await expect(demoOn(second)).toHaveText('Byzantine vote')
+
+  await first.close()
+  await expect(second.getByRole('button', { name: 'Run the lab on 2 tabs' })).toBeVisible()
+  await second.getByRole('tab', { name: 'Gossip' }).click()
+  await expect(demoOn(third)).toHaveText('Gossip')
+  await third.evaluate(() => void setTimeout(() => close()))
+  await expect(second.getByRole('button', { name: /Run the lab on/ })).toHaveCount(0)
 })

@@ -66,6 +66,11 @@ class Tab {
     deliver()
   }
 
+  close(): void {
+    this.leavePage()
+    tabs = tabs.filter(tab => tab !== this)
+  }
+
   dispatch(event: Event): void {
     this.#install()
     this.#page.dispatchEvent(event)
@@ -107,6 +112,7 @@ let first: Tab
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['Date'] })
   vi.stubGlobal('localStorage', newStorage())
+  vi.stubGlobal('navigator', {}) // Without Web Locks, a tab relies on the goodbyes of the others.
   vi.stubGlobal('open', () => null)
   tabs = []
   inFlight = []
@@ -166,8 +172,8 @@ test('followers wait while the leader simulates or is elsewhere, and then rejoin
   expect(second.url).toBe(liveLab)
 })
 
-test.each<[string, (tab: Tab) => void]>([
-  ['choosing another demo', tab => tab.run(following => following.stop())],
+const navigations: [string, (tab: Tab) => void][] = [
+  ['choosing another demo', tab => tab.run(following => following.takeControl())],
   ['following a link', tab => tab.followLink(tab.url)],
   [
     'following an anchor',
@@ -177,7 +183,9 @@ test.each<[string, (tab: Tab) => void]>([
       deliver()
     },
   ],
-])('%s ends the following for that tab only, even after a reload', (_, navigate) => {
+]
+
+test.each(navigations)('%s ends the following for that tab only, until it follows again', (_, navigate) => {
   const second = first.open().load()
   const third = first.open().load()
   navigate(second)
@@ -185,12 +193,45 @@ test.each<[string, (tab: Tab) => void]>([
   second.load('reload')
   lead(first, liveLab)
   expect([second.url, third.url]).toEqual([`${site}#gossip`, liveLab])
+  second.run(following => following.follow())
+  expect(second.url).toBe(liveLab)
+  expect(isFollowing(second.load())).toBe(true)
+})
+
+test.each(navigations)('after the leader has closed, %s makes a tab lead the others', (_, navigate) => {
+  const second = first.open().load()
+  const third = first.open().load()
+  first.close()
+  const reopened = third.open().load()
+  navigate(second)
+  lead(second, liveLab)
+  expect([third.url, reopened.url]).toEqual([liveLab, liveLab])
+})
+
+test('a leader that returns from another page takes its followers back', () => {
+  const second = first.open().load()
+  const third = first.open().load()
+  first.leavePage()
+  second.run(following => following.takeControl())
+  lead(first.load(), liveLab)
+  expect([second.url, third.url]).toEqual([`${site}#gossip`, liveLab])
+  expect(second.run(following => following.canFollow)).toBe(true)
+})
+
+test('gathering brings along every tab that was counted, even one that had stopped following', () => {
+  const second = first.open().load()
+  first.open().load().close()
+  second.run(following => following.takeControl())
+  expect(first.run(following => following.tabCount)).toBe(2)
+  first.run(following => following.gather())
+  lead(first, liveLab)
+  expect(second.url).toBe(liveLab)
 })
 
 test('a former follower leads only the tabs that it opens afterward', () => {
   const second = first.open().load()
   const third = first.open().load()
-  second.run(following => following.stop())
+  second.run(following => following.takeControl())
   const fourth = second.open().load()
   lead(second, liveLab)
   expect([first.url, third.url, fourth.url]).toEqual([`${site}#gossip`, `${site}#gossip`, liveLab])
@@ -205,8 +246,10 @@ test.each([
   42,
 ])('a follower ignores the place %s', place => {
   const second = first.open().load()
+  const group = first.run(tabGroup)?.id
+  first.close()
   const announce = (place: unknown) => {
-    inFlight.push({ from: null, data: { group: first.run(tabGroup)?.id, news: { type: 'leading', place } } })
+    inFlight.push({ from: null, data: { type: 'here', group, tab: 'other', role: 'leader', place } })
     deliver()
   }
   announce(place)
