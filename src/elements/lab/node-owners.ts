@@ -90,7 +90,7 @@ export function restartHint(session: LabSession, node: PeerId, t: Translator): s
   const absence = host && absenceText(host, t)
   if (!absence) return null
   return host.presence === 'closed'
-    ? t('{absence}. Reopen or reload it to restart {node}, or open another tab and start a new run.', { absence, node })
+    ? t('{absence}. To restart {node}, reload that tab or open a new one in the same browser.', { absence, node })
     : t('{absence}, so {node} cannot be restarted until that device reconnects.', { absence, node })
 }
 

@@ -99,6 +99,21 @@ export class LiveLabSession extends LabCluster {
     return nodeCountFor(this.config, hostCount + 1) > hostCount
   }
 
+  /** A participant has left the run, and has taken its nodes with it. */
+  get hasLostHost(): boolean {
+    const { cluster } = this
+    const present = [cluster.self, ...reachablePeers(this.room).filter(peer => !cluster.hasLeft(peer))]
+    return cluster.nodes.some(node => !node.isReachable && !node.isReconnecting && !present.includes(node.peer))
+  }
+
+  /** One participant runs most of the nodes, because the others joined later. The next run would spread them evenly. */
+  get isLopsided(): boolean {
+    const { nodes } = this.cluster
+    const hosts = this.#hosts
+    const most = Math.max(...hosts.map(host => nodes.filter(node => node.peer === host).length))
+    return most > nodes.length / 2 && most > Math.ceil(nodes.length / hosts.length)
+  }
+
   /** This page is starting the next run, and is waiting for the other participants to get ready. */
   get isRestarting(): boolean {
     return this.#isRestarting

@@ -86,7 +86,7 @@ test('tabs become nodes, share injected faults, and continue their recording in 
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
   await expect(ann).not.toHaveURL(/room=/)
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob n2 n4*', 'Ann’s tab left n1 n3* n5*'])
-  await expect(noticeOf(bob)).toContainText('The run has lost its quorum: 2 of 5 nodes are reachable.')
+  await expect(noticeOf(bob)).toContainText('3 of the 5 nodes are unreachable.')
   await bob.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob n1 n2* n3* n4* n5*'])
   await expect(noticeOf(bob)).toHaveCount(0)
@@ -102,6 +102,10 @@ test('closing a tab crashes its node', async ({ context }) => {
   await bob.close({ runBeforeUnload: true })
   await expect.poll(() => hostsOf(ann)).toEqual(['Ann n1 n3*', 'Bob’s tab left n2'])
   await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
+  await expect(noticeOf(ann)).toHaveText(/1 of the 3 nodes is unreachable\.\s*Restart with those who are here/)
+  await joinAs('Bob', context, '&nodes=3')
+  await expect.poll(() => statusOf(ann, 'n2')).toBe('up')
+  await expect(noticeOf(ann)).toHaveCount(0)
 })
 
 test('loyal Byzantine generals in two tabs report no violation, even if messages miss their round @full', async ({

@@ -48,7 +48,7 @@ test('a restart is announced above the diagram, and all tabs follow a switch to 
   await ann.close({ runBeforeUnload: true })
   await expect(ownersOn(bob).filter({ hasText: 'Ann’s tab left' })).toHaveCount(1)
   await bob.getByRole('button', { name: 'Restart a node' }).click()
-  await expect(bob.locator('.action-outcome')).toContainText('Ann’s tab left. Reopen or reload it')
+  await expect(bob.locator('.action-outcome')).toContainText(/Ann’s tab left\. To restart n\d, reload that tab/)
 })
 
 test('the embedding page takes run-on from its URL', async ({ page }) => {

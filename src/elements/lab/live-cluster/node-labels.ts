@@ -34,6 +34,14 @@ export function hostedNodesText({ self, nodes }: RoomCluster, t: Translator): st
   )
 }
 
+/** Whether the protocol can do without them is for the lab to show: it may need a quorum, a coordinator or an intact ring. */
+export function missingNodesText({ nodes }: RoomCluster, t: Translator): string {
+  return t(
+    '{count, plural, one {{count} of the {total} nodes is unreachable.} other {{count} of the {total} nodes are unreachable.}}',
+    { count: nodes.filter(node => !node.isReachable).length, total: nodes.length },
+  )
+}
+
 export function lostQuorumText(
   { nodes }: { readonly nodes: readonly { readonly isReachable: boolean }[] },
   t: Translator,

@@ -36,7 +36,7 @@ import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { LiveLinkEvent, LiveSessionOpenedEvent } from '../events.ts'
 import { requireLab } from '../session/open-from-attributes.ts'
-import { hostedNodesText, lostQuorumText, restartText } from './node-labels.ts'
+import { hostedNodesText, missingNodesText, restartText } from './node-labels.ts'
 import { renderParticipants } from './participants.ts'
 import { liveClusterStyles } from './styles.ts'
 
@@ -460,18 +460,25 @@ export class SwarmLiveCluster extends LitElement {
       @change=${({ target }: Event) => workloadSwitch.set((target as HTMLInputElement).checked)}>${t('Background requests')}</label>`
   }
 
-  /** Says why the run cannot continue, or why this page has no node. */
+  /** Offers the next run if this one has lost nodes, has none for this page, or depends on a single tab. */
   #renderNotice({ live }: Joined, t: Translator): TemplateResult | typeof nothing {
     const { cluster } = live
     const startNextRun = () => void this.#restart(() => live.restart())
     const notice = (text: string, action: string) =>
       html`<p class="row notice">${text}
         <button type="button" class="primary" @click=${startNextRun}>${action}</button></p>`
-    if (!cluster.hasQuorum) return notice(lostQuorumText(cluster, t), t('Restart with those who are here'))
+    if (!cluster.hasQuorum) return notice(missingNodesText(cluster, t), t('Restart with those who are here'))
     if (live.needsNextRun && live.isRestarting)
       return html`<p class="notice">${t('Restarting the run to give this tab a node…')}</p>`
     if (live.needsNextRun)
       return notice(t('This run started without you, so you are a client.'), t('Start the next run with everyone'))
+    // This run may well be worth continuing, so people on other devices do not lose it to a single click.
+    const restart = live.backend === 'tabs' ? startNextRun : () => void this.requestRestart(() => {})
+    const offer = (text: string, action: string) =>
+      html`<p class="row notice">${text} <button type="button" @click=${restart}>${action}</button></p>`
+    if (live.hasLostHost) return offer(missingNodesText(cluster, t), t('Restart with those who are here'))
+    if (live.isLopsided && live.backend === 'tabs')
+      return offer(t('One tab runs most of the nodes.'), t('Restart and spread them evenly'))
     return nothing
   }
 
