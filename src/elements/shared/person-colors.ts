@@ -10,15 +10,18 @@ interface PersonColor {
   readonly dark: string
 }
 
-/** Red, orange and green are left out, because they mean failure and success. */
+/**
+ * Red, orange and green are left out, because they mean failure and success. A browser's peers get consecutive colors, so
+ * similar ones are kept apart.
+ */
 export const personColors: readonly PersonColor[] = [
   { light: '#1a66d2', dark: '#62a8ff' },
-  { light: '#886f00', dark: '#f0d43c' },
-  { light: '#b82a9c', dark: '#ff8ae0' },
-  { light: '#007a99', dark: '#4fdcf7' },
-  { light: '#7a3fd6', dark: '#a884ff' },
-  { light: '#524410', dark: '#b5a565' },
+  { light: '#2e2a1c', dark: '#a8a27e' },
+  { light: '#c4237c', dark: '#ff8fc4' },
   { light: '#1c2f80', dark: '#c9d6ff' },
+  { light: '#7a3fd6', dark: '#a884ff' },
+  { light: '#007a99', dark: '#4fdcf7' },
+  { light: '#886f00', dark: '#f0d43c' },
   { light: '#661a66', dark: '#cf62cf' },
 ]
 

@@ -43,6 +43,7 @@ export const codeMirrorStyles = css`
     unicode-bidi: isolate;
     user-select: none;
   }
+  .flipped > .peer-name { inset-inline: auto 0; border-radius: var(--radius-cell) var(--radius-cell) 0 var(--radius-cell); }
   .peer-name span { grid-area: 1 / 1; max-inline-size: 12rem; overflow: hidden; text-overflow: ellipsis; }
   .peer-name span + span { visibility: hidden; max-inline-size: 0; }
   @media (prefers-reduced-motion: no-preference) {

@@ -184,15 +184,18 @@ interface Caret {
 class CaretMarker extends RectangleMarker {
   readonly #caret: Caret
 
-  constructor(caret: Caret, { left, top, height }: RectangleMarker) {
-    super(`peer-caret hue-${caret.colorIndex}`, left, top, null, height)
+  constructor(caret: Caret, { left, top, height }: RectangleMarker, isFlipped: boolean) {
+    super(`peer-caret hue-${caret.colorIndex}${isFlipped ? ' flipped' : ''}`, left, top, null, height)
     this.#caret = caret
   }
 
   /** Returns no markers outside the viewport. */
   static for(view: EditorView, caret: Caret): CaretMarker[] {
     const rectangles = RectangleMarker.forRange(view, '', EditorSelection.cursor(caret.index, caret.side))
-    return rectangles.map(rectangle => new CaretMarker(caret, rectangle))
+    // Near the right edge, the label extends to the left. Its width is estimated, because it has not been drawn yet.
+    const { clientWidth } = view.scrollDOM
+    const leftMax = Math.max(clientWidth / 2, clientWidth - 9 * caret.name.length - 8)
+    return rectangles.map(rectangle => new CaretMarker(caret, rectangle, rectangle.left > leftMax))
   }
 
   override eq(other: CaretMarker): boolean {
