@@ -21,6 +21,10 @@ export interface Experiment {
    * returned promise settles. The signal aborts when the experiment takes too long or the tour closes.
    */
   readonly run?: ((signal: AbortSignal) => unknown) | undefined
+  /** Set instead of `run` if the tour is waiting for a person on another device, and not for the swarm. */
+  readonly isInstruction?: boolean
+  /** Keeps the steps that open and close tabs from taking its place. */
+  readonly isUrgent?: boolean
   /** Other ways on, such as skipping the step. They are offered less prominently. */
   readonly alternatives?: readonly Experiment[]
 }
@@ -105,9 +109,11 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   }
 
   /** The running experiment, or else the suggested one. Null while the activity is not shown. */
-  get experiment(): { readonly label: string; readonly isBusy: boolean } | null {
+  get experiment(): { readonly label: string; readonly isBusy: boolean; readonly isInstruction: boolean } | null {
     const current = this.#next && (this.#running ?? this.#next)
-    return current && { label: current.label, isBusy: this.#running !== null || current.run === undefined }
+    if (current === null) return null
+    const { label, run, isInstruction = false } = current
+    return { label, isBusy: this.#running !== null || run === undefined, isInstruction }
   }
 
   /** What the visitor can do instead of the suggested experiment. */
@@ -266,7 +272,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   }
 
   /** The experiment that reconnects these peers. */
-  protected reconnectExperiment(offline: readonly Subject[]): Required<Omit<Experiment, 'alternatives'>> {
+  protected reconnectExperiment(offline: readonly Subject[]): Required<Pick<Experiment, 'label' | 'run'>> {
     const { swarm, session } = this
     const [first] = offline
     return {
@@ -319,7 +325,8 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     const faults = this.#linkFaults
     const next = this.#next
     const isRepeated = next?.run !== undefined && next.label === this.#lastRunWithFaults
-    const isStuck = faults.length > 0 && this.#running === null && !replay.isPlaying && (isRepeated || !next?.run)
+    const isWaiting = !next?.run && !next?.isInstruction
+    const isStuck = faults.length > 0 && this.#running === null && !replay.isPlaying && (isRepeated || isWaiting)
     if (!isStuck || this.#stall?.isRepeated !== isRepeated) {
       clearTimeout(this.#stall?.timer)
       this.#stall = null
@@ -342,6 +349,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   #suggestNext(snapshot: SnapshotOf<Session>): Experiment {
     if (this.swarm.view.members.some(({ isMoving }) => isMoving)) return { label: this.t('Moving…') }
     const own = this.suggest(snapshot)
+    if (own.isUrgent) return own
     return this.#tabSteps.suggest(own, this.#running === null && this.isBetweenRounds(snapshot))
   }
 

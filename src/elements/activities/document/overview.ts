@@ -27,7 +27,7 @@ export const overviewStyles = css`
   .columns { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); }
   .replica { display: grid; grid-template-columns: minmax(0, 1fr); gap: 0.3em; align-content: start; margin-inline: 0.25em; padding: 0.5em 0.7em; border: 1.5px solid var(--field); border-radius: var(--radius-control); }
   .replica.away { border-style: dashed; border-color: var(--hue); }
-  .replica.single { display: flex; gap: 0.7em; align-items: center; align-self: center; inline-size: min(100% - 0.5em, 30em); min-block-size: 3em; }
+  .replica.single { display: flex; gap: 0.7em; align-items: center; align-self: center; inline-size: min(100% - 0.5em, 42em); min-block-size: 3em; }
   .replica.single .excerpt { flex: 1; }
   .replica.merged { border-color: var(--green); animation: appear 0.4s; }
   .replica.pending { justify-content: center; border: 1.5px dashed var(--line); }
@@ -79,6 +79,8 @@ export const overviewStyles = css`
 /** Average widths of a character, in em. */
 const proseWidth = 0.53
 const nameWidth = 0.62
+/** Matches `.replica.single`. */
+const singleWidthMax = 672
 const itemWidthMin = 64
 const dotsMax = 40
 
@@ -133,7 +135,7 @@ function renderLine({ source, others, edit }: Line, canvas: Canvas): TemplateRes
   const rows = isCrowded ? (isShort ? 3 : 4) : 2
   return html`<div class="replica single">
       ${renderHolders(source.ids, width / 2, 1, canvas)}
-      ${renderExcerpt(source.version, Math.min(width, 480) - 70 - 8 * peers.nameOf(source.ids[0]!).length - 7 * peers.noteOf(source.ids[0]!).length, isShort ? 15 : 20, canvas)}
+      ${renderExcerpt(source.version, Math.min(width, singleWidthMax) - 70 - 8 * peers.nameOf(source.ids[0]!).length - 7 * peers.noteOf(source.ids[0]!).length, isShort ? 15 : 20, canvas)}
     </div>
     ${renderWires(
       columns.map(() => wire),
@@ -181,7 +183,7 @@ function renderFork({ phase, base, trunk, branches, witness, isInSync }: Fork, c
     ${
       phase === 'merged'
         ? html`<div class="replica single merged">
-            ${renderExcerpt(witness.report.current, Math.min(width, 480) - 150, isShort ? 15 : isWide ? 20 : 18, canvas)}
+            ${renderExcerpt(witness.report.current, Math.min(width, singleWidthMax) - 150, isShort ? 15 : isWide ? 20 : 18, canvas)}
             <span class="note">${isInSync ? `✓ ${t('{count, plural, one {# replica} other {all # replicas}}', { count })}` : t('merged')}</span>
           </div>`
         : html`<div class="replica single pending"><span class="note">${pending}</span></div>`

@@ -243,7 +243,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     return html`<div class="network" part="network">${renderNetworkView(swarm, options)}</div>`
   }
 
-  /** A busy button is not `disabled`, which would take the keyboard's focus away from it. */
+  /** A busy step or an instruction stays the same button and is not `disabled`, so that it keeps the keyboard's focus. */
   #renderExperiment(tour: Tour): Content {
     const { experiment } = tour
     if (experiment === null) return nothing
@@ -254,7 +254,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
       if (alternative) this.renderRoot.querySelector<HTMLElement>('.next')?.focus({ preventScroll: true })
     }
     return html`<div class="steps">
-      <button type="button" class="next primary" part="next" aria-disabled=${experiment.isBusy} aria-busy=${experiment.isBusy}
+      <button type="button" class="next ${experiment.isInstruction ? 'instruction' : 'primary'}" part="next" aria-disabled=${experiment.isBusy} aria-busy=${experiment.isBusy && !experiment.isInstruction}
         @click=${() => run()}>${experiment.label}</button>
       <div class="alternatives">${tour.alternatives.map(other => html`<button type="button" class="plain" @click=${() => run(other)}>${other.label}</button>`)}</div>
     </div>`

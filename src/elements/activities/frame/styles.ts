@@ -129,6 +129,8 @@ export const frameStyles = css`
   .next { max-inline-size: 18em; padding-block: var(--space-1); font-size: var(--control-text); }
   .next::after { content: '\\a0→' / ''; }
   .next[aria-busy='true'], .next[aria-busy='true']:hover:not(:disabled) { border-color: var(--field); color: var(--quiet); background: linear-gradient(90deg, transparent, var(--info-ground), transparent) -100% 0 / 50% 100% no-repeat; animation: working 1.2s linear infinite; }
+  .next.instruction, .next.instruction:hover:not(:disabled) { border-color: transparent; background: none; color: var(--ink); font-style: italic; opacity: 1; cursor: default; }
+  .next.instruction::after { content: none; }
   @keyframes working { to { background-position: 200% 0; } }
 
   @media print {

@@ -149,10 +149,12 @@ function renderHeadings({ scene: { t }, summary, columns, playing }: Picture, la
     return svg`<rect class="column ${column === playing ? 'playing' : index % 2 === 1 ? 'odd' : ''}" x=${x} y=${top} width=${width} height=${size.height - top} rx="6"></rect>
       <text class="phase ${columnWidth < 110 ? 'tight' : ''} ${column.messages.length === 0 && summary !== null ? 'quiet' : ''}" x=${x + width / 2} y=${baselineOf(index)}>${column.phase}</text>`
   }
+  const newView = columns.findIndex(({ phase, messages }) => phase === 'NEW-VIEW' && messages.length > 0)
+  const isReplaced = newView >= 0 && (playing === undefined || columns.indexOf(playing) >= newView)
   const primaryY = layout.yOf(0) - (hasDiscs ? radiusIn(layout) + 5 : Math.min(laneHeight / 2 + 2, 20))
   return svg`${columns.map(renderHeading)}
     <text class="phase ${columnWidth < 110 ? 'tight' : ''}" x=${resultXIn(layout) + resultWidth / 2} y=${baselineOf(columns.length)}>${t('Result')}</text>
-    ${summary === null ? nothing : svg`<text class="role ${hasDiscs ? '' : 'start'}" x=${hasDiscs ? left / 2 : 8} y=${primaryY}>${t('primary')}</text>`}`
+    ${summary === null ? nothing : svg`<text class="role ${isReplaced ? 'former' : ''} ${hasDiscs ? '' : 'start'}" x=${hasDiscs ? left / 2 : 8} y=${primaryY}>${isReplaced ? t('old primary') : t('primary')}</text>`}`
 }
 
 const radiusIn = ({ laneHeight }: Layout): number => Math.max(16, Math.min(22, laneHeight / 2 - 12))

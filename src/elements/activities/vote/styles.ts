@@ -33,6 +33,7 @@ const overviewStyles = css`
   .pbft .drawing .phase { font-size: 14px; font-weight: 700; }
   .pbft .drawing :is(.phase.tight, .note, .member .halo) { font-size: 11px; }
   .pbft .drawing .role { font-size: 12px; font-weight: 700; }
+  .pbft .drawing .role.former { fill: var(--quiet); font-weight: 400; }
   .pbft.narrow .drawing :is(.name, text.outcome) { font-size: 12px; }
   .pbft rect.outcome.open { fill: var(--ground); stroke: var(--line); }
   .pbft rect.outcome.wrong { fill: var(--ground); stroke: var(--vermillion); stroke-width: 2; }

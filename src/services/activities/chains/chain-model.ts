@@ -110,6 +110,13 @@ export abstract class ChainModel<V extends ProtocolSchema = any, Node = any, Rep
     return { ...payment, status: paymentStatus(outcome, this.wallet, this.node) }
   }
 
+  /** According to this node's chain, so it stays current after the peer has left. */
+  balanceOf(peer: PeerId): number {
+    const { node } = this
+    const accounts = node === undefined ? [] : this.wallet.accountsIn(node)
+    return accounts.findLast(({ owner }) => this.peerOf(owner) === peer)?.amount ?? 0
+  }
+
   peerOf(node: string): PeerId | undefined {
     return ownerOf(this.cluster.manifest, node)
   }

@@ -99,7 +99,9 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
   }
 
   #pay(consensus: Consensus, { t, peers }: CardContext): Experiment {
-    const [payer, model] = [...this.session.models].find(([, { balance }]) => balance >= paidCoins) ?? []
+    const payers = [...this.session.models].filter(([, { balance }]) => balance >= paidCoins)
+    // If the card's peer pays, the step names the same recipient as the card's form.
+    const [payer, model] = payers.find(([peer]) => peer === this.selected) ?? payers[0] ?? []
     const recipient = peers.members.find(({ id }) => model?.recipients.includes(id))
     if (payer === undefined && consensus.slot > 0 && this.#peersThatAre('unstaked').length === 0)
       return this.#restart(consensus)

@@ -2,6 +2,7 @@
 // If another device has joined, the tour goes straight to cutting it off, so that its coins vanish.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
+import { empty } from '../../../engine/core/schema.ts'
 import { sleep } from '../../../network/base/async/sleep.ts'
 import type { PageSwarm } from '../../page/swarm.ts'
 import type { SwarmMember } from '../../page/swarm-members.ts'
@@ -9,6 +10,7 @@ import type { MinerModel } from '../chains/miner-model.ts'
 import { ChainTour, paidCoins } from '../chains/tour.ts'
 import { stepDurationMs } from '../replay.ts'
 import type { SnapshotOf } from '../session.ts'
+import { isInThisBrowser, TabRequests } from '../tab-requests.ts'
 import type { Experiment, TourOptions } from '../tour.ts'
 import { type BlockTree, type Branch, includes } from './block-tree.ts'
 import { ProofOfWorkSession } from './session.ts'
@@ -18,6 +20,12 @@ const minedBlocksMax = 5
 
 export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
   protected override readonly explainsPartitions = true
+  /** The only request is to mine a block. */
+  readonly #tabs = new TabRequests(this, {
+    request: empty,
+    response: empty,
+    respond: (model: MinerModel) => model.mineBlock().then(() => undefined),
+  })
 
   constructor(swarm: PageSwarm, options: TourOptions<ProofOfWorkSession>) {
     super(swarm, host => new ProofOfWorkSession(host, options))
@@ -85,11 +93,11 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     const isKnown = others.some(({ blocks }) => blocks.some(({ hash }) => hash === tip))
     if (lost !== undefined && !isKnown && others.every(({ work }) => work <= lost.work))
       return t('Its newest block had reached no other peer, so the chain continues without it.')
-    if (lost === undefined || lost.balance === 0 || !isKnown)
-      return t('Every peer has its own copy of the chain, and any of them can mine the next block.')
+    const balance = this.session.actor.balanceOf(peer)
+    if (balance === 0) return t('Every peer has its own copy of the chain, and any of them can mine the next block.')
     return t(
       'The other peers have the whole chain, which still records its {count, plural, one {# coin} other {# coins}}.',
-      { count: lost.balance },
+      { count: balance },
     )
   }
 
@@ -167,14 +175,32 @@ export class ProofOfWorkTour extends ChainTour<ProofOfWorkSession> {
     if (actor.report.side === 1) {
       const label = isPhone ? t('Mine on this phone') : t('Mine on your side')
       if (!hasOwnBlock) return { label, run: signal => this.#mineBlocks(1, signal) }
-      return missing > 0 ? { label: t('Now mine on the other side') } : null
+      return missing > 0 ? this.#mineOn(winners, missing, t('Now mine on the other side')) : null
     }
     if (missing > 0)
       return {
         label: t('{count, plural, one {Mine a block here} other {Mine # blocks here}}', { count: missing }),
         run: signal => this.#mineBlocks(missing, signal),
       }
-    return hasOwnBlock ? null : { label: isPhone ? t('Now mine on the phone') : t('Now mine on the other side') }
+    if (hasOwnBlock) return null
+    return this.#mineOn(losers, 1, isPhone ? t('Now mine on the phone') : t('Now mine on the other side'))
+  }
+
+  /** Mines in another of this browser's tabs. If that side has none, a person has to do it. */
+  #mineOn(side: Branch, count: number, label: string): Experiment {
+    const { session } = this
+    const miner = this.#membersOn(side).find(member => member.isOnline && isInThisBrowser(member))
+    if (miner === undefined) return { label, isInstruction: true }
+    const reportedWork = () => session.snapshot?.scene.reports.get(miner.id)?.work ?? 0
+    const run = async (signal: AbortSignal) => {
+      for (let mined = 0; mined < count; mined++) {
+        if (mined > 0) await sleep(stepDurationMs, signal)
+        const work = reportedWork()
+        await this.#tabs.ask(miner.id, undefined, signal)
+        await session.waitFor(() => reportedWork() > work, signal)
+      }
+    }
+    return { label, run }
   }
 
   #membersOn({ peers }: Branch): SwarmMember[] {

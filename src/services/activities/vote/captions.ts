@@ -9,6 +9,7 @@ import type { Proposal } from './report.ts'
 import {
   ballotCountOf,
   isForked,
+  needsAbsentReplicas,
   type Round,
   type SentMessage,
   type Story,
@@ -41,6 +42,12 @@ export function voteCaption(summary: VoteSummary, context: CardContext, isReplay
   const { quorum } = vote
   const story = storyOf(summary)
   if (isReplaying) return progressCaption(summary, story, context)
+  const crashed = absent.filter(id => !traitors.includes(id))
+  if (needsAbsentReplicas(summary) && traitors.length > 0 && crashed.length > 0 && !awaited.some(id => peers.isYou(id)))
+    return t(
+      'Without {names}, and with {count, plural, one {a traitor} other {# traitors}}, {faulty} replicas are faulty. PBFT tolerates only f = {f}, so the vote can stall until enough are back.',
+      { names: peers.listOf(crashed), count: traitors.length, faulty: traitors.length + crashed.length, f },
+    )
   switch (verdict.type) {
     case 'holds':
       return agreementCaption(summary, story, context)
@@ -112,7 +119,8 @@ function progressCaption({ vote, traitors }: VoteSummary, story: Story | null, {
   )
 }
 
-function agreementCaption({ vote, traitors }: VoteSummary, story: Story | null, { t, peers }: CardContext): string {
+function agreementCaption(summary: VoteSummary, story: Story | null, { t, peers }: CardContext): string {
+  const { vote, traitors, honest, views } = summary
   const { quorum, replicas } = vote
   const { round, viewChange } = story ?? {}
   const isReplaced = viewChange !== undefined && sendersOf(viewChange, 'NEW-VIEW').length > 0
@@ -127,6 +135,14 @@ function agreementCaption({ vote, traitors }: VoteSummary, story: Story | null, 
           'The primary, {primary}, sent conflicting proposals. Any two quorums of {quorum} share an honest replica, so at most one version could be committed.',
           { primary: peers.nameOf(round.primary), quorum },
         )
+  const late = honest.filter(
+    id => round && views.get(id)?.phase === 'closed' && !progressOf(summary, round, id)?.COMMIT.isComplete,
+  )
+  if (change && late.length > 0)
+    return t(
+      'A view change made {primary} the primary instead of {previous}. {names} {count, plural, one {has} other {have}} no quorum in this round, but caught up later.',
+      { ...change, names: peers.listOf(late), count: late.length },
+    )
   if (change)
     return t(
       'The replicas timed out waiting for {previous}. A view change made {primary} the primary, and the vote went on.',

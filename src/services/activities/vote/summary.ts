@@ -78,6 +78,13 @@ export const sendersOf = ({ messages }: Round, phase: Phase): readonly PeerId[] 
   ...new Set(messages.filter(message => message.phase === phase).map(({ from }) => from)),
 ]
 
+/** Whether replicas are away from an open vote, and the honest ones that remain are too few for a quorum. */
+export const needsAbsentReplicas = ({ vote, honest, absent, verdict }: VoteSummary): boolean =>
+  vote.phase !== 'closed' &&
+  verdict.type !== 'violated' &&
+  absent.length > 0 &&
+  honest.filter(id => !absent.includes(id)).length < vote.quorum
+
 /** Null before the first vote. */
 export function summarize(scene: Scene<VoteReport>): VoteSummary | null {
   const isOnline = (id: PeerId) => scene.peers.get(id)?.isOnline === true

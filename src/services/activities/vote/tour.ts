@@ -13,7 +13,7 @@ import { type Experiment, Tour, type TourOptions } from '../tour.ts'
 import { plannedChoiceOf, planVote } from './plan.ts'
 import type { VoteReport } from './report.ts'
 import { ByzantineVoteSession } from './session.ts'
-import type { VoteSummary } from './summary.ts'
+import { needsAbsentReplicas, type VoteSummary } from './summary.ts'
 import type { VoteModel } from './vote-model.ts'
 
 /** The smallest vote that tolerates a traitor. */
@@ -53,6 +53,12 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
       return { label: t('Vote for {option}', { option }), run: () => void visitor.cast(0) }
     }
     if (replay.isPlaying) return { label: t('Replaying…') }
+    if (summary !== null && needsAbsentReplicas(summary)) {
+      const giveUp = { label: t('Give up this vote'), run: session.leaveVote, isUrgent: true }
+      const [reopen] = this.#reopenExperiments(summary.absent)
+      if (reopen !== undefined) return { ...reopen, alternatives: [giveUp], isUrgent: true }
+      if (summary.verdict.type === 'pending') return giveUp
+    }
     if (summary?.verdict.type === 'pending') return this.#whileOpen(summary, scene)
     const isBystander = !session.voters.some(voter => voter.isFree || voter.session.vote?.isVoter)
     if (isBystander) return { label: t('Leave this vote'), run: session.leaveVote }
@@ -66,12 +72,14 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     if (summary === null) return t('No vote has started yet, so no quorum depends on it.')
     if (!summary.vote.replicas.includes(peer))
       return t('It is not one of the vote’s replicas, so no quorum depends on it.')
-    const { vote, absent, verdict } = summary
+    const { vote, absent, verdict, honest, f } = summary
     const { quorum } = vote
     if (verdict.type === 'violated') return t('The other replicas still have the proof that agreement was violated.')
     if (vote.phase === 'closed')
       return t('The result stands: a quorum of {quorum} signed it, and the other peers have a copy.', { quorum })
     const count = vote.replicas.filter(id => id !== peer && !absent.includes(id)).length
+    if (count >= quorum && honest.filter(id => id !== peer && !absent.includes(id)).length < quorum)
+      return t('Traitors and missing replicas together now exceed f = {f}, so the vote can stall.', { f })
     return count >= quorum
       ? t('A quorum takes {quorum} replicas, and {count} are left, so the vote can go on.', { quorum, count })
       : t('A quorum takes {quorum} replicas, so the vote must wait until enough are back.', { quorum })
@@ -79,6 +87,21 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
 
   protected override isBetweenRounds({ picture: { summary } }: SnapshotOf<ByzantineVoteSession>): boolean {
     return summary?.verdict.type !== 'pending'
+  }
+
+  /** One for each of these peers whose tab has closed. */
+  #reopenExperiments(ids: readonly PeerId[]): Experiment[] {
+    const { t, swarm, session } = this
+    return swarm.lostPeers
+      .filter(({ id }) => id !== null && ids.includes(id))
+      .map(lost => ({
+        label: t('Reopen {name}', { name: lost.name }),
+        run: signal => {
+          swarm.reopen(lost)
+          const isBack = () => session.snapshot?.scene.peers.members.some(({ id }) => id === lost.id) === true
+          return session.waitFor(isBack, signal)
+        },
+      }))
   }
 
   /** Says what an open vote is waiting for, and offers a way on. */
@@ -96,10 +119,8 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
       }
     if (!voters.some(voter => voter.session.vote?.isVoter)) {
       if (!visitor.canReach(vote.chair)) return { label: t('Leave this vote'), run: session.leaveVote }
-      return {
-        label: t('Ask to vote'),
-        run: visitor.session.vote?.isLatecomer ? undefined : () => visitor.session.join(),
-      }
+      if (visitor.session.vote?.isLatecomer) return { label: t('Wait to be admitted'), isInstruction: true }
+      return { label: t('Ask to vote'), run: () => visitor.session.join() }
     }
     const inTabs = awaited.filter(id => peers.get(id)?.place === 'tab' && peers.get(id)?.isOnline)
     if (inTabs.length > 0 && inTabs.every(id => views.has(id)))
@@ -109,12 +130,15 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
         }),
         run: signal => this.#castIn(inTabs, scene, signal),
       }
-    if (awaited.length === 0 || session.endableVotes.length === 0) return { label: t('Voting…') }
+    if (awaited.length === 0) return { label: t('Voting…') }
+    const alternatives = this.#reopenExperiments(awaited).slice(0, 1)
+    if (session.endableVotes.length === 0)
+      return { label: t('Wait for the other voters'), isInstruction: true, alternatives }
     const run = async (signal: AbortSignal) => {
       await session.endVoting()
       if (chair !== undefined) await session.waitFor(() => chair.vote?.phase !== 'voting', signal)
     }
-    return { label: t('End voting now'), run }
+    return { label: t('End voting now'), run, alternatives }
   }
 
   /** Votes for all of this browser's peers. People on other devices cast their own ballots. */

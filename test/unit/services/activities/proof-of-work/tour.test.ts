@@ -5,7 +5,7 @@
 import { expect, it, vi } from 'vitest'
 import { proofOfWorkActivity } from '../../../../../src/services/activities/proof-of-work/definition.ts'
 import { ProofOfWorkTour } from '../../../../../src/services/activities/proof-of-work/tour.ts'
-import { expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+import { closePage, expectCaption, follow, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
 
 const openPage = swarmPages(proofOfWorkActivity, ProofOfWorkTour)
 
@@ -70,6 +70,7 @@ it('cuts off a phone from the laptop, and waits for it to mine', async () => {
   await runExperiment(laptop, 'Cut off the phone')
   await runExperiment(laptop, 'Mine 2 blocks here')
   await until(() => laptop.experiment?.label === 'Now mine on the phone')
+  expect(laptop.experiment?.isInstruction).toBe(true)
   await runExperiment(phone, 'Mine on this phone')
   await runExperiment(laptop, 'Heal the partition')
   await expectPhoneToLoseItsCoins(laptop, phone)
@@ -85,17 +86,42 @@ it('lets a phone cut itself off, and offers to heal only once it has been outmin
   await expectPhoneToLoseItsCoins(laptop, phone)
 })
 
-it('takes turns between tabs that each run one peer, without adding any', async () => {
+it('mines on both sides from one of four tabs, without adding a peer', async () => {
   const tabs = await openTabs(4)
   const [first] = tabs
   await runExperiment(first, 'Mine a block')
   await runExperiment(first, 'Pay 10 coins')
   await runExperiment(first, 'Partition the network')
   await runExperiment(first, 'Mine 2 blocks here')
-  await runExperiment(tabs[3]!, 'Mine on your side')
+  await runExperiment(first, 'Now mine on the other side')
   await runExperiment(first, 'Heal the partition')
-  await expectCaption(first, 'Yak’s 50 coins vanished.')
+  await expectCaption(first, /(Owl|Yak)’s 50 coins vanished/)
   expect(tabs.map(({ swarm }) => swarm.peers.length)).toEqual([1, 1, 1, 1])
+})
+
+it('outmines its own side from a tab that is cut off', async () => {
+  const tabs = await openTabs(4)
+  const [first] = tabs
+  const last = tabs[3]!
+  await runExperiment(first, 'Mine a block')
+  await runExperiment(first, 'Pay 10 coins')
+  await runExperiment(first, 'Partition the network')
+  for (const label of ['Mine on your side', 'Now mine on the other side', 'Heal the partition'])
+    await runExperiment(last, label)
+  await expectCaption(last, 'Yak’s 50 coins vanished.')
+})
+
+it('counts a lost peer’s coins on the chain, and not in its last report', async () => {
+  const tabs = await openTabs(4)
+  const [first] = tabs
+  const second = tabs[1]!
+  await runExperiment(first, 'Mine a block')
+  await settle(first.session.perform('pay', { to: 'Fox', amount: 10 }))
+  await until(() => second.session.actor.report.mempool.count === 1)
+  closePage(first)
+  await expectCaption(second, 'still records its 50 coins')
+  await runExperiment(second, 'Mine a block to confirm')
+  await expectCaption(second, 'still records its 40 coins')
 })
 
 it('shows a newcomer the chain as it is, and reports only later blocks', async () => {

@@ -2,11 +2,11 @@
 
 // @module-tag ci
 
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { voteActivity } from '../../../../../src/services/activities/vote/definition.ts'
 import { VoteTour, voteTourRequest } from '../../../../../src/services/activities/vote/tour.ts'
 import { shareVerifications } from '../../voting/in-memory-votes.ts'
-import { expectCaption, follow, openTabs, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
+import { closePage, expectCaption, follow, openTabs, runExperiment, settle, swarmPages, until } from '../swarm-pages.ts'
 
 const openPage = swarmPages(voteActivity, VoteTour)
 beforeEach(shareVerifications)
@@ -68,6 +68,38 @@ it('offers to vote in the other tabs once a person has started a vote', async ()
   await expectCaption(tour, 'The vote is waiting for Fox, Owl, and Yak.')
   await runExperiment(tour, 'Vote in the other tabs')
   await expectCaption(tour, 'signed the result')
+}, 60_000)
+
+/** Owl is a traitor, and Yak's tab closes before anyone has voted. Returns Elk's tour. */
+async function loseReplicaBesideTraitor(): Promise<VoteTour> {
+  const tabs = await openFourTabs(0)
+  const [tour, , owl, yak] = tabs as [VoteTour, VoteTour, VoteTour, VoteTour]
+  await settle(owl.session.perform('setTraitor', { isTraitor: true }))
+  await until(() => tour.session.voterCount === 4 && tour.session.actor.isTraitor(owl.session.actor.id))
+  await settle(tour.session.perform('start', {}))
+  await until(() => tabs.every(({ session }) => session.actor.canCast))
+  closePage(yak)
+  await expectCaption(tour, 'Yak’s tab closed. Traitors and missing replicas together now exceed f = 1')
+  await runExperiment(tour, 'Vote for Tabs')
+  await expectCaption(tour, 'Without Yak, and with a traitor, 2 replicas are faulty.')
+  await until(() => tour.experiment?.label === 'Reopen Yak')
+  return tour
+}
+
+it('offers to reopen a replica that a vote with a traitor needs', async () => {
+  const tour = await loseReplicaBesideTraitor()
+  vi.spyOn(tour.swarm, 'openTab').mockImplementation(() => void openPage())
+  await runExperiment(tour, 'Reopen Yak')
+  await runExperiment(tour, 'Vote in the other tabs')
+  await until(() => tour.session.snapshot?.picture.summary?.verdict.type === 'holds')
+}, 60_000)
+
+it('can give up that vote, and hold another', async () => {
+  const tour = await loseReplicaBesideTraitor()
+  expect(tour.alternatives.map(({ label }) => label)).toEqual(['Give up this vote'])
+  await settle(tour.runExperiment(tour.alternatives[0]))
+  await runExperiment(tour, 'Hold a vote')
+  await until(() => tour.session.snapshot?.picture.summary?.verdict.type === 'holds')
 }, 60_000)
 
 it('leaves the ballot of another device to its person, even if that device is asked for it', async () => {
