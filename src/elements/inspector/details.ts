@@ -66,6 +66,7 @@ function renderNetwork(view: View): TemplateResult {
   const routes = [...groupBy(links, ({ route }) => longRoute(route, t))]
   return html`<ul class="routes">${routes.map(([name, used]) => html`<li data-route=${used[0]?.route ?? ''}><i></i>${name}<span class="quiet">${used.length}</span></li>`)}</ul>
     ${faults && renderInjected(view, faults)}
+    <slot name="action"></slot>
     <p class="quiet">${t('Select a peer, a link or a message for details.')}</p>
     ${faults?.mayInject({ type: 'partition', groups: [] }) && view.members.length > 1 ? renderPartitionForm(view) : nothing}
     ${note ? html`<p class="quiet">${note}</p>` : nothing}`

@@ -21,10 +21,13 @@ export function renderMessages(view: View): TemplateResult {
   const rows = (words.length === 0 ? inspection.messages : inspection.messages.filter(matches)).slice(-rowsMax)
   const selectedId = selection?.type === 'message' ? selection.message.id : null
   const tabStop = rows.find(({ id }) => id === selectedId) ?? rows.at(-1)
-  const showHeartbeats = ({ target }: Event) => {
-    inspection.showsHeartbeats = (target as HTMLInputElement).checked
+  const showUpkeep = ({ target }: Event) => {
+    inspection.showsUpkeep = (target as HTMLInputElement).checked
     view.change({})
   }
+  const emptyText = inspection.source.channelPrefixes
+    ? t('Recording began when you first opened this view. Try an action or the next step to see its messages.')
+    : t('Recording began when this view opened. Messages appear here as this page’s peers send and receive them.')
   const moveSelection = (event: KeyboardEvent) =>
     moveFocus(event, [...(event.currentTarget as Element).querySelectorAll('button')])?.click()
   const renderRow = (message: LoggedMessage) =>
@@ -39,7 +42,7 @@ export function renderMessages(view: View): TemplateResult {
     <div class="tools">
       <input type="search" aria-label=${t('Filter messages')} placeholder=${t('Filter messages')} .value=${filter}
         @input=${({ target }: Event) => view.change({ filter: (target as HTMLInputElement).value })}>
-      <label><input type="checkbox" .checked=${inspection.showsHeartbeats} @change=${showHeartbeats}>${t('Show heartbeats')}</label>
+      <label><input type="checkbox" .checked=${inspection.showsUpkeep} @change=${showUpkeep}>${t('Show all traffic')}</label>
       <button type="button" class="pause ${inspection.isPaused ? 'paused' : ''}" @click=${() => inspection.setPaused(!inspection.isPaused)}>${inspection.isPaused ? t('Resume') : t('Pause')}</button>
     </div>
     <div class="rows">
@@ -47,7 +50,7 @@ export function renderMessages(view: View): TemplateResult {
         <thead><tr><th class="time">${t('Time')}</th><th class="ends">${t('Link', {}, 'network')}</th><th class="name">${t('Message')}</th><th class="summary">${t('Fields')}</th><th class="size">${t('Size')}</th></tr></thead>
         <tbody @keydown=${moveSelection}>${repeat(rows, ({ id }) => id, renderRow)}</tbody>
       </table>
-      ${rows.length > 0 ? nothing : html`<p class="empty quiet">${words.length > 0 ? t('No message matches the filter.') : t('Messages appear here as this page’s peers send and receive them.')}</p>`}
+      ${rows.length > 0 ? nothing : html`<p class="empty quiet">${words.length > 0 ? t('No message matches the filter.') : emptyText}</p>`}
     </div>
   </section>`
 }
@@ -58,7 +61,7 @@ function summaryOf({ t, members }: View, { fields, isDecoded }: LoggedMessage): 
   const own = fields
     .filter(({ isEnvelope, path, text }) => !isEnvelope && path !== 'type' && text !== '')
     .map(({ path, text }) => ({ path, text: members.find(({ id }) => id === text)?.name ?? text ?? t('hidden') }))
-  const telling = own.filter(({ text }) => text.length <= 16 || !/^[\w+/=…-]+$/.test(text))
+  const telling = own.filter(({ text }) => text.length <= 16 || !/^([\w+/=…-]+|[\da-f ]+)$/.test(text))
   return (telling.length > 0 ? telling : own)
     .slice(0, summaryFieldsMax)
     .map(({ path, text }) => `${path.split('.').findLast(step => !/^\d+$/.test(step)) ?? path} ${ellipsize(text, 24)}`)

@@ -4,7 +4,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { LoggedMessage } from '../../services/inspector/message-log.ts'
 import { pairKey } from '../../services/inspector/source.ts'
-import { distance, pointAlong } from './geometry.ts'
+import { distance, overlaps, type Point, pointAlong } from './geometry.ts'
 import type { MapLayout } from './map-layout.ts'
 
 /** A real message takes a millisecond or two, which nobody could see. */
@@ -12,6 +12,9 @@ const travelMs = 900
 const packetsMax = 24
 const labelsMax = 3
 const keyframeCount = 9
+const firstShare = 0.1
+const lastShare = 0.9
+const shareStep = 0.02
 
 /** Where a cut is marked on its link. It is off the middle, where links cross. */
 export const cutShare = 0.42
@@ -44,10 +47,13 @@ export class Packets {
     const labels = [...this.#flying.keys()].map(packet => packet.textContent).filter(Boolean)
     const packet = document.createElement('span')
     packet.className = `packet ${hue} ${droppedBy === null ? '' : 'dropped'}`
-    if (labels.length < labelsMax && !labels.includes(name) && !message.isUpkeep) packet.textContent = name
+    const wantsLabel = labels.length < labelsMax && !labels.includes(name) && !message.isUpkeep
+    const stretch = wantsLabel ? clearStretch(path, name, layout, Math.min(lastShare, endShare)) : null
+    if (stretch !== null) packet.textContent = name
+    const { start, end } = stretch ?? { start: firstShare, end: lastShare }
     const keyframes = Array.from({ length: keyframeCount }, (_, step) => {
       const share = step / (keyframeCount - 1)
-      const { x, y } = pointAlong(path, Math.min(0.1 + 0.8 * share, endShare))
+      const { x, y } = pointAlong(path, Math.min(start + (end - start) * share, endShare))
       const opacity = step === 0 || step === keyframeCount - 1 ? 0 : 1
       return { transform: `translate(${x * scale}px, ${y * scale}px) translate(-50%, -50%)`, opacity }
     })
@@ -64,4 +70,18 @@ export class Packets {
     packet.remove()
     this.#flying.delete(packet)
   }
+}
+
+/** The longest part of a path along which a label covers no peer's name, in shares of the path. Null if there is none. */
+function clearStretch(path: readonly Point[], label: string, { peers }: MapLayout, endShare: number) {
+  const size = { width: Math.min(154, 8 * label.length + 14), height: 20 }
+  const names = [...peers.values()].map(box => ({ ...box, height: 16 }))
+  let longest: { readonly start: number; readonly end: number } | null = null
+  let start = firstShare
+  for (let end = firstShare; end <= endShare; end += shareStep) {
+    const box = { ...pointAlong(path, end), ...size }
+    if (names.some(name => overlaps(box, name))) start = end + shareStep
+    else if (longest === null || end - start > longest.end - longest.start) longest = { start, end }
+  }
+  return longest
 }

@@ -39,6 +39,7 @@ export class SwarmInspector extends LitElement {
     source: { attribute: false },
     timelinePeer: { attribute: false },
     isPaused: { attribute: false },
+    isInBackground: { attribute: false },
   }
 
   /** The room to inspect, from `joinRoom`. Defaults to the room of a `<swarm-room>` in the same document or shadow root. */
@@ -49,6 +50,8 @@ export class SwarmInspector extends LitElement {
   declare timelinePeer: PeerId | null
   /** Changing it does what the Pause button does. @internal */
   declare isPaused: boolean
+  /** Keeps capturing, but draws and measures nothing. @internal */
+  declare isInBackground: boolean
   readonly #language = new LocalizeController(this)
   readonly #visibility = new VisibilityController(this)
   readonly #resizeObserver = new ResizeObserver(() => this.#measure())
@@ -80,6 +83,7 @@ export class SwarmInspector extends LitElement {
     this.source = null
     this.timelinePeer = null
     this.isPaused = false
+    this.isInBackground = false
     new JoinedRoomController(this, 'room')
   }
 
@@ -102,16 +106,18 @@ export class SwarmInspector extends LitElement {
         changed: () => this.requestUpdate(),
         captured: message => this.#animate(message),
       })
+    if (changes.has('isInBackground') && this.isInBackground) this.#stopDrawing()
     if (changes.has('isPaused')) this.#inspection?.setPaused(this.isPaused)
     const self = this.#inspection?.source.rooms[0]?.self
     if (changes.has('timelinePeer') && this.timelinePeer !== null && self !== undefined)
       this.#select({ type: 'link', a: self, b: this.timelinePeer, showsTimeline: true })
     const rows = this.#find('.rows')
     if (rows?.clientHeight) this.#followsNewest = rows.scrollHeight - rows.scrollTop - rows.clientHeight < 8
-    this.#view = this.#inspection && this.#viewOf(this.#inspection)
+    this.#view = this.#inspection && !this.isInBackground ? this.#viewOf(this.#inspection) : null
   }
 
-  protected override render(): TemplateResult {
+  protected override render(): TemplateResult | typeof nothing {
+    if (this.isInBackground) return nothing
     const { t } = this.#language
     const view = this.#view
     if (view === null) return html`<p class="waiting quiet">${t('Join a room to inspect its connections.')}</p>`
@@ -244,10 +250,17 @@ export class SwarmInspector extends LitElement {
   #close(): void {
     this.#inspection?.close()
     this.#inspection = null
+    this.#names.clear()
+    this.#stopDrawing()
+  }
+
+  #stopDrawing(): void {
+    if (this.#isPausedBySelection) this.#inspection?.setPaused(false)
+    this.#inspection?.measure([])
     this.#isPausedBySelection = false
+    this.#followsNewest = true
     this.#state = { ...this.#state, selection: null }
     this.#packets.clear()
-    this.#names.clear()
     this.#resizeObserver.disconnect()
     this.#size = { width: 0, height: 0 }
   }

@@ -61,6 +61,8 @@ export interface ActivityDefinition {
   readonly title: Text
   /** The lab that explains its protocol. */
   readonly lab: string
+  /** How the names of its protocol's channels start. The Network view treats other channels as background traffic. */
+  readonly channelPrefixes: readonly string[]
   /** IDs of the glossary terms that its captions explain. */
   readonly terms: readonly string[]
   /** Whether students write text that their classmates see. */

@@ -87,6 +87,11 @@ export class PeerDirectory {
     return window === null || window.place === 'here' ? '' : windowTitle(window, t)
   }
 
+  /** Whether this is the visitor's peer, and a fault has taken the place of its note. A drawing then outlines it. */
+  isYouCutOff(id: PeerId): boolean {
+    return this.isYou(id) && (!this.get(id)?.isOnline || this.#faults.partitioned.includes(id))
+  }
+
   /** The class that sets `--hue` and `--on-hue` to the peer's color. A peer that has left is gray. */
   hueOf(id: PeerId): string {
     return `hue-${this.get(id)?.color ?? 'none'}`

@@ -26,8 +26,8 @@ export interface LocalEnd {
 
 export class Inspection {
   readonly source: InspectorSource
-  /** Whether upkeep is captured and listed. */
-  showsHeartbeats = false
+  /** Whether upkeep, which includes other activities' traffic, is captured and listed. */
+  showsUpkeep = false
   readonly #listener: InspectionListener
   readonly #log = new MessageLog()
   readonly #taps = new Map<InspectedRoom, () => void>()
@@ -51,7 +51,7 @@ export class Inspection {
 
   /** The oldest first. */
   get messages(): LoggedMessage[] {
-    return (this.#pausedMessages ?? this.#log.messages).filter(({ isUpkeep }) => this.showsHeartbeats || !isUpkeep)
+    return (this.#pausedMessages ?? this.#log.messages).filter(({ isUpkeep }) => this.showsUpkeep || !isUpkeep)
   }
 
   get isPaused(): boolean {
@@ -142,8 +142,9 @@ export class Inspection {
       const message = this.#log.add(tapped, {
         self: room.self,
         isLocal,
-        keepsUpkeep: this.showsHeartbeats,
+        keepsUpkeep: this.showsUpkeep,
         knownSecrets,
+        channelPrefixes: this.source.channelPrefixes,
       })
       if (message === null || this.isPaused) return
       this.#listener.captured(message)

@@ -46,6 +46,7 @@ export interface CaptureOptions {
   readonly isLocal: (peer: PeerId) => boolean
   readonly keepsUpkeep: boolean
   readonly knownSecrets: readonly string[]
+  readonly channelPrefixes: readonly string[] | undefined
 }
 
 export class MessageLog {
@@ -55,16 +56,19 @@ export class MessageLog {
   #nextId = 0
 
   /** Returns the entry that is new or has changed, if any. */
-  add(tapped: TappedMessage, { self, isLocal, keepsUpkeep, knownSecrets }: CaptureOptions): LoggedMessage | null {
+  add(tapped: TappedMessage, options: CaptureOptions): LoggedMessage | null {
+    const { self, isLocal, keepsUpkeep, knownSecrets, channelPrefixes } = options
     const { direction, peer, kind, bytes, format, droppedBy = null } = tapped
     const from = direction === 'in' && peer !== null ? peer : self
     const to = direction === 'in' ? self : peer
     // A message between two of the page's peers was listed when it was sent.
     const isListed = direction === 'in' && isLocal(from)
-    if ((isListed && droppedBy === null) || (format.isUpkeep && !keepsUpkeep)) return null
+    const isUnrelated = channelPrefixes?.every(prefix => !tapped.channel?.startsWith(prefix)) ?? false
+    const isUpkeepChannel = format.isUpkeep || isUnrelated
+    if ((isListed && droppedBy === null) || (isUpkeepChannel && !keepsUpkeep)) return null
 
     const dissection = dissect(bytes, format, knownSecrets)
-    const isUpkeep = format.isUpkeep || (!dissection.isJson && upkeepTypes.has(dissection.type ?? ''))
+    const isUpkeep = isUpkeepChannel || (!dissection.isJson && upkeepTypes.has(dissection.type ?? ''))
     if (isUpkeep && !keepsUpkeep) return null
     const channel = channelNames.get(tapped.channel ?? '') ?? tapped.channel
     const name = nameOf(dissection, channel, kind)

@@ -47,6 +47,8 @@ export interface InspectorSource {
   readonly rooms: readonly InspectedRoom[]
   /** Null makes the inspector read-only. */
   readonly faults: FaultControls | null
+  /** If present, a channel whose name starts with none of these counts as upkeep. */
+  readonly channelPrefixes?: readonly string[]
   view(t: Translator): NetworkView
   /** Calls the listener when the rooms, the view or the faults change. */
   subscribe(listener: () => void): () => void

@@ -71,9 +71,12 @@ test('shows a link’s facts and a message’s bytes, and injects faults that ap
   await expect(button(card, 'Cut this link')).toBeVisible()
 
   await inspector.getByRole('searchbox').fill('rumors skeptic')
-  await first
-    .locator('swarm-gossip')
-    .evaluate(gossip => Reflect.get(gossip, 'spread').call(gossip, { text: 'skeptic' }))
+  await button(card, 'Close').click()
+  await inspector.getByRole('textbox', { name: 'Rumor' }).fill('skeptic')
+  await button(inspector, 'Spread').click()
+  await expect(inspector.getByRole('row', { name: /RUMORS .*skeptic/ }).first()).toBeVisible()
+  await button(activityOn(first), 'Diagram').click()
+  await openNetworkView(first)
   await button(inspector, 'RUMORS').first().click()
   await button(card, /value skeptic$/).click()
   await expect(card.locator('mark')).toHaveText('07 73 6b 65 70 74 69 63')

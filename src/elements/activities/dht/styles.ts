@@ -34,9 +34,9 @@ const overviewStyles = css`
 `
 
 const cardStyles = css`
-  .main form { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); }
-  .main form .row > input[name] { inline-size: 0; }
-  .main form .row > input[name='value'][name] { flex-grow: 1.5; }
+  :is(.main, .action) form { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); }
+  :is(.main, .action) form .row > input[name] { inline-size: 0; }
+  :is(.main, .action) form .row > input[name='value'][name] { flex-grow: 1.5; }
   .result > * { display: block; line-height: 1.35; text-wrap: pretty; }
   .visit { line-height: 1.35; }
   table { inline-size: 100%; border-collapse: collapse; }
@@ -45,7 +45,7 @@ const cardStyles = css`
   th { color: var(--quiet); font-weight: 400; }
   .panel code { font-family: var(--mono); overflow-wrap: anywhere; }
   @container (width < 37.5em) {
-    .main form { grid-template-columns: minmax(0, 1fr) auto; }
+    :is(.main, .action) form { grid-template-columns: minmax(0, 1fr) auto; }
   }
 `
 

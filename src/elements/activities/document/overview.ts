@@ -42,6 +42,7 @@ export const overviewStyles = css`
   .holders .note + .holder { margin-inline-start: 0.4em; }
   .holder { max-inline-size: min(100%, 9em); padding-inline: 0.55em; overflow: hidden; border: 1px solid var(--hue); border-radius: var(--radius-round); background: var(--hue); color: var(--on-hue); font-weight: 700; text-overflow: ellipsis; }
   .holder.offline { border-style: dashed; background: none; color: var(--ink); }
+  .holder.own { margin-inline: 3px; outline: 1.5px solid var(--ink); outline-offset: 1px; }
   .wires { display: block; inline-size: 100%; overflow: visible; }
   .wire { color: var(--hue, var(--field)); }
   .wire path { fill: none; stroke: currentColor; stroke-width: 2.5; }
@@ -244,7 +245,7 @@ function renderHolders(
   while (named.length > 1 && !fits([...named.map(nameWidthOf), named === ids ? 0 : 2])) named = named.slice(0, -1)
   const unnamed = ids.slice(named.length)
   const renderHolder = (id: PeerId) =>
-    html`<span class="holder ${peers.hueOf(id)} ${peers.get(id)?.isOnline ? '' : 'offline'}" title=${ownNoteOf(id) || nothing}>${peers.nameOf(id)}</span>
+    html`<span class="holder ${peers.hueOf(id)} ${peers.get(id)?.isOnline ? '' : 'offline'} ${peers.isYouCutOff(id) ? 'own' : ''}" title=${ownNoteOf(id) || nothing}>${peers.nameOf(id)}</span>
       ${hasNotes && noteOf(id) !== '' ? html`<span class="note">${noteOf(id)}</span>` : nothing}`
   return html`<div class="holders" .style=${rows === 1 ? 'flex-wrap: nowrap' : ''}>
     ${named.map(renderHolder)}

@@ -99,6 +99,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   readonly #waiting: (() => void)[] = []
   #size: Size = { width: 0, height: 0 }
   #viewName: ViewName = 'diagram'
+  /** Once the Network view has been opened, it keeps capturing behind the other views until the element is hidden. */
+  #isCapturing = false
   /** The peer whose connection the Network view was opened for. */
   #timelineOf: PeerId | null = null
   /** What the overview and the caption show while they are paused. The peers keep running. */
@@ -166,6 +168,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     if (this.#tour !== null && this.isHidden) this.#wakeCopies()
     this.#tour?.setShown(this.#isDrawn)
     this.#tour?.session.setTranslator(this.language.t)
+    this.#isCapturing = this.#isDrawn && (this.#isCapturing || this.#viewName === 'network')
     super.update(changes)
   }
 
@@ -238,9 +241,29 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   #renderNetwork(): Content {
     const { swarm } = this
-    if (this.#viewName !== 'network' || swarm === null || !this.#isDrawn) return nothing
-    const options = { timelineOf: this.#timelineOf, isPaused: this.#paused !== null }
-    return html`<div class="network" part="network">${renderNetworkView(swarm, options)}</div>`
+    if (!this.#isCapturing || swarm === null) return nothing
+    const isInBackground = this.#viewName !== 'network'
+    return html`<div class="network" part="network" ?hidden=${isInBackground}>${renderNetworkView(swarm, {
+      timelineOf: this.#timelineOf,
+      isPaused: this.#paused !== null,
+      isInBackground,
+      channelPrefixes: this.#definition.channelPrefixes,
+      action: isInBackground ? nothing : this.#renderAction(),
+    })}</div>`
+  }
+
+  /** The Network view covers the card, so the card's main action moves there. */
+  #renderAction(): Content {
+    const view = this.#view
+    const selected = view?.tour.selected
+    const model = selected && view.session.models.get(selected)
+    if (!model) return nothing
+    const { peers } = view.scene
+    const name = peers.nameOf(selected.id)
+    const action = html`<div slot="action" class="card ${peers.hueOf(selected.id)}" role="group" aria-label=${name}>
+      <div class="action stack"><b class="row small" aria-hidden="true"><i class="dot"></i>${name}</b>${this.renderCard(model, view).main}</div>
+    </div>`
+    return html`${keyed(selected, action)}`
   }
 
   /** A busy step or an instruction stays the same button and is not `disabled`, so that it keeps the keyboard's focus. */
@@ -309,7 +332,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     const view = this.#view
     const model = session.models.get(selected)
     const error = session.errorOf(selected) ?? (view === null ? null : this.#connection.error)
-    const { main, details } = model && view ? this.renderCard(model, view) : { main: nothing, details: nothing }
+    const hasCard = model && view && this.#viewName !== 'network'
+    const { main, details } = hasCard ? this.renderCard(model, view) : { main: nothing, details: nothing }
     const peers = view?.scene.peers ?? tour.directory(t)
     const controls = { t, swarm, peers, selected, select: (peer: LocalPeer) => tour.select(peer) }
     const card = html`<div class="card ${peers.hueOf(selected.id)}" part="card" role="group" aria-label=${peers.nameOf(selected.id)}>

@@ -1,6 +1,7 @@
 // The status in an activity's top bar, and the Network view that it opens.
 
 import { html, type TemplateResult } from 'lit'
+import { guard } from 'lit/directives/guard.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { InspectorSource } from '../../../services/inspector/source.ts'
@@ -8,9 +9,7 @@ import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { SwarmView } from '../../../services/page/swarm-members.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { networkViewOf } from '../../room/windows.ts'
-
-/** The inspector would start a new capture for a new object. */
-const sources = new WeakMap<PageSwarm, InspectorSource>()
+import type { Content } from './content.ts'
 
 /** Counts the peers that are connected to another one. */
 export const connectedCountOf = ({ links }: SwarmView): number =>
@@ -44,16 +43,23 @@ export interface NetworkViewOptions {
   /** The peer whose connection timeline a caption's link has asked for. */
   readonly timelineOf: PeerId | null
   readonly isPaused: boolean
+  /** Another view is shown, and the inspector only keeps capturing. */
+  readonly isInBackground: boolean
+  readonly channelPrefixes: readonly string[]
+  /** The card's main action, for the inspector's `action` slot. */
+  readonly action: Content
 }
 
-export function renderNetworkView(swarm: PageSwarm, { timelineOf, isPaused }: NetworkViewOptions): TemplateResult {
-  const source = sources.get(swarm) ?? sourceOfSwarm(swarm)
-  sources.set(swarm, source)
+export function renderNetworkView(swarm: PageSwarm, options: NetworkViewOptions): TemplateResult {
+  const { timelineOf, isPaused, isInBackground, channelPrefixes, action } = options
+  // The inspector would start a new capture for a new object.
+  const source = guard([swarm], () => sourceOfSwarm(swarm, channelPrefixes))
   void loadElement('swarm-inspector')
-  return html`<swarm-inspector .source=${source} .timelinePeer=${timelineOf} .isPaused=${isPaused}></swarm-inspector>`
+  return html`<swarm-inspector .source=${source} .timelinePeer=${timelineOf} .isPaused=${isPaused} .isInBackground=${isInBackground}>${action}</swarm-inspector>`
 }
 
-const sourceOfSwarm = (swarm: PageSwarm): InspectorSource => ({
+const sourceOfSwarm = (swarm: PageSwarm, channelPrefixes: readonly string[]): InspectorSource => ({
+  channelPrefixes,
   get rooms() {
     return swarm.peers.map(({ room }) => room)
   },

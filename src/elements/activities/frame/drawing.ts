@@ -32,6 +32,7 @@ export const drawingStyles = css`
   .member:is(.hollow, .offline) .disc { fill: var(--ground); }
   .member:is(.hollow, .offline) text.inside { fill: var(--ink); }
   .member.offline .disc { stroke-dasharray: 4 4; }
+  .member .own-ring { fill: none; stroke: var(--ink); stroke-width: 1.5; }
   .arrow { color: var(--hue, var(--accent)); }
   .arrow.muted { color: var(--field); }
   .arrow.faulty { color: var(--vermillion); }
@@ -80,6 +81,7 @@ export function renderPeer(peers: PeerDirectory, id: PeerId, options: PeerOption
   return svg`<g class="member ${peers.hueOf(id)} ${isHollow ? 'hollow' : ''} ${member?.isOnline ? '' : 'offline'} ${isCompact ? 'compact' : ''}"
       data-place=${member?.place ?? 'gone'} role="img" aria-label=${[label, ...notes].join(', ')} transform="translate(${x} ${y})">
     <title>${label}</title>
+    ${peers.isYouCutOff(id) ? svg`<rect class="own-ring" x=${-halfWidth - 3.5} y=${-radius - 3.5} width=${2 * halfWidth + 7} height=${2 * radius + 7} rx=${radius + 3.5}></rect>` : nothing}
     <rect class="disc" x=${-halfWidth} y=${-radius} width=${2 * halfWidth} height=${2 * radius} rx=${radius}></rect>
     ${radius < 9 ? nothing : svg`<text class="inside" y="4.5">${inside}</text>`}
     ${lines.map((note, index) => svg`<text class="halo ${note === peers.noteOf(id) ? 'quiet' : ''}" y=${firstY + index * lineHeight}>${note}</text>`)}

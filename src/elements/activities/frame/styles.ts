@@ -101,7 +101,10 @@ export const frameStyles = css`
   .panel > .row > button { border-color: transparent; }
   .has-panel > .overview { visibility: hidden; }
   .network { grid-area: overview / overview / card / card; z-index: 1; min-inline-size: 0; min-block-size: 0; background: var(--ground); }
+  .network[hidden] { display: none; }
   .shows-network > .overview { visibility: hidden; }
+  .action { --swarm-editor-height: calc(4.375 * var(--text)); flex: none; gap: var(--space-1); padding-block: var(--space-2); border-block: 1px solid var(--line); font-size: var(--control-text); overflow-wrap: anywhere; }
+  .action > .wide-only { display: none; }
   .network > swarm-inspector { display: block; block-size: 100%; border: 0; border-radius: 0; }
 
   .shows-network > .side { display: none; }

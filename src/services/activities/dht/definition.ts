@@ -8,6 +8,7 @@ export const dhtActivity = defineActivity({
   kind: 'dht',
   title: msg('DHT lookup'),
   lab: 'kademlia',
+  channelPrefixes: ['tabswarm dht/'],
   terms: ['dht', 'xor-distance', 'bucket', 'hop', 'replica'],
   hasFreeText: true,
   settings: {},

@@ -9,6 +9,7 @@ export const documentActivity = defineActivity({
   kind: 'document',
   title: msg('Shared document'),
   lab: 'crdt',
+  channelPrefixes: ['\x01', '\x02'],
   terms: ['replica', 'crdt', 'concurrent', 'tombstone', 'converge'],
   hasFreeText: true,
   settings: {

@@ -12,6 +12,7 @@ export const gossipActivity = defineActivity({
   kind: 'gossip',
   title: msg('Gossip'),
   lab: 'gossip',
+  channelPrefixes: ['gossip/'],
   terms: ['anti-entropy'],
   hasFreeText: true,
   settings: {

@@ -9,6 +9,7 @@ export const proofOfStakeActivity = defineActivity({
   kind: 'proof-of-stake',
   title: msg('Proof of stake'),
   lab: 'proof-of-stake',
+  channelPrefixes: ['cluster widget proof-of-stake'],
   terms: ['validator', 'attestation', 'finalized', 'slashing'],
   hasFreeText: false,
   settings: {},

@@ -9,6 +9,7 @@ export const proofOfWorkActivity = defineActivity({
   kind: 'proof-of-work',
   title: msg('Proof of work'),
   lab: 'proof-of-work',
+  channelPrefixes: ['cluster widget proof-of-work'],
   terms: ['nonce', 'fork', 'reorganization', 'partition'],
   hasFreeText: false,
   settings: {},

@@ -20,6 +20,7 @@ export const voteActivity = defineActivity({
   kind: 'vote',
   title: msg('Byzantine vote'),
   lab: 'pbft',
+  channelPrefixes: ['vote '],
   terms: ['quorum', 'primary', 'equivocation', 'view-change', 'safety', 'liveness'],
   hasFreeText: false,
   settings: {

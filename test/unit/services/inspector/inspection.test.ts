@@ -54,6 +54,20 @@ const envelope = variantOf({ agreement: { election: uint, message: protocolMessa
 const commit = { type: 'agreement', election: 7, message: { type: 'commit' } } as const
 
 describe('capturing', () => {
+  it('treats the channels of other activities as upkeep', async () => {
+    const source = { ...sourceOfRoom(ann), channelPrefixes: ['vote '] }
+    const inspection = new Inspection(source, { changed() {}, captured() {} })
+    onTestFinished(() => inspection.close())
+    const channels = ['vote 1', 'chain'].map(name => ann.channel(name, { message: envelope }))
+    const sendOnBoth = () => Promise.all([...channels.map(channel => channel.send(bob.self, commit)), wait()])
+    const commits = () => inspection.messages.filter(({ name }) => name === 'COMMIT').map(({ channel }) => channel)
+    await sendOnBoth()
+    expect(commits()).toEqual(['vote 1'])
+    inspection.showsUpkeep = true
+    await sendOnBoth()
+    expect(commits()).toEqual(['vote 1', 'vote 1', 'chain'])
+  })
+
   it('names the innermost message, and locates each of its fields', async () => {
     const inspection = inspect(ann)
     ann.channel('vote', { message: envelope })
@@ -124,7 +138,7 @@ describe('capturing', () => {
     const inspection = inspect(ann)
     ann.records('score', uint).publish(1)
     await wait()
-    inspection.showsHeartbeats = true
+    inspection.showsUpkeep = true
     expect(lines(inspection)).toEqual([])
     ann.records('score', uint).publish(2)
     await wait()
@@ -195,7 +209,7 @@ describe('secrets', () => {
     ],
   ])('hides %s', async (_, send, hidden = secret) => {
     const inspection = inspect(ann)
-    inspection.showsHeartbeats = true
+    inspection.showsUpkeep = true
     await send()
     await wait()
     const { messages } = inspection
