@@ -36,15 +36,20 @@ test('the suggested experiments show a missed rumor, its repair, and gossipsub',
   await expect(captionOn(first)).toContainText('Owl is offline')
   await runExperiment(first, 'Spread another rumor')
   await expect(cardOn(second)).toContainText('“Free pizza at noon”')
+  // The fault strip takes some of the picture's height, which moves the peers up but not sideways.
+  const columnsOf = (all: typeof places) => all.map(([name, transform]) => [name, transform?.split(' ')[0]])
   for (const tab of [first, second]) {
     await expect(captionOn(tab)).toContainText('Owl is offline and missed the rumor')
-    expect(await placesOn(tab)).toEqual(places)
+    await expect(tab.getByRole('group', { name: 'Injected faults' })).toContainText('Observer’s view')
+    expect(columnsOf(await placesOn(tab))).toEqual(columnsOf(places))
   }
   await expectToFit(first)
 
   await runExperiment(first, 'Reconnect Owl')
-  for (const tab of [first, second])
+  for (const tab of [first, second]) {
     await expect(captionOn(tab)).toContainText(/Owl missed the pushes, and got the rumor from .* by anti-entropy/)
+    await expect.poll(() => placesOn(tab)).toEqual(places)
+  }
   await expectToFit(second)
 
   await runExperiment(first, 'Try gossipsub')
