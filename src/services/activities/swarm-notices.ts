@@ -41,7 +41,7 @@ export function swarmNotices(narrator: Narrator, t: Translator, explainLoss: (pe
 
 function lossText({ name, place, isStandIn }: SwarmMember, t: Translator): string {
   if (place === 'device') return t('{name}’s device has left.', { name })
-  return isStandIn ? t('{name} has stopped.', { name }) : t('{name}’s tab closed.', { name })
+  return isStandIn ? t('{name} has stopped.', { name }) : t('{name}’s tab has left.', { name })
 }
 
 function arrivalText({ type, member: { name, place, window, isStandIn } }: SwarmEvent, t: Translator): string {

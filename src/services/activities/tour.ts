@@ -103,7 +103,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return true
   }
 
-  /** One sentence of up to about 95 characters on what the loss of this peer means. It follows “Fox’s tab closed.” */
+  /** One sentence of up to about 95 characters on what the loss of this peer means. It follows “Fox’s tab has left.” */
   protected explainLoss(_peer: PeerId, _snapshot: SnapshotOf<Session>): string {
     return ''
   }

@@ -35,7 +35,7 @@ test('each new tab takes a stand-in, and closing the first tab loses only its ow
 
   await first.close()
   await expectWindows(second, ['This tab Fox Owl Yak', 'Closed Reopen Elk'])
-  await expect(captionOn(second)).toContainText('Elk’s tab closed. The rumor survives')
+  await expect(captionOn(second)).toContainText('Elk’s tab has left. The rumor survives')
   const opening = second.context().waitForEvent('page')
   await second.getByRole('list', { name: 'Where the peers run' }).getByRole('button', { name: 'Reopen Elk' }).click()
   const reopened = await opening
@@ -53,9 +53,9 @@ test('the tour opens a tab and closes it again @ci', async ({ newTab }) => {
   await expectWindows(first, ['This tab Elk Owl Yak', 'Tab 2 Fox'])
   for (const label of ['Try gossipsub', 'Back to rumor mongering']) await runExperiment(first, label)
   await Promise.all([second.waitForEvent('close'), runExperiment(first, 'Now close Tab 2')])
-  await expect(captionOn(first)).toContainText('Fox’s tab closed.')
+  await expect(captionOn(first)).toContainText('Fox’s tab has left.')
   await openActivity(first, 'Shared document')
-  await expect(captionOn(first)).toContainText('Fox’s tab closed.')
+  await expect(captionOn(first)).toContainText('Fox’s tab has left.')
 })
 
 test('stand-ins move between tabs without Web Locks, and stay offline if they were @ci', async ({

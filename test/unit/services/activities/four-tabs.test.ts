@@ -117,7 +117,7 @@ describe.each(cases)('$definition.kind', ({ definition, TourClass, begin, loss, 
     expect(first.session.snapshot?.caption).toBe(story)
 
     closePage(first)
-    await expectCaption(second, 'Elk’s tab closed.')
+    await expectCaption(second, 'Elk’s tab has left.')
     await expectCaption(second, loss)
     for (const step of steps) {
       await runExperiment(second, step)
@@ -152,7 +152,7 @@ describe.each([
     await settle(second.session.perform(action, parameters))
     await vi.advanceTimersByTimeAsync(1000)
     closePage(second)
-    await expectCaption(first, `Fox’s tab closed. ${loss}`)
+    await expectCaption(first, `Fox’s tab has left. ${loss}`)
   })
 })
 
@@ -164,7 +164,7 @@ describe('proof of stake with a validator offline', () => {
     await until(() => first.session.snapshot?.picture?.voters.length === 4)
     for (const peer of first.swarm.peers.slice(2)) first.swarm.setOnline(peer, false)
     closePage(second)
-    await expectCaption(first, 'Fox’s tab closed. Only 50% of the stake still votes.')
+    await expectCaption(first, 'Fox’s tab has left. Only 50% of the stake still votes.')
     await runExperiment(first, 'Reconnect Yak')
     await expectCaption(first, 'becoming permanent again')
   }, 60_000)
@@ -180,7 +180,7 @@ describe('an open vote', () => {
     await runExperiment(first, 'Vote for Tabs')
     await until(() => second.session.actor.canCast)
     closePage(second)
-    await expectCaption(first, 'Fox’s tab closed. A quorum takes 3 replicas, and 3 are left, so the vote can go on.')
+    await expectCaption(first, 'Fox’s tab has left. A quorum takes 3 replicas, and 3 are left, so the vote can go on.')
     await runExperiment(first, 'End voting now')
     await until(() => first.session.snapshot?.picture.summary?.verdict.type === 'holds')
   }, 60_000)

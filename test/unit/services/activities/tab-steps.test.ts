@@ -37,7 +37,7 @@ it('opens a tab, closes it and reopens it, and says what happened each time', as
 
   await playUntil(tour, /^Now close/)
   await runExperiment(tour, 'Now close Tab 2')
-  await expectCaption(tour, /^Fox’s tab closed\. \w/)
+  await expectCaption(tour, /^Fox’s tab has left\. \w/)
   await playUntil(tour, /^Reopen/)
   await runExperiment(tour, 'Reopen Fox')
   await expectCaption(tour, 'Fox is back')
@@ -69,7 +69,7 @@ it('asks the visitor to close a tab that the swarm did not open', async () => {
   await settle(second.runExperiment())
   await expectCaption(second, 'Only you can close Tab 1, where Elk runs.')
   closePage(first)
-  await expectCaption(second, 'Elk’s tab closed.')
+  await expectCaption(second, 'Elk’s tab has left.')
   await until(() => second.swarm.peers.length === 3)
 })
 
@@ -79,7 +79,7 @@ it('does not offer to reopen a tab that the visitor has closed', async () => {
   await playUntil(tour, /^Open a tab/)
   await settle(tour.runExperiment())
   closePage(opened[0]!)
-  await expectCaption(tour, 'Fox’s tab closed.')
+  await expectCaption(tour, 'Fox’s tab has left.')
   const labels = new Set<string | undefined>()
   tour.session.subscribe(() => labels.add(tour.experiment?.label))
   await playUntil(tour, /^Back to rumor mongering/)

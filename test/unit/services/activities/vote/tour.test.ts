@@ -79,7 +79,7 @@ async function loseReplicaBesideTraitor(): Promise<VoteTour> {
   await settle(tour.session.perform('start', {}))
   await until(() => tabs.every(({ session }) => session.actor.canCast))
   closePage(yak)
-  await expectCaption(tour, 'Yak’s tab closed. Traitors and missing replicas together now exceed f = 1')
+  await expectCaption(tour, 'Yak’s tab has left. Traitors and missing replicas together now exceed f = 1')
   await runExperiment(tour, 'Vote for Tabs')
   await expectCaption(tour, 'Without Yak, and with a traitor, 2 replicas are faulty.')
   await until(() => tour.experiment?.label === 'Reopen Yak')
