@@ -39,6 +39,7 @@ const styles = css`
   .short { display: none; }
   @media (width < 40rem) {
     .actions > button, .open > button { padding-inline: 0.4em; }
+    .open > button:not(:last-child) { border-radius: var(--radius-control); }
     .long, .open > button + button { display: none; }
     .short { display: block; }
   }

@@ -25,7 +25,7 @@ const tabLoadMs = 15_000
 
 export const voteTourRequest = variantOf({
   /** Comes before the start, so that a traitor can propose its ballots before any other is committed. */
-  prepare: { chair: peer, choice: uint },
+  prepare: { chair: peer, choice: uint, keepsBallot: bool },
   start: { question: text, options: list(text), isSecret: bool, traitors: list(peer) },
   cast: { choice: uint },
 })
@@ -53,14 +53,21 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
       return { label: t('Vote for {option}', { option }), run: () => void visitor.cast(0) }
     }
     if (replay.isPlaying) return { label: t('Replaying…') }
+    // With no other person to consult, one step can replace a stuck vote in all of the browser's tabs.
+    const restart = scene.peers.members.every(isInThisBrowser)
+      ? { label: t('Start a new vote'), run: (signal: AbortSignal) => this.#hold([], signal), isUrgent: true }
+      : null
+    const isLeftOut =
+      summary?.verdict.type === 'pending' && !session.voters.some(({ session }) => session.vote?.isVoter)
+    const isBystander = !session.voters.some(voter => voter.isFree || voter.session.vote?.isVoter)
+    if (restart !== null && (isLeftOut || isBystander)) return restart
     if (summary !== null && needsAbsentReplicas(summary)) {
-      const giveUp = { label: t('Give up this vote'), run: session.leaveVote, isUrgent: true }
+      const giveUp = restart ?? { label: t('Give up this vote'), run: session.leaveVote, isUrgent: true }
       const [reopen] = this.#reopenExperiments(summary.absent)
       if (reopen !== undefined) return { ...reopen, alternatives: [giveUp], isUrgent: true }
       if (summary.verdict.type === 'pending') return giveUp
     }
     if (summary?.verdict.type === 'pending') return this.#whileOpen(summary, scene)
-    const isBystander = !session.voters.some(voter => voter.isFree || voter.session.vote?.isVoter)
     if (isBystander) return { label: t('Leave this vote'), run: session.leaveVote }
     const { label, traitors } = planVote(scene, summary)
     const hasCompany = session.voterCount > 1 || this.swarm.canAddPeer
@@ -163,8 +170,10 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     // A chair invites only the peers that it can reach, so a cut link would otherwise shrink the vote instead of testing it.
     const reachesAll = (id: PeerId) => online.every(other => !this.swarm.faults.active.isCut(id, other.id))
     const chair = [session.actor.id, ...own].find(reachesAll) ?? session.actor.id
+    // Without its traitors, a vote should come out as the visitor's ballots say.
+    const keepsBallot = traitors.length === 0 && (picture.summary?.vote.traitors.length ?? 0) > 0
     const prepare = (id: PeerId) =>
-      this.#tabs.ask(id, { type: 'prepare', chair, choice: plannedChoiceOf(id, scene) ?? 0 }, signal)
+      this.#tabs.ask(id, { type: 'prepare', chair, choice: plannedChoiceOf(id, scene) ?? 0, keepsBallot }, signal)
     const question = session.actor.nextQuestion(session.firstQuestion)
     this.select(this.swarm.peers[0])
     // A tab that has just closed must not keep the others from voting.
@@ -198,9 +207,10 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     } else if (request.type === 'cast')
       void model.cast(request.choice % (model.session.vote?.election.options.length ?? 1))
     else {
+      const previous = request.keepsBallot ? model.session.vote?.ownChoice : null
       // A peer that is still in a stalled vote would refuse the invitation.
       if (!model.isFree) model.session.abandon()
-      model.castInNextVote(request.chair, request.choice)
+      model.castInNextVote(request.chair, previous ?? request.choice)
     }
   }
 }

@@ -51,6 +51,7 @@ function draw(count: number, phase: (typeof phases)[number], size: Size): HTMLEl
     id => ({
       name: `Capybara ${40 + ids.indexOf(id)}`,
       place: 'device',
+      window: { key: 'phone', place: 'device', device: 'phone', number: 1 },
       isOnline: phase !== 'forked' || id !== ids[1],
     }),
     { ...reportOf(0), current: base },
@@ -90,7 +91,7 @@ it('names 12 peers', () => {
 
 it('says only once where neighboring peers run', () => {
   const notes = draw(6, 'line', sizes[0]!).querySelectorAll('.columns .note')
-  expect([...notes].map(({ textContent }) => textContent)).toEqual(['another device'])
+  expect([...notes].map(({ textContent }) => textContent)).toEqual(['Phone'])
 })
 
 it('counts the 39 connected replicas, and names the one that is offline', () => {

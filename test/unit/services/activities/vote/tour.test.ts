@@ -94,11 +94,10 @@ it('offers to reopen a replica that a vote with a traitor needs', async () => {
   await until(() => tour.session.snapshot?.picture.summary?.verdict.type === 'holds')
 }, 60_000)
 
-it('can give up that vote, and hold another', async () => {
+it('can replace that vote with a new one', async () => {
   const tour = await loseReplicaBesideTraitor()
-  expect(tour.alternatives.map(({ label }) => label)).toEqual(['Give up this vote'])
+  expect(tour.alternatives.map(({ label }) => label)).toEqual(['Start a new vote'])
   await settle(tour.runExperiment(tour.alternatives[0]))
-  await runExperiment(tour, 'Hold a vote')
   await until(() => tour.session.snapshot?.picture.summary?.verdict.type === 'holds')
 }, 60_000)
 
@@ -145,4 +144,29 @@ it('shows a newcomer the result of an earlier vote without replaying it', async 
   expect(second.session.snapshot?.caption).toBe(first.session.snapshot?.caption)
   second.session.replayAgain()
   await until(() => second.session.snapshot?.replay.isPlaying)
+}, 60_000)
+
+it('replaces an open vote that has left this tab out, in all of the browser’s tabs', async () => {
+  const tabs = await openFourTabs(3)
+  const [first, , , last] = tabs as [VoteTour, VoteTour, VoteTour, VoteTour]
+  await until(() => first.session.voterCount === 4)
+  first.session.actor.setInvited(last.session.actor.id, false)
+  await settle(first.session.perform('start', {}))
+  await runExperiment(last, 'Start a new vote')
+  await until(() => last.session.snapshot?.picture.summary?.verdict.type === 'holds')
+  expect(last.session.snapshot?.picture.summary?.vote.replicas).toHaveLength(4)
+}, 60_000)
+
+it('keeps the visitor’s ballots when it makes everyone honest', async () => {
+  const tabs = await openTabs(openPage, 4)
+  const [first] = tabs as [VoteTour]
+  const voters = tabs.map(({ session }) => session.actor)
+  await until(() => first.session.voterCount === 4)
+  const traitors = voters.slice(1, 3).map(({ id }) => id)
+  await settle(first.session.actor.start(first.session.firstQuestion, traitors))
+  await until(() => voters.every(({ canCast }) => canCast))
+  for (const voter of voters) void voter.cast(1)
+  await runExperiment(first, 'Make everyone honest')
+  await until(() => first.session.snapshot?.picture.summary?.verdict.type === 'holds')
+  expect(first.session.snapshot?.picture.summary?.vote.counts).toEqual([0, 4])
 }, 60_000)
