@@ -53,8 +53,7 @@ export class TabRequests<Model extends ActivityModel<unknown>, Request, Response
       if (this.#served.has(model)) continue
       const channel = room.channel(`${model.instance ?? session.definition.kind} tour`, { request, response })
       const stop = channel.onRequest((asked, { from }) => {
-        if (swarm.view.members.some(member => member.id === from && isInThisBrowser(member)))
-          return respond(model, asked)
+        if (swarm.runsInThisBrowser(from)) return respond(model, asked)
         throw new RequestError('refused', 'only this browser may operate its peers')
       })
       this.#served.set(model, { id, channel, stop })

@@ -187,6 +187,11 @@ export class PageSwarm {
     return all.filter(peer => peer !== own && isLost(peer)).map(peer => ({ ...peer, ...this.#profileOf(peer) }))
   }
 
+  /** Known even before the member has said where it runs. */
+  runsInThisBrowser(id: PeerId): boolean {
+    return this.#sameBrowserPeers.has(id) || this.#browserPeerOf(id) !== undefined
+  }
+
   /** Also knows members that have left, even after a reload. */
   nameOf(id: PeerId): string | undefined {
     return this.#seen.get(id)?.name ?? this.#names?.nameOf(id)
@@ -452,8 +457,7 @@ export class PageSwarm {
       if (!room.signal.aborted && !deepEqual(current, records.get(id))) records.publish(current)
     }
     const { active } = this.faults
-    const isInBrowser = (id: PeerId) => this.#sameBrowserPeers.has(id) || this.#browserPeerOf(id) !== undefined
-    const present = membersOfSwarm(this.#peers, own, { has: isInBrowser }, active).filter(
+    const present = membersOfSwarm(this.#peers, own, { has: id => this.runsInThisBrowser(id) }, active).filter(
       ({ id }) => !this.#crashed.has(id),
     )
     const event = this.#news.latest

@@ -177,10 +177,23 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     const question = session.actor.nextQuestion(session.firstQuestion)
     this.select(this.swarm.peers[0])
     // A tab that has just closed must not keep the others from voting.
-    await waitAtMost(tabStartMs, Promise.allSettled(own.map(prepare)))
+    const prepared = new Set<PeerId>()
+    await waitAtMost(tabStartMs, Promise.allSettled(own.map(id => prepare(id).then(() => prepared.add(id)))))
+    const ready = new Set(prepared) // A later answer may come too late for this vote.
     await this.#tabs.ask(chair, { type: 'start', ...question, traitors }, signal)
-    if (session.voters.some(({ id }) => id === chair)) return
-    await session.waitFor(() => session.snapshot?.picture.summary?.vote.id !== picture.summary?.vote.id, signal)
+    const started = () => {
+      const summary = session.snapshot?.picture.summary
+      return summary && summary.vote.id !== picture.summary?.vote.id ? summary : null
+    }
+    // A chair on this page has either started the vote by now, or given up.
+    await session.waitFor(() => started() !== null || session.voters.some(({ id }) => id === chair), signal)
+
+    // A tab that has only just opened can be invited without having been prepared.
+    const isUnprepared = (id: PeerId) => this.swarm.runsInThisBrowser(id) && !ready.has(id)
+    const unprepared = () => (started()?.vote.voters ?? []).map(({ id }) => id).filter(isUnprepared)
+    if (unprepared().length === 0) return
+    await session.waitFor(() => unprepared().every(id => started()?.views.has(id)), signal)
+    await this.#castIn(unprepared(), session.snapshot.scene, signal)
   }
 
   /** Whether those of the members that run in other tabs can be invited. */

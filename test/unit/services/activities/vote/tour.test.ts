@@ -170,3 +170,16 @@ it('keeps the visitor’s ballots when it makes everyone honest', async () => {
   await until(() => first.session.snapshot?.picture.summary?.verdict.type === 'holds')
   expect(first.session.snapshot?.picture.summary?.vote.counts).toEqual([0, 4])
 }, 60_000)
+
+it('casts the ballot of a tab that could not be prepared for the vote', async () => {
+  const tabs = await openFourTabs(0)
+  const [first, , , last] = tabs as [VoteTour, VoteTour, VoteTour, VoteTour]
+  await until(() => first.session.voterCount === 4)
+  const prepare = vi.spyOn(last.session.actor, 'castInNextVote').mockImplementation(() => {
+    throw new Error('not ready')
+  })
+  await runExperiment(first, 'Hold a vote')
+  await until(() => first.session.snapshot?.picture.summary?.verdict.type === 'holds')
+  expect(prepare).toHaveBeenCalledOnce()
+  expect(first.session.snapshot?.picture.summary?.vote.counts).toEqual([3, 1])
+}, 60_000)
