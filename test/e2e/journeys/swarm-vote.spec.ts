@@ -63,7 +63,7 @@ test('tolerate one traitor of four, and break agreement with a second', async ({
   await expectExperiment(page, 'Make Fox a traitor')
 })
 
-test('follow the experiments with one peer in each of four tabs, and then vote by hand', async ({ newTab }) => {
+test('follow the experiments with one peer in each of four tabs, and then vote by hand @full', async ({ newTab }) => {
   const tabs: Page[] = []
   for (const name of ['Elk', 'Fox', 'Owl', 'Yak']) {
     const tab = await newTab()
