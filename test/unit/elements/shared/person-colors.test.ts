@@ -16,7 +16,7 @@ describe.each(personColors)('$light and $dark', colour => {
     },
   )
 
-  // The grounds for good and bad news are tints of these two, so they have the same hues.
+  // The success and error backgrounds are tints of these two colors, so they need no separate check.
   test.each(['vermillion', 'green'])('neither has a hue near --%s', name => {
     const status = tokens.cssText.match(new RegExp(`--swarm-${name}, (#\\w{6})`))?.[1] ?? ''
     for (const own of [colour.light, colour.dark]) expect(degreesBetween(own, status)).toBeGreaterThanOrEqual(40)

@@ -52,7 +52,7 @@ it('fades a duplicate once it has arrived, and keeps count of it', () => {
   expect(picture.textContent).toContain('1 duplicate')
 })
 
-it('keeps every peer in its place, whoever starts the rumor, leaves or joins', () => {
+it('keeps the other peers in place when a peer starts a rumor, leaves or joins', () => {
   const all = memberIds(6)
   const numbers = [0, 1, 2, 3, 4, 1000]
   const placesOf = (indexes: readonly number[]) => {
