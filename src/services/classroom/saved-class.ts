@@ -52,17 +52,22 @@ export async function keepClaim(recoveryCode: string, signal: AbortSignal): Prom
   else setTimeout(() => signal.aborted || keepClaim(recoveryCode, signal), lockWaitMs)
 }
 
-/** Rejects with a `StorageError` if the saved class cannot be read. */
-export const hasSavedClass = async (): Promise<boolean> => (await loadSavedClass())?.path === location.pathname
+/** False while the class is still open in another tab. Rejects with a `StorageError` if it cannot be read. */
+export const hasSavedClass = async (): Promise<boolean> => (await findUnclaimedClass()) !== null
 
 /** Moves the saved class into this tab and returns its recovery code, unless the class is still open in another tab. */
 export async function restoreSavedClass(): Promise<string | null> {
-  const saved = await loadSavedClass()
-  const release = saved?.path === location.pathname ? await claimClass(saved.recoveryCode) : null
-  if (saved === null || release === null) return null
-  release()
+  const saved = await findUnclaimedClass()
+  if (saved === null) return null
   remember('records', saved.records)
   return saved.recoveryCode
+}
+
+async function findUnclaimedClass(): Promise<SavedClass | null> {
+  const saved = await loadSavedClass()
+  const release = saved?.path === location.pathname ? await claimClass(saved.recoveryCode) : null
+  release?.()
+  return release === null ? null : saved
 }
 
 async function loadSavedClass(): Promise<SavedClass | null> {

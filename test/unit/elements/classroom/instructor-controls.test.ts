@@ -43,6 +43,7 @@ describe('a saved class', () => {
 
   it('resumes with its records, but only after its tab has closed', async () => {
     const release = await claimClass(recoveryCode)
+    expect(await hasSavedClass()).toBe(false)
     expect([await restoreSavedClass(), remembered('records')]).toEqual([null, null])
     await release!()
     expect([await restoreSavedClass(), remembered('records')]).toEqual([recoveryCode, 'predictions'])
