@@ -129,6 +129,8 @@ test("students follow the instructor, make predictions and host a run that outli
     instructor.locator('swarm-diagram').getByRole('button', { name: 'Heal the network' }).first(),
   ).toBeVisible()
   await expect(ann.getByRole('button', { name: /Crash node|Heal the network|Restart/ })).toHaveCount(0)
+  // Chromium skips `pagehide` in a busy tab that closes, and the students would then wait for it to reconnect.
+  await instructor.goto('about:blank')
   await instructor.close()
   await expect(connectionOf(ann)).toContainText('The instructor is away')
   await ann.locator('swarm-lab').scrollIntoViewIfNeeded() // It plays only while it is in view.
