@@ -112,6 +112,7 @@ export async function expectToFit(page: Page): Promise<void> {
       .map(part => `overflows: ${part.textContent.trim()}`)
     const bounds = frame.querySelector('.overview')!.getBoundingClientRect()
     const labels = [...frame.querySelectorAll('.overview text')]
+      .filter(label => label.checkVisibility({ opacityProperty: true })) // Messages that have arrived are transparent.
       .map(label => ({ text: label.textContent.trim(), box: label.getBoundingClientRect() }))
       .filter(({ text, box }) => text !== '' && box.width > 0)
     const overlap = (a: DOMRect, b: DOMRect) => ({
