@@ -1,8 +1,7 @@
 // Takes the tabs that follow this one along: to the demo that it shows, into the live run of this page's lab, and into the demo's lab.
 
-import { siteUrl } from '../../src/elements/shared/site-url.ts'
 import { linkFields, withLinkFields } from '../../src/network/room/link.ts'
-import { startFollowing, watchLiveRun } from '../shared/following-notice.ts'
+import { enterLiveLab, startFollowing, takeFollowersToLabs, watchLiveRun } from '../shared/following-notice.ts'
 import type { WidgetListener } from './widget-tabs.ts'
 
 export function leadFromHome(): WidgetListener {
@@ -26,15 +25,7 @@ export function leadFromHome(): WidgetListener {
     if (link === null) following.takeControl()
     lead()
   })
-  // "Study it in the lab" would open a simulation in a new tab, and leave the followers behind.
-  document.getElementById('swarm')?.addEventListener('click', event => {
-    const [link] = event.composedPath()
-    const isPlainClick = !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)
-    if (following.followerCount === 0 || !isPlainClick || !(link instanceof HTMLAnchorElement)) return
-    if (link.pathname !== siteUrl('demo/lab.html')?.pathname) return
-    event.preventDefault()
-    enterLiveLab(new URL(link.href))
-  })
+  takeFollowersToLabs(document.getElementById('swarm')!, () => following.followerCount > 0)
 
   return {
     chosen: () => following.takeControl(),
@@ -43,9 +34,4 @@ export function leadFromHome(): WidgetListener {
       lead()
     },
   }
-}
-
-function enterLiveLab(url: URL): void {
-  url.searchParams.set('run-on', 'tabs')
-  location.assign(url)
 }

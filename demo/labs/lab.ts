@@ -1,7 +1,7 @@
 // Script of the lab page: one lab, configured by the URL: `lab.html?protocol=raft&scenario=split-vote&seed=7`.
 
 import '../../src/elements/autoloader.ts'
-import { startFollowing, watchLiveRun } from '../shared/following-notice.ts'
+import { startFollowing, takeFollowersToLabs, watchLiveRun } from '../shared/following-notice.ts'
 import { applyPageLanguage } from '../shared/page-language.ts'
 import { runAttributes, setLabFromUrl } from './lab-url-parameters.ts'
 
@@ -15,6 +15,7 @@ watchLiveRun(lab, link => {
   if (link === null) following.takeControl()
   following.lead(link)
 })
+takeFollowersToLabs(lab, () => lab.hasAttribute('run-on') && following.followerCount > 0)
 
 // The link to the classes starts one with the run that the lab shows.
 const classLink = document.querySelector<HTMLAnchorElement>('.site [data-page="classroom"]')!

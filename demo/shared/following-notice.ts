@@ -51,3 +51,20 @@ export function watchLiveRun(lab: HTMLElement, listener: (link: string | null) =
     listener(link)
   })
 }
+
+/** A link to a lab opens a simulation, which would leave the followers behind. This makes the links in `root` open a live run. */
+export function takeFollowersToLabs(root: HTMLElement, hasFollowers: () => boolean): void {
+  root.addEventListener('click', event => {
+    const [link] = event.composedPath()
+    const isPlainClick = !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)
+    if (!hasFollowers() || !isPlainClick || !(link instanceof HTMLAnchorElement)) return
+    if (link.pathname !== siteUrl('demo/lab.html')?.pathname) return
+    event.preventDefault()
+    enterLiveLab(new URL(link.href))
+  })
+}
+
+export function enterLiveLab(url: URL): void {
+  url.searchParams.set('run-on', 'tabs')
+  location.assign(url)
+}

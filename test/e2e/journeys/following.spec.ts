@@ -32,8 +32,10 @@ test('tabs follow their opener into a live lab and back, and outlive it', async 
   await expect(participantsOn(first)).toHaveText(windows, { timeout: 30_000 })
   await expect(participantsOn(first).getByText('Fox')).toHaveClass(foxColor)
   await expect(third).toHaveURL(/protocol=kademlia/)
+  await first.getByRole('listitem').filter({ hasText: 'Next lab' }).getByRole('link').click()
+  await expect(third).toHaveURL(/protocol=(?!kademlia)/, { timeout: 30_000 })
 
-  await first.goBack()
+  await first.evaluate(() => history.go(-2))
   for (const tab of [second, third]) await expect(demoOn(tab)).toHaveText('DHT lookup')
   expect(await third.evaluate(() => history.length)).toBe(1)
 
