@@ -40,7 +40,7 @@ const styles = css`
   @media (width < 40rem) {
     .actions > button, .open > button { padding-inline: 0.4em; }
     .open > button:not(:last-child) { border-radius: var(--radius-control); }
-    .long, .open > button + button { display: none; }
+    .long, .open > button + button, .window.closed:not(:last-child) { display: none; }
     .short { display: block; }
   }
   .buttons { display: flex; flex-wrap: wrap; gap: var(--space-2); }

@@ -117,9 +117,8 @@ function renderTally(context: Context): TemplateResult {
     const hasVoted = voted.includes(voter)
     const label = [name, note, staked, hasVoted ? t('voted') : t('has not voted')].filter(part => part !== '')
     const title = hasVoted && fits(name, width - 28) ? `✓ ${name}` : name
-    const detail = [...(note === '' ? [] : [`${staked} · ${note}`]), staked, String(stake)].find(text =>
-      fits(text, width),
-    )
+    const withNote = note === '' ? [] : [`${staked} · ${note}`, `${stake} · ${note}`]
+    const detail = [...withNote, staked, String(stake)].find(text => fits(text, width))
     const isNamed = voters.length <= namedPeersMax && fits(name, width)
     return html`<div class="voter ${peers.hueOf(peer)} ${hasVoted ? 'voted' : ''}" .style=${`flex: ${stake} 0 0`} role="img" aria-label=${label.join(', ')}>
       ${isNamed ? html`<strong>${title}</strong>${isShort ? nothing : html`<span>${detail}</span>`}` : nothing}
