@@ -51,8 +51,7 @@ export class TabSteps {
     const experiment = canOpenTab && isDue && !isDisturbed ? this.#experiment() : null
     this.#isOffering = experiment !== null && (this.#isOffering || own.run !== undefined)
     if (experiment === null) return own
-    // A busy button either reports progress or names what comes next.
-    if (!this.#isOffering) return own.label.endsWith('…') ? own : { label: experiment.label }
+    if (!this.#isOffering) return own.isProgress ? own : { label: experiment.label }
     const skip = { label: this.#session.t('Skip'), run: () => this.#goTo(this.#step === 'open' ? 'close' : 'done') }
     const offered = { ...experiment, alternatives: [...(experiment.alternatives ?? []), skip] }
     for (const one of [offered, ...offered.alternatives]) this.#offered.add(one)

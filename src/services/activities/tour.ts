@@ -23,6 +23,8 @@ export interface Experiment {
   readonly run?: ((signal: AbortSignal) => unknown) | undefined
   /** Set instead of `run` if the tour is waiting for a person on another device, and not for the swarm. */
   readonly isInstruction?: boolean
+  /** Set if the label says what is going on, such as "Voting…", instead of what comes next. */
+  readonly isProgress?: boolean
   /** Keeps the steps that open and close tabs from taking its place. */
   readonly isUrgent?: boolean
   /** Other ways on, such as skipping the step. They are offered less prominently. */
@@ -347,7 +349,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   }
 
   #suggestNext(snapshot: SnapshotOf<Session>): Experiment {
-    if (this.swarm.view.members.some(({ isMoving }) => isMoving)) return { label: this.t('Moving…') }
+    if (this.swarm.view.members.some(({ isMoving }) => isMoving)) return { label: this.t('Moving…'), isProgress: true }
     const own = this.suggest(snapshot)
     if (own.isUrgent) return own
     return this.#tabSteps.suggest(own, this.#running === null && this.isBetweenRounds(snapshot))

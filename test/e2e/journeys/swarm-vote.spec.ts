@@ -32,6 +32,17 @@ async function expectVerdict(pages: readonly Page[], verdict: string): Promise<v
   await expectToFit(pages[0]!)
 }
 
+/** The attack can fail when a busy machine slows an honest replica down. The tour then says so, and offers to repeat it. */
+async function breakAgreement(page: Page): Promise<void> {
+  await runExperiment(page, 'Add a second traitor')
+  for (let attempt = 1; attempt < 4; attempt++) {
+    const next = await expectExperiment(page, /Make everyone honest|Let them try again/)
+    if ((await next.innerText()).includes('honest')) return
+    await expect(captionOn(page)).toContainText('failed to split the honest replicas')
+    await next.click()
+  }
+}
+
 test('tolerate one traitor of four, and break agreement with a second', async ({ newTab }) => {
   const page = await newTab()
   await openActivity(page, 'Byzantine vote')
@@ -51,7 +62,7 @@ test('tolerate one traitor of four, and break agreement with a second', async ({
   await expect(arrowsOn(page, 'PRE-PREPARE').and(page.locator('.faulty'))).not.toHaveCount(0)
   await expect(countsOn(page, 'PREPARE').and(page.locator('.faulty'))).toHaveText(['1/2'])
 
-  await runExperiment(page, 'Add a second traitor')
+  await breakAgreement(page)
   await expectVerdict([page], 'Agreement violated')
   await expect(arrowsOn(page, 'COMMIT').and(page.locator('.faulty'))).not.toHaveCount(0)
   await (await openMenu(page)).getByRole('button', { name: 'All rounds' }).click()
@@ -82,7 +93,7 @@ test('follow the experiments with one peer in each of four tabs, and then vote b
   await runExperiment(first, 'Make Fox a traitor')
   await expectVerdict(tabs, 'All 3 honest replicas have the same result.')
   await expect(arrowsOn(second, 'PRE-PREPARE').and(second.locator('.faulty'))).not.toHaveCount(0)
-  await runExperiment(second, 'Add a second traitor')
+  await breakAgreement(second)
   await expectVerdict(tabs, 'Agreement violated')
   await runExperiment(first, 'Make everyone honest')
   await expectVerdict(tabs, 'All 4 honest replicas have the same result.')

@@ -8,6 +8,7 @@ import { isCounted, progressOf } from './quorums.ts'
 import type { Proposal } from './report.ts'
 import {
   ballotCountOf,
+  hasAttackFailed,
   isForked,
   needsAbsentReplicas,
   type Round,
@@ -122,6 +123,11 @@ function progressCaption({ vote, traitors }: VoteSummary, story: Story | null, {
 function agreementCaption(summary: VoteSummary, story: Story | null, { t, peers }: CardContext): string {
   const { vote, traitors, honest, views } = summary
   const { quorum, replicas } = vote
+  if (hasAttackFailed(summary))
+    return t(
+      'PBFT guarantees nothing with more than f = {f} traitors, but they failed to split the honest replicas this time. Their attack depends on timing.',
+      { f: summary.f },
+    )
   const { round, viewChange } = story ?? {}
   const isReplaced = viewChange !== undefined && sendersOf(viewChange, 'NEW-VIEW').length > 0
   const change = isReplaced && { previous: peers.nameOf(story!.primary), primary: peers.nameOf(viewChange.primary) }

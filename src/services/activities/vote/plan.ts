@@ -4,11 +4,12 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { committeeMax } from '../../voting/limits.ts'
 import type { Scene } from '../scene.ts'
 import type { VoteReport } from './report.ts'
-import type { VoteSummary } from './summary.ts'
+import { hasAttackFailed, type VoteSummary } from './summary.ts'
 
 export interface PlannedVote {
   readonly label: string
   readonly traitors: readonly PeerId[]
+  readonly alternative?: PlannedVote
 }
 
 /** Tabs wins 3–1 among the first four peers. */
@@ -52,7 +53,10 @@ export function planVote(scene: Scene<VoteReport>, last: VoteSummary | null): Pl
     0,
     Math.max(0, Math.min(Math.ceil(voters.length / committeeMax), voters.length - traitors.length - 2)),
   )
-  if (last.verdict.type === 'violated' || added.length === 0) return { label: t('Make everyone honest'), traitors: [] }
+  const honest = { label: t('Make everyone honest'), traitors: [] }
+  if (added.length === 0 && hasAttackFailed(last))
+    return { label: t('Let them try again'), traitors, alternative: honest }
+  if (last.verdict.type === 'violated' || added.length === 0) return honest
   const label =
     added.length > 1
       ? t('Add more traitors')

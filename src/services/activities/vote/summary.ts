@@ -85,6 +85,13 @@ export const needsAbsentReplicas = ({ vote, honest, absent, verdict }: VoteSumma
   absent.length > 0 &&
   honest.filter(id => !absent.includes(id)).length < vote.quorum
 
+/**
+ * Whether agreement held although the traitors could have broken it. A slow honest replica can fetch the other half's state
+ * before it has committed the version that was meant for it.
+ */
+export const hasAttackFailed = ({ verdict, traitors, honest, absent, f }: VoteSummary): boolean =>
+  verdict.type === 'holds' && traitors.length > f && honest.filter(id => !absent.includes(id)).length > 1
+
 /** Null before the first vote. */
 export function summarize(scene: Scene<VoteReport>): VoteSummary | null {
   const isOnline = (id: PeerId) => scene.peers.get(id)?.isOnline === true

@@ -10,7 +10,7 @@ import type { Scene } from '../scene.ts'
 import type { SnapshotOf } from '../session.ts'
 import { isInThisBrowser, TabRequests } from '../tab-requests.ts'
 import { type Experiment, Tour, type TourOptions } from '../tour.ts'
-import { plannedChoiceOf, planVote } from './plan.ts'
+import { type PlannedVote, plannedChoiceOf, planVote } from './plan.ts'
 import type { VoteReport } from './report.ts'
 import { ByzantineVoteSession } from './session.ts'
 import { needsAbsentReplicas, type VoteSummary } from './summary.ts'
@@ -45,14 +45,14 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
   protected suggest({ scene, picture: { summary }, replay }: SnapshotOf<ByzantineVoteSession>): Experiment {
     const { t, session, offlinePeers } = this
     if (offlinePeers.length > 0) return this.reconnectExperiment(offlinePeers)
-    if (session.isStartingVote) return { label: t('Voting…') }
+    if (session.isStartingVote) return { label: t('Voting…'), isProgress: true }
     const visitor = session.actor
     // Unlike the other steps, the visitor's ballot does not wait for the replay, which can begin at any moment.
     if (summary?.verdict.type === 'pending' && visitor.awaitsPerson) {
       const option = fitText(summary.vote.options[0] ?? '', 120)
       return { label: t('Vote for {option}', { option }), run: () => void visitor.cast(0) }
     }
-    if (replay.isPlaying) return { label: t('Replaying…') }
+    if (replay.isPlaying) return { label: t('Replaying…'), isProgress: true }
     // With no other person to consult, one step can replace a stuck vote in all of the browser's tabs.
     const restart = scene.peers.members.every(isInThisBrowser)
       ? { label: t('Start a new vote'), run: (signal: AbortSignal) => this.#hold([], signal), isUrgent: true }
@@ -69,9 +69,13 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     }
     if (summary?.verdict.type === 'pending') return this.#whileOpen(summary, scene)
     if (isBystander) return { label: t('Leave this vote'), run: session.leaveVote }
-    const { label, traitors } = planVote(scene, summary)
-    const hasCompany = session.voterCount > 1 || this.swarm.canAddPeer
-    return { label, run: hasCompany ? signal => this.#hold(traitors, signal) : undefined }
+    return this.#experimentOf(planVote(scene, summary))
+  }
+
+  #experimentOf({ label, traitors, alternative }: PlannedVote): Experiment {
+    if (this.session.voterCount < 2 && !this.swarm.canAddPeer) return { label }
+    const alternatives = alternative === undefined ? [] : [this.#experimentOf(alternative)]
+    return { label, run: signal => this.#hold(traitors, signal), alternatives }
   }
 
   protected override explainLoss(peer: PeerId, { picture: { summary } }: SnapshotOf<ByzantineVoteSession>): string {
@@ -116,7 +120,7 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     const { t, peers } = scene
     const { session } = this
     const { actor: visitor, voters } = session
-    if (vote.phase !== 'voting') return { label: t('Voting…') }
+    if (vote.phase !== 'voting') return { label: t('Voting…'), isProgress: true }
     const chair = voters.find(({ id }) => id === vote.chair)?.session
     const [latecomer] = chair?.latecomers ?? []
     if (latecomer !== undefined)
@@ -137,7 +141,7 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
         }),
         run: signal => this.#castIn(inTabs, scene, signal),
       }
-    if (awaited.length === 0) return { label: t('Voting…') }
+    if (awaited.length === 0) return { label: t('Voting…'), isProgress: true }
     const alternatives = this.#reopenExperiments(awaited).slice(0, 1)
     if (session.endableVotes.length === 0)
       return { label: t('Wait for the other voters'), isInstruction: true, alternatives }

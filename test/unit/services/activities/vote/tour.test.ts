@@ -51,6 +51,21 @@ it.each([0, 2])(
   60_000,
 )
 
+it('admits that two traitors have failed because an honest replica was slow, and lets them try again', async () => {
+  const [tour] = (await openFourTabs(0)) as [VoteTour]
+  await runExperiment(tour, 'Hold a vote')
+  await runExperiment(tour, /^Make \w+ a traitor$/)
+  await until(() => tour.experiment?.label === 'Add a second traitor' && !tour.experiment.isBusy)
+  const [elk] = tour.swarm.view.members
+  tour.swarm.faults.inject({ type: 'delay', from: elk!.id, to: null, lowMs: 2000, highMs: 2000 })
+  await runExperiment(tour, 'Add a second traitor')
+  await expectCaption(tour, 'they failed to split the honest replicas this time')
+  expect(tour.alternatives.map(({ label }) => label)).toEqual(['Make everyone honest'])
+  tour.swarm.faults.clear()
+  await runExperiment(tour, 'Let them try again')
+  await expectCaption(tour, 'Safety is lost.')
+}, 60_000)
+
 it('lets another tab chair the vote if a cut link would leave out a voter', async () => {
   const [tour] = (await openFourTabs(0)) as [VoteTour]
   const [elk, fox] = tour.swarm.view.members
