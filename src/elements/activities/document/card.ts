@@ -11,7 +11,7 @@ import type { EditorContext } from './editor.ts'
 
 export const cardStyles = css`
   ${codeMirrorStyles}
-  .written { border-radius: var(--radius-cell); background: color-mix(in oklab, var(--hue) 13%, transparent); color: var(--hue); }
+  .written { border-radius: var(--radius-cell); background: color-mix(in oklab, var(--hue) 13%, transparent); color: color-mix(in oklab, var(--hue) 75%, var(--ink)); }
   .editor { block-size: var(--swarm-editor-height, calc(12 * var(--text))); overflow: hidden; border: 1px solid var(--field); border-radius: var(--radius-control); background: var(--ground); }
   /* The flag of a cursor fits between two lines, so it never covers text. */
   .editor .cm-editor .cm-scroller, .editor:empty { font-size: calc(1.125 * var(--text)); line-height: 1.9; }
