@@ -99,7 +99,7 @@ const actions: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
   },
   async 'Cheat: vote twice'({ instructor, running }) {
     await tap(buttonOn((await studentWith('Cheat: vote twice', running)).page, 'Cheat: vote twice'))
-    await expect(cardOn(instructor)).toContainText(/slashed/i)
+    await expect(cardOn(instructor)).toContainText(/voted twice, and lost \d+ of \d+ staked coins/)
   },
 }
 

@@ -89,7 +89,9 @@ test('the home page offers the new language and switches to it', async ({ page }
   await page.waitForURL(new RegExp(`lang=${pseudoLanguage}`))
   await page.locator('swarm-lab').scrollIntoViewIfNeeded()
   await expect(button(page, 'More faults')).toBeVisible()
-  await expectTranslated(page)
+  // The peers still have the rumor that the English page spread on their disks.
+  const isSavedRumor = (text: string) => text === 'The exam is on Friday'
+  await expect.poll(async () => (await untranslatedText(page)).filter(text => !isSavedRumor(text))).toEqual([])
 })
 
 test('the activities are translated, before and after their first experiment', async ({ page }) => {
