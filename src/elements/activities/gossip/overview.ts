@@ -11,7 +11,7 @@ import type { Arrival } from '../../../services/activities/gossip/spread.ts'
 import { namedPeersMax, type PeerDirectory, type Scene } from '../../../services/activities/scene.ts'
 import type { Snapshot } from '../../../services/activities/session.ts'
 import type { Size } from '../frame/content.ts'
-import { renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
+import { discHalfWidthOf, renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
 import { placePeers, pointOnCurve, type Route, routeBetween } from './layout.ts'
 
 /** With more peers, a line between every two of them would hide the arrows. */
@@ -150,8 +150,11 @@ function renderHops(picture: Picture, { width, height }: Size): SVGTemplateResul
   const [top, bottom] = [48, height - 44]
   const fullest = Math.max(...columns.map(({ length }) => length))
   let pitch = 30
-  const perRow = () => Math.max(1, Math.floor((columnWidth - 10) / pitch))
-  while (pitch > 4 && Math.ceil(fullest / perRow()) * pitch > bottom - top) pitch--
+  // A disc that is large enough for a name grows as wide as that name.
+  const cellWidth = () => Math.max(pitch, ...ids.map(id => 2 * discHalfWidthOf(peers.nameOf(id), pitch * 0.42) + 2))
+  const perRow = () => Math.max(1, Math.floor((columnWidth - 10) / cellWidth()))
+  while (pitch > 4 && (cellWidth() > columnWidth || Math.ceil(fullest / perRow()) * pitch > bottom - top)) pitch--
+  const spacing = cellWidth()
   const renderColumn = (members: readonly PeerId[], index: number) => {
     const x = 8 + (index + 0.5) * columnWidth
     const across = Math.min(
@@ -163,7 +166,7 @@ function renderHops(picture: Picture, { width, height }: Size): SVGTemplateResul
     const step = Math.min(pitch, (bottom - top) / rows)
     const dots = members.map((id, position) => {
       const place = {
-        x: x + ((position % across) - (across - 1) / 2) * pitch,
+        x: x + ((position % across) - (across - 1) / 2) * spacing,
         y: (top + bottom) / 2 + (Math.floor(position / across) - (rows - 1) / 2) * step,
       }
       return renderPeer(peers, id, {
