@@ -116,7 +116,10 @@ function renderTally(context: Context): TemplateResult {
     const staked = t('stake {stake}', { stake })
     const hasVoted = voted.includes(voter)
     const label = [name, note, staked, hasVoted ? t('voted') : t('has not voted')].filter(part => part !== '')
-    const title = hasVoted && fits(name, width - 28) ? `✓ ${name}` : name
+    const tick = hasVoted && fits(name, width - 28) ? '✓ ' : ''
+    // A short segment has no second line for the note.
+    const isNoteInline = isShort && peers.isYou(peer) && fits(`${tick}${name} · ${note}`, width)
+    const title = isNoteInline ? `${tick}${name} · ${note}` : `${tick}${name}`
     const withNote = note === '' ? [] : [`${staked} · ${note}`, `${stake} · ${note}`]
     const detail = [...withNote, staked, String(stake)].find(text => fits(text, width))
     const isNamed = voters.length <= namedPeersMax && fits(name, width)
