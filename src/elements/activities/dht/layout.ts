@@ -97,8 +97,9 @@ function inRows(
   const tag = arcs - (width < 400 ? 20 : 62)
   const distance = tag - gap - Math.max(16, widths.distance)
   const bits = distance - Math.max(gap, 11) - widths.bits
-  // A row that is too low for a note has an arrow before the name instead.
-  const name = bits - gap - Math.max(44, ...(spacing.pitch >= 26 ? [widths.name + 4, widths.note] : [widths.name + 14]))
+  // A tall row has a bold name above a note. Without a note, an arrow can precede the name.
+  const nameWidths = spacing.pitch >= 26 ? [1.12 * widths.name + 14, widths.note] : [widths.name + 14]
+  const name = bits - gap - Math.max(44, ...nameWidths)
   const along = { root: margin + 6, leaves: name - 16, arcs, end: width - margin }
   const cells = { name, bits, distance, tag }
   const radius = Math.min(8, spacing.pitch / 2 - 2.5)

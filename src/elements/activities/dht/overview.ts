@@ -334,7 +334,7 @@ function renderLegend({ legend }: Layout, view: View): SVGTemplateResult[] {
   return lines.slice(-legend.lineCount).map(
     ({ style, marker, text }, index) =>
       svg`<g class="arc ${style}" transform="translate(${legend.x} ${legend.y + (index + 0.5) * legendLineHeight})">${marker}
-        <text class="start" x="26" y="4.5">${fitText(text, 1.12 * (size.width - legend.x - 30))}</text></g>`,
+        <text class="start" x="26" y="4.5">${fitText(text, 1.06 * (size.width - legend.x - 30))}</text></g>`,
   )
 }
 

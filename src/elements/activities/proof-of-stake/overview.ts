@@ -69,6 +69,7 @@ interface Context extends CardContext {
 }
 
 const fits = (text: string, width: number): boolean => fitText(text, width) === text
+const fitsInBold = (text: string, width: number): boolean => fits(text, 0.75 * width)
 
 /** The first wording that fits, or else the last one, shortened. */
 const bestFit = (width: number, ...texts: readonly string[]): string =>
@@ -80,7 +81,8 @@ export function renderOverview(consensus: Consensus, { t, peers }: CardContext, 
   const context = { t, peers, consensus, isShort, width: size.width - (isNarrow ? 18 : 36) }
   const { voters } = consensus
   const hasKey =
-    voters.length <= namedPeersMax && !voters.every(voter => fits(peers.nameOf(voter.peer), widthOf(voter, context)))
+    voters.length <= namedPeersMax &&
+    !voters.every(voter => fitsInBold(peers.nameOf(voter.peer), widthOf(voter, context)))
   const slashing = slashingText(consensus, context)
   const isCrowded = hasKey || slashing !== ''
   const isRoomy = !isShort && !isNarrow
@@ -122,7 +124,7 @@ function renderTally(context: Context): TemplateResult {
     const title = isNoteInline ? `${tick}${name} · ${note}` : `${tick}${name}`
     const withNote = note === '' ? [] : [`${staked} · ${note}`, `${stake} · ${note}`]
     const detail = [...withNote, staked, String(stake)].find(text => fits(text, width))
-    const isNamed = voters.length <= namedPeersMax && fits(name, width)
+    const isNamed = voters.length <= namedPeersMax && fitsInBold(name, width)
     return html`<div class="voter ${peers.hueOf(peer)} ${hasVoted ? 'voted' : ''}" .style=${`flex: ${stake} 0 0`} role="img" aria-label=${label.join(', ')}>
       ${isNamed ? html`<strong>${title}</strong>${isShort ? nothing : html`<span>${detail}</span>`}` : nothing}
     </div>`

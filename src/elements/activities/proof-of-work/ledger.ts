@@ -141,7 +141,7 @@ function renderBalances(
     const figures = svg`<tspan class="strong">${coins}</tspan>${lost === 0 ? nothing : svg` <tspan class="loss">−${lost}</tspan>`}`
     // A narrow column has no room for the coins next to the name, so they take the place of the note.
     const isStacked = rows === 1 && width < 100
-    const nameWidth = isStacked ? width + gap : width + 12 - (coins.length + (lost === 0 ? 0 : 3)) * 7
+    const nameWidth = isStacked ? width + gap : width - (coins.length + (lost === 0 ? 0 : 3)) * 8.5
     return svg`<g class="balance ${id === null ? 'hue-none' : peers.hueOf(id)}" role="img"
         aria-label=${label.filter(part => part !== '').join(', ')} transform="translate(${x} ${y})">
       <rect class="track" width=${width} height=${thickness} rx="3"></rect>
