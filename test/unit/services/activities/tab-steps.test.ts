@@ -8,9 +8,9 @@ import { closePage, expectCaption, follow, runExperiment, settle, swarmPages, un
 const openPage = swarmPages(gossipActivity, GossipTour)
 
 /** A tab whose "Open a tab" opens another one like it, which the swarm may close. */
-function openTab(opened: GossipTour[], isClosable = false): GossipTour {
-  const open = () => void opened.push(openTab(opened, true))
-  const tour: GossipTour = openPage({}, {}, { open, ...(isClosable && { close: () => closePage(tour) }) })
+function openTab(opened: GossipTour[], settings: { fanout?: number } = {}, isClosable = false): GossipTour {
+  const open = () => void opened.push(openTab(opened, settings, true))
+  const tour: GossipTour = openPage(settings, {}, { open, ...(isClosable && { close: () => closePage(tour) }) })
   return tour
 }
 
@@ -26,7 +26,7 @@ async function playUntil(tour: GossipTour, label: RegExp): Promise<void> {
 
 it('opens a tab, closes it and reopens it, and says what happened each time', async () => {
   const opened: GossipTour[] = []
-  const tour = openTab(opened)
+  const tour = openTab(opened, { fanout: 3 }) // With less, the random pushes can really miss Fox.
   const { captions } = follow(tour)
   await runExperiment(tour, 'Spread a rumor')
   await runExperiment(tour, 'Open a tab')
