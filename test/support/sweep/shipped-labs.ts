@@ -159,6 +159,8 @@ function dhtUnderChurn(options: typeof dhtOptions | typeof dhtWidgetOptions, fau
     everyMs: [3000, 6000],
     untilMs: 280_000,
     weights: { join: 10, leave: 10, delay: 1, duplicate: 1, heal: 2, ...faults },
+    // Nothing restarts here, so a crashed node would stay a member forever. `dhtUnderAllFaults` covers crashes.
+    crashWhileSavingPerMille: 0,
   }
   const puts = range(20).map(index => ({ type: 'put', key: `key ${index}`, value: 'value' }) as const)
   const script: readonly ScriptLine<Kademlia>[] = [
