@@ -60,7 +60,8 @@ test('tolerate one traitor of four, and break agreement with a second', async ({
   await expectVerdict([page], 'All 3 honest replicas have the same result.')
   await expect(captionOn(page)).toContainText(/Yak,? sent conflicting proposals/)
   await expect(arrowsOn(page, 'PRE-PREPARE').and(page.locator('.faulty'))).not.toHaveCount(0)
-  await expect(countsOn(page, 'PREPARE').and(page.locator('.faulty'))).toHaveText(['1/2'])
+  // The third honest replica either prepares the other version alone, or catches up without having accepted it.
+  await expect(countsOn(page, 'PREPARE').and(page.locator('.complete'))).toHaveText(['2/2', '2/2'])
 
   await breakAgreement(page)
   await expectVerdict([page], 'Agreement violated')
