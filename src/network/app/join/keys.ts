@@ -13,6 +13,8 @@ export interface RoomKeys {
   readonly roomId: string
   /** The stretched password; null in a room without one. */
   readonly passwordKey: Uint8Array | null
+  /** Mixed into every handshake between members; null in a room without a key. */
+  readonly presharedKey: Uint8Array | null
 }
 
 export interface RoomIdentification {
@@ -29,7 +31,7 @@ export async function deriveRoomKeys({ site, room, password, owner }: RoomIdenti
   const parts = [access, site, room.normalize('NFC'), ...(owner === undefined ? [] : [owner])]
   const name = utf8Encode(`tabswarm room 2 ${JSON.stringify(parts)}`)
   const rendezvousId = toHex(sha256(name)) // the module of `sha256Hex` would add HKDF to the first load
-  if (password === undefined) return { rendezvousId, roomId: rendezvousId, passwordKey: null }
+  if (password === undefined) return { rendezvousId, roomId: rendezvousId, passwordKey: null, presharedKey: null }
   const { derivePasswordKeys } = await import('../../discovery/password/password-keys.ts')
-  return { rendezvousId, ...(await derivePasswordKeys(password, name)) }
+  return { rendezvousId, presharedKey: null, ...(await derivePasswordKeys(password, name)) }
 }
