@@ -48,6 +48,7 @@ export {
 } from './network/room/link.ts'
 export type { Records } from './network/room/records/records.ts'
 export type { RoomEvents, RoomPeer } from './network/room/room.ts'
+export { newRoomKey } from './network/room/room-key.ts'
 export type { Libp2pSetup } from './network/room/room-libp2p.ts'
 export { type OwnerKey, ownerKey } from './network/room/roster/owner-key.ts'
 export { NotOwnerError, type OwnerRecord } from './network/room/roster/owner-record.ts'

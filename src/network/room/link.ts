@@ -4,11 +4,14 @@
 //   https://school.example/slides.html#/3?room=team&site=school&relay=%2Frelay
 
 import { relaysOfPage, siteOfPage } from '../discovery/site.ts'
+import { isRoomKey } from './room-key.ts'
 import { sharedPageUrl } from './shared-page-url.ts'
 
 const relaysMax = 8
 const linkLengthMax = 8192
-const addressFields = ['room', 'site', 'relay', 'meet', 'owner', 'password', 'protected']
+/** Not `key`, which the links of notes use for their owner. */
+const keyField = 'room-key'
+const addressFields = ['room', keyField, 'site', 'relay', 'meet', 'owner', 'password', 'protected']
 
 /** What a peer has to know to meet the members of a room. */
 export interface RoomAddress {
@@ -20,6 +23,8 @@ export interface RoomAddress {
   readonly meet?: 'anywhere' | 'tabs'
   /** The ID of the owner's key, if the room has an owner. */
   readonly owner?: string
+  /** A link always contains the key, since nobody could type it. */
+  readonly key?: string
   /** A link contains the password only on request. */
   readonly password?: string
   readonly hasPassword: boolean
@@ -76,8 +81,8 @@ export function withLinkFields(url: string | URL, fields: URLSearchParams): URL 
 }
 
 /**
- * Returns a link to this page for the elements, `joinRoom({ link })` and `tabswarm peer`. It never contains the owner's
- * recovery code.
+ * Returns a link to this page for the elements, `joinRoom({ link })` and `tabswarm peer`. It contains the room's key,
+ * if there is one, but never the owner's recovery code.
  */
 export function roomLink({ address }: { readonly address: RoomAddress | null }, options: RoomLinkOptions = {}): string {
   if (address === null) throw new TypeError('roomLink: expected a room that joinRoom returned')
@@ -86,8 +91,10 @@ export function roomLink({ address }: { readonly address: RoomAddress | null }, 
 
 /** Like `roomLink`, for a page URL that the caller chooses. */
 export function linkToPage(page: URL, address: RoomAddress, options: RoomLinkOptions = {}): string {
-  const { room, site, relays, meet, owner, password } = address
+  const { room, site, relays, meet, owner, key, password } = address
   const fields = new URLSearchParams({ room })
+  // The key comes early, because a link that has lost it would lead to the open room of the same name.
+  if (key !== undefined) fields.set(keyField, key)
   // Node can only use a link that has a relay, and has no page to take the site from.
   if (relays.length > 0 || site !== siteImpliedBy(page.href)) fields.set('site', site)
   for (const relay of relays) fields.append('relay', relativeToPage(new URL(relay)))
@@ -129,8 +136,13 @@ export function parseRoomLink(link: string): RoomAddress | null {
   const field = (name: string) => fields.get(name) ?? undefined
   const [room, site, meet, owner, password] = ['room', 'site', 'meet', 'owner', 'password'].map(field)
   if (!room) return null
+  const key = field(keyField)
+  const hasPassword = password !== undefined || fields.has('protected')
   const relays = fields.getAll('relay').map(relay => (URL.canParse(relay, link) ? new URL(relay, link).href : ''))
   const invalid = (expected: string) => new RoomLinkError('invalid', `Expected ${expected} in the link.`)
+  if (key !== undefined && !isRoomKey(key))
+    throw new RoomLinkError('invalid', 'The room’s key in the link is incomplete or damaged. Copy the whole link.')
+  if (key !== undefined && hasPassword) throw invalid('either a key or a password')
   if (relays.length > relaysMax || !relays.every(relay => /^(ws|http)s?:/.test(relay)))
     throw invalid(`up to ${relaysMax} relays such as wss://example.org/relay`)
   if (relays.length > 0 && site === undefined) throw invalid('a site along with the relay')
@@ -141,8 +153,9 @@ export function parseRoomLink(link: string): RoomAddress | null {
     relays,
     ...(meet !== undefined && { meet }),
     ...(owner !== undefined && { owner }),
+    ...(key !== undefined && { key }),
     ...(password !== undefined && { password }),
-    hasPassword: password !== undefined || fields.has('protected'),
+    hasPassword,
   }
 }
 

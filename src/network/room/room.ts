@@ -90,7 +90,7 @@ export interface RoomOptions<Presence = unknown> {
 export class Room<Presence = unknown> {
   /** This peer's ID. */
   readonly self: PeerId
-  /** The room's ID, which is derived from its name, site, password and owner. */
+  /** The room's ID, which is derived from its name, site, owner, and key or password. */
   readonly id: string
   /** Tells a browser's tabs in this room apart, and survives a reload. The first tab has 0. @internal */
   readonly tabIndex: number
@@ -226,7 +226,7 @@ export class Room<Presence = unknown> {
     libp2p?.attach(this)
   }
 
-  /** How other peers can find the room, including the password. `roomLink` turns it into a link. */
+  /** How other peers can find the room, including its key or password. `roomLink` turns it into a link. */
   get address(): RoomAddress | null {
     return this.#address && { ...this.#address, ...this.#servers?.inUse }
   }
@@ -338,7 +338,7 @@ export class Room<Presence = unknown> {
     return member.streams.open({ ...options, name: truncateText(options.name, nameBytesMax) })
   }
 
-  /** Creates an invitation that lets one device connect without a server. It does not contain the room's password. */
+  /** Creates an invitation that lets one device connect without a server. It does not contain the room's key or password. */
   async invite(): Promise<string> {
     return await this.#requireInvitations().invite()
   }

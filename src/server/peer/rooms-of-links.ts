@@ -31,7 +31,8 @@ export function roomsOfLinks(links: readonly string[], password: string | undefi
   function add(link: string, linkIndex: number): void {
     const named = parseRoomLink(link)
     // One password cannot be meant for all of several rooms, so it goes only to the links that ask for one.
-    const takesPassword = links.length === 1 || (named?.hasPassword && named.password === undefined)
+    const takesPassword =
+      links.length === 1 ? named?.key === undefined : named?.hasPassword && named.password === undefined
     const access = takesPassword && password !== undefined ? { password } : {}
     const address = { ...joinOptionsOfLink({ link, ...access }), ...access }
     if (address.room.length > roomNameLengthMax) throw new Error('The room’s name in the link is too long.')
@@ -56,8 +57,8 @@ export function roomsOfLinks(links: readonly string[], password: string | undefi
 }
 
 /** A relay cannot tell rooms apart by their passwords, and it admits an identity to a room only once. */
-const meetingPlaceOf = ({ site, room, password, owner }: LinkedRoom['address']): string =>
-  JSON.stringify([site, room.normalize('NFC'), password !== undefined, owner && parseOwner(owner).shortId])
+const meetingPlaceOf = ({ site, room, key, password, owner }: LinkedRoom['address']): string =>
+  JSON.stringify([site, room.normalize('NFC'), key ?? password !== undefined, owner && parseOwner(owner).shortId])
 
 /** A note's edit link holds its owner's secret key. Another writer's key comes with a grant. */
 function permitsIn(link: string): WritePermit[] {

@@ -136,8 +136,8 @@ export class Inspection {
 
   #tap(room: InspectedRoom): () => void {
     const isLocal = (peer: PeerId) => [...this.#taps.keys()].some(({ self }) => self === peer)
-    const password = room.address?.password
-    const knownSecrets = password ? [password] : []
+    const secret = room.address?.key ?? room.address?.password
+    const knownSecrets = secret ? [secret] : []
     return room.tap.watch(tapped => {
       const message = this.#log.add(tapped, {
         self: room.self,

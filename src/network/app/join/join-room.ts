@@ -56,13 +56,13 @@ export type JoinOptions<Presence = unknown, Libp2p = unknown> = CommonJoinOption
   (RoomByName | RoomByLink | RoomByInvitation)
 
 interface RoomByName {
-  /** The room's name. Peers meet if they use the same name, `site`, `password` and `owner`. */
+  /** The room's name. Peers meet if they use the same name, `site`, `owner`, and `key` or `password`. */
   readonly room: string
 }
 
 interface RoomByLink {
   /**
-   * A link from an element or from `roomLink(room)`. It supplies the room's name, `site` and `owner`, and perhaps its `password`;
+   * A link from an element or from `roomLink(room)`. It supplies the room's name, `site`, `owner` and `key`, and perhaps its `password`;
    * options that you pass take precedence. Node also uses its `relays`, whereas a page only ever uses its own.
    */
   readonly link: string
@@ -78,7 +78,12 @@ export interface CommonJoinOptions<Presence = unknown, Libp2p = unknown> extends
   readonly name?: string
   /** The schema for presence values. Values that do not match arrive as null. By default, any JSON is accepted. */
   readonly presence?: Validator<Presence>
-  /** A shared secret. Only peers that know it can join the room or read its messages. */
+  /**
+   * A random secret from `newRoomKey()`, which the room's links contain. Only peers that have it can join the room or read its
+   * messages. Joining is faster than with a `password`. A room cannot have both.
+   */
+  readonly key?: string
+  /** A secret that people choose and type. Only peers that know it can join the room or read its messages. */
   readonly password?: string
   /**
    * Gives the room an owner and a `roster`. The owner passes its `ownerKey()`, and everyone else passes that key's `id`.
@@ -134,7 +139,7 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     const defined = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined)) as typeof own
     return await joinRoom({ ...joinOptionsOfLink(options), ...defined })
   }
-  const { password, site = siteOfPage() } = options
+  const { password, key, site = siteOfPage() } = options
   const room = await roomNameIn(options)
   if (options.libp2p !== undefined && typeof options.libp2p.start !== 'function')
     throw new TypeError("libp2p: expected the result of libp2pNode(options), which 'tabswarm/libp2p' exports")
@@ -148,7 +153,7 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
   let libp2p: RoomLibp2p<unknown> | undefined
   try {
     const ownership = options.owner === undefined ? null : await loadOwnership(options.owner)
-    const keys = await deriveRoomKeys({ site, room, password, owner: ownership?.shortId })
+    const keys = await deriveRoomKeys({ site, room, password, key, owner: ownership?.shortId })
     const scope = identityScope(keys, options)
     await closingRooms.get(scope)
     const storage = await fenceIfNeeded(await opening, scope, options)
@@ -158,6 +163,7 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
       site,
       relays,
       ...(ownership && { owner: ownership.id }),
+      ...(key !== undefined && { key }),
       ...(password !== undefined && { password }),
       hasPassword: password !== undefined,
     }

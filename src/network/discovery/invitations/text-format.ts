@@ -1,5 +1,5 @@
 // The text form of invitations and answers: a signed WebRTC description that is short enough for a QR code or a chat
-// message. An invitation never contains the room's password.
+// message. An invitation never contains the room's key or password.
 
 import { publicKeyFromRaw } from '@libp2p/crypto/keys'
 import type { PrivateKey } from '@libp2p/interface'

@@ -6,7 +6,9 @@ import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { joinRoom } from '../../../../src/network/app/join/join-room.ts'
 import { deriveRoomKeys } from '../../../../src/network/app/join/keys.ts'
 import { joinOptionsOfLink, linkFields, parseRoomLink, roomLink } from '../../../../src/network/room/link.ts'
+import { newRoomKey } from '../../../../src/network/room/room-key.ts'
 import { ownerKey } from '../../../../src/network/room/roster/owner-key.ts'
+import { eventually } from '../eventually.ts'
 
 afterEach(() => void vi.unstubAllGlobals())
 
@@ -67,6 +69,33 @@ it('leaves out the password by default, and then joining asks for it', () => {
   expect(parseRoomLink(link)).toEqual({ ...address, hasPassword: true })
   expect(() => joinOptionsOfLink({ link })).toThrow(errorWith('needs-password'))
   expect(joinOptionsOfLink({ link, password: 'secret' })).toMatchObject({ relays: address.relays })
+})
+
+it('a link contains the room’s key, next to an app’s own field named `key`', async () => {
+  const room = await joinRoom({ room: 'team', site: 'notes', key: newRoomKey(), storage: 'memory' })
+  onTestFinished(() => room.leave())
+  const link = roomLink({ address: { ...room.address!, relays: address.relays } }, { fields: { key: 'mine' } })
+  const guest = await joinRoom({ link, relays: [], storage: 'memory' })
+  onTestFinished(() => guest.leave())
+  expect([guest.id, guest.address?.key, linkFields(link).get('key')]).toEqual([room.id, room.address!.key, 'mine'])
+  await eventually(() => [...guest.peers.keys()]).toEqual([room.self])
+})
+
+it('only the field `room-key` gives a room a key', () => {
+  const key = newRoomKey()
+  expect(parseRoomLink(`https://school.example/#room=team&key=${key}&password=${key}`)).not.toHaveProperty('key')
+})
+
+it('a link is rejected wherever its key is cut short', () => {
+  const link = `https://school.example/#room=team&room-key=${newRoomKey()}`
+  expect(parseRoomLink(link)?.key).toHaveLength(43)
+  for (let length = link.lastIndexOf('='); length < link.length; length++)
+    expect(() => parseRoomLink(link.slice(0, length))).toThrow('key in the link is incomplete')
+})
+
+it.each(['password=secret', 'protected=1'])('a link with both a key and %s is rejected', field => {
+  const link = `https://school.example/#room=team&room-key=${newRoomKey()}&${field}`
+  expect(() => parseRoomLink(link)).toThrow(errorWith('invalid'))
 })
 
 it("a page on localhost links to its shared address, and drops its own fragment's secrets", () => {

@@ -8,8 +8,10 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import WebSocket from 'ws'
 import { type JoinOptions, joinRoom } from '../../../../src/network/app/join/join-room.ts'
 import { roomLink } from '../../../../src/network/room/link.ts'
+import { newRoomKey } from '../../../../src/network/room/room-key.ts'
 import { ownerKey } from '../../../../src/network/room/roster/owner-key.ts'
 import { startPeer } from '../../../../src/server/peer/peer.ts'
+import { roomsOfLinks } from '../../../../src/server/peer/rooms-of-links.ts'
 import { type RelayOptions, startRelay } from '../../../../src/server/server.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
 import { newDocumentKeys } from '../../../../src/services/documents/write-permission.ts'
@@ -59,16 +61,16 @@ async function join(options: JoinOptions, name = 'notes', access: OpenDocumentOp
   return { room, document, text: document.doc.getText('text'), leave, alwaysOn: () => document.status.alwaysOn }
 }
 
-/** A shared note as the Notes page creates it: a room with a password, and one document with an owner. */
+/** A shared note as the Notes page creates it: a room with a key, and one document with an owner. */
 function newNote(room: string, port: number) {
   const { secretKey, publicKey: owner } = newDocumentKeys()
-  const password = `password-of-${room}`
-  const link = `http://127.0.0.1:${port}/demo/notes.html#room=${room}&site=notes&relay=%2Frelay&password=${password}`
+  const key = newRoomKey()
+  const link = `http://127.0.0.1:${port}/demo/notes.html#room=${room}&room-key=${key}&site=notes&relay=%2Frelay`
   const [editLink, viewLink] = [`${link}&secret=${secretKey}`, `${link}&key=${owner}`]
   return {
     editLink,
     viewLink,
-    secrets: [password, secretKey, owner],
+    secrets: [key, secretKey, owner],
     edit: () => join({ link: editLink }, 'note', { owner, permit: { secretKey } }),
     view: () => join({ link: viewLink }, 'note', { owner }),
   }
@@ -158,6 +160,13 @@ it('gives its password only to those of several links that ask for one', async (
   const peer = await startPeer({ link, password: 'given', dataDirectory: files.path('passwords') })
   onTestFinished(() => peer.stop())
   expect(peer.rooms.map(({ room }) => room.address!.password)).toEqual([undefined, 'given', 'own'])
+})
+
+it('keeps rooms apart by their keys, and gives none of them its password', () => {
+  const keys = [newRoomKey(), newRoomKey()]
+  const links = keys.map(key => `http://127.0.0.1/#room=team&room-key=${key}&site=&relay=%2Frelay`)
+  expect(roomsOfLinks(links, 'given').map(({ address }) => address.key)).toEqual(keys)
+  expect(roomsOfLinks(links.slice(1), 'given')[0]?.address).not.toHaveProperty('password')
 })
 
 it('loses nothing that it confirmed when it is killed, and is still admitted while the owner is away', {

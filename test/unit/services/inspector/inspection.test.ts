@@ -9,6 +9,7 @@ import { ActiveFaults } from '../../../../src/network/app/subroom/active-faults.
 import { Subroom } from '../../../../src/network/app/subroom/subroom.ts'
 import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
+import { newRoomKey } from '../../../../src/network/room/room-key.ts'
 import { hiddenByte } from '../../../../src/services/inspector/dissect.ts'
 import { Inspection } from '../../../../src/services/inspector/inspection.ts'
 import { type LoggedMessage, messagesMax } from '../../../../src/services/inspector/message-log.ts'
@@ -219,6 +220,17 @@ describe('secrets', () => {
       .join()
     expect(shown).not.toContain(hidden.slice(0, 5))
     expect(shown).not.toContain(toHex(encoded(hidden.slice(0, 5))))
+  })
+
+  it('hides the room’s key', async () => {
+    const key = newRoomKey()
+    const cyd = join(network, peerId('cyd'), {
+      address: { room: 'team', site: '', relays: [], key, hasPassword: false },
+    })
+    await wait()
+    const inspection = inspect(cyd)
+    await cyd.send(bob.self, { pasted: `It is ${key}.`, user: 'cyd' })
+    expect(inspection.messages[0]?.fields.map(({ text }) => text)).toEqual([null, 'cyd'])
   })
 
   it('shows the rest of the message, and a protocol’s own tokens', async () => {
