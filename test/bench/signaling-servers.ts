@@ -38,7 +38,7 @@ export async function startSignalingServers(
   })
   return {
     servers: {
-      peerjsPort: (peerjs.address() as AddressInfo).port,
+      peerjs: { host, port: (peerjs.address() as AddressInfo).port },
       nostr: urlOf(host, nostr),
       yWebrtc: urlOf(host, yWebrtc),
       circuit: `${circuit.getMultiaddrs()[0]}`,

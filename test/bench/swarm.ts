@@ -1,5 +1,5 @@
 // Compares rooms with raw data channels, PeerJS, Trystero, y-webrtc and stock libp2p, in fresh tabs on the loopback interface.
-// Usage: `npm run bench -- swarm [LIBRARY...] [--rounds N] [--skip-idle]`. `carried` is Tabswarm without WebRTC.
+// Usage: `npm run bench -- swarm [LIBRARY...] [--parts pair,mesh] [--rounds N] [--skip-idle]`. `carried` is Tabswarm without WebRTC.
 
 import { parseArgs } from 'node:util'
 import { type Browser, chromium, type Page } from 'playwright'
@@ -9,6 +9,7 @@ import { serveBenchPage } from './bench-page-server.ts'
 import type { SignalingServers } from './pages/connections/measured-connection.ts'
 // The page's own types, for what it is asked.
 import type { NetworkLibrary } from './pages/swarm.ts'
+import { choose, parseRounds } from './parse-choices.ts'
 import { progress } from './progress.ts'
 import { rendererPercent } from './renderer-time.ts'
 import { startSignalingServers } from './signaling-servers.ts'
@@ -51,21 +52,23 @@ function parseOptions(args: string[]) {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
-    options: { rounds: { type: 'string' }, 'skip-idle': { type: 'boolean', default: false } },
+    options: {
+      rounds: { type: 'string' },
+      parts: { type: 'string' },
+      'skip-idle': { type: 'boolean', default: false },
+    },
   })
-  const unknown = positionals.find(name => !kinds.some(kind => kind === name))
-  if (unknown !== undefined) throw new Error(`Unknown library '${unknown}'. Choose from: ${kinds.join(', ')}`)
-  if (values.rounds !== undefined && !/^[1-9]\d*$/.test(values.rounds))
-    throw new Error(`--rounds: expected a positive integer, got '${values.rounds}'`)
   return {
-    libraries: positionals.length === 0 ? kinds : kinds.filter(kind => positionals.includes(kind)),
-    rounds: values.rounds === undefined ? null : Number(values.rounds),
+    libraries: choose(positionals, kinds),
+    parts: choose(values.parts?.split(',') ?? [], ['pair', 'mesh']),
+    rounds: parseRounds(values.rounds),
     skipsIdle: values['skip-idle'],
   }
 }
 
 export async function swarmBench(args: string[]): Promise<boolean> {
-  const { libraries, rounds, skipsIdle } = parseOptions(args)
+  const options = parseOptions(args)
+  const { libraries, parts, rounds, skipsIdle } = options
   const pages = await serveBenchPage('swarm')
   const { servers, stop } = await startSignalingServers()
   const browser = await chromium.launch(loopbackLaunch)
@@ -80,8 +83,9 @@ export async function swarmBench(args: string[]): Promise<boolean> {
           table[kind][figure].push(value)
           progress(`  ${figure}: ${value.toFixed(2)} ${units[figure]}`)
         }
-        await orStuck(meeting, measurePair(meeting, record, !skipsIdle && round < idleRoundsOf(kind)))
-        await orStuck(meeting, measureMesh(meeting, record))
+        if (parts.includes('pair'))
+          await orStuck(meeting, measurePair(meeting, record, !skipsIdle && round < idleRoundsOf(kind)))
+        if (parts.includes('mesh')) await orStuck(meeting, measureMesh(meeting, record))
       }
     }
   } finally {
@@ -90,7 +94,7 @@ export async function swarmBench(args: string[]): Promise<boolean> {
     await pages.close()
   }
   print(table)
-  return judge(table, libraries, skipsIdle)
+  return judge(table, options)
 }
 
 interface Meeting {
@@ -188,12 +192,14 @@ function print(table: Table): void {
 }
 
 /** A target is skipped if what it needs was not selected. If that was selected but produced no result, the target is missed. */
-function judge(table: Table, libraries: readonly NetworkLibrary[], skipsIdle: boolean): boolean {
+function judge(table: Table, { libraries, parts, skipsIdle }: ReturnType<typeof parseOptions>): boolean {
   const ours = (figure: Figure) => median(table.tabswarm[figure])
   const overRaw = (figure: Figure) => ours(figure) / median(table.raw[figure])
   const bursts = others.map(kind => median(table[kind]['200 x 1 KiB to five'])).filter(Number.isFinite) // not those that were stuck
   const fastest = bursts.length === 0 ? Number.NaN : Math.min(...bursts)
   const hasRaw = libraries.includes('raw')
+  const hasPair = parts.includes('pair')
+  const hasMesh = parts.includes('mesh')
   const hasOthers = others.some(kind => libraries.includes(kind))
   const check = (isSelected: boolean, what: string, value: number, target: number): boolean => {
     if (isSelected && libraries.includes('tabswarm')) return atMost(what, value, target)
@@ -201,14 +207,19 @@ function judge(table: Table, libraries: readonly NetworkLibrary[], skipsIdle: bo
     return true
   }
   return [
-    check(hasRaw, 'first message, over raw', overRaw('first message'), 1.5),
-    check(hasRaw, 'early round trip, over raw', overRaw('1 KiB round trip, early'), 1.2),
-    check(hasRaw, 'steady round trip, over raw', overRaw('1 KiB round trip, steady'), 1.2),
-    check(hasRaw, 'bulk, raw over ours', 1 / overRaw('bulk'), 1 / 0.8),
-    check(true, 'file, bulk over files', ours('bulk') / ours('file'), 4),
-    check(hasRaw, 'mesh of six, over raw', overRaw('mesh of six'), 1.5),
-    check(hasOthers, '200 x 1 KiB to five, over the fastest library run', ours('200 x 1 KiB to five') / fastest, 1),
-    check(!skipsIdle, 'two idle tabs, % of a core', ours('two idle tabs'), 1),
+    check(hasPair && hasRaw, 'first message, over raw', overRaw('first message'), 1.5),
+    check(hasPair && hasRaw, 'early round trip, over raw', overRaw('1 KiB round trip, early'), 1.2),
+    check(hasPair && hasRaw, 'steady round trip, over raw', overRaw('1 KiB round trip, steady'), 1.2),
+    check(hasPair && hasRaw, 'bulk, raw over ours', 1 / overRaw('bulk'), 1 / 0.8),
+    check(hasPair, 'file, bulk over files', ours('bulk') / ours('file'), 4),
+    check(hasMesh && hasRaw, 'mesh of six, over raw', overRaw('mesh of six'), 1.5),
+    check(
+      hasMesh && hasOthers,
+      '200 x 1 KiB to five, over the fastest library run',
+      ours('200 x 1 KiB to five') / fastest,
+      1,
+    ),
+    check(hasPair && !skipsIdle, 'two idle tabs, % of a core', ours('two idle tabs'), 1),
   ].every(Boolean)
 }
 

@@ -37,9 +37,11 @@ export interface TestPages {
   readonly pages: readonly string[]
   /** Where the built pages are added. */
   readonly folder: string
+  /** Builds one script, so that nothing is downloaded after the page has loaded. This works for only one page. */
+  readonly isOneScript?: boolean
 }
 
-export async function buildTestPages({ root, pages, folder }: TestPages): Promise<void> {
+export async function buildTestPages({ root, pages, folder, isOneScript }: TestPages): Promise<void> {
   await build({
     root,
     configFile: false,
@@ -49,7 +51,10 @@ export async function buildTestPages({ root, pages, folder }: TestPages): Promis
     build: {
       outDir: folder,
       emptyOutDir: false,
-      rolldownOptions: { input: pages.map(page => join(root, `${page}.html`)) },
+      rolldownOptions: {
+        input: pages.map(page => join(root, `${page}.html`)),
+        ...(isOneScript && { output: { codeSplitting: false } }),
+      },
     },
   })
 }

@@ -92,8 +92,12 @@ export interface TestNetwork extends NetworkSwitch {
   restartRelay(): Promise<void>
 }
 
-export async function createTestNetwork(pages: string): Promise<TestNetwork> {
-  const network = await createNetworkSwitch()
+export async function createTestNetwork(
+  pages: string,
+  browserFlags: readonly string[] = [],
+  serverDelayMs = 0,
+): Promise<TestNetwork> {
+  const network = await createNetworkSwitch(browserFlags, serverDelayMs)
   const script = join(import.meta.dirname, 'relay-process.ts')
   const startRelay = () => network.startServer(script, pages, join(network.folder, 'relay.key'), `${relayPort}`)
   let relay = await startRelay()
@@ -113,8 +117,14 @@ export async function createTestNetwork(pages: string): Promise<TestNetwork> {
 /** Cleanup steps. They are synchronous so that they can also run when the process exits early. */
 type Undo = (() => void)[]
 
-/** Without a relay. `browserFlags` override the default ones. */
-export async function createNetworkSwitch(browserFlags: readonly string[] = []): Promise<NetworkSwitch> {
+/**
+ * Without a relay. `browserFlags` override the default ones. With `serverDelayMs`, `relayAddress` and the servers move from the
+ * switch to a computer whose cable has that delay in each direction.
+ */
+export async function createNetworkSwitch(
+  browserFlags: readonly string[] = [],
+  serverDelayMs = 0,
+): Promise<NetworkSwitch> {
   const undo: Undo = []
   const cleanUp = () => {
     for (const step of undo.splice(0).reverse()) step()
@@ -126,8 +136,20 @@ export async function createNetworkSwitch(browserFlags: readonly string[] = []):
   makeSpace(switchSpace, undo)
   // By default, a bridge takes the lowest MAC address among its ports, so a new computer could cut off the others.
   ip('-n', switchSpace, 'link', 'add', 'br0', 'address', '02:00:00:00:00:01', 'type', 'bridge')
-  ip('-n', switchSpace, 'address', 'add', `${relayAddress}/24`, 'dev', 'br0')
   ip('-n', switchSpace, 'link', 'set', 'br0', 'up')
+  const addComputer = async (number: number, delayMs: number) => {
+    const space = `${prefix}-l${number}`
+    const plug = { space, device: 'eth0' }
+    const port = switchPort(number)
+    makeSpace(space, undo)
+    if (delayMs === 0) cable(plug, port)
+    else await slowCable([plug, port], delayMs, folder, undo)
+    joinSwitch(plug, number)
+    return { space, plug, port }
+  }
+  let serverSpace = switchSpace
+  if (serverDelayMs === 0) ip('-n', switchSpace, 'address', 'add', `${relayAddress}/24`, 'dev', 'br0')
+  else serverSpace = (await addComputer(0, serverDelayMs)).space
   const openLaptop = async (space: string, gateway: string): Promise<NetworkedBrowser> => {
     const plug = (state: 'up' | 'down') => {
       ip('-n', space, 'link', 'set', 'eth0', state)
@@ -152,22 +174,17 @@ export async function createNetworkSwitch(browserFlags: readonly string[] = []):
     }
   }
   return {
-    commandPrefix: ['ip', 'netns', 'exec', switchSpace],
+    commandPrefix: ['ip', 'netns', 'exec', serverSpace],
     folder,
     startServer(script, ...args) {
-      const child = spawnIn(switchSpace, [process.execPath, '--import', 'tsx', script, ...args], undo)
+      const child = spawnIn(serverSpace, [process.execPath, '--import', 'tsx', script, ...args], undo)
       return new Promise((resolve, reject) => {
         child.stdout.once('data', output => resolve({ child, output: `${output}` }))
         child.once('exit', code => reject(new Error(`${script} exited with ${code}`)))
       })
     },
     async laptop(number, delayMs = 0) {
-      const space = `${prefix}-l${number}`
-      const [plug, port] = [{ space, device: 'eth0' }, switchPort(number)]
-      makeSpace(space, undo)
-      if (delayMs === 0) cable(plug, port)
-      else await slowCable([plug, port], delayMs, folder, undo)
-      joinSwitch(plug, number)
+      const { space, plug, port } = await addComputer(number, delayMs)
       const laptop = await openLaptop(space, relayAddress)
       const setPort = (...setting: string[]) => ip('-n', port.space, 'link', 'set', port.device, ...setting)
       let isIsolated = false

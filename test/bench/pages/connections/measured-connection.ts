@@ -1,20 +1,26 @@
 // What the bench of rooms measures: a tab's paths to the other tabs of its place. Whoever is asked answers, from the
 // moment a path is open.
 
+import type { CommonJoinOptions } from '../../../../src/network/app/join/join-room.ts'
+
 /** Where the tabs of one measurement meet. */
 export interface MeasuredTab {
   readonly name: string
   readonly index: number
   readonly count: number
   readonly servers: SignalingServers
-  /** Set if the tabs are in different browsers. `relay` means that they have no direct path. */
-  readonly remoteRoute?: 'direct' | 'relay'
+  /** The route to wait for, if the tabs are in different browsers. `relay` means that they have no direct path. */
+  readonly remoteRoute?: 'direct' | 'relay' | 'any'
+  /** The other tabs are already waiting, so a raw channel's offer can go out at once. */
+  readonly isNewcomer?: boolean
+  /** More options for Tabswarm's `joinRoom`. Without them, the room is open and saves nothing. */
+  readonly joinOptions?: Pick<CommonJoinOptions, 'storage' | 'key'>
   /** Called when a raw channel fails, or when Tabswarm or Trystero reports that a peer has left. */
   readonly onLeave?: () => void
 }
 
 export interface SignalingServers {
-  readonly peerjsPort: number
+  readonly peerjs: { readonly host: string; readonly port: number }
   readonly nostr: string
   readonly yWebrtc: string
   /** The address of a circuit relay of libp2p. */
@@ -24,6 +30,8 @@ export interface SignalingServers {
 export interface MeasuredConnection {
   send(bytes: Uint8Array<ArrayBuffer>): Promise<void> | undefined
   hear(bytes: Uint8Array): void
+  /** The value of `Date.now()` when the first message arrived. */
+  firstMessageAt?: number
 }
 
 /** A path to each of the others. */
@@ -34,6 +42,8 @@ export interface MeasuredConnections {
   /** Resolves when another tab, which receives files, has it. */
   sendFile?(file: Blob): Promise<void>
   receiveFiles?(): void
+  /** For a library whose connections can start on a relay. */
+  untilDirect?(): Promise<void>
 }
 
 export type OpenConnections = (tab: MeasuredTab) => Promise<MeasuredConnections>
@@ -46,7 +56,13 @@ const plain = 3
 export const payloadOf = (bytes: number): Uint8Array<ArrayBuffer> => new Uint8Array(bytes).fill(plain)
 
 export function makeConnection(send: MeasuredConnection['send']): MeasuredConnection {
-  const path: MeasuredConnection = { send, hear: bytes => reply(path, bytes) }
+  const path: MeasuredConnection = {
+    send,
+    hear(bytes) {
+      path.firstMessageAt ??= Date.now()
+      reply(path, bytes)
+    },
+  }
   return path
 }
 

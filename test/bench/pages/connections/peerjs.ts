@@ -14,8 +14,7 @@ export const openConnections: OpenConnections = async tab => {
   const { name, index, servers } = tab
   const idOf = (number: number) => `${name}-${number}`
   const peer = new Peer(idOf(index), {
-    host: '127.0.0.1',
-    port: servers.peerjsPort,
+    ...servers.peerjs,
     path: '/',
     config: { iceServers: [] },
   })

@@ -26,12 +26,13 @@ interface Signals {
 }
 
 /** Stands in for a BroadcastChannel between two browsers. y-webrtc's signaling server forwards any message by topic. */
-async function remoteSignals({ servers, index }: MeasuredTab, topic: string): Promise<Signals> {
+function remoteSignals({ servers, index }: MeasuredTab, topic: string): Signals {
   const socket = new WebSocket(servers.yWebrtc)
-  await new Promise(resolve => socket.addEventListener('open', resolve))
-  socket.send(JSON.stringify({ type: 'subscribe', topics: [topic] }))
+  const opened = new Promise(resolve => socket.addEventListener('open', resolve))
+  const send = (message: object) => void opened.then(() => socket.send(JSON.stringify(message)))
+  send({ type: 'subscribe', topics: [topic] })
   const signals: Signals = {
-    postMessage: data => socket.send(JSON.stringify({ type: 'publish', topic, from: index, data })),
+    postMessage: data => send({ type: 'publish', topic, from: index, data }),
     onmessage: null,
   }
   socket.onmessage = event => {
@@ -42,7 +43,7 @@ async function remoteSignals({ servers, index }: MeasuredTab, topic: string): Pr
 }
 
 async function openPath(tab: MeasuredTab, name: string, isOffering: boolean): Promise<MeasuredConnection> {
-  const signals: Signals = tab.remoteRoute ? await remoteSignals(tab, name) : new BroadcastChannel(name)
+  const signals: Signals = tab.remoteRoute ? remoteSignals(tab, name) : new BroadcastChannel(name)
   const connection = new RTCPeerConnection()
   connection.onconnectionstatechange = () => connection.connectionState === 'failed' && tab.onLeave?.()
   const channel = connection.createDataChannel('raw', { negotiated: true, id: 0 })
@@ -70,7 +71,8 @@ async function openPath(tab: MeasuredTab, name: string, isOffering: boolean): Pr
     for (const candidate of early) await connection.addIceCandidate(candidate)
     if (!isOffering) await describe(await connection.createAnswer())
   }
-  tell('ready', null)
+  if (isOffering && tab.isNewcomer) await begin()
+  else tell('ready', null)
   await opened
   const path = makeConnection(sendWithBackpressure(channel))
   channel.onmessage = ({ data }) => path.hear(new Uint8Array(data))

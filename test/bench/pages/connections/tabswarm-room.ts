@@ -4,8 +4,8 @@ import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { joinRoom } from '../../../../src/services/join-room.ts'
 import { type MeasuredConnection, makeConnection, type OpenConnections } from './measured-connection.ts'
 
-export const openConnections: OpenConnections = async ({ name, count, remoteRoute, onLeave }) => {
-  const room = await joinRoom({ room: name, storage: 'memory' })
+export const openConnections: OpenConnections = async ({ name, count, remoteRoute, joinOptions, onLeave }) => {
+  const room = await joinRoom({ room: name, storage: 'memory', ...joinOptions })
   const paths = new Map<PeerId, MeasuredConnection>()
   const pathTo = (peer: PeerId): MeasuredConnection => {
     const path = paths.get(peer) ?? makeConnection(bytes => room.send(peer, bytes))
@@ -14,19 +14,22 @@ export const openConnections: OpenConnections = async ({ name, count, remoteRout
   }
   room.on('message', ({ from, message }) => pathTo(from).hear(message as Uint8Array))
   room.on('peer-leave', () => onLeave?.())
-  const route = remoteRoute ?? ('RTCPeerConnection' in window ? 'direct' : 'tabs')
-  await new Promise<void>(resolve => {
-    const look = () => {
-      const there = [...room.peers.values()].filter(peer => peer.route === route)
-      if (there.length === count - 1) resolve()
-    }
-    room.on('peer-join', look)
-    room.on('peer-change', look)
-    look()
-  })
+  const untilConnected = (route: string) =>
+    new Promise<void>(resolve => {
+      const check = () => {
+        const connected = [...room.peers.values()].filter(peer => route === 'any' || peer.route === route)
+        if (connected.length === count - 1) resolve()
+      }
+      room.on('peer-join', check)
+      room.on('peer-change', check)
+      check()
+    })
+  // A route can start on the relay, so a comparison with data channels has to wait until it is direct.
+  await untilConnected(remoteRoute ?? ('RTCPeerConnection' in window ? 'direct' : 'tabs'))
   return {
     each: [...room.peers.keys()].map(pathTo),
     toAll: bytes => void room.broadcast(bytes),
+    untilDirect: () => untilConnected('direct'),
     async sendFile(file) {
       const id = await room.files.share(file)
       await new Promise<void>(resolve => {
