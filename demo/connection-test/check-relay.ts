@@ -5,7 +5,6 @@ import { toHex } from '../../src/engine/core/bytes.ts'
 import { temporaryIdentity } from '../../src/network/base/identity/tab-identity.ts'
 import { RelayError, type RelayTransport, statusOfError } from '../../src/network/discovery/relay-status.ts'
 import { isLocalUrl } from '../../src/network/room/shared-page-url.ts'
-import { importNoiseAndYamux } from '../../src/network/transport/libp2p/lazy-noise-and-yamux.ts'
 import { createLibp2pNode } from '../../src/network/transport/libp2p/node.ts'
 import type { NetworkAdapter } from '../../src/network/transport/network-adapter.ts'
 import { withDeadline } from './deadline.ts'
@@ -62,7 +61,6 @@ class TestRoom {
   }
 
   async exchangeMessage(): Promise<RelayResult> {
-    await importNoiseAndYamux() // Its download is not part of the time to join.
     const sender = await this.#join()
     const joiningMs = performance.now()
     const echoer = await this.#join()

@@ -25,7 +25,7 @@ const studentModules = [
   'src/network/app/join/ownership.ts',
   'src/network/connections/relay-signaling.ts',
   'src/network/discovery/encrypted.ts',
-  'src/network/transport/libp2p/noise-and-yamux.ts',
+  'src/network/transport/noise/tunnel-handshake.ts',
 ].map(moduleAt)
 
 const elementLoaders = moduleAt('src/elements/element-loaders.ts')

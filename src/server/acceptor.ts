@@ -85,7 +85,8 @@ export class Acceptor {
     socket.on('error', () => socket.destroy())
     // A socket that was already reset has no address, and would escape the cap.
     if (request.socket.remoteAddress === undefined || !this.#isOpen) return void socket.destroy()
-    const roomId = roomIdInUrl(request.url ?? '')
+    const { url = '' } = request
+    const roomId = roomIdInUrl(url)
     if (roomId === null && !isVisitor(request)) return refuse('400 Bad Request')
     const refusal = admission.check(request, roomId === null)
     if (refusal !== null) return refuse(refusalStatuses[refusal].join(' '))
@@ -93,7 +94,7 @@ export class Acceptor {
       this.#watchWebSocket(opened, socket, admission.admit(request, roomId === null))
       const address = admission.addressOf(request)
       if (roomId === null) onVisitor(opened, address)
-      else onAccepted(linkOfWebSocket(opened), { address, roomId })
+      else onAccepted(linkOfWebSocket(opened), { address, roomId, url })
     })
   }
 
@@ -179,7 +180,8 @@ export class Acceptor {
         listener()
         terminate()
       })
-    onAccepted({ port, onPageClosed }, { address: admission.addressOf(request), roomId: roomIdInUrl(request.url!)! })
+    const { url = '' } = request
+    onAccepted({ port, onPageClosed }, { address: admission.addressOf(request), roomId: roomIdInUrl(url)!, url })
   }
 
   #checkAll(): void {

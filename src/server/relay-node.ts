@@ -1,17 +1,18 @@
 // The relay's libp2p node. It neither listens nor dials: the acceptor hands it connections.
 
 import type { Connection, PrivateKey, Upgrader } from '@libp2p/interface'
-import { multiaddr } from '@multiformats/multiaddr'
+import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import type { Libp2p, Libp2pOptions } from 'libp2p'
 import type { WebSocket } from 'ws'
+import { assert } from '../engine/core/assert.ts'
 import { HandshakeDeadline, handshakeMsMax } from '../network/base/async/handshake-deadline.ts'
-import { ed25519Noise } from '../network/transport/libp2p/internals/ed25519-noise.ts'
-import { upgradeWithTimeout } from '../network/transport/libp2p/internals/upgrade-timeout.ts'
 import { createLibp2pWithoutPeerStore } from '../network/transport/libp2p/internals/without-peer-store.ts'
-import { yamuxMuxer } from '../network/transport/libp2p/internals/yamux-muxer.ts'
-import { PortMultiaddrConnection } from '../network/transport/libp2p/port-multiaddr-connection.ts'
+import { PortConnection } from '../network/transport/libp2p/port-connection.ts'
+import { flowControls } from '../network/transport/libp2p/port-muxer.ts'
+import { relayProtocol } from '../network/transport/libp2p/relay-transport.ts'
 import type { Port } from '../network/transport/message-ports/message-port.ts'
 import { type WebSocketLike, WebSocketPort } from '../network/transport/message-ports/web-socket.ts'
+import { acceptRelayClient } from '../network/transport/noise/relay-handshake.ts'
 import type { RelayLimits } from './limits.ts'
 
 /** What a client's HTTP request says about it. */
@@ -19,6 +20,7 @@ export interface RelayClient {
   /** Null if it is unknown. */
   readonly address: string | null
   readonly roomId: string
+  readonly url: string
 }
 
 /** A client's connection, whichever transport carries it. */
@@ -45,8 +47,7 @@ interface RelayNode {
 }
 
 export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimits): Promise<RelayNode> {
-  // One connection, one stream, one room.
-  const { libp2p, accept } = await createAcceptingNode(privateKey, limits, { streamMuxers: [() => yamuxMuxer(1)] })
+  const { libp2p, upgrader, log } = await createAcceptingNode(privateKey)
   libp2p.addEventListener('connection:open', ({ detail: connection }) => {
     if (connection.status !== 'open') return // It closed during the handshake, and will fire no close event.
     const timer = setInterval(() => {
@@ -54,19 +55,36 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
     }, limits.joinTimeoutMs)
     connection.addEventListener('close', () => clearInterval(timer))
   })
-  return { libp2p, accept: (link, { address, roomId }) => accept(link, address, `/tcp/1/ws/http-path/${roomId}`) }
+  return {
+    libp2p,
+    accept({ port, onPageClosed }, { address, roomId, url }) {
+      let connection: PortConnection | undefined
+      onPageClosed(() => connection?.abort(pageClosedError))
+      new HandshakeDeadline(limits.joinTimeoutMs)
+        .run(async signal => {
+          connection = new PortConnection({
+            ...(await acceptRelayClient(url, privateKey, port, signal)),
+            remoteAddr: multiaddrOfClient(address, `/tcp/1/ws/http-path/${roomId}`),
+            direction: 'inbound',
+            streamProtocol: relayProtocol,
+            flowControl: flowControls.relay,
+            log,
+          })
+          await connection.upgradeInbound(upgrader, signal)
+        })
+        .catch(() => {}) // Each step closes the port if it fails.
+    },
+  }
 }
 
 export async function createAcceptingNode(
   privateKey: PrivateKey,
-  limits: RelayLimits,
-  options: Pick<Libp2pOptions, 'services' | 'streamMuxers'>,
+  options: Pick<Libp2pOptions, 'services' | 'connectionEncrypters' | 'streamMuxers'> = {},
 ) {
   let upgrader: Upgrader | undefined
   const libp2p = await createLibp2pWithoutPeerStore({
     ...options,
     privateKey,
-    connectionEncrypters: [ed25519Noise],
     connectionManager: {
       // The acceptor limits the number of connections.
       maxConnections: Number.POSITIVE_INFINITY,
@@ -83,21 +101,14 @@ export async function createAcceptingNode(
       },
     },
   })
-  const log = libp2p.logger.forComponent('tabswarm:relay')
-  return {
-    libp2p,
-    /** The connection's remote address is the IP address followed by `suffix`. */
-    accept({ port, onPageClosed }: ClientLink, knownAddress: string | null, suffix = ''): void {
-      const address = knownAddress ?? unknownAddress
-      const remoteAddr = multiaddr(`/${address.includes(':') ? 'ip6' : 'ip4'}/${address.replace(/%.*$/, '')}${suffix}`)
-      const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
-      onPageClosed(() => connection.abort(pageClosedError))
-      const upgrade = (options: { readonly signal: AbortSignal }) => upgrader!.upgradeInbound(connection, options)
-      new HandshakeDeadline(limits.joinTimeoutMs)
-        .run(signal => upgradeWithTimeout(connection, signal, upgrade))
-        .catch(() => {}) // A failed upgrade closes the connection.
-    },
-  }
+  assert(upgrader !== undefined, 'libp2p made its services')
+  return { libp2p, upgrader, log: libp2p.logger.forComponent('tabswarm:relay') }
+}
+
+/** The IP address followed by `suffix`. */
+export function multiaddrOfClient(knownAddress: string | null, suffix = ''): Multiaddr {
+  const address = knownAddress ?? unknownAddress
+  return multiaddr(`/${address.includes(':') ? 'ip6' : 'ip4'}/${address.replace(/%.*$/, '')}${suffix}`)
 }
 
 /** Reads back what `accept` stored in the remote address, the only data that libp2p carries through an upgrade. */

@@ -7,7 +7,7 @@ import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { backoffMs } from '../base/async/backoff.ts'
 import { startInterval, startTimeout } from '../base/async/unthrottled-timers.ts'
 import { addAsLatest } from '../base/limits/least-recently-used.ts'
-import { isPeerAddress } from '../transport/libp2p/dialer-transport.ts'
+import { isPeerAddress, peerStreamProtocol } from '../transport/libp2p/dialer-transport.ts'
 import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from '../transport/libp2p/node.ts'
 import {
   type DialRule,
@@ -17,7 +17,7 @@ import {
   roomMembersMax,
 } from '../transport/network-adapter.ts'
 import { NeighborSelection } from './neighbor-selection.ts'
-import { ConnectError, PeerConnector, peerStreamProtocol, type RoutePolicy } from './peer-connector.ts'
+import { ConnectError, PeerConnector, type RoutePolicy } from './peer-connector.ts'
 import type { LinkListener } from './sessions/peer-sessions.ts'
 import { UnusedConnections } from './unused-connections.ts'
 
@@ -93,28 +93,22 @@ export class ConnectionManager {
     this.#bannedPeers = bannedPeers
     this.#listener = listener
     this.#onConnectError = onConnectError
-    // A peer uses one stream, or two while it changes routes.
-    const limits = { maxInboundStreams: 2, maxOutboundStreams: 2 }
-    void node.libp2p.handle(
-      peerStreamProtocol,
-      (stream, connection) => {
-        if (stream.status !== 'open') return // It has already closed, and will fire no event.
-        // A relay is also connected to us, but it has not proven that it knows the password.
-        if (!isPeerAddress(connection.remoteAddr)) return stream.abort(new Error('a relay is not a member'))
-        const connector = this.#connectorFor(peerOf(connection))
-        if (connector === null) connection.abort(new Error('the room is full, or closed'))
-        else connector.acceptStream(stream, connection)
-      },
-      limits,
-    )
+    void node.libp2p.handle(peerStreamProtocol, (stream, connection) => {
+      if (stream.status !== 'open') return // It has already closed, and will fire no event.
+      const connector = this.#connectorFor(peerOf(connection))
+      if (connector === null) connection.abort(new Error('the room is full, or closed'))
+      else connector.acceptStream(stream, connection)
+    })
     node.libp2p.addEventListener('connection:open', this.#closeUnusedConnections)
     this.#closeDialer = node.dialer.open({
       peersChanged: peers => this.#peersChanged(peers),
       departed: peer => listener.departed?.(peer),
       isBanned: peer => this.#bannedPeers.has(peer),
       dialRequested: peer => this.#dialRequested(peer),
-      accepted: (peer, route, port) =>
-        this.#bannedPeers.has(peer) ? port.close() : void node.transport.accept(peer, route, port),
+      accepted: (peer, route, port) => {
+        if (this.#bannedPeers.has(peer)) port.close()
+        else void node.transport.accept(peer, route, port, () => Boolean(this.connectors.get(peer)?.route))
+      },
       notReached: (peer, error) => {
         const isStillSought = node.dialer.peers().includes(peer) && this.connectors.get(peer)?.route !== directRoute
         if (isStillSought) onConnectError(peer, new ConnectError(error.message, [error]))
@@ -213,7 +207,7 @@ export class ConnectionManager {
   }
 
   /** Other members may not know the peers that are no longer discovered, so those must not make a small room large. */
-  #members(): PeerId[] {
+  #members(): readonly PeerId[] {
     const discovered = this.#node.dialer.peers()
     return discovered.length <= fullMeshNeighborsMax ? discovered : this.#knownPeers()
   }

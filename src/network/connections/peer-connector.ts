@@ -8,17 +8,18 @@ import { HandshakeAttempts } from '../base/async/handshake-deadline.ts'
 import { nextTask, sleep } from '../base/async/sleep.ts'
 import { startTimeout } from '../base/async/unthrottled-timers.ts'
 import { decodeGreeting, encodeGreeting } from '../base/versions/greeting.ts'
-import { routeOf } from '../transport/libp2p/dialer-transport.ts'
+import { peerStreamProtocol, routeOf } from '../transport/libp2p/dialer-transport.ts'
 import type { Libp2pNode } from '../transport/libp2p/node.ts'
 import type { LinkReport } from '../transport/link-report.ts'
-import { directRoute, type PeerRoute } from '../transport/network-adapter.ts'
+import { directRoute, type PeerRoute, viaTabs } from '../transport/network-adapter.ts'
 import { type DirectConnectionFailure, NegotiationError } from '../transport/webrtc/negotiation.ts'
 import { DialBackoff } from './dial-backoff.ts'
 import { PeerStream } from './peer-stream.ts'
 
-export const peerStreamProtocol = '/tabswarm/link'
-
-/** Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it. */
+/**
+ * Within one browser, ICE is so fast that direct dials get this head start over tunnels. Six tabs that open at once on two cores
+ * are a direct mesh within it.
+ */
 export const directHeadStartMs = 1000
 const queuedDirectHeadStartMs = 4000
 /**
@@ -32,7 +33,7 @@ const upgradeDelayMs = 3000
 /** A second link over a stalled route usually stalls too, so it is only tried after this long. */
 const sameRouteDelayMs = 5000
 
-/** Which route to dial first, and whether to replace a tunnel with a direct route. It matters only if both exist. */
+/** Whether a direct dial waits for the tunnel, and whether to replace a tunnel with a direct route. It matters only if both exist. */
 export type RoutePolicy = 'direct-first' | 'tunnel-first' | 'tunnel-only'
 
 export interface PeerConnectorListener {
@@ -199,7 +200,10 @@ export class PeerConnector {
         await sleep(upgradeDelayMs, this.#abortController.signal)
       if (!this.#isBetterRouteAvailable()) return
     }
-    const cancelTunnel = startTimeout(queuedTunnelDelayMs, () => void this.#dialTunnel().catch(() => {})) // `#dialRoutes` retries.
+    // A tunnel carries the first messages while ICE is still running. If it fails, `#dialRoutes` retries.
+    const dialTunnel = () => void this.#dialTunnelWhenPermitted().catch(() => {})
+    if (this.#stream === null && !this.#betterRoutes().includes(viaTabs)) dialTunnel()
+    const cancelTunnel = startTimeout(queuedTunnelDelayMs, dialTunnel)
     const release = await this.#node.dialSemaphore.acquire()
     cancelTunnel()
     const cancelTimeout = startTimeout(this.#directHeadStartMs, release)
@@ -227,7 +231,7 @@ export class PeerConnector {
     return this.#node.dialSemaphore.waitingCount > 0 ? queuedDirectHeadStartMs : directHeadStartMs
   }
 
-  /** Dials the direct route first, and the tunnels when its head start has elapsed or it has failed. */
+  /** Dials the direct route, and also the tunnels if there is still no link when its head start has elapsed or it has failed. */
   async #dialRoutes(): Promise<void> {
     if (!this.#isBetterRouteAvailable()) return // The peer connected while this dial was queued.
     const attempts: Promise<void>[] = []

@@ -7,8 +7,8 @@ import { toError } from '../../engine/core/to-error.ts'
 import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../base/encoding/length-prefix-framing.ts'
 import { TimeSlice } from '../base/limits/time-slice.ts'
 import { unsentBytesMax } from '../base/limits/unsent-bytes.ts'
-import { DataChannelStream } from '../transport/libp2p/data-channel-stream.ts'
 import { routeOf } from '../transport/libp2p/dialer-transport.ts'
+import { PortStream } from '../transport/libp2p/port-stream.ts'
 import { resumeStream } from '../transport/libp2p/unpause-stream.ts'
 import { sendWithBackpressure } from '../transport/libp2p/when-writable.ts'
 import { adapterMessageBytesMax, type PeerRoute } from '../transport/network-adapter.ts'
@@ -51,7 +51,7 @@ export class PeerStream {
         this.#reportEnd()
       })
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => this.#receive(data))
-    if (stream instanceof DataChannelStream) stream.receiveDirectly(bytes => this.#receive(bytes))
+    if (stream instanceof PortStream) stream.receiveDirectly(bytes => this.#receive(bytes))
   }
 
   get isOpen(): boolean {
@@ -61,7 +61,7 @@ export class PeerStream {
   send(bytes: Uint8Array): Promise<void> | undefined {
     if (this.#stream.writeBufferLength > unsentBytesMax)
       return void this.abort(`${this.connection.remotePeer} does not read: ${unsentBytesMax} bytes are unsent`)
-    const buffer = this.#stream instanceof DataChannelStream ? reusedBuffer : undefined
+    const buffer = this.#stream instanceof PortStream ? reusedBuffer : undefined
     return sendWithBackpressure(this.#stream, withLengthPrefix(bytes, buffer))
   }
 
@@ -69,7 +69,7 @@ export class PeerStream {
   async pauseUntil(resumed: () => Promise<void>): Promise<void> {
     if (this.#state !== 'reading') return
     this.#state = 'paused'
-    await Promise.resolve() // Yamux forgets a pause that starts while it is resuming.
+    await Promise.resolve() // A stream that is resuming would return its window even though it has been paused again.
     if (this.#stream.readStatus === 'readable') this.#stream.pause()
     await resumed()
     if (this.#state === 'paused') this.#state = 'reading'

@@ -2,16 +2,11 @@
 // a blackout TCP may wait half a minute before it retransmits. Both look like congestion, so the old connection is kept
 // unless a new one completes its handshake while the old one is still silent.
 
-import type { Connection, Stream } from '@libp2p/interface'
-import {
-  HandshakeAttempts,
-  HandshakeDeadline,
-  type HandshakeSignal,
-  handshakeBackoff,
-} from '../base/async/handshake-deadline.ts'
+import type { Connection } from '@libp2p/interface'
+import { HandshakeAttempts, type HandshakeDeadline, type HandshakeSignal } from '../base/async/handshake-deadline.ts'
 import { sleep } from '../base/async/sleep.ts'
 import { startTimeout } from '../base/async/unthrottled-timers.ts'
-import { relayProtocol, relaySilenceMsMax } from './relay-protocol.ts'
+import { relaySilenceMsMax } from './relay-protocol.ts'
 
 /** A relay that has been silent for this long is probed. */
 export const keepAliveIntervalMs = 4000
@@ -36,7 +31,7 @@ export class RelayDialer {
   readonly #connect: ConnectToRelay
   readonly #attempts = new HandshakeAttempts()
   #pending: HandshakeDeadline | null = null
-  /** Measured while opening the latest stream. A dial's duration would include loading and running Noise. */
+  /** The time until the relay answered our latest greeting. Until then, the duration of a dial is an upper bound. */
   roundTripMs = Number.POSITIVE_INFINITY
 
   constructor(connect: ConnectToRelay) {
@@ -47,17 +42,12 @@ export class RelayDialer {
     const deadline = this.#attempts.start(signal)
     this.#pending = deadline
     try {
-      return await deadline.run(this.#connect)
+      const connection = await deadline.run(this.#connect)
+      this.roundTripMs = Math.min(this.roundTripMs, performance.now() - deadline.startedMs)
+      return connection
     } finally {
       if (this.#pending === deadline) this.#pending = null
     }
-  }
-
-  async openStream(connection: Connection, parent: AbortSignal): Promise<Stream> {
-    const deadline = new HandshakeDeadline(handshakeBackoff.maxMs, parent)
-    const stream = await deadline.run(signal => connection.newStream(relayProtocol, { signal }))
-    this.roundTripMs = performance.now() - deadline.startedMs
-    return stream
   }
 
   /** Fails the pending dial if a new one is likely to get through sooner. */

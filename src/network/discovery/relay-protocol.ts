@@ -1,11 +1,10 @@
-// The protocol between a relay and its clients. A client names its room in the relay's URL, opens the connection's
-// only libp2p stream, and joins with a `hello` greeting. The relay's first message is a `here` greeting. Up to that point,
+// The protocol between a relay and its clients. A client names its room in the relay's URL, and joins with a `hello`
+// greeting, which travels with the end of its handshake. The relay's first message is a `here` greeting. Up to that point,
 // nothing may ever change. If the versions differ, the two stay connected but exchange only further greetings.
 
 import { bool, bytesOf, type Infer, list, peer, uint, variantOf } from '../../engine/core/schema.ts'
 import { adapterMessageBytesMax, roomMembersMax } from '../transport/network-adapter.ts'
 
-export const relayProtocol = '/tabswarm/relay'
 /** The `error` of a room's `relay-change` event when two running peers have one identity. The one that joined first stays in the room. */
 export const duplicateIdentityErrors = {
   replaced: 'another peer has joined with this identity, so this one is reconnecting',

@@ -11,6 +11,7 @@ import { LengthPrefixDecoder, withLengthPrefix } from '../base/encoding/length-p
 import { decodeOrNull, encodeWithSchema } from '../base/encoding/schema-codec.ts'
 import { decodeGreeting, encodeGreeting } from '../base/versions/greeting.ts'
 import { type IncompatibleParty, VersionTracker } from '../base/versions/version-tracker.ts'
+import { relayProtocol } from '../transport/libp2p/relay-transport.ts'
 import { sendWithBackpressure } from '../transport/libp2p/when-writable.ts'
 import {
   adapterMessageBytesMax,
@@ -188,7 +189,7 @@ class RelaySession {
   }
 
   async #runSession(connection: Connection, lock: Semaphore): Promise<SessionEnd> {
-    const stream = await this.#dialer.openStream(connection, this.#closed.signal)
+    const stream = await connection.newStream(relayProtocol, { signal: this.#closed.signal })
     const result: SessionEnd = { hasJoined: false }
     if (this.#closed.signal.aborted) return result
     if (stream.status !== 'open') return result // It has already closed, and will fire no event.
@@ -212,6 +213,8 @@ class RelaySession {
     this.#relayVersion = null
     this.#relayId = String(connection.remotePeer)
     this.#greet(stream)
+    const greetedMs = performance.now()
+    stream.addEventListener('message', () => (this.#dialer.roundTripMs = performance.now() - greetedMs), { once: true })
     this.#liveness = this.#watch(stream, lock)
     await ended
     this.#liveness.stop()

@@ -4,7 +4,7 @@
 // Node would otherwise compile these lazily loaded modules while the clock is running.
 import '../../../src/network/connections/relay-signaling.ts'
 import '../../../src/network/discovery/invitations/invited-connections.ts'
-import '../../../src/network/transport/libp2p/noise-and-yamux.ts'
+import '../../../src/network/transport/noise/tunnel-handshake.ts'
 import '../../../src/network/transport/message-ports/polling-client.ts'
 import '../../../src/network/discovery/encrypted.ts'
 import '../../../src/network/app/join/ownership.ts'

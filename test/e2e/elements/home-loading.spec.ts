@@ -19,7 +19,7 @@ const readBuilt = (path: string) => readFile(join(builtSiteFolder(), path), 'utf
 /** The peers do not wait for these files. On a busy machine, their turn can come before the peers have connected. */
 const withoutExtras = (visit: Visit): Visit => ({
   ...visit,
-  requests: visit.requests.filter(({ path }) => !/\/(noise-and-yamux|chacha|glossary|swarm-term)-/.test(path)),
+  requests: visit.requests.filter(({ path }) => !/\/(tunnel-handshake|chacha|glossary|swarm-term)-/.test(path)),
 })
 
 /** The browser finds these only by running another script, which costs a round trip. */
@@ -65,6 +65,6 @@ test('no lab imports the chunks of a room or an activity', async () => {
 test('the classroom page names the scripts that a student needs to join, and none of a lab', async () => {
   const page = await readBuilt('demo/classroom.html')
   const names = [...page.matchAll(/assets\/([\w-]+)-.{8}\.js/g)].map(([, name]) => name)
-  expect(names).toEqual(expect.arrayContaining(['student', 'join-room', 'relay-signaling', 'noise-and-yamux']))
+  expect(names).toEqual(expect.arrayContaining(['student', 'join-room', 'relay-signaling', 'tunnel-handshake']))
   expect(names.filter(name => name === 'lab' || name === 'host')).toEqual([])
 })

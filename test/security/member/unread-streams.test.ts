@@ -2,8 +2,7 @@
 // updates it sends.
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Connection, StreamMuxer } from '@libp2p/interface'
-import { multiaddr } from '@multiformats/multiaddr'
+import type { Connection } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it, vi } from 'vitest'
 import { concatBytes } from '../../../src/engine/core/bytes.ts'
@@ -15,31 +14,21 @@ import { messageBudgetBytes, unsentBytesMax } from '../../../src/network/base/li
 import { PeerStream } from '../../../src/network/connections/peer-stream.ts'
 import { relayAdapter } from '../../../src/network/discovery/relay.ts'
 import { relayServerMessage } from '../../../src/network/discovery/relay-protocol.ts'
-import { DataChannelMultiaddrConnection } from '../../../src/network/transport/libp2p/data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer, portBufferedBytesMax } from '../../../src/network/transport/libp2p/data-channel-muxer.ts'
-import {
-  type DataChannelStream,
-  flowControlWindowBytes,
-} from '../../../src/network/transport/libp2p/data-channel-stream.ts'
 import { messagesPerCompaction } from '../../../src/network/transport/libp2p/internals/buffer-compaction.ts'
-import { frameHeaderBytes, writeFrameHeader } from '../../../src/network/transport/libp2p/muxer-frames.ts'
-import { noopLogger } from '../../../src/network/transport/libp2p/noop-logger.ts'
+import { bufferedWindowsMax } from '../../../src/network/transport/libp2p/port-muxer.ts'
 import { TunnelPort } from '../../../src/network/transport/message-ports/tunnel.ts'
 import { framedGreeting } from '../../unit/network/framed-greeting.ts'
+import { frameHeader, muxerOn, windowBytes } from '../muxer-frame.ts'
 
 async function connect({ isPortStalled = false } = {}) {
   const send = () => (isPortStalled ? new Promise<void>(() => {}) : undefined)
   const port = new TunnelPort({ send, closedLocally() {}, closedRemotely() {} })
-  const [remoteAddr, log] = [multiaddr('/webrtc'), noopLogger.forComponent('test')]
-  const connection = new DataChannelMultiaddrConnection({ port, direction: 'outbound', log, remoteAddr })
-  const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
-  const stream = await muxer.createStream({ protocol: '/test/1' })
+  const { connection, muxer } = muxerOn(port, 'outbound')
+  const stream = await muxer.createStream()
   const listener = { received() {}, receiving() {}, closed: vi.fn() }
   const peerStream = new PeerStream(stream, connection as unknown as Connection, listener)
   const returnWindow = async (byteCount: number) => {
-    const frame = new Uint8Array(frameHeaderBytes)
-    writeFrameHeader(new DataView(frame.buffer), 0, { kind: 'windowUpdate', stream: 0, byteCount })
-    port.receive(frame)
+    port.receive(frameHeader('windowUpdate', byteCount))
     await nextTurn()
   }
   return { connection, port, stream, peerStream, listener, returnWindow }
@@ -49,7 +38,7 @@ async function connect({ isPortStalled = false } = {}) {
 async function queueSmallMessages(count: number) {
   const connected = await connect()
   const { stream, peerStream } = connected
-  stream.send(new Uint8Array(flowControlWindowBytes))
+  stream.send(new Uint8Array(windowBytes))
   const messages = Array.from({ length: count }, (_, number) => Uint8Array.of(number))
   const waits = messages.map(message => peerStream.send(message))
   return { ...connected, messages, waits, sendData: vi.spyOn(stream, 'sendData') }
@@ -60,13 +49,13 @@ it('queued messages share one drain listener', async () => {
   const listenerCount = stream.listenerCount('drain')
   for (let count = 0; count < 100; count++) waits.push(peerStream.send(Uint8Array.of(1)))
   expect(stream.listenerCount('drain')).toBe(listenerCount)
-  await returnWindow(flowControlWindowBytes)
+  await returnWindow(windowBytes)
   await Promise.all(waits)
 })
 
 it('queued messages are compacted and sent in order', async () => {
   const { messages, sendData, returnWindow } = await queueSmallMessages(4 * messagesPerCompaction + 10)
-  await returnWindow(flowControlWindowBytes)
+  await returnWindow(windowBytes)
   const sent = new Uint8ArrayList(...sendData.mock.calls.map(([bytes]) => bytes))
   expect([...sent].length).toBeLessThan(messagesPerCompaction)
   expect(sent.slice()).toEqual(concatBytes(...messages.map(message => withLengthPrefix(message))))
@@ -82,7 +71,7 @@ it('messages queued for a slow relay are compacted', async () => {
   stream.onData(framedGreeting('here'))
   stream.onData(withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'members', peers: [eve] })))
   for (let count = 0; count < 4 * messagesPerCompaction + 10; count++) void adapter.send(eve, Uint8Array.of(1))
-  await returnWindow(flowControlWindowBytes)
+  await returnWindow(windowBytes)
   close()
   const sent = new Uint8ArrayList(...sendData.mock.calls.map(([bytes]) => bytes))
   expect(sent.length).toBeGreaterThan(4 * messagesPerCompaction)
@@ -93,7 +82,7 @@ it('a window returned byte by byte does not fragment the queue', async () => {
   const { stream, sendData, returnWindow } = await queueSmallMessages(100)
   for (let count = 0; count < 10; count++) await returnWindow(1)
   expect(sendData).not.toHaveBeenCalled()
-  await returnWindow(flowControlWindowBytes / 4)
+  await returnWindow(windowBytes / 4)
   expect(stream.writeBufferLength).toBe(0)
 })
 
@@ -105,7 +94,7 @@ it('a peer that acknowledges unsent data is disconnected', async () => {
     await returnWindow(bytes.length)
   }
   expect(connection.status).toBe('aborted')
-  expect(port.bufferedBytes).toBeLessThan(portBufferedBytesMax + flowControlWindowBytes)
+  expect(port.bufferedBytes).toBeLessThan((bufferedWindowsMax + 1) * windowBytes)
 })
 
 it('a slow peer stays connected with a full backlog of gossip and signaling', async () => {
@@ -117,7 +106,7 @@ it('a slow peer stays connected with a full backlog of gossip and signaling', as
 
 it('a disconnection caused by a reply is reported only after the current message is handled', async () => {
   const { stream, peerStream, listener } = await connect()
-  stream.send(new Uint8Array(flowControlWindowBytes + unsentBytesMax + 1))
+  stream.send(new Uint8Array(windowBytes + unsentBytesMax + 1))
   void peerStream.send(Uint8Array.of(1))
   expect(peerStream.isOpen).toBe(false)
   expect(listener.closed).not.toHaveBeenCalled()

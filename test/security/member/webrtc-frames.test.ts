@@ -1,34 +1,23 @@
 // Guarantee: one member's traffic is bounded. These frames complete no message, so the room's budget never sees them.
 
-import type { Connection, StreamMuxer } from '@libp2p/interface'
-import { multiaddr } from '@multiformats/multiaddr'
+import type { Connection } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { concatBytes } from '../../../src/engine/core/bytes.ts'
 import { withLengthPrefix } from '../../../src/network/base/encoding/length-prefix-framing.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import { PeerStream } from '../../../src/network/connections/peer-stream.ts'
-import { DataChannelMultiaddrConnection } from '../../../src/network/transport/libp2p/data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer, uncountedFrameRate } from '../../../src/network/transport/libp2p/data-channel-muxer.ts'
-import type { DataChannelStream } from '../../../src/network/transport/libp2p/data-channel-stream.ts'
-import { createLibp2pNode } from '../../../src/network/transport/libp2p/node.ts'
-import { noopLogger } from '../../../src/network/transport/libp2p/noop-logger.ts'
+import { uncountedFrameRate } from '../../../src/network/transport/libp2p/port-muxer.ts'
 import { portMessageBytesMax } from '../../../src/network/transport/message-ports/message-port.ts'
 import { TunnelPort } from '../../../src/network/transport/message-ports/tunnel.ts'
 import { DataChannelPort } from '../../../src/network/transport/webrtc/data-channel-port.ts'
-import { frame } from '../muxer-frame.ts'
+import { frame, muxerOn } from '../muxer-frame.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())
 
-/** The remote side has opened stream 0. */
 function connect() {
   const port = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
-  const log = noopLogger.forComponent('test')
-  const remoteAddr = multiaddr('/webrtc')
-  const connection = new DataChannelMultiaddrConnection({ port, direction: 'inbound', log, remoteAddr })
-  const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
-  port.receive(frame('open', 0, utf8Encode('/test/1')))
+  const { connection, muxer } = muxerOn(port, 'inbound', { opensAtOnce: true })
   const stream = muxer.streams[0]!
   const received = new Uint8ArrayList()
   stream.addEventListener('message', ({ data }) => received.append(data))
@@ -45,24 +34,12 @@ function connectAsMember() {
   return connected
 }
 
-it('a stream of an unknown protocol is reset, and libp2p does not store its name', async () => {
-  const node = await createLibp2pNode({ privateKey: await generateKeyPair(), signalingAdapters: () => [] })
-  onTestFinished(node.stop)
-  const port = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
-  const [send, stored] = [vi.spyOn(port, 'send'), vi.fn()]
-  node.libp2p.addEventListener('peer:update', stored)
-  await node.transport.accept(peerIdOfKey(await generateKeyPair()), 'direct', port)
-  port.receive(frame('open', 2, utf8Encode('/invented/1')))
-  await vi.waitFor(() => expect(send).toHaveBeenCalledWith(frame('reset', 2)))
-  expect(stored).not.toHaveBeenCalled()
-})
-
 it('a paused stream does not retain the large messages in which its few bytes arrived', () => {
   const { port, stream, received } = connect()
   stream.pause()
-  const padding = frame('data', 2, new Uint8Array(60_000)) // for a stream that does not exist
+  const padding = concatBytes(...Array(400).fill(frame('windowUpdate')))
   const numbers = Array.from({ length: 100 }, (_, number) => number)
-  for (const number of numbers) port.receive(concatBytes(frame('data', 0, Uint8Array.of(number)), padding))
+  for (const number of numbers) port.receive(concatBytes(frame('data', Uint8Array.of(number)), padding))
   stream.resume()
   expect([...received.slice()]).toEqual(numbers)
   expect([...received].reduce((sum, { buffer }) => sum + buffer.byteLength, 0)).toBeLessThan(padding.length)
@@ -71,21 +48,20 @@ it('a paused stream does not retain the large messages in which its few bytes ar
 it('a paused stream does not keep an array for each byte', () => {
   const { stream, received, repeat } = connect()
   stream.pause()
-  repeat(frame('data', 0, Uint8Array.of(1)), 10_000)
+  repeat(frame('data', Uint8Array.of(1)), 10_000)
   stream.resume()
   expect(received.length).toBe(10_000)
   expect([...received].length).toBeLessThan(2000)
 })
 
 it.each([
-  { kind: 'empty window updates', bytes: frame('windowUpdate', 0) },
-  { kind: 'empty data frames', bytes: frame('data', 0) },
-  { kind: 'single bytes of a long message', bytes: frame('data', 0, Uint8Array.of(1)) },
-  { kind: 'single bytes for a stream that does not exist', bytes: frame('data', 2, Uint8Array.of(1)) },
-  { kind: 'messages without a frame', bytes: new Uint8Array(0) },
+  { kind: 'empty window updates', bytes: frame('windowUpdate') },
+  { kind: 'empty data frames', bytes: frame('data') },
+  { kind: 'single bytes of a long message', bytes: frame('data', Uint8Array.of(1)) },
+  { kind: 'requests to open the stream', bytes: frame('open') },
 ])('a peer that keeps sending $kind is disconnected', ({ bytes }) => {
   const { connection, port, repeat } = connectAsMember()
-  port.receive(frame('data', 0, withLengthPrefix(new Uint8Array(100_000)).subarray(0, 4)))
+  port.receive(frame('data', withLengthPrefix(new Uint8Array(100_000)).subarray(0, 4)))
   repeat(bytes, uncountedFrameRate.capacity - 1)
   expect(connection.status).toBe('open')
   repeat(bytes, 1)
@@ -94,7 +70,7 @@ it.each([
 
 it('complete messages are subject only to the room limits, which a page can raise', () => {
   const { connection, repeat } = connectAsMember()
-  repeat(frame('data', 0, withLengthPrefix(Uint8Array.of(1))), uncountedFrameRate.capacity + 1)
+  repeat(frame('data', withLengthPrefix(Uint8Array.of(1))), uncountedFrameRate.capacity + 1)
   expect(connection.status).toBe('open')
 })
 
@@ -106,12 +82,6 @@ it.each([
   new DataChannelPort(connection as unknown as RTCPeerConnection, channel as unknown as RTCDataChannel)
   channel!.dispatchEvent(new MessageEvent('message', { data }))
   expect(connection!.close).toHaveBeenCalled()
-})
-
-it('a peer cannot open a stream without a protocol', () => {
-  const { connection, port } = connect()
-  port.receive(frame('open', 2))
-  expect(connection.status).toBe('aborted')
 })
 
 it('a port with a full send queue closes without throwing, and sends nothing after the lost message', async () => {

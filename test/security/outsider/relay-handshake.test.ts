@@ -4,14 +4,17 @@
 import { once } from 'node:events'
 import type { Socket } from 'node:net'
 import { generateKeyPair, publicKeyToProtobuf } from '@libp2p/crypto/keys'
+import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { type ClientOptions, WebSocket } from 'ws'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
 import { isEd25519Payload } from '../../../src/network/transport/libp2p/internals/ed25519-noise.ts'
-import { handshakeBytesMax } from '../../../src/network/transport/libp2p/port-multiaddr-connection.ts'
 import { bufferedBytesHighWaterMark } from '../../../src/network/transport/message-ports/message-port.ts'
+import { handshakeBytesMax } from '../../../src/network/transport/noise/noise-port.ts'
+import * as handshakes from '../../../src/network/transport/noise/relay-handshake.ts'
 import { type RelayLimits, relayLimits } from '../../../src/server/limits.ts'
 import { eventually } from '../../unit/network/eventually.ts'
+import { startStockNode } from '../../unit/network/transport/libp2p/stock-nodes.ts'
 import { dialRelay, joinRelay, roomUrl, startTestRelay } from '../../unit/server/relay-client.ts'
 
 afterEach(() => void vi.useRealTimers())
@@ -30,9 +33,40 @@ async function openSocket(url: string, options?: ClientOptions): Promise<WebSock
 const proposal = (name: string) => concatBytes(Uint8Array.of(name.length + 1), utf8Encode(`${name}\n`))
 
 // The real attack, a crafted RSA key, would exhaust the test's memory if it got through. Valid keys stand in for it.
-it.each(['Ed25519', 'RSA', 'secp256k1'] as const)('admits only Ed25519 keys: %s', async type => {
-  const joining = joinRelay(roomUrl(await start()), await generateKeyPair(type))
-  expect(await joining.then(Boolean, () => false)).toBe(type === 'Ed25519')
+it.each(['Ed25519', 'RSA', 'secp256k1'] as const)('admits stock nodes only with Ed25519 keys: %s', async type => {
+  const node = await startStockNode({ privateKey: await generateKeyPair(type) })
+  const pinging = node.services.ping.ping(multiaddr((await start()).multiaddr))
+  expect(
+    await pinging.then(
+      () => true,
+      () => false,
+    ),
+  ).toBe(type === 'Ed25519')
+})
+
+it.each([
+  ['its own', (own: Uint8Array) => own, true],
+  ["another peer's", (_: Uint8Array, other: Uint8Array) => other, false],
+  ['a longer', (own: Uint8Array) => concatBytes(Uint8Array.of(2), own), false],
+])('admits a client that names %s key only if it has that key', async (_, choose, isAdmitted) => {
+  const [own, other] = [await generateKeyPair('Ed25519'), await generateKeyPair('Ed25519')]
+  const publicKey = Object.create(own.publicKey, { raw: { value: choose(own.publicKey.raw, other.publicKey.raw) } })
+  const connect = handshakes.connectToRelay
+  vi.spyOn(handshakes, 'connectToRelay').mockImplementation((url, _key, ...rest) =>
+    connect(url, Object.create(own, { publicKey: { value: publicKey } }), ...rest),
+  )
+  onTestFinished(() => void vi.restoreAllMocks())
+  const joining = joinRelay(roomUrl(await start()), own)
+  expect(await joining.then(Boolean, () => false)).toBe(isAdmitted)
+})
+
+it.each([
+  ['too short', 'AAAA'],
+  ['of small order', 'A'.repeat(43)],
+  ['not base64', '%00'],
+])('disconnects a client whose first message is %s', async (_, message) => {
+  const socket = new WebSocket(`${roomUrl(await start())}&noise=${message}`)
+  await eventually(() => socket.readyState, { timeout: 5000 }).toBe(WebSocket.CLOSED)
 })
 
 it('rejects a handshake that contains a second key at any position', async () => {
@@ -53,10 +87,13 @@ it.each([
     kind: 'an oversized handshake',
     bytes: concatBytes(proposal('/multistream/1.0.0'), proposal('/noise'), new Uint8Array(handshakeBytesMax).fill(255)),
   },
-])('disconnects a client that sends $kind', async ({ bytes }) => {
-  const socket = await openSocket(roomUrl(await start()))
-  socket.send(bytes)
-  await eventually(() => socket.readyState, { timeout: 5000 }).toBe(WebSocket.CLOSED)
+])('disconnects a client or a stock node that sends $kind', async ({ bytes }) => {
+  const relay = await start()
+  for (const url of [roomUrl(relay), `ws://127.0.0.1:${relay.port}/`]) {
+    const socket = await openSocket(url)
+    socket.send(bytes)
+    await eventually(() => socket.readyState, { timeout: 5000 }).toBe(WebSocket.CLOSED)
+  }
 })
 
 it('disconnects a client that splits a message into many fragments', async () => {
@@ -113,14 +150,14 @@ it.each([
   const url = roomUrl(await start())
   let [sentCount, timerCount] = [0, 0]
   let closed: Promise<unknown> | undefined
-  const openHostileSocket = () => {
-    const socket = new WebSocket(url)
+  const openHostileSocket = (dialed: string) => {
+    const socket = new WebSocket(dialed)
     const send = socket.send.bind(socket)
     socket.send = (message: Uint8Array) => {
       const { _socket: tcp } = socket as unknown as { _socket: Socket }
       tcp.cork() // Make the relay read both messages in one turn.
       send(message)
-      if (++sentCount === 3) send(bytes)
+      if (++sentCount === 1) send(bytes)
       tcp.uncork()
     }
     timerCount = vi.getTimerCount()
@@ -129,7 +166,7 @@ it.each([
   }
   await Promise.allSettled([dialRelay(url, undefined, openHostileSocket)])
   await closed
-  expect([sentCount, vi.getTimerCount()]).toEqual([3, timerCount])
+  expect([sentCount, vi.getTimerCount()]).toEqual([1, timerCount])
 })
 
 it('closes a WebSocket that never starts a handshake', async () => {

@@ -9,7 +9,8 @@ import { peerId } from '../../../src/engine/core/ids.ts'
 import { withLengthPrefix } from '../../../src/network/base/encoding/length-prefix-framing.ts'
 import { generateKeyPair } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import { greetingBytesMax, wireVersion } from '../../../src/network/base/versions/greeting.ts'
-import { relayMessageBytesMax, relayProtocol } from '../../../src/network/discovery/relay-protocol.ts'
+import { relayMessageBytesMax } from '../../../src/network/discovery/relay-protocol.ts'
+import { relayProtocol } from '../../../src/network/transport/libp2p/relay-transport.ts'
 import { ClientSession, queuedSendersMax } from '../../../src/server/client-session.ts'
 import { relayLimits } from '../../../src/server/limits.ts'
 import { Metrics } from '../../../src/server/metrics.ts'
@@ -43,19 +44,14 @@ it.each([
   await eventually(() => connection.status).not.toBe('open')
 })
 
-it('allows one stream per connection', async () => {
-  const relay = await startTestRelay()
-  const { connection } = await joinRelay(roomUrl(relay))
-  await expect(connection.newStream(relayProtocol)).rejects.toThrow()
-  expect(relay.metrics.get('joins_total')).toBe(1)
-})
-
 it('stores nothing about a peer that opens a stream, and neither does that peer', async () => {
   const { libp2p, accept } = await createRelayNode(await generateKeyPair(), relayLimits)
   const [accepted, stored] = [vi.fn(), vi.fn()]
   await libp2p.handle(relayProtocol, accepted)
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1' })
-  server.on('connection', socket => accept(linkOfWebSocket(socket), { address: '127.0.0.1', roomId: '00' }))
+  server.on('connection', (socket, { url = '' }) =>
+    accept(linkOfWebSocket(socket), { address: '127.0.0.1', roomId: '00', url }),
+  )
   onTestFinished(async () => {
     await libp2p.stop()
     server.close()

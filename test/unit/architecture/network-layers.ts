@@ -9,7 +9,7 @@ const root = 'src/network/'
 /** One line per layer, from the bottom up. A file belongs to the innermost folder that is listed. */
 const folders = [
   ['base/async', 'base/encoding', 'base/limits', 'base/identity', 'base/versions'],
-  ['transport', 'transport/message-ports', 'transport/webrtc', 'transport/libp2p'],
+  ['transport', 'transport/message-ports', 'transport/noise', 'transport/webrtc', 'transport/libp2p'],
   ['discovery', 'discovery/password', 'discovery/nostr', 'discovery/invitations'],
   ['connections/sessions', 'connections'],
   ['messaging', 'messaging/gossip'],

@@ -12,12 +12,15 @@ import {
   type RelayServerMessage,
   relayClientMessage,
   relayMessageBytesMax,
-  relayProtocol,
   relayServerMessage,
   urlOfRoom,
 } from '../../../src/network/discovery/relay-protocol.ts'
 import { createLibp2pNode } from '../../../src/network/transport/libp2p/node.ts'
-import { multiaddrFromUrl, relayTransport } from '../../../src/network/transport/libp2p/relay-transport.ts'
+import {
+  multiaddrFromUrl,
+  relayProtocol,
+  relayTransport,
+} from '../../../src/network/transport/libp2p/relay-transport.ts'
 import type { WebSocketLike } from '../../../src/network/transport/message-ports/web-socket.ts'
 import { type Relay, type RelayOptions, startRelay } from '../../../src/server/server.ts'
 import { framedGreeting } from '../network/framed-greeting.ts'

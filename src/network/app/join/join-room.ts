@@ -258,7 +258,7 @@ async function openRoom<Presence>({
   preparedConnection,
 }: OpenRoomOptions<Presence>): Promise<Room<Presence>> {
   const { room: roomName, relays } = address
-  const { rendezvousId, roomId, passwordKey } = keys
+  const { rendezvousId, roomId, passwordKey, presharedKey } = keys
   const { name, meet, nostrRelays, limits, openWebSocket, relayTransports } = options
   const { privateKey } = identity
   const self = peerIdOfKey(privateKey)
@@ -269,6 +269,7 @@ async function openRoom<Presence>({
     signalingProtection({
       privateKey,
       passwordKey,
+      presharedKey,
       hasServers,
       onWrongPassword: peer => room?.reportConnectionProblem(peer, 'it uses another password', 'other-password'),
       onDelay: peer => room?.reportConnectionProblem(peer, 'too many unproven passwords', 'guess-limit'),
@@ -277,6 +278,7 @@ async function openRoom<Presence>({
   const { local } = protection
   const node = await createLibp2pNode({
     privateKey,
+    presharedKey,
     preparedConnection,
     ice,
     wireVersion: versions.own,

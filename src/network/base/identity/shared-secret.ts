@@ -3,17 +3,14 @@
 import type { PrivateKey } from '@libp2p/interface'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { parseCanonicalPeerId, seedBytes } from './ed25519-key-pair.ts'
+import { seedBytes } from './ed25519-key-pair.ts'
+import { publicAgreementKeyOf } from './x25519.ts'
 
-/** X25519, with the Ed25519 keys converted to its curve. Null if the peer's id contains no valid one. */
+/** For the password exchange, which is synchronous and so cannot use Web Crypto. Null if the peer's id contains no valid key. */
 export function sharedSecretWith(peer: PeerId, privateKey: PrivateKey): Uint8Array | null {
-  const publicKey = parseCanonicalPeerId(peer)?.publicKey
-  if (publicKey === undefined) return null
   try {
-    return x25519.getSharedSecret(
-      ed25519.utils.toMontgomerySecret(privateKey.raw.subarray(0, seedBytes)),
-      ed25519.utils.toMontgomery(publicKey.raw),
-    )
+    const secret = ed25519.utils.toMontgomerySecret(privateKey.raw.subarray(0, seedBytes))
+    return x25519.getSharedSecret(secret, publicAgreementKeyOf(peer))
   } catch {
     return null
   }

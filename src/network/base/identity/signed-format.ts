@@ -1,7 +1,7 @@
 // The bytes that our keys sign. Each statement begins with its purpose, so that a signature made for one purpose is never
 // valid for another (domain separation).
 //
-// Other standards fix the bytes of Nostr events, Noise handshakes and gossipsub messages. Write grants and votes have their own
+// Other standards fix the bytes of Nostr events, libp2p's handshakes and gossipsub messages. Write grants and votes have their own
 // prefixes, because users keep those signatures.
 
 import { record, type Schema, text } from '../../../engine/core/schema.ts'

@@ -1,5 +1,5 @@
-// Protects a room's signaling, which contains IP addresses. With a password, only members can take part in it. Without
-// one, it is still hidden from the servers that carry it.
+// Protects a room's signaling, which contains IP addresses. With a password or a key, only members can take part in it.
+// Without either, it is still hidden from the servers that carry it.
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../../engine/core/ids.ts'
@@ -10,6 +10,8 @@ export interface SignalingProtectionOptions {
   readonly privateKey: PrivateKey
   /** Null in a room without a password. */
   readonly passwordKey: Uint8Array | null
+  /** Null in a room without a key. */
+  readonly presharedKey?: Uint8Array | null
   /** Whether any signaling passes through a server. */
   readonly hasServers: boolean
   readonly onWrongPassword: (peer: PeerId) => void
@@ -27,6 +29,7 @@ export interface SignalingProtection {
 export async function signalingProtection({
   privateKey,
   passwordKey,
+  presharedKey = null,
   hasServers,
   ...listeners
 }: SignalingProtectionOptions): Promise<SignalingProtection> {
@@ -36,10 +39,10 @@ export async function signalingProtection({
     const protect = passwordProtection({ privateKey, passwordKey, isEncrypted: isTunnelData, ...listeners })
     return { local: protect, throughServer: protect }
   }
-  if (!hasServers) return { local: unchanged, throughServer: unchanged }
+  if (!hasServers && presharedKey === null) return { local: unchanged, throughServer: unchanged }
   const { encryptedAdapter } = await import('../encrypted.ts')
-  // Peers that only ever use a tunnel thus skip a key agreement, which is slow in JavaScript.
+  // Peers that only ever use a tunnel thus skip a key agreement. The tunnel's own handshake checks the room's key.
   const isExempt = (bytes: Uint8Array) => isTunnelData(bytes) || isTunnelSetup(bytes)
-  const encrypt = (adapter: NetworkAdapter) => encryptedAdapter({ adapter, privateKey, isExempt })
-  return { local: unchanged, throughServer: encrypt }
+  const encrypt = (adapter: NetworkAdapter) => encryptedAdapter({ adapter, privateKey, presharedKey, isExempt })
+  return { local: presharedKey === null ? unchanged : encrypt, throughServer: encrypt }
 }

@@ -8,6 +8,7 @@ import {
   type Ed25519PeerId,
   type Listener,
   type MessageStreamDirection,
+  type PrivateKey,
   type Transport,
   transportSymbol,
   type Upgrader,
@@ -16,19 +17,27 @@ import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../../../engine/core/assert.ts'
 import { type PeerId, peerId } from '../../../engine/core/ids.ts'
 import { HandshakeDeadline, type HandshakeSignal, handshakeBackoff } from '../../base/async/handshake-deadline.ts'
+import { loadOnce } from '../../base/async/load-once.ts'
 import { parseCanonicalPeerId } from '../../base/identity/ed25519-key-pair.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { directRoute, type PeerRoute, viaTabs } from '../network-adapter.ts'
+import type { TunnelEnd } from '../noise/tunnel-handshake.ts'
 import type { Dialer } from '../webrtc/dialer.ts'
-import { DataChannelMultiaddrConnection } from './data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer } from './data-channel-muxer.ts'
-import { upgradeWithTimeout } from './internals/upgrade-timeout.ts'
-import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
+import { PortConnection } from './port-connection.ts'
+import { flowControls } from './port-muxer.ts'
 
-export interface DialerTransportComponents {
+export const peerStreamProtocol = '/tabswarm/link'
+
+/** Direct connections never need Noise. */
+export const loadTunnelHandshake = loadOnce(() => import('../noise/tunnel-handshake.ts'))
+
+export interface TransportComponents {
+  readonly privateKey: PrivateKey
   readonly upgrader: Upgrader
   readonly logger: ComponentLogger
 }
+
+type OwnEnd = Pick<TunnelEnd, 'self' | 'privateKey' | 'presharedKey'>
 
 export const multiaddrOf = (peer: PeerId, route: PeerRoute): Multiaddr =>
   multiaddr(route === directRoute ? `/webrtc/p2p/${peer}` : `/memory/${route}/p2p/${peer}`)
@@ -46,9 +55,11 @@ export class DialerTransport implements Transport {
   readonly [transportSymbol] = true
   readonly [Symbol.toStringTag] = 'tabswarm-dialer'
   readonly #dialer: Dialer
-  readonly #components: DialerTransportComponents
+  readonly #ownEnd: OwnEnd
+  readonly #components: TransportComponents
 
-  constructor(dialer: Dialer, components: DialerTransportComponents) {
+  constructor(dialer: Dialer, ownEnd: OwnEnd, components: TransportComponents) {
+    this.#ownEnd = ownEnd
     this.#dialer = dialer
     this.#components = components
   }
@@ -64,22 +75,34 @@ export class DialerTransport implements Transport {
     const remotePeer = parseCanonicalPeerId(peer)
     if (remotePeer === null) throw new Error('its id is not that of an Ed25519 key')
     const port = await this.#dialer.dial(peer, route, signal)
-    const [connection, options] = this.#createConnection(remotePeer, route, port, 'outbound')
-    return await upgradeWithTimeout(connection, signal, upgradeOptions =>
-      this.#components.upgrader.upgradeOutbound(connection, { ...options, ...upgradeOptions }),
-    )
+    const secured = await this.#secure(port, route, { peer, isInitiator: true }, signal)
+    const connection = this.#createConnection({ port: secured, remotePeer, route, direction: 'outbound' })
+    return await connection.upgradeOutbound(this.#components.upgrader, signal)
   }
 
-  /** Upgrades an incoming port to a connection. On failure the port is closed, which the dialing peer notices. */
-  async accept(peer: PeerId, route: PeerRoute, port: Port): Promise<void> {
+  /**
+   * Upgrades an incoming port to a connection. On failure the port is closed, which the dialing peer notices.
+   *
+   * If the peer has no link yet, a tunnel's stream opens at once, so that our greeting travels with our half of the handshake.
+   * Otherwise the dialing peer opens it: only that peer can order several links, and a replayed handshake must not replace one.
+   */
+  async accept(peer: PeerId, route: PeerRoute, port: Port, hasLink = () => true): Promise<void> {
     const remotePeer = parseCanonicalPeerId(peer)
     if (remotePeer === null) return port.close()
-    const deadline = new HandshakeDeadline(handshakeBackoff.maxMs)
-    const [connection, options] = this.#createConnection(remotePeer, route, port, 'inbound')
-    await upgradeWithTimeout(connection, deadline.signal, upgradeOptions =>
-      this.#components.upgrader.upgradeInbound(connection, { ...options, ...upgradeOptions }),
-    ).catch(() => {}) // `upgradeWithTimeout` has closed the port.
-    deadline.clear()
+    await new HandshakeDeadline(handshakeBackoff.maxMs)
+      .run(async signal => {
+        const secured = await this.#secure(port, route, { peer, isInitiator: false }, signal)
+        const opensAtOnce = route !== directRoute && !hasLink()
+        const connection = this.#createConnection({
+          port: secured,
+          remotePeer,
+          route,
+          direction: 'inbound',
+          opensAtOnce,
+        })
+        await connection.upgradeInbound(this.#components.upgrader, signal)
+      })
+      .catch(() => {}) // Each step closes the port if it fails.
   }
 
   createListener(): Listener {
@@ -94,15 +117,32 @@ export class DialerTransport implements Transport {
     return addresses.filter(isPeerAddress)
   }
 
-  #createConnection(remotePeer: Ed25519PeerId, route: PeerRoute, port: Port, direction: MessageStreamDirection) {
-    const log = this.#components.logger.forComponent('tabswarm:dialer')
-    const init = { port, remoteAddr: multiaddrOf(peerId(remotePeer.toString()), route), direction, log }
-    if (route !== directRoute)
-      return [new PortMultiaddrConnection({ ...init, isLocal: route === viaTabs }), {}] as const
-    const connection = new DataChannelMultiaddrConnection(init)
-    const muxerFactory = dataChannelMuxer(connection)
-    return [connection, { remotePeer, skipEncryption: true, skipProtection: true, muxerFactory }] as const
+  async #secure(port: Port, route: PeerRoute, remote: Omit<TunnelEnd, keyof OwnEnd>, signal: HandshakeSignal) {
+    if (route === directRoute) return port
+    const { secureTunnel } = await loadTunnelHandshake().catch(error => {
+      port.close()
+      throw error
+    })
+    return await secureTunnel(port, { ...this.#ownEnd, ...remote }, signal)
   }
+
+  #createConnection({ route, ...options }: NewConnection): PortConnection {
+    return new PortConnection({
+      ...options,
+      remoteAddr: multiaddrOf(peerId(options.remotePeer.toString()), route),
+      streamProtocol: peerStreamProtocol,
+      flowControl: flowControls[route === directRoute ? 'dataChannel' : route === viaTabs ? 'tabs' : 'tunnel'],
+      log: this.#components.logger.forComponent('tabswarm:dialer'),
+    })
+  }
+}
+
+interface NewConnection {
+  readonly port: Port
+  readonly remotePeer: Ed25519PeerId
+  readonly route: PeerRoute
+  readonly direction: MessageStreamDirection
+  readonly opensAtOnce?: boolean
 }
 
 function peerIdIn(address: Multiaddr): PeerId {

@@ -1,7 +1,7 @@
-// A tab's libp2p node: the WebRTC dialer transport, a transport for relays, Noise and yamux. It does not
-// listen on any address.
+// A tab's libp2p node: the WebRTC dialer transport and a transport for relays. Both secure and multiplex their own
+// connections. It does not listen on any address.
 
-import type { ComponentLogger, Connection, PrivateKey, Transport } from '@libp2p/interface'
+import type { Connection, PrivateKey, Transport } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import type { Libp2p } from 'libp2p'
 import { assert } from '../../../engine/core/assert.ts'
@@ -14,17 +14,18 @@ import { peerIdOfKey } from '../../base/identity/ed25519-key-pair.ts'
 import { wireVersion } from '../../base/versions/greeting.ts'
 import { Dialer, type SignalingAdapter } from '../webrtc/dialer.ts'
 import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
-import { DialerTransport, type DialerTransportComponents } from './dialer-transport.ts'
+import { DialerTransport, loadTunnelHandshake, type TransportComponents } from './dialer-transport.ts'
 import { createLibp2pWithoutPeerStore } from './internals/without-peer-store.ts'
-import { importNoiseAndYamux, lazyNoiseAndYamux } from './lazy-noise-and-yamux.ts'
 import { noopLogger } from './noop-logger.ts'
 
 export type DialRelay = (address: Multiaddr, signal: HandshakeSignal) => Promise<Connection>
 
-export type RelayTransportFactory = (components: { readonly logger: ComponentLogger }) => Transport
+export type RelayTransportFactory = (components: TransportComponents) => Transport
 
 export interface Libp2pNodeOptions {
   readonly privateKey: PrivateKey
+  /** In a room with a key, tunnels open only between peers that have it. */
+  readonly presharedKey?: Uint8Array | null
   /** The adapters through which peers are discovered and dialed, best first. */
   readonly signalingAdapters: () => readonly SignalingAdapter[]
   readonly ice?: IceOptions
@@ -59,17 +60,18 @@ export const largeRoomConcurrentDialsMax = 2
 const concurrentTunnelDialsMax = 16
 
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
-  const { privateKey, ice = { iceServers: [] }, preparedConnection = null } = options
+  const { privateKey, presharedKey = null, ice = { iceServers: [] }, preparedConnection = null } = options
   const self = peerIdOfKey(privateKey)
   const sign = (bytes: Uint8Array) => privateKey.sign(bytes)
   const dialer = new Dialer({ self, signalingAdapters: options.signalingAdapters(), ice, preparedConnection, sign })
-  let components: DialerTransportComponents
+  let components: TransportComponents
   let transport: DialerTransport | undefined
   const libp2p: Libp2p = await createLibp2pWithoutPeerStore({
     privateKey,
     logger: noopLogger, // Libp2p's own logger adds 8 ms to a page load.
-    transports: [given => (transport = new DialerTransport(dialer, (components = given)))],
-    ...lazyNoiseAndYamux(),
+    transports: [
+      given => (transport = new DialerTransport(dialer, { self, privateKey, presharedKey }, (components = given))),
+    ],
     connectionGater: { denyDialMultiaddr: () => false },
     connectionManager: {
       inboundConnectionThreshold: Number.POSITIVE_INFINITY, // A whole class may share one address.
@@ -81,7 +83,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     connectionMonitor: { enabled: false },
   })
   assert(transport !== undefined, 'libp2p made its transport')
-  const cancelPrefetch = prefetch(importNoiseAndYamux)
+  const cancelPrefetch = prefetch(loadTunnelHandshake)
   return {
     self,
     wireVersion: options.wireVersion ?? wireVersion,

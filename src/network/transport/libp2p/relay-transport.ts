@@ -2,7 +2,6 @@
 // accepts URLs that have a path, since a reverse proxy may serve a relay under a prefix.
 
 import {
-  type ComponentLogger,
   type Connection,
   type DialTransportOptions,
   type Listener,
@@ -13,8 +12,12 @@ import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import type { HandshakeSignal } from '../../base/async/handshake-deadline.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { type WebSocketLike, WebSocketPort } from '../message-ports/web-socket.ts'
-import { upgradeWithTimeout } from './internals/upgrade-timeout.ts'
-import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
+import { connectToRelay } from '../noise/relay-handshake.ts'
+import type { TransportComponents } from './dialer-transport.ts'
+import { PortConnection } from './port-connection.ts'
+import { flowControls } from './port-muxer.ts'
+
+export const relayProtocol = '/tabswarm/relay'
 
 export type WebSocketFactory = (url: string) => WebSocketLike
 
@@ -43,27 +46,33 @@ export const createBrowserWebSocket: WebSocketFactory = url => new WebSocket(url
 
 export const relayTransport =
   (createWebSocket = createBrowserWebSocket) =>
-  (components: { readonly logger: ComponentLogger }): Transport =>
+  (components: TransportComponents): Transport =>
     new RelayTransport(components, createWebSocket)
 
 class RelayTransport implements Transport {
   readonly [transportSymbol] = true
   readonly [Symbol.toStringTag] = 'tabswarm-relay'
-  readonly #logger: ComponentLogger
+  readonly #components: TransportComponents
   readonly #createWebSocket: WebSocketFactory
 
-  constructor({ logger }: { readonly logger: ComponentLogger }, createWebSocket: WebSocketFactory) {
-    this.#logger = logger
+  constructor(components: TransportComponents, createWebSocket: WebSocketFactory) {
+    this.#components = components
     this.#createWebSocket = createWebSocket
   }
 
   async dial(address: Multiaddr, { signal, upgrader }: DialTransportOptions): Promise<Connection> {
-    signal.throwIfAborted()
-    const url = urlFromMultiaddr(address)
-    const port = await (url.startsWith('ws') ? openWebSocket(this.#createWebSocket(url), signal) : poll(url, signal))
-    const log = this.#logger.forComponent('tabswarm:relay')
-    const connection = new PortMultiaddrConnection({ port, remoteAddr: address, direction: 'outbound', log })
-    return await upgradeWithTimeout(connection, signal, options => upgrader.upgradeOutbound(connection, options))
+    const { privateKey, logger } = this.#components
+    const openPort = (url: string) =>
+      url.startsWith('ws') ? openWebSocket(this.#createWebSocket(url), signal) : poll(url, signal)
+    const connection = new PortConnection({
+      ...(await connectToRelay(urlFromMultiaddr(address), privateKey, openPort, signal)),
+      remoteAddr: address,
+      direction: 'outbound',
+      streamProtocol: relayProtocol,
+      flowControl: flowControls.relay,
+      log: logger.forComponent('tabswarm:relay'),
+    })
+    return await connection.upgradeOutbound(upgrader, signal)
   }
 
   createListener(): Listener {

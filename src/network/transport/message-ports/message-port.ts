@@ -14,6 +14,9 @@ export const pieceBytesMax = 16_384
 export const bufferedBytesHighWaterMark = 1_048_576
 export const bufferedBytesLowWaterMark = 262_144
 
+/** A client's first message to a relay travels in this query parameter of the URL, which saves a round trip. */
+export const firstMessageParameter = 'noise'
+
 export interface PortListener {
   message(bytes: Uint8Array): void
   /** `bufferedBytes` fell below the high-water mark again. */

@@ -2,7 +2,7 @@
 
 import { Fetch, Socket } from 'engine.io-client'
 import { startTimeout } from '../../base/async/unthrottled-timers.ts'
-import type { Port } from './message-port.ts'
+import { firstMessageParameter, type Port } from './message-port.ts'
 import { goodbyeParameter, PollingPort } from './polling.ts'
 
 /** On a dead path, the last request would otherwise hold one of the browser's connections for a minute. */
@@ -31,6 +31,7 @@ export async function openPollingPort(address: string, signal: AbortSignal): Pro
   } finally {
     signal.removeEventListener('abort', cancel)
   }
+  delete socket.transport.query[firstMessageParameter] // Only the first request needs it.
   if (typeof addEventListener === 'function') sayGoodbyeOnPageHide(socket, url)
   return port
 }

@@ -126,10 +126,10 @@ export class Dialer {
     this.#signaling.set(signaling, close)
   }
 
-  peers(): PeerId[] {
-    const peers = new Set<PeerId>()
-    for (const { adapter } of this.#signaling.keys()) for (const peer of adapter.peers()) peers.add(peer)
-    return [...peers]
+  peers(): readonly PeerId[] {
+    const lists = [...this.#signaling.keys()].map(({ adapter }) => adapter.peers()).filter(peers => peers.length > 0)
+    // A large room usually has one list, the relay's, which is then not copied.
+    return lists.length > 1 ? [...new Set(lists.flat())] : (lists[0] ?? [])
   }
 
   /** See `NetworkAdapter.probe`. */

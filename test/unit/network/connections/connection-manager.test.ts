@@ -3,17 +3,14 @@
 // @module-tag ci
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { concatBytes, utf8Encode } from '../../../../src/engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/base/identity/ed25519-key-pair.ts'
 import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../../../src/network/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'
-import { peerStreamProtocol } from '../../../../src/network/connections/peer-connector.ts'
 import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../../../src/network/connections/unused-connections.ts'
 import { connectTimeoutMs } from '../../../../src/network/messaging/outbox.ts'
 import { multiaddrOf } from '../../../../src/network/transport/libp2p/dialer-transport.ts'
-import { frameHeaderBytes, writeFrameHeader } from '../../../../src/network/transport/libp2p/muxer-frames.ts'
 import { createLibp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
 import {
   BufferedPortListener,
@@ -21,6 +18,7 @@ import {
   type PortListener,
 } from '../../../../src/network/transport/message-ports/message-port.ts'
 import { directRoute, fullMeshNeighborsMax, roomMembersMax } from '../../../../src/network/transport/network-adapter.ts'
+import { frame } from '../../../security/muxer-frame.ts'
 
 const newPeer = async () => peerIdOfKey(await generateKeyPair())
 const [bob, eve] = [await newPeer(), await newPeer()]
@@ -49,14 +47,8 @@ class DirectPort implements Port {
     this.#listener.closed()
   }
 
-  openStream(protocol: string): void {
-    this.#receiveFrame('open', utf8Encode(protocol))
-  }
-
-  #receiveFrame(kind: 'open', body: Uint8Array): void {
-    const header = new Uint8Array(frameHeaderBytes)
-    writeFrameHeader(new DataView(header.buffer), 0, { kind, stream: 0, byteCount: body.length })
-    this.#listener.message(concatBytes(header, body))
+  openStream(): void {
+    this.#listener.message(frame('open'))
   }
 }
 
@@ -71,11 +63,11 @@ async function joinRoom() {
     for (const connection of node.libp2p.getConnections()) connection.abort(new Error('the test has ended'))
     void node.stop()
   }
-  const dial = async (peer: PeerId, protocol?: string) => {
+  const dial = async (peer: PeerId, stream?: 'with a stream') => {
     const port = new DirectPort()
     open.mock.lastCall![0].accepted(peer, directRoute, port)
     await vi.advanceTimersByTimeAsync(0)
-    if (protocol !== undefined) port.openStream(protocol)
+    if (stream !== undefined) port.openStream()
     await vi.advanceTimersByTimeAsync(0)
     return port
   }
@@ -87,7 +79,7 @@ const openCount = (ports: readonly DirectPort[]): number => ports.filter(({ isOp
 
 it("connections without a stream time out, while members' connections stay open", async () => {
   const { adapter, dial } = await joinRoom()
-  const [idle, used] = [await dial(eve), await dial(bob, peerStreamProtocol)]
+  const [idle, used] = [await dial(eve), await dial(bob, 'with a stream')]
   await vi.advanceTimersByTimeAsync(unusedLifetimeMs - 1)
   expect(idle.isOpen).toBe(true)
   await vi.advanceTimersByTimeAsync(maintenanceIntervalMs + 1)
@@ -109,14 +101,14 @@ it("a peer that keeps dialing loses its own connections, not another peer's", as
   const hostile = []
   for (let count = 0; count < unusedConnectionsMax + 10; count++) hostile.push(await dial(eve))
   expect(openCount(hostile)).toBe(unusedConnectionsMax - 1)
-  honest.openStream(peerStreamProtocol)
+  honest.openStream()
   await vi.advanceTimersByTimeAsync(0)
   expect(adapter.peers()).toEqual([bob])
 })
 
 it("a banned peer's connection is closed immediately", async () => {
   const { adapter, dial } = await joinRoom()
-  await dial(eve, peerStreamProtocol)
+  await dial(eve, 'with a stream')
   const spare = await dial(eve)
   adapter.ban(eve)
   expect(spare.isOpen).toBe(false)
@@ -151,7 +143,7 @@ async function joinFullRoom() {
   const ports = []
   for (const peer of crowd) {
     expect(room.adapter.keepConnected(peer)).toBe(true)
-    ports.push(await room.dial(peer, peerStreamProtocol))
+    ports.push(await room.dial(peer, 'with a stream'))
   }
   return { ...room, discovered, ports }
 }
@@ -159,7 +151,7 @@ async function joinFullRoom() {
 it('a discovered peer can connect even when all slots are taken', async () => {
   const { adapter, dial, ports } = await joinFullRoom()
   expect(adapter.keepConnected(bob)).toBe(true)
-  await dial(bob, peerStreamProtocol)
+  await dial(bob, 'with a stream')
   expect(adapter.peers()).toContain(bob)
   expect(openCount(ports)).toBe(crowd.length)
 })
@@ -224,7 +216,7 @@ describe('a tunneled peer whose WebRTC dials fail', () => {
     const peer = isDialer ? ids.at(-1)! : ids[0]!
     const port = await dial(peer)
     Object.assign(node.libp2p.getConnections()[0]!, { remoteAddr: multiaddrOf(peer, 'relay') })
-    port.openStream(peerStreamProtocol)
+    port.openStream()
     await vi.advanceTimersByTimeAsync(0)
     vi.spyOn(node.dialer, 'peers').mockReturnValue([peer])
     vi.spyOn(node.dialer, 'routesTo').mockReturnValue([directRoute, 'relay'])
@@ -288,8 +280,8 @@ it('a queued dial does not open a second tunnel while the first is opening', asy
 it('undiscovered peers are evicted only to make room for a discovered one', async () => {
   const { adapter, dial, discovered, ports } = await joinFullRoom()
   discovered.mockReturnValue([crowd.at(-1)!, bob])
-  expect((await dial(eve, peerStreamProtocol)).isOpen).toBe(false)
-  await dial(bob, peerStreamProtocol)
+  expect((await dial(eve, 'with a stream')).isOpen).toBe(false)
+  await dial(bob, 'with a stream')
   await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
   expect(adapter.peers()).toEqual([...crowd.toSpliced(-2, 1), bob])
   expect(openCount(ports)).toBe(crowd.length - 1)

@@ -12,15 +12,23 @@ import { peerSessions } from '../../../../src/network/connections/sessions/peer-
 import { InMemoryNetwork } from '../../../../src/network/discovery/in-memory.ts'
 import { multiaddrOf } from '../../../../src/network/transport/libp2p/dialer-transport.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
-import { multiaddrFromUrl } from '../../../../src/network/transport/libp2p/relay-transport.ts'
-import { directRoute, type NetworkAdapter, type PeerRoute } from '../../../../src/network/transport/network-adapter.ts'
+import {
+  directRoute,
+  type NetworkAdapter,
+  type PeerRoute,
+  viaTabs,
+} from '../../../../src/network/transport/network-adapter.ts'
 import { delayed } from '../discovery/delayed-adapter.ts'
 import { eventually } from '../eventually.ts'
 
 type Member = Awaited<ReturnType<typeof pair>>['members'][number]
 
-async function pair(wrap: (adapter: NetworkAdapter, name: string) => NetworkAdapter, prepare = (_: Libp2pNode) => {}) {
-  const hubs = { near: new InMemoryNetwork(), far: new InMemoryNetwork() }
+async function pair(
+  wrap: (adapter: NetworkAdapter, name: string) => NetworkAdapter,
+  prepare = (_: Libp2pNode) => {},
+  secondRoute = 'far',
+) {
+  const hubs = { near: new InMemoryNetwork(), [secondRoute]: new InMemoryNetwork() }
   const warnings: string[] = []
   const members = await Promise.all(
     [0, 1].map(async () => {
@@ -82,33 +90,10 @@ describe('two routes that open at the same time', () => {
   })
 })
 
-it('a relay cannot become a member through the connection that a peer has with it', async () => {
-  const statuses: string[] = []
-  const remoteAddr = multiaddrFromUrl('wss://school.example/relay')
-  const { members, dispose } = await pair(
-    adapter => adapter,
-    ({ libp2p }) => {
-      const handle = libp2p.handle.bind(libp2p)
-      libp2p.handle = (protocol, handler, options) =>
-        handle(
-          protocol,
-          (stream, connection) => {
-            void handler(stream, Object.assign(connection, { remoteAddr }))
-            statuses.push(stream.status)
-          },
-          options,
-        )
-    },
-  )
-  await eventually(() => statuses[0]).toBe('aborted')
-  expect(members.map(({ adapter }) => adapter.peers())).toEqual([[], []])
-  await dispose()
-})
-
-describe('a slow direct route', () => {
-  it('keeps its head start although other members come and go', async () => {
+describe('while a direct route is still opening', () => {
+  async function dialWithSilentDirectRoute(tunnelRoute: PeerRoute) {
     const triedMs = new Map<PeerRoute, number>()
-    const { members, dispose } = await pair(
+    const members = await pair(
       (adapter, name) => (name === 'near' ? { ...adapter, send: () => undefined } : adapter),
       node => {
         standInForDirect(node, 'near')
@@ -119,11 +104,27 @@ describe('a slow direct route', () => {
           return reach(peer, route, signal)
         }
       },
+      tunnelRoute,
     )
+    return { ...members, triedMs }
+  }
+
+  it('a tunnel through a server is dialed at once, and carries messages', async () => {
+    const { members, triedMs, dispose } = await dialWithSilentDirectRoute('relay')
+    const [left, right] = members as [Member, Member]
+    await eventually(() => members.map(({ adapter }) => adapter.peers().length)).toEqual([1, 1])
+    left.adapter.send(right.adapter.self, Uint8Array.of(5))
+    await eventually(() => right.received).toEqual([5])
+    expect([...triedMs.keys()]).toEqual(['relay', directRoute])
+    await dispose()
+  })
+
+  it('a tunnel between tabs waits for its head start, although other members come and go', async () => {
+    const { members, triedMs, dispose } = await dialWithSilentDirectRoute(viaTabs)
     await eventually(() => [...triedMs.keys()]).toEqual([directRoute])
     for (const { adapter } of members) adapter.retryNow() // as when the members of the room change
-    await eventually(() => [...triedMs.keys()]).toEqual([directRoute, 'far'])
-    expect(triedMs.get('far')! - triedMs.get(directRoute)!).toBeGreaterThan(0.9 * directHeadStartMs)
+    await eventually(() => [...triedMs.keys()]).toEqual([directRoute, viaTabs])
+    expect(triedMs.get(viaTabs)! - triedMs.get(directRoute)!).toBeGreaterThan(0.9 * directHeadStartMs)
     await dispose()
   })
 })

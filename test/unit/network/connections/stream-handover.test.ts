@@ -1,6 +1,6 @@
 // Reading a peer's streams: time slices, pauses, and the handover from one stream to the next. The test writes the frames.
 
-import type { Connection, StreamMuxer } from '@libp2p/interface'
+import type { Connection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { utf8Encode } from '../../../../src/engine/core/bytes.ts'
@@ -11,14 +11,10 @@ import { withLengthPrefix } from '../../../../src/network/base/encoding/length-p
 import { timeSliceExtensionMsMax, timeSliceMs } from '../../../../src/network/base/limits/time-slice.ts'
 import { wireVersion } from '../../../../src/network/base/versions/greeting.ts'
 import { PeerConnector } from '../../../../src/network/connections/peer-connector.ts'
-import { DataChannelMultiaddrConnection } from '../../../../src/network/transport/libp2p/data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer } from '../../../../src/network/transport/libp2p/data-channel-muxer.ts'
-import type { DataChannelStream } from '../../../../src/network/transport/libp2p/data-channel-stream.ts'
 import type { Libp2pNode } from '../../../../src/network/transport/libp2p/node.ts'
-import { noopLogger } from '../../../../src/network/transport/libp2p/noop-logger.ts'
 import { TunnelPort } from '../../../../src/network/transport/message-ports/tunnel.ts'
 import { MemoryStream } from '../../../security/memory-stream.ts'
-import { frame } from '../../../security/muxer-frame.ts'
+import { frame, muxerOn } from '../../../security/muxer-frame.ts'
 import { framedGreeting } from '../framed-greeting.ts'
 
 const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, number) => number)
@@ -42,12 +38,10 @@ describe('the streams of a peer', () => {
     /** Opens a further connection, and sends the numbers over it. */
     const send = (numbers: readonly number[]) => {
       const port = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
-      const [remoteAddr, log] = [multiaddr('/webrtc'), noopLogger.forComponent('test')]
-      const connection = new DataChannelMultiaddrConnection({ port, direction: 'inbound', log, remoteAddr })
-      const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
-      port.receive(frame('open', 0, utf8Encode('/test/1')))
+      const { connection, muxer } = muxerOn(port, 'inbound')
+      port.receive(frame('open'))
       connector.acceptStream(muxer.streams[0]!, connection as unknown as Connection)
-      for (const number of numbers) port.receive(frame('data', 0, withLengthPrefix(utf8Encode(`${number}`))))
+      for (const number of numbers) port.receive(frame('data', withLengthPrefix(utf8Encode(`${number}`))))
       return { port, connection }
     }
     return { connector, send }
@@ -76,7 +70,7 @@ describe('the streams of a peer', () => {
     const events: unknown[] = []
     const { send } = connect(events)
     for (let stream = 0; stream < 100; stream++) {
-      send(numbersUpTo(timeSliceMs - 1)).port.receive(frame('reset', 0))
+      send(numbersUpTo(timeSliceMs - 1)).port.receive(frame('reset'))
       await Promise.resolve()
     }
     expect(events.filter(event => event !== 'lost').length).toBeLessThanOrEqual(timeSliceMs)
@@ -95,10 +89,10 @@ describe('the streams of a peer', () => {
     const old = send([0])
     await runTasks(1)
     const { port } = send([])
-    old.port.receive(frame('data', 0, withLengthPrefix(utf8Encode('1'))))
+    old.port.receive(frame('data', withLengthPrefix(utf8Encode('1'))))
     await runTasks(1)
     expect(old.connection.status).toBe('open')
-    port.receive(frame('data', 0, withLengthPrefix(utf8Encode('2'))))
+    port.receive(frame('data', withLengthPrefix(utf8Encode('2'))))
     expect([events, old.connection.status]).toEqual([[0, 2], 'aborted'])
   })
 
@@ -142,7 +136,7 @@ describe('the streams of a peer', () => {
     const { port, connection } = connect([]).send([])
     const close = vi.spyOn(connection, 'close')
     await runTasks(1)
-    port.receive(frame('reset', 0))
+    port.receive(frame('reset'))
     await runTasks(1)
     expect(close).toHaveBeenCalled()
   })

@@ -2,7 +2,7 @@
 
 // Rooms load these on demand. A first load takes real time, during which minutes of simulated time would pass.
 import '../../../../src/network/messaging/gossip/gossipsub.ts'
-import '../../../../src/network/transport/libp2p/noise-and-yamux.ts'
+import '../../../../src/network/transport/noise/tunnel-handshake.ts'
 import { onTestFinished, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { type CommonJoinOptions, joinRoom } from '../../../../src/network/app/join/join-room.ts'

@@ -56,15 +56,6 @@ export const assumptions: Readonly<Record<string, Readonly<Record<string, readon
     ],
     '@libp2p/utils/length-prefixed-decoder': ['dataLength = this.lengthDecoder(this.buffer);'],
   },
-  'stream-negotiation.ts': {
-    'libp2p/connection': [
-      "if (muxedStream.protocol === '') {",
-      'muxedStream.protocol = await mss.select(muxedStream,',
-      'muxedStream.protocol = await mss.handle(muxedStream,',
-    ],
-    '@libp2p/utils/abstract-stream': ["this.protocol = init.protocol ?? '';"],
-    '@libp2p/yamux/stream': ['this.onData(frame.data);'],
-  },
   'trimmed-modules.ts': {
     '@libp2p/crypto/keys/rsa/utils': ['export function pkixToRSAPublicKey('],
     '@libp2p/crypto/keys/ecdsa/utils': ['export function unmarshalECDSAPublicKey('],
@@ -83,6 +74,9 @@ export const assumptions: Readonly<Record<string, Readonly<Record<string, readon
     '@libp2p/multistream-select/handle': ['lpStream(stream, { ...options,'],
     '@libp2p/multistream-select/select': ['lpStream(stream, { ...options,'],
   },
+  'visitor-muxer.ts': {
+    '@libp2p/utils/abstract-stream-muxer': ['this.onData(evt.data);'],
+  },
   'without-peer-store.ts': {
     'libp2p/libp2p': ["this.peerStore = this.configureComponent('peerStore', persistentPeerStore("],
     'libp2p/connection': ['this.components.peerStore.merge(this.remotePeer,'],
@@ -90,19 +84,6 @@ export const assumptions: Readonly<Record<string, Readonly<Record<string, readon
   },
   'yamux-frame-limits.ts': {
     '@libp2p/yamux/frame': ['export const HEADER_LENGTH = 12;'],
-  },
-  'yamux-muxer.ts': {
-    '@libp2p/utils/abstract-stream-muxer': ['this.onData(evt.data);', 'let stream = this.onCreateStream({'],
-    '@libp2p/utils/abstract-message-stream': [
-      'sendResult = this.sendData(toSend);',
-      'Math.min(this.maxMessageSize ?? this.writeBuffer.byteLength, this.writeBuffer.byteLength)',
-      'this.writeBuffer.byteLength > this.maxWriteBufferLength',
-    ],
-    '@libp2p/yamux/muxer': ['onCreateStream() {', 'this.onRemoteStream(stream);', 'return this.send(encoded);'],
-    '@libp2p/yamux/stream': ['this.maxMessageSize = this.sendWindowCapacity - HEADER_LENGTH;'],
-  },
-  'yamux-window-updates.ts': {
-    '@libp2p/yamux/muxer': ['encoded = encodeHeader(header);', 'return this.send(encoded);'],
   },
 }
 

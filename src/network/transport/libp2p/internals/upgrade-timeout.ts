@@ -1,9 +1,8 @@
 // A timeout for connection upgrades. It also closes the connection, which libp2p leaves open when an upgrade fails.
 
-import type { MultiaddrConnection } from '@libp2p/interface'
 import { raceWithSignal } from '../../../base/async/deadline.ts'
 import type { HandshakeSignal } from '../../../base/async/handshake-deadline.ts'
-import { PortMultiaddrConnection } from '../port-multiaddr-connection.ts'
+import type { StockConnection } from '../stock-connection.ts'
 import { negotiationLengthDecoder } from './negotiation-length-decoder.ts'
 
 /** Each side sends two messages for the encrypter, and two for the muxer unless the handshake has named it. */
@@ -11,16 +10,16 @@ const negotiationMessageCountMax = 4
 
 /** Aborts the connection when the upgrade fails or the signal aborts. Received bytes count as progress. */
 export async function upgradeWithTimeout<T>(
-  connection: MultiaddrConnection,
+  connection: StockConnection,
   signal: HandshakeSignal,
   upgrade: (options: { readonly signal: AbortSignal }) => Promise<T>,
 ): Promise<T> {
-  if (connection instanceof PortMultiaddrConnection) connection.onReceived = signal.progress
+  connection.onReceived = signal.progress
   try {
     // Libp2p passes its options on to multistream-select.
     const options = { signal, lengthDecoder: negotiationLengthDecoder(negotiationMessageCountMax) }
     const upgraded = await raceWithSignal(signal, upgrade(options))
-    if (connection instanceof PortMultiaddrConnection) connection.endHandshake()
+    connection.endHandshake()
     return upgraded
   } catch (error) {
     connection.abort(error as Error)

@@ -1,5 +1,4 @@
-// Limits on incoming yamux frames. The library checks a frame's length only after buffering all of it, and it counts
-// open streams but not how many were ever opened.
+// Limits on incoming yamux frames. The library checks a frame's length only after buffering all of it.
 
 import { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../../../engine/core/byte-reader-writer.ts'
@@ -8,7 +7,7 @@ import { TokenBucket } from '../../../base/limits/rate-limiter.ts'
 /** The flow control window of each stream. Larger frames are invalid. */
 export const streamWindowBytes = 262_144
 
-/** More than a page can handle. Frames without data cost as much time as others, and nothing else counts them. */
+/** More than the relay should handle. Frames without data cost as much time as others, and nothing else counts them. */
 export const frameRate = { perSecond: 10_000, capacity: 50_000 } as const
 
 /**
@@ -17,38 +16,27 @@ export const frameRate = { perSecond: 10_000, capacity: 50_000 } as const
  */
 export const partsPerFrameMax = 64
 
-export const frameHeaderBytes = 12
+const frameHeaderBytes = 12
 const dataType = 0
-/** Set on a stream's first frame, and on pings, which our peers never send. */
-const synFlag = 1
 
 export class YamuxFrameLimits {
-  readonly #openedStreamsMax: number
   readonly #unread = new Uint8ArrayList()
   /** The rest of the current frame. */
   #missingBodyBytes = 0
   /** Messages since the latest header. */
   #partCount = 0
-  #openedCount = 0
   readonly #frameRate = new TokenBucket({ ...frameRate, nowMs: performance.now() })
 
-  constructor(openedStreamsMax: number) {
-    this.#openedStreamsMax = openedStreamsMax
-  }
-
-  /** Call this with each decrypted message. Returns how many frames it counts as, or throws `MalformedError`. */
-  check(bytes: Uint8Array | Uint8ArrayList): number {
+  /** Call this with each decrypted message. It throws `MalformedError`. */
+  check(bytes: Uint8Array | Uint8ArrayList): void {
     this.#unread.append(bytes)
     this.#skipBody()
     let frameCount = 0
     while (this.#unread.byteLength >= frameHeaderBytes) {
       const type = this.#unread.getUint8(1)
-      const flags = this.#unread.getUint16(2)
       const length = this.#unread.getUint32(8)
       this.#unread.consume(frameHeaderBytes)
       frameCount++
-      if ((flags & synFlag) !== 0 && ++this.#openedCount > this.#openedStreamsMax)
-        throw new MalformedError(`frame.streamID: ${this.#openedStreamsMax} were opened`)
       if (type !== dataType) continue
       if (length > streamWindowBytes)
         throw new MalformedError(`frame.length: expected at most ${streamWindowBytes} bytes, got ${length}`)
@@ -60,7 +48,6 @@ export class YamuxFrameLimits {
     frameCount = Math.max(1, frameCount) // A fragment had to be decrypted too.
     if (!this.#frameRate.take(frameCount, performance.now()))
       throw new MalformedError(`frame: more than ${frameRate.perSecond} a second`)
-    return frameCount
   }
 
   #skipBody(): void {

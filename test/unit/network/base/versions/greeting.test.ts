@@ -1,18 +1,24 @@
 // Pins everything that two releases need in order to find out that they differ. NEVER update these expectations: a release
 // that fails them looks dead to every earlier one.
 
+import { once } from 'node:events'
 import { expect, it, onTestFinished } from 'vitest'
-import { concatBytes, fromHex, toHex } from '../../../../../src/engine/core/bytes.ts'
+import { WebSocket } from 'ws'
+import { concatBytes, fromHex, toHex, utf8Encode } from '../../../../../src/engine/core/bytes.ts'
 import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { joinRoom } from '../../../../../src/network/app/join/join-room.ts'
 import { deriveRoomKeys } from '../../../../../src/network/app/join/keys.ts'
+import { toBase64Url } from '../../../../../src/network/base/encoding/base64url.ts'
 import { withLengthPrefix } from '../../../../../src/network/base/encoding/length-prefix-framing.ts'
+import { generateKeyPair } from '../../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { agreementKey, agreementKeyOf } from '../../../../../src/network/base/identity/x25519.ts'
 import { decodeGreeting, encodeGreeting } from '../../../../../src/network/base/versions/greeting.ts'
 import { roomNameInInvitation } from '../../../../../src/network/discovery/invitations/text-format.ts'
 import { EnvelopeCodec } from '../../../../../src/network/discovery/nostr/envelope.ts'
 import { signalingKind, topicTag } from '../../../../../src/network/discovery/nostr/events.ts'
-import { relayProtocol, urlOfRoom } from '../../../../../src/network/discovery/relay-protocol.ts'
-import { lazyNoiseAndYamux } from '../../../../../src/network/transport/libp2p/lazy-noise-and-yamux.ts'
+import { urlOfRoom } from '../../../../../src/network/discovery/relay-protocol.ts'
+import { Handshake } from '../../../../../src/network/transport/noise/handshake.ts'
+import { roomUrl, startTestRelay } from '../../../server/relay-client.ts'
 import { eventually } from '../../eventually.ts'
 
 const [from, version] = [peerId('ann'), 0xf1020304]
@@ -46,12 +52,24 @@ it('a room has its rendezvous ID', async () => {
   )
 })
 
-it('a relay is greeted at its URL, over its protocols and with a length prefix', () => {
-  const { connectionEncrypters, streamMuxers } = lazyNoiseAndYamux()
-  const protocols = [connectionEncrypters[0]({} as never).protocol, streamMuxers[0]().protocol, relayProtocol]
+it('a relay is greeted at its URL, after its handshake and in its frames', async () => {
   expect(urlOfRoom('wss://school.example/relay', rendezvousId)).toBe(`wss://school.example/relay?room=${rendezvousId}`)
-  expect(protocols).toEqual(['/noise', '/yamux/1.0.0', '/tabswarm/relay'])
   expect(toHex(withLengthPrefix(fromHex(golden.hello)))).toBe(`00000011${golden.hello}`)
+  const privateKey = await generateKeyPair()
+  const keys = { staticKey: await agreementKeyOf(privateKey), ephemeralKey: await agreementKey() }
+  const handshake = new Handshake({ isInitiator: true, prologue: utf8Encode('tabswarm relay'), ...keys })
+  expect(handshake.protocolName).toBe('Noise_XX_25519_ChaChaPoly_SHA256')
+  const socket = new WebSocket(
+    `${roomUrl(await startTestRelay())}&noise=${toBase64Url(await handshake.writeMessage())}`,
+  )
+  const send = (message: Uint8Array) => socket.send(concatBytes(Uint8Array.of(0, message.length), message))
+  const receive = async () => new Uint8Array((await once(socket, 'message'))[0]).subarray(2)
+  await handshake.readMessage(await receive())
+  send(await handshake.writeMessage(privateKey.publicKey.raw))
+  const { sending, receiving } = handshake.split()
+  // An `open` frame, and a `data` frame with the length-prefixed greeting.
+  send(sending.encrypt(fromHex(`0000000000 0100000015 00000011${golden.hello}`.replaceAll(' ', ''))))
+  expect(toHex(receiving.decrypt(await receive()))).toMatch(/^010000004600000042746162737761726d01/)
 })
 
 it("a tab answers a greeting on its room's channel", async () => {

@@ -2,8 +2,8 @@
 
 import { concatBytes } from '../../../../../src/engine/core/bytes.ts'
 
-export const [data, windowUpdate, goAway] = [0, 1, 3]
-export const [syn, reset] = [1, 8]
+export const [data, windowUpdate] = [0, 1]
+export const syn = 1
 
 export function header(type: number, flags: number, stream: number, length: number): Uint8Array {
   const bytes = new DataView(new ArrayBuffer(12))

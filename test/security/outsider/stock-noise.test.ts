@@ -1,20 +1,21 @@
 // Guarantee: an outsider cannot crash the relay or grow its memory without bound, however it fragments its bytes. After
-// a real Noise handshake, the attacker writes above or below the encryption.
+// the Noise handshake of a stock node, the attacker writes above or below the encryption.
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { noise } from '@libp2p/noise'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, vi } from 'vitest'
 import { generateKeyPair } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import { partsPerMessageMax } from '../../../src/network/transport/libp2p/internals/noise-message-limits.ts'
+import { visitorMuxer } from '../../../src/network/transport/libp2p/internals/visitor-muxer.ts'
 import {
   partsPerFrameMax,
   streamWindowBytes,
 } from '../../../src/network/transport/libp2p/internals/yamux-frame-limits.ts'
-import { noise, yamuxMuxer } from '../../../src/network/transport/libp2p/noise-and-yamux.ts'
 import { noopLogger } from '../../../src/network/transport/libp2p/noop-logger.ts'
-import { PortMultiaddrConnection } from '../../../src/network/transport/libp2p/port-multiaddr-connection.ts'
 import { polyfillPromiseWithResolvers } from '../../../src/network/transport/libp2p/promise-with-resolvers-polyfill.ts'
+import { StockConnection } from '../../../src/network/transport/libp2p/stock-connection.ts'
 import type { Port, PortListener } from '../../../src/network/transport/message-ports/message-port.ts'
 import { data, dataFrame, header } from '../../unit/network/transport/libp2p/yamux-frames.ts'
 
@@ -33,7 +34,7 @@ function portPair(): readonly [Port, Port] {
 
 async function encrypt(port: Port, direction: 'inbound' | 'outbound') {
   const [remoteAddr, log] = [multiaddr('/memory/test'), noopLogger.forComponent('test')]
-  const plain = new PortMultiaddrConnection({ port, remoteAddr, direction, log })
+  const plain = new StockConnection({ port, remoteAddr, direction, log })
   const privateKey = await generateKeyPair()
   const upgrader = { getStreamMuxers: () => new Map() } as never
   const encrypter = noise()({ privateKey, peerId: peerIdFromPrivateKey(privateKey), logger: noopLogger, upgrader })
@@ -45,7 +46,7 @@ async function encrypt(port: Port, direction: 'inbound' | 'outbound') {
 async function connect() {
   const [port, victimPort] = portPair()
   const [eve, victim] = await Promise.all([encrypt(port, 'outbound'), encrypt(victimPort, 'inbound')])
-  yamuxMuxer().createStreamMuxer(victim)
+  visitorMuxer().createStreamMuxer(victim)
   return { port, eve, victim }
 }
 

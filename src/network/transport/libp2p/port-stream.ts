@@ -1,44 +1,47 @@
-// A stream of the data channel muxer, with flow control. Small messages bypass libp2p's queues, where they would spend
+// The stream of the port muxer, with flow control. Small messages bypass libp2p's queues, where they would spend
 // more time than in transit.
 
 import type { Logger } from '@libp2p/interface'
 import { AbstractStream, type SendResult } from '@libp2p/utils'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
-import { utf8Encode } from '../../../engine/core/bytes.ts'
 import { compactBuffer, messagesPerCompaction } from './internals/buffer-compaction.ts'
-import { frameBodyBytesMax, type MuxerFrame, type MuxerFrameKind } from './muxer-frames.ts'
+import type { MuxerFrame, MuxerFrameKind } from './muxer-frames.ts'
 
-/** How many unacknowledged bytes a side may have in flight. */
-export const flowControlWindowBytes = 1_048_576
-/** An update after every message would double the number of messages. */
-const windowUpdateThresholdBytes = flowControlWindowBytes / 4
-
-export interface DataChannelStreamOptions {
-  readonly number: number
+export interface PortStreamOptions {
   readonly direction: 'inbound' | 'outbound'
   readonly protocol: string
   readonly log: Logger
+  readonly windowBytes: number
+  readonly frameBodyBytesMax: number
   /** Copies and writes a frame. Returns whether more may be sent at once. */
   readonly sendFrame: (kind: MuxerFrameKind, byteCount: number, body: Uint8Array) => boolean
 }
 
-export class DataChannelStream extends AbstractStream {
-  readonly #sendFrame: DataChannelStreamOptions['sendFrame']
-  #sendWindowBytes = flowControlWindowBytes
+export class PortStream extends AbstractStream {
+  readonly #sendFrame: PortStreamOptions['sendFrame']
+  readonly #windowBytes: number
+  /** An update after every message would double the number of messages. */
+  readonly #windowUpdateBytesMin: number
+  readonly #frameBodyBytesMax: number
+  #sendWindowBytes: number
   /** Received bytes that no window update has acknowledged yet. */
   #unacknowledgedBytes = 0
   #queuedFrameCount = 0
   #directReceiver: ((bytes: Uint8Array) => boolean) | null = null
 
-  constructor({ number, sendFrame, ...init }: DataChannelStreamOptions) {
+  constructor({ sendFrame, windowBytes, frameBodyBytesMax, ...init }: PortStreamOptions) {
     super({
       ...init,
-      id: `${number}`,
+      id: '0',
       inactivityTimeout: Number.POSITIVE_INFINITY,
       maxMessageSize: frameBodyBytesMax,
     })
     this.#sendFrame = sendFrame
+    this.#windowBytes = windowBytes
+    this.#windowUpdateBytesMin = windowBytes / 4
+    this.#frameBodyBytesMax = frameBodyBytesMax
+    this.#sendWindowBytes = windowBytes
   }
 
   /**
@@ -49,25 +52,19 @@ export class DataChannelStream extends AbstractStream {
     this.#directReceiver = receiver
   }
 
-  sendOpen(): void {
-    const protocol = utf8Encode(this.protocol)
-    this.#sendFrame('open', protocol.length, protocol)
-  }
-
   /** Returns whether the frame has completed a message. */
   handleFrame({ kind, body, byteCount }: MuxerFrame): boolean {
     if (kind === 'data') return this.#handleData(body)
     if (kind === 'windowUpdate') this.#extendSendWindow(byteCount)
     else if (kind === 'closeWrite') this.onRemoteCloseWrite()
     else if (kind === 'reset') this.onRemoteReset()
-    else throw new MalformedError(`frame.stream: ${this.id} is open already`)
     return false
   }
 
   /** The bytes are copied. */
   override send(bytes: Uint8Array | Uint8ArrayList): boolean {
     const isFree = this.writeStatus === 'writable' && !this.writableNeedsDrain && this.writeBufferLength === 0
-    const isSmall = bytes.byteLength > 0 && bytes.byteLength <= Math.min(frameBodyBytesMax, this.#sendWindowBytes)
+    const isSmall = bytes.byteLength > 0 && bytes.byteLength <= Math.min(this.#frameBodyBytesMax, this.#sendWindowBytes)
     if (!isFree || !isSmall) return super.send(bytes.slice())
     this.writableNeedsDrain = !this.#sendDataFrame(bytes.subarray())
     return !this.writableNeedsDrain
@@ -105,13 +102,13 @@ export class DataChannelStream extends AbstractStream {
 
   #handleData(body: Uint8Array): boolean {
     this.#unacknowledgedBytes += body.length
-    if (this.#unacknowledgedBytes > flowControlWindowBytes)
-      throw new MalformedError(`frame.body: more than the ${flowControlWindowBytes} bytes of the window`)
+    if (this.#unacknowledgedBytes > this.#windowBytes)
+      throw new MalformedError(`frame.body: more than the ${this.#windowBytes} bytes of the window`)
     const isFree = this.readStatus === 'readable' && this.readBufferLength === 0
     let hasCompletedMessage = false
     if (isFree && this.#directReceiver !== null) hasCompletedMessage = this.#directReceiver(body)
     else this.#queue(body)
-    if (this.#unacknowledgedBytes >= windowUpdateThresholdBytes && this.readStatus !== 'paused')
+    if (this.#unacknowledgedBytes >= this.#windowUpdateBytesMin && this.readStatus !== 'paused')
       this.#sendWindowUpdate()
     return hasCompletedMessage
   }
@@ -130,10 +127,10 @@ export class DataChannelStream extends AbstractStream {
 
   #extendSendWindow(bytes: number): void {
     this.#sendWindowBytes += bytes
-    if (this.#sendWindowBytes > flowControlWindowBytes)
+    if (this.#sendWindowBytes > this.#windowBytes)
       throw new MalformedError('frame.byteCount: more bytes acknowledged than sent')
     // Sending after every tiny update would fragment the write buffer. A peer that is reading returns more than this.
-    if (this.#sendWindowBytes >= windowUpdateThresholdBytes) this.safeDispatchEvent('drain')
+    if (this.#sendWindowBytes >= this.#windowUpdateBytesMin) this.safeDispatchEvent('drain')
   }
 }
 

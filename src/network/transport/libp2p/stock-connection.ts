@@ -1,4 +1,5 @@
-// Presents a message port to libp2p as a connection, which its upgrader then encrypts and multiplexes.
+// Presents a message port to libp2p as a connection, on which it negotiates its own Noise and yamux. The relay needs this for
+// stock nodes.
 
 import type { Logger, MessageStreamDirection } from '@libp2p/interface'
 import { AbstractMultiaddrConnection, type SendResult } from '@libp2p/utils'
@@ -11,40 +12,31 @@ import {
   pieceBytesMax,
   portMessageBytesMax,
 } from '../message-ports/message-port.ts'
+import { handshakeBytesMax } from '../noise/noise-port.ts'
 
-export interface PortMultiaddrConnectionOptions {
+interface StockConnectionOptions {
   readonly port: Port
   readonly remoteAddr: Multiaddr
   readonly direction: MessageStreamDirection
   readonly log: Logger
-  /** A port within one browser is never slow, so it gets full-size messages, which cost less per byte. */
-  readonly isLocal?: boolean
 }
 
-/** A handshake takes a few hundred bytes. The limits on Noise and yamux apply only after it. */
-export const handshakeBytesMax = 4096
-
 /** Batches the writes of one turn, because a muxer writes headers and bodies separately. */
-export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
+export class StockConnection extends AbstractMultiaddrConnection {
   /** Unlike a `message` listener, this does not consume the bytes. */
   onReceived: (() => void) | undefined
   readonly #port: Port
-  readonly #batchBytesMax: number
   readonly #unsent = new Uint8ArrayList()
   #isFlushScheduled = false
   #receivableBytes = handshakeBytesMax
 
-  constructor({ port, isLocal = false, ...rest }: PortMultiaddrConnectionOptions) {
+  constructor({ port, ...rest }: StockConnectionOptions) {
     super({ ...rest, inactivityTimeout: Number.POSITIVE_INFINITY })
     this.#port = port
-    this.#batchBytesMax = isLocal ? portMessageBytesMax : pieceBytesMax
     port.listen({
       message: bytes => this.#receive(bytes),
       drained: () => this.safeDispatchEvent('drain'),
-      closed: () => {
-        this.#flush() // A room that is leaving closes its tunnels in the same turn as it sends its last messages.
-        this.onTransportClosed()
-      },
+      closed: () => this.onTransportClosed(),
     })
   }
 
@@ -53,7 +45,7 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   }
 
   sendData(bytes: Uint8ArrayList): SendResult {
-    if (this.#unsent.byteLength + bytes.byteLength > this.#batchBytesMax) this.#flush()
+    if (this.#unsent.byteLength + bytes.byteLength > pieceBytesMax) this.#flush()
     this.#unsent.append(bytes)
     while (this.#unsent.byteLength >= portMessageBytesMax) this.#sendMessage(portMessageBytesMax)
     if (!this.#isFlushScheduled) {
