@@ -16,17 +16,30 @@ const roots = {
   network: moduleAt('src/services/join-room.ts'),
 }
 
-/** What a student runs before being in a class, also without a direct connection. Each is imported on demand. */
-const studentModules = [
+/** What a page runs to meet its peers at a relay, also without a direct connection. Each is imported on demand. */
+const relayedRoomModules = [
   'src/network/app/join/join-room.ts',
   'src/services/join-room.ts',
-  'src/elements/classroom/swarm-classroom.ts',
-  'src/elements/classroom/swarm-class-student.ts',
-  'src/network/app/join/ownership.ts',
   'src/network/connections/relay-signaling.ts',
   'src/network/discovery/encrypted.ts',
   'src/network/transport/noise/tunnel-handshake.ts',
 ].map(moduleAt)
+
+/** What a student runs before being in a class. */
+const studentModules = [
+  ...relayedRoomModules,
+  moduleAt('src/elements/classroom/swarm-classroom.ts'),
+  moduleAt('src/elements/classroom/swarm-class-student.ts'),
+  moduleAt('src/network/app/join/ownership.ts'),
+]
+
+/** What Notes runs before it shows a shared note. CodeMirror comes last, so that the page joins the room while it downloads. */
+const sharedNoteModules = [
+  moduleAt('src/elements/documents/editor/swarm-editor.ts'),
+  moduleAt('src/elements/documents/reference-counted-documents.ts'),
+  ...relayedRoomModules,
+  moduleAt('src/elements/documents/editor/codemirror-editor.ts'),
+]
 
 const elementLoaders = moduleAt('src/elements/element-loaders.ts')
 const roomClasses = ['src/network/room/room.ts', 'src/network/app/subroom/subroom.ts'].map(moduleAt)
@@ -89,7 +102,7 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     ],
     locales: [anywhere(/src\/locales\/[\w-]+\.ts|demo\/shared\/page-language\.ts/)],
     elements: [
-      anywhere(/node_modules\/@?lit|src\/lab\/catalog\.ts/),
+      anywhere(/node_modules\/@?lit|src\/lab\/catalog\.ts|src\/elements\/embed\/embed-button\.ts/),
       anywhere(/src\/elements\/shared\/(base-styles|lazy-loading|[\w-]+-controller)\.ts/),
       atHome(/src\/(diagrams|lab|elements\/lab)\/|src\/elements\/shared\/(?!qr-code)|demo\/shared\/.*\.ts/),
     ],
@@ -145,6 +158,7 @@ export function chunksPlugin(): Plugin {
         const preloads: Readonly<Record<string, readonly string[]>> = {
           'index.html': activityFiles,
           'demo/classroom.html': filesToImport(studentModules, bundle),
+          'demo/notes.html': sharedNoteModules.flatMap(id => filesToImport([id], bundle)),
         }
         for (const file of Object.values(bundle))
           if (file.type === 'asset' && file.fileName.endsWith('.html'))

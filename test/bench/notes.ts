@@ -1,5 +1,5 @@
-// Measures the Notes page with authors and history on: how fast a long paper opens, what a keystroke in it costs, and whether 30
-// simultaneous writers converge. Name parts to run only those: `npm run bench -- notes writers`.
+// Measures the Notes page with authors and history on: how fast a long paper and a shared link open, what a keystroke costs, and
+// whether 30 simultaneous writers converge. Name parts to run only those: `npm run bench -- notes writers`.
 
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -19,9 +19,11 @@ import { startRelay } from '../../src/server/server.ts'
 import { openDocument } from '../../src/services/documents/open-document.ts'
 import { joinRoom } from '../../src/services/join-room.ts'
 import { memoryStorage } from '../../src/storage/memory.ts'
+import { bytesOf, recordVisit, type Visit } from '../e2e/elements/home-visit.ts'
 import { launchOnLoopback } from '../e2e/lesson/class-network.ts'
 import { loopbackPermissions } from '../e2e/network/test-page-server.ts'
-import { buttonOn, createNote, share, statusOn, textOn } from '../e2e/notes/notes-page.ts'
+import { buttonOn, createNote, share, statusOn, textOn, whenTextIsVisible } from '../e2e/notes/notes-page.ts'
+import { slowLink, TcpProxy } from '../support/tcp-proxy.ts'
 import { measureConvergence } from '../unit/services/documents/concurrent-typing.ts'
 import { atMost } from './at-most.ts'
 import { applyPatch, editingTrace } from './document-wire-overhead.ts'
@@ -29,6 +31,7 @@ import { median } from './processor-time.ts'
 import { progress } from './progress.ts'
 
 const rounds = 7
+const slowLinkRounds = 3
 const keyCount = 200
 const frameMs = 1000 / 60
 const writerCount = 30
@@ -38,6 +41,7 @@ const keyIntervalMs = 200
 
 const parts: Readonly<Record<string, (page: Page) => Promise<boolean[]>>> = {
   paper: measurePaper,
+  'slow-link': measureSlowLink,
   writers: measureWriters,
   'in-memory': async () => [
     atMost(
@@ -170,6 +174,29 @@ async function measurePaper(page: Page): Promise<boolean[]> {
     )
   }
   return results
+}
+
+/** The reader gets the page and reaches the relay through the slow link. WebRTC bypasses it, but its signaling does not. */
+async function measureSlowLink(author: Page): Promise<boolean[]> {
+  await createNote(author, '# Minutes')
+  const url = new URL((await share(author, 'Ann')).edit)
+  const proxy = new TcpProxy(Number(url.port), slowLink)
+  url.port = `${await proxy.listen()}`
+  const browser = author.context().browser()!
+  const visits: Visit[] = []
+  for (let round = 0; round < slowLinkRounds; round++) {
+    await expect(statusOn(author)).not.toContainText('in sync with')
+    const reader = await browser.newPage({ permissions: [...loopbackPermissions] })
+    visits.push(await recordVisit(reader, url.href, () => whenTextIsVisible(reader, 'Minutes')))
+    await reader.close({ runBeforeUnload: true })
+  }
+  proxy.close()
+  for (const { path, startMs, bytes } of visits.at(-1)!.requests)
+    progress(`${startMs.toFixed().padStart(5)} ms ${(bytes / 1000).toFixed(1).padStart(6)} kB  ${path}`)
+  const requestCount = median(visits.map(({ requests }) => requests.length))
+  console.log(`a shared note takes ${requestCount} requests and ${(median(visits.map(bytesOf)) / 1000).toFixed()} kB`)
+  const tookMs = median(visits.map(({ connectedMs }) => connectedMs))
+  return [atMost('a shared note opens at 150 ms RTT and 1.6 Mbit/s with an empty cache, in ms', tookMs, 4000)]
 }
 
 const percentile95 = (times: readonly number[]): number =>

@@ -162,7 +162,11 @@ export class DocumentConnectionController implements ReactiveController {
 
   #open(): Promise<void> {
     return this.#joiner.join(async (attempt, arrive) => {
-      const reference = await attempt.hold(this.#acquireReference(), ({ release }) => release())
+      // Joining takes several round trips, during which the editor's code can download.
+      const [reference] = await Promise.all([
+        attempt.hold(this.#acquireReference(), ({ release }) => release()),
+        this.#host.loadModules(),
+      ])
       attempt.signal.throwIfAborted()
       this.#reference = reference
       await reference.opened.document.loaded
@@ -199,10 +203,7 @@ export class DocumentConnectionController implements ReactiveController {
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
     this.#checkLength('password', password, 0, passwordAttributeLengthMax)
-    const [{ acquireDocument }] = await Promise.all([
-      import('./reference-counted-documents.ts'),
-      this.#host.loadModules(),
-    ])
+    const { acquireDocument } = await import('./reference-counted-documents.ts')
     return acquireDocument({ room, password, relays, meet, document, owner, permit, storageKey })
   }
 

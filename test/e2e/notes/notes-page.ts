@@ -52,6 +52,17 @@ export async function joinAs(page: Page, name: string, link: string): Promise<Pa
   return page
 }
 
+/** Resolves with the wall-clock time at which the editor shows the text. */
+export async function whenTextIsVisible(page: Page, text: string): Promise<number> {
+  const timeIfVisible = (expected: string) => {
+    const editor = document.querySelector('tabswarm-notes')?.shadowRoot?.querySelector('swarm-editor')
+    const content = editor?.shadowRoot?.querySelector('.cm-content')
+    return content?.textContent.includes(expected) && content.checkVisibility() && Date.now()
+  }
+  const time = await page.waitForFunction(timeIfVisible, text, { polling: 20, timeout: 60_000 })
+  return (await time.jsonValue()) as number
+}
+
 /** The colored runs of text, each with its author's name. */
 export const attributionOn = (page: Page): Promise<string[]> =>
   textOn(page)

@@ -118,4 +118,4 @@ export class PreviewController implements ReactiveController {
   }
 }
 
-const loadRenderer = (): Promise<unknown> => markdownPreview.load().catch(() => {})
+export const loadRenderer = (): Promise<unknown> => markdownPreview.load().catch(() => {})

@@ -16,7 +16,7 @@ import type { ShownVersion } from '../version-history-panel.ts'
 import type { AuthorLookOf } from './author-colors.ts'
 import type { CodeMirrorEditor, showChanges } from './codemirror-editor.ts'
 import type { MarkdownFormat } from './markdown-formatting-commands.ts'
-import { PreviewController } from './preview-controller.ts'
+import { loadRenderer, PreviewController } from './preview-controller.ts'
 import { editorStyles } from './styles.ts'
 
 const codeMirrorEditor = new Lazy(() => import('./codemirror-editor.ts'))
@@ -90,6 +90,7 @@ export class SwarmEditor extends DocumentElement {
   }
 
   override async loadModules(): Promise<void> {
+    if (this.view !== 'write') void loadRenderer() // The preview would ask for it only once the document has arrived.
     await codeMirrorEditor.load()
   }
 
