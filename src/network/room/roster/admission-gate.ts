@@ -400,7 +400,10 @@ export class AdmissionGate {
     if (!includesRoster) return
     // These go first, so that the peer does not enforce the highest version without the removals that it lacks.
     send(olderRostersTopic, rosters.slice(1))
-    if (!isReplicating) send(rosterTopic, rosters.slice(0, 1))
+    // Two members that accept each other usually hold the same roster, which grows with the room, so they leave it to
+    // replication. A removal cannot wait for that, because the link may be hidden again by then.
+    const isUrgent = this.#removed.length > 0 || this.isOwner || id === this.owner || link.received?.accepts === false
+    if (!isReplicating && isUrgent) send(rosterTopic, rosters.slice(0, 1))
   }
 
   #send(to: PeerId, message: Infer<typeof gateMessage>): void {
