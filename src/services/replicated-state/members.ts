@@ -7,7 +7,7 @@ import { type Outcome, refused, unknownOutcome } from '../../engine/core/request
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Room } from '../../network/room/room.ts'
 import { ownerRole } from '../../network/room/roster/roster-state.ts'
-import { viaOtherPeers } from '../../network/transport/network-adapter.ts'
+import { fullMeshNeighborsMax, viaOtherPeers } from '../../network/transport/network-adapter.ts'
 import type { Raft } from '../../protocols/raft/schemas.ts'
 import {
   type Beacon,
@@ -27,6 +27,8 @@ export interface Member extends Beacon {
 interface RemoteMember extends Member {
   readonly roundTrips: RoundTrips
   heardMs: number
+  /** The last that we heard was a learner's beacon, so the next one may take longer. */
+  isQuiet: boolean
 }
 
 export interface LocalReplica {
@@ -39,6 +41,10 @@ export interface LocalReplica {
   onRaftMessage(from: Member, message: Message<Raft>): void
   onRequest(operation: Operation, from: PeerId): Promise<Outcome>
 }
+
+export const beaconIntervalMs = 1000
+/** For all the learners of a large room together. */
+const learnerBeaconsPerSecond = 4
 
 const keyOf = (peer: PeerId, slot: number) => `${peer} ${slot}`
 
@@ -109,6 +115,15 @@ export class Members {
     return timeoutMs
   }
 
+  /**
+   * Every member of a large room verifies and forwards every beacon. As in RTCP (RFC 3550 §6.2), learners share a fixed rate, so
+   * that this cost does not grow with the room. The leader still hears from each of them after every heartbeat.
+   */
+  get learnerBeaconIntervalMs(): number {
+    const { size } = this.#room.peers
+    return size <= fullMeshNeighborsMax ? beaconIntervalMs : (1000 * size) / learnerBeaconsPerSecond
+  }
+
   /** Sends a replica's beacon to one peer, or to all. */
   announce(slot: number, to: PeerId | null = null): void {
     const replica = this.#localBySlot.get(slot)
@@ -151,7 +166,8 @@ export class Members {
     if (message.type === 'beacon') {
       const roundTrips = member?.roundTrips ?? new RoundTrips()
       roundTrips.baselineMs = this.#room.peers.get(peer)?.roundTripMs ?? 0
-      const heard = { ...message, peer, roundTrips, heardMs: performance.now() }
+      const isQuiet = ![...message.voters.incoming, ...message.voters.outgoing].includes(message.node)
+      const heard = { ...message, peer, roundTrips, heardMs: performance.now(), isQuiet }
       this.#members.set(keyOf(peer, message.slot), heard)
       if (member?.node !== message.node) this.#greet(peer)
       if (this.#find(message.node) === heard) for (const replica of this.#localBySlot.values()) replica.onBeacon(heard)
@@ -159,6 +175,7 @@ export class Members {
       this.#remove(other => other === member && other.node === message.node)
     } else if (member?.node === message.from) {
       member.heardMs = performance.now()
+      member.isQuiet = false
       member.roundTrips.record(message)
       if (this.#find(member.node) === member) this.#local(message.to)?.onRaftMessage(member, message.message)
     }
@@ -190,7 +207,8 @@ export class Members {
   }
 
   #isSilent(member: RemoteMember): boolean {
-    return performance.now() - member.heardMs > limitsFor(this.#timeoutMs(member)).silenceMs
+    const quietMs = member.isQuiet ? this.learnerBeaconIntervalMs - beaconIntervalMs : 0
+    return performance.now() - member.heardMs > quietMs + limitsFor(this.#timeoutMs(member)).silenceMs
   }
 
   #timeoutMs(member: RemoteMember): number {

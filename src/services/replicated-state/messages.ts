@@ -30,7 +30,7 @@ export type Checkpoint = Infer<typeof checkpoint>
 export const slotsMax = 6
 const slot = intBetween(0, slotsMax - 1)
 
-/** Every replica broadcasts this once a second. */
+/** A replica broadcasts this once a second, unless it is a learner in a large room. */
 const beacon = {
   slot,
   node: peer,

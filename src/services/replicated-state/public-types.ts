@@ -147,7 +147,10 @@ export interface ReplicatedStateStatus {
   readonly voters: readonly PeerId[]
   /** The number of voters, reachable or not. */
   readonly voterCount: number
-  /** The reachable peers that receive the state but do not vote, possibly including this one. */
+  /**
+   * The reachable peers that receive the state but do not vote, possibly including this one. In a room of more than 13, the
+   * list can lag by a second for every four members.
+   */
   readonly learners: readonly PeerId[]
   /**
    * Whether the state is available and all of its voters are reachable `preferred` peers. Every tab can then close without

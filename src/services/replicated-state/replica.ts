@@ -24,7 +24,7 @@ import { DivergenceDetector } from './divergence.ts'
 import { epochRules, greatest, type History } from './history/epoch-rules.ts'
 import { contains, type Head, headOf } from './history/lineage.ts'
 import { type MachineCommand, type MachineState, reducerMachine } from './machine.ts'
-import { type Member, type Members, roleIn } from './members.ts'
+import { beaconIntervalMs, type Member, type Members, roleIn } from './members.ts'
 import { type Beacon, type Checkpoint, checkpointResponse, type Operation } from './messages.ts'
 import { Outage } from './outage.ts'
 import { ReplicatedStateError, type ReplicatedStateStatus, type StopReason } from './public-types.ts'
@@ -34,7 +34,7 @@ import { type Limits, limitsFor, timeoutMsMax, timeoutMsMin, timestampMs } from 
 import { isLearnerMessage, nextLeaderStep, priorities, wantsToVote } from './voters.ts'
 
 const tickMs = 250
-const ticksPerBeacon = 4
+const ticksPerBeacon = beaconIntervalMs / tickMs
 
 export interface ReplicaOptions {
   readonly room: Room
@@ -87,6 +87,8 @@ export class Replica {
   /** Infinite while a step is in progress. */
   #nextLeaderStepMs = 0
   #tickCount = 0
+  /** The beacons that this replica has left out since its last periodic one. */
+  #skippedBeacons = 0
   #isUpdateScheduled = false
   #isLeaving = false
 
@@ -658,7 +660,11 @@ export class Replica {
     if (this.error !== null) return
     if (!this.#isSaved) this.#save().catch(() => {})
     if (++this.#tickCount % ticksPerBeacon !== 0) return
-    this.#announce()
+    // A learner that has a leader takes part in no decision, so the others need its beacon less often.
+    const nextMs = (this.#skippedBeacons + 2) * beaconIntervalMs
+    const maySkip = this.isRedundant && nextMs <= this.#members.learnerBeaconIntervalMs
+    this.#skippedBeacons = maySkip ? this.#skippedBeacons + 1 : 0
+    if (!maySkip) this.#announce()
     if (this.#branches.current.known === null && this.isStranded) void this.#fetchCheckpoint()
   }
 
