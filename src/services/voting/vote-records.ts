@@ -7,10 +7,14 @@ import { type Infer, list, nullable, record } from '../../engine/core/schema.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import type { Records } from '../../network/room/records/records.ts'
 import type { RoomLike } from '../../network/room/room-like.ts'
+import { fullMeshNeighborsMax } from '../../network/transport/network-adapter.ts'
 import { reachablePeers } from '../reachability.ts'
 import type { CurrentVote } from './current-vote.ts'
 import { hash, isSignedElection, type SignedElection, signedElection } from './election.ts'
 import { type CertifiedState, certifiedState } from './result-certificate.ts'
+
+/** About the time that a record takes to cross a large room. */
+const turnMs = 1000
 
 export const voteNews = record({
   /** The vote that the author follows. It counts only while the author is reachable. */
@@ -26,6 +30,8 @@ export class VoteRecords {
   /** Decoded values keep their identity until their record changes, so each is verified once. */
   readonly #isSigned = new WeakMap<SignedElection, boolean>()
   readonly #delivered = new WeakMap<CertifiedState, CurrentVote>()
+  /** Since when the room has lacked the latest state of each vote, unless this page has published it since. */
+  readonly #missingSinceMs = new WeakMap<CurrentVote, number>()
 
   constructor(room: RoomLike, topic: string) {
     this.#room = room
@@ -68,7 +74,8 @@ export class VoteRecords {
     let isStateMissing = false
     for (const vote of votes.filter(({ certified }) => certified !== null)) {
       const holders = this.#statesOf(vote).filter(({ certified }) => vote.isProvenBy(certified))
-      if (holders.length === 0) isStateMissing = true
+      if (holders.length > 0) this.#missingSinceMs.delete(vote)
+      else if (this.#takeTurn(vote)) isStateMissing = true
       if (holders.length === 0 || holders.some(({ author }) => author === self)) ownVotes.push(vote)
     }
     if (!isStateMissing && deepEqual(signed, own.signed)) return
@@ -82,6 +89,20 @@ export class VoteRecords {
   withdraw(): void {
     const own = this.#records.get(this.#room.self)
     if (own?.signed) this.#records.publish({ ...own, signed: null })
+  }
+
+  /**
+   * All replicas certify a state at about the same time, and every member would download each of their copies. In a large room,
+   * a replica therefore gives those before it in the committee time to publish.
+   */
+  #takeTurn(vote: CurrentVote): boolean {
+    const { self, peers } = this.#room
+    const waitMs = peers.size <= fullMeshNeighborsMax ? 0 : turnMs * vote.committee.indexOf(self)
+    const sinceMs = this.#missingSinceMs.get(vote) ?? performance.now()
+    const isDue = performance.now() - sinceMs >= waitMs
+    if (isDue) this.#missingSinceMs.delete(vote)
+    else this.#missingSinceMs.set(vote, sinceMs)
+    return isDue
   }
 
   #statesOf(vote: CurrentVote): { readonly author: PeerId; readonly certified: CertifiedState }[] {
