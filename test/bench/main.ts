@@ -21,6 +21,7 @@ const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   'replicated-state': async () => (await import('./replicated-state.ts')).replicatedStateBench(),
   grading: async () => (await import('./grading.ts')).gradingBench(process.argv.slice(3)),
   consensus: async () => (await import('./consensus.ts')).consensusBench(),
+  scaling: async () => (await import('./scaling.ts')).scalingBench(process.argv.slice(3)),
 }
 
 const name = process.argv[2] ?? ''

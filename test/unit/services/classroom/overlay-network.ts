@@ -11,15 +11,25 @@ import { neighborsOf } from '../../../../src/network/connections/topology.ts'
 import type { OpenGossipNetwork } from '../../../../src/network/messaging/gossip/broadcast.ts'
 import { FailureDetector } from '../../../../src/network/messaging/gossip/failure-detector.ts'
 import { adapterMessageBytesMax, type DialRule } from '../../../../src/network/transport/network-adapter.ts'
+import { SimulatedPipe } from '../../network/simulated-pipe.ts'
 
 /** One way, so a round trip takes a little longer than on a poor mobile connection. */
 const latencyMs = 80
 /** Three round trips. */
 const dialMs = 6 * latencyMs
+/** What a slow device adds to each message that it sends or receives. */
+const slowLink = { delayMs: 150, bytesPerSecond: 200_000 }
+
+export interface NetworkObserver {
+  sent(from: PeerId, to: PeerId, bytes: Uint8Array): void
+  linked(one: PeerId, other: PeerId): void
+}
 
 class Device {
   listener: RoomAdapterListener | null = null
   isAsleep = false
+  /** Only a slow device has a queue. */
+  queue: SimulatedPipe | null = null
   rule: (peer: PeerId) => DialRule = () => 'topology'
   neighbors: readonly PeerId[] = []
   topology = { candidates: '', neighbors: new Set() as ReadonlySet<PeerId> }
@@ -33,6 +43,7 @@ class Device {
 }
 
 export class OverlayNetwork {
+  observer: NetworkObserver | null = null
   readonly #devices = new Map<PeerId, Device>()
   /** The devices whose dial rule or discovered peers have changed. */
   readonly #outdated = new Set<PeerId>()
@@ -44,6 +55,13 @@ export class OverlayNetwork {
 
   linkCountOf(id: PeerId): number {
     return this.#devices.get(id)!.links.size
+  }
+
+  slowDown(id: PeerId): void {
+    this.#devices.get(id)!.queue = new SimulatedPipe(
+      () => slowLink,
+      () => true,
+    )
   }
 
   /** A sleeping phone loses its links, but keeps its page. */
@@ -66,7 +84,13 @@ export class OverlayNetwork {
           : this.#discoveredBy(self).filter(peer => !own.links.has(peer)),
       send: (to, bytes) => {
         const [link, other, copy] = [own.links.get(to), this.#devices.get(to)!, bytes.slice()]
-        if (link) setTimeout(() => other.links.get(self) === link && other.listener!.receive(self, copy), latencyMs)
+        if (link === undefined) return undefined
+        this.observer?.sent(self, to, copy)
+        const cross = () =>
+          setTimeout(() => other.links.get(self) === link && other.listener!.receive(self, copy), latencyMs)
+        const queue = own.queue ?? other.queue
+        if (queue === null) cross()
+        else queue.send(copy.length, cross)
         return undefined
       },
       keepConnected: peer => {
@@ -146,6 +170,7 @@ export class OverlayNetwork {
     const link = Symbol()
     one.links.set(right, link)
     other.links.set(left, link)
+    this.observer?.linked(left, right)
     return true
   }
 

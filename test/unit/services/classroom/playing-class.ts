@@ -94,11 +94,15 @@ export class PlayingClass {
   readonly #disks = new Map<string, KeyValueStorage>()
 
   /** Resolves once the students are in the audience, and the lesson is at its first step. */
-  static async open(studentCount: number, source: string): Promise<PlayingClass> {
+  static async open(
+    studentCount: number,
+    source: string,
+    idOf = (number: number) => `s${number}`,
+  ): Promise<PlayingClass> {
     const opened = new PlayingClass()
     classes.push(opened)
     await opened.#openConsole({ plan: parseLessonPlan(source) })
-    for (let number = 1; number <= studentCount; number++) await opened.join(`s${number}`)
+    for (let number = 1; number <= studentCount; number++) await opened.join(idOf(number))
     await until(() => opened.instructor.session.students.length === studentCount)
     await until(() => !opened.instructor.session.isProvisional)
     return opened
