@@ -112,7 +112,7 @@ it('a page puts the rendezvous ID in the URL, which is the same whatever the pas
     const room = await joinRoom({ ...options, storage: 'memory', openWebSocket })
     undo.push(() => room.leave())
     await eventually(() => openWebSocket).toHaveBeenCalled()
-    return openWebSocket.mock.calls[0]![0]
+    return openWebSocket.mock.calls[0]![0].replace(/&noise=[\w-]{43}$/, '') // That is a random public key.
   }
   const { rendezvousId } = await deriveRoomKeys({ room: 'cs101', site: 'school', password: 'a third one' })
   for (const password of ['correct horse', 'battery staple'])
