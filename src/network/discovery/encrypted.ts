@@ -25,6 +25,8 @@ export interface EncryptedAdapterOptions {
   readonly adapter: NetworkAdapter
   /** The key of `adapter.self`. */
   readonly privateKey: PrivateKey
+  /** Keeps a server from passing a message off as one in another room of the same two peers. */
+  readonly roomId?: string
   readonly presharedKey?: Uint8Array | null
   /** Whether this message needs no protection here, for example because the layer above has encrypted it end to end. */
   readonly isExempt: (bytes: Uint8Array) => boolean
@@ -129,13 +131,13 @@ class Pairs {
   }
 
   async #derive(peer: PeerId): Promise<PairKeys> {
-    const { adapter, privateKey, presharedKey } = this.#options
+    const { adapter, privateKey, roomId = '', presharedKey } = this.#options
     const secret = await (await agreementKeyOf(privateKey)).agree(publicAgreementKeyOf(peer))
     const keyOf = (from: PeerId, to: PeerId) =>
       hkdfSha256({
         secret,
         ...(presharedKey && { salt: presharedKey }),
-        purpose: utf8Encode(`tabswarm signaling 1 ${from} ${to}`),
+        purpose: utf8Encode(`tabswarm signaling 1 ${roomId} ${from} ${to}`),
       })
     return { sendKey: keyOf(adapter.self, peer), receiveKey: keyOf(peer, adapter.self) }
   }

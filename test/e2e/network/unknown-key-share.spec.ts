@@ -63,9 +63,10 @@ async function passOnSignaling(
   pages: readonly PeerId[],
 ): Promise<() => Promise<void>> {
   const self = peerIdOfKey(privateKey)
-  const { rendezvousId, passwordKey } = await deriveRoomKeys(place)
+  const { rendezvousId, roomId, passwordKey } = await deriveRoomKeys(place)
   const { throughServer } = await signalingProtection({
     privateKey,
+    roomId,
     passwordKey,
     hasServers: true,
     onWrongPassword() {},

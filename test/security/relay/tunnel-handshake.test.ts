@@ -4,9 +4,11 @@ import type { PrivateKey } from '@libp2p/interface'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
+import { joinRoom } from '../../../src/network/app/join/join-room.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import { libp2pNetworkAdapter } from '../../../src/network/connections/libp2p-network-adapter.ts'
 import { peerSessions } from '../../../src/network/connections/sessions/peer-sessions.ts'
+import * as tabs from '../../../src/network/discovery/broadcast-channel.ts'
 import { InMemoryNetwork } from '../../../src/network/discovery/in-memory.ts'
 import { createLibp2pNode } from '../../../src/network/transport/libp2p/node.ts'
 import { TunnelPort } from '../../../src/network/transport/message-ports/tunnel.ts'
@@ -16,6 +18,7 @@ import { eventually } from '../../unit/network/eventually.ts'
 
 const [annKey, bobKey, eveKey] = await Promise.all([generateKeyPair(), generateKeyPair(), generateKeyPair()])
 const [ann, bob] = [peerIdOfKey(annKey), peerIdOfKey(bobKey)]
+const roomId = 'room'
 const roomKey = new Uint8Array(32).fill(1)
 const otherKey = new Uint8Array(32).fill(2)
 
@@ -40,7 +43,7 @@ function openTunnel(ofAnn: Partial<TunnelEnd> = {}, ofBob: Partial<TunnelEnd> = 
 }
 
 function endOf(privateKey: PrivateKey, peer: PeerId, isInitiator: boolean): TunnelEnd {
-  return { self: peerIdOfKey(privateKey), privateKey, peer, isInitiator, presharedKey: roomKey }
+  return { self: peerIdOfKey(privateKey), privateKey, peer, isInitiator, roomId, presharedKey: roomKey }
 }
 
 it.each([
@@ -53,6 +56,22 @@ it.each([
 ])('the handshake fails on both sides if %s', async (_, ofAnn, ofBob) => {
   const results = await Promise.allSettled(openTunnel(ofAnn, ofBob).ends)
   expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected'])
+})
+
+it('peers in different rooms do not connect, even if a relay splices their tunnel', async () => {
+  const network = new InMemoryNetwork()
+  vi.spyOn(tabs, 'broadcastChannelAdapter').mockImplementation(({ self }) => network.adapter(self))
+  onTestFinished(() => void vi.restoreAllMocks())
+  const warnings: string[] = []
+  const join = async (name: string) => {
+    const room = await joinRoom({ room: name, storage: 'memory' })
+    room.on('warning', ({ message }) => warnings.push(message))
+    onTestFinished(() => room.leave())
+    return room
+  }
+  const rooms = [await join('lobby'), await join('staff'), await join('staff')]
+  await eventually(() => warnings.join()).toContain('closed during the handshake')
+  await eventually(() => rooms.map(({ peers }) => peers.size)).toEqual([0, 1, 1])
 })
 
 it('the handshake fails if a side sends too much during it', async () => {
@@ -108,7 +127,12 @@ describe('after the handshake', () => {
 describe('a replayed first message', () => {
   async function join(network: InMemoryNetwork, privateKey: PrivateKey) {
     const signaling = { name: 'relay', adapter: network.adapter(peerIdOfKey(privateKey)) }
-    const node = await createLibp2pNode({ privateKey, presharedKey: roomKey, signalingAdapters: () => [signaling] })
+    const node = await createLibp2pNode({
+      privateKey,
+      roomId,
+      presharedKey: roomKey,
+      signalingAdapters: () => [signaling],
+    })
     const open = vi.spyOn(node.dialer, 'open')
     const links = libp2pNetworkAdapter({ node })
     const adapter = peerSessions(links)

@@ -268,6 +268,7 @@ async function openRoom<Presence>({
   const protect = (hasServers: boolean) =>
     signalingProtection({
       privateKey,
+      roomId,
       passwordKey,
       presharedKey,
       hasServers,
@@ -278,6 +279,7 @@ async function openRoom<Presence>({
   const { local } = protection
   const node = await createLibp2pNode({
     privateKey,
+    roomId,
     presharedKey,
     preparedConnection,
     ice,

@@ -4,10 +4,11 @@
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { NetworkAdapter } from '../../transport/network-adapter.ts'
-import { isTunnelData, isTunnelSetup } from '../../transport/webrtc/signaling-messages.ts'
+import { isSessionControl, isTunnelData } from '../../transport/webrtc/signaling-messages.ts'
 
 export interface SignalingProtectionOptions {
   readonly privateKey: PrivateKey
+  readonly roomId?: string
   /** Null in a room without a password. */
   readonly passwordKey: Uint8Array | null
   /** Null in a room without a key. */
@@ -28,6 +29,7 @@ export interface SignalingProtection {
 /** Loads only the cryptography that the room needs. */
 export async function signalingProtection({
   privateKey,
+  roomId = '',
   passwordKey,
   presharedKey = null,
   hasServers,
@@ -42,7 +44,7 @@ export async function signalingProtection({
   if (!hasServers && presharedKey === null) return { local: unchanged, throughServer: unchanged }
   const { encryptedAdapter } = await import('../encrypted.ts')
   // Peers that only ever use a tunnel thus skip a key agreement. The tunnel's own handshake checks the room's key.
-  const isExempt = (bytes: Uint8Array) => isTunnelData(bytes) || isTunnelSetup(bytes)
-  const encrypt = (adapter: NetworkAdapter) => encryptedAdapter({ adapter, privateKey, presharedKey, isExempt })
+  const isExempt = (bytes: Uint8Array) => isTunnelData(bytes) || isSessionControl(bytes)
+  const encrypt = (adapter: NetworkAdapter) => encryptedAdapter({ adapter, privateKey, roomId, presharedKey, isExempt })
   return { local: presharedKey === null ? unchanged : encrypt, throughServer: encrypt }
 }

@@ -37,7 +37,7 @@ export interface TransportComponents {
   readonly logger: ComponentLogger
 }
 
-type OwnEnd = Pick<TunnelEnd, 'self' | 'privateKey' | 'presharedKey'>
+type OwnEnd = Pick<TunnelEnd, 'self' | 'privateKey' | 'roomId' | 'presharedKey'>
 
 export const multiaddrOf = (peer: PeerId, route: PeerRoute): Multiaddr =>
   multiaddr(route === directRoute ? `/webrtc/p2p/${peer}` : `/memory/${route}/p2p/${peer}`)

@@ -24,7 +24,8 @@ export type RelayTransportFactory = (components: TransportComponents) => Transpo
 
 export interface Libp2pNodeOptions {
   readonly privateKey: PrivateKey
-  /** In a room with a key, tunnels open only between peers that have it. */
+  /** Tunnels open only between nodes that agree on this and on the `presharedKey`. */
+  readonly roomId?: string
   readonly presharedKey?: Uint8Array | null
   /** The adapters through which peers are discovered and dialed, best first. */
   readonly signalingAdapters: () => readonly SignalingAdapter[]
@@ -60,7 +61,7 @@ export const largeRoomConcurrentDialsMax = 2
 const concurrentTunnelDialsMax = 16
 
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
-  const { privateKey, presharedKey = null, ice = { iceServers: [] }, preparedConnection = null } = options
+  const { privateKey, roomId = '', presharedKey = null, ice = { iceServers: [] }, preparedConnection = null } = options
   const self = peerIdOfKey(privateKey)
   const sign = (bytes: Uint8Array) => privateKey.sign(bytes)
   const dialer = new Dialer({ self, signalingAdapters: options.signalingAdapters(), ice, preparedConnection, sign })
@@ -70,7 +71,8 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     privateKey,
     logger: noopLogger, // Libp2p's own logger adds 8 ms to a page load.
     transports: [
-      given => (transport = new DialerTransport(dialer, { self, privateKey, presharedKey }, (components = given))),
+      given =>
+        (transport = new DialerTransport(dialer, { self, privateKey, roomId, presharedKey }, (components = given))),
     ],
     connectionGater: { denyDialMultiaddr: () => false },
     connectionManager: {

@@ -13,6 +13,7 @@ import { securePort } from './noise-port.ts'
 export interface TunnelEnd {
   readonly self: PeerId
   readonly privateKey: PrivateKey
+  readonly roomId: string
   readonly presharedKey: Uint8Array | null
   readonly peer: PeerId
   readonly isInitiator: boolean
@@ -23,13 +24,14 @@ export interface TunnelEnd {
  * initiator can read what the responder sends until then.
  */
 export async function secureTunnel(port: Port, end: TunnelEnd, signal: HandshakeSignal): Promise<Port> {
-  const { self, privateKey, presharedKey, peer, isInitiator } = end
+  const { self, privateKey, roomId, presharedKey, peer, isInitiator } = end
   const secured = await securePort(port, signal, async channel => {
     const [staticKey, ephemeralKey] = await Promise.all([agreementKeyOf(privateKey), agreementKey()])
     const handshake = new Handshake({
       isInitiator,
-      // Several Ed25519 keys give the same shared secrets, so the IDs themselves must be part of the handshake.
-      prologue: utf8Encode(`tabswarm tunnel ${isInitiator ? `${self} ${peer}` : `${peer} ${self}`}`),
+      // A peer may have one identity in several rooms, and a relay must not splice a tunnel from one into another. The IDs are
+      // here because several Ed25519 keys give the same shared secrets.
+      prologue: utf8Encode(`tabswarm tunnel ${roomId} ${isInitiator ? `${self} ${peer}` : `${peer} ${self}`}`),
       staticKey,
       ephemeralKey,
       known: { remoteStaticKey: publicAgreementKeyOf(peer), presharedKey },

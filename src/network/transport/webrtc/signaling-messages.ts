@@ -26,11 +26,16 @@ export type SessionSignalingMessage = Exclude<SignalingMessage, { type: 'dialReq
 /** Tunnel data is already encrypted end to end by Noise. */
 export const isTunnelData = (bytes: Uint8Array): boolean => bytes[0] === tunnelDataTag
 
-/** Setting up a tunnel reveals no more than its data does, and Noise authenticates both ends afterward. */
-export const isTunnelSetup = (bytes: Uint8Array): boolean => bytes[0] === dialRequestTag || bytes[0] === openTunnelTag
+/**
+ * These messages reveal no more than a tunnel's data does. A server gains nothing by forging them: Noise authenticates both ends of
+ * a tunnel, and dropping its data would end a session too.
+ */
+export const isSessionControl = ([tag]: Uint8Array): boolean =>
+  tag === dialRequestTag || tag === openTunnelTag || tag === endTag
 
 const [dialRequestTag] = encodeWithSchema(signalingMessage, { type: 'dialRequest' })
 const [openTunnelTag] = encodeWithSchema(signalingMessage, { type: 'openTunnel', session: 0 })
+const [endTag] = encodeWithSchema(signalingMessage, { type: 'end', session: 0 })
 const [tunnelDataTag] = encodeWithSchema(signalingMessage, { type: 'tunnelData', session: 0, bytes: new Uint8Array(0) })
 
 /** 48 random bits are enough to be unique between two peers, and fit in a safe integer. */

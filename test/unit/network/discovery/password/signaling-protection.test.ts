@@ -47,30 +47,38 @@ describe.each([
   })
 })
 
-it.each(['local', 'throughServer'] as const)('in a room with a key, %s signaling needs that key', async way => {
-  const network = new InMemoryNetwork()
-  const joinWith = async (presharedKey: Uint8Array | null, way: 'local' | 'throughServer') => {
-    const privateKey = await generateKeyPair()
-    const options = { privateKey, presharedKey, passwordKey: null, hasServers: true, onWrongPassword() {} }
-    const adapter = (await signalingProtection(options))[way](network.adapter(peerIdOfKey(privateKey)))
-    const senders: PeerId[] = []
-    onTestFinished(adapter.open({ receive: from => senders.push(from), peersChanged() {} }))
-    return { adapter, senders }
-  }
-  const key = new Uint8Array(32).fill(1)
-  const outsiders = [await joinWith(null, 'throughServer'), await joinWith(key.with(0, 2), way)]
-  const [ann, bob] = [await joinWith(key, way), await joinWith(key, way)]
-  const everyone = [...outsiders, ann, bob]
-  await eventually(() => everyone.map(({ adapter }) => adapter.peers().length)).toEqual([3, 3, 3, 3])
-  const bytes = encodeWithSchema(signalingMessage, { type: 'candidate', session: 1, candidate: '192.168.1.7' })
-  for (const { adapter } of everyone) for (const peer of adapter.peers()) adapter.send(peer, bytes)
-  await eventually(() => everyone.map(({ senders }) => senders)).toEqual([
-    [],
-    [],
-    [bob.adapter.self],
-    [ann.adapter.self],
-  ])
-})
+it.each(['local', 'throughServer'] as const)(
+  'in a room with a key, %s signaling needs that key and the room ID',
+  async way => {
+    const network = new InMemoryNetwork()
+    const joinWith = async (presharedKey: Uint8Array | null, way: 'local' | 'throughServer', roomId = 'room') => {
+      const privateKey = await generateKeyPair()
+      const options = { privateKey, roomId, presharedKey, passwordKey: null, hasServers: true, onWrongPassword() {} }
+      const adapter = (await signalingProtection(options))[way](network.adapter(peerIdOfKey(privateKey)))
+      const senders: PeerId[] = []
+      onTestFinished(adapter.open({ receive: from => senders.push(from), peersChanged() {} }))
+      return { adapter, senders }
+    }
+    const key = new Uint8Array(32).fill(1)
+    const outsiders = [
+      await joinWith(null, 'throughServer'),
+      await joinWith(key.with(0, 2), way),
+      await joinWith(key, way, 'other'),
+    ]
+    const [ann, bob] = [await joinWith(key, way), await joinWith(key, way)]
+    const everyone = [...outsiders, ann, bob]
+    await eventually(() => everyone.map(({ adapter }) => adapter.peers().length)).toEqual([4, 4, 4, 4, 4])
+    const bytes = encodeWithSchema(signalingMessage, { type: 'candidate', session: 1, candidate: '192.168.1.7' })
+    for (const { adapter } of everyone) for (const peer of adapter.peers()) adapter.send(peer, bytes)
+    await eventually(() => everyone.map(({ senders }) => senders)).toEqual([
+      [],
+      [],
+      [],
+      [bob.adapter.self],
+      [ann.adapter.self],
+    ])
+  },
+)
 
 it('a server that knows the password cannot exchange keys in the name of a member', async () => {
   const [network, passwordKey] = [new InMemoryNetwork(), new Uint8Array(32)]
