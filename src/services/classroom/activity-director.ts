@@ -41,7 +41,7 @@ export class ActivityDirector {
 
   constructor(options: ActivityDirectorOptions) {
     this.#options = options
-    this.#promotion = new Promotion(options.room, options.session)
+    this.#promotion = new Promotion(options.session)
   }
 
   /** The latest report of each student in the projected group, including those who have left. */

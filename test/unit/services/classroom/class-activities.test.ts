@@ -260,7 +260,7 @@ describe('promotion', () => {
     return counts
   }
 
-  it('makes peers of the audience in batches, ahead of the activity and only once per lesson', async () => {
+  it('makes peers of the audience in one step, ahead of the activity and only once per lesson', async () => {
     const hall = await PlayingClass.open(
       20,
       lessonOf('minutes: 1', gossip, 'lab: raft', 'activity: document', 'activity: dht'),
@@ -270,13 +270,12 @@ describe('promotion', () => {
     expect(counts).toEqual([0])
     await hall.next()
     await wait(1000)
-    expect(counts).toEqual([0, 8])
-    await until(() => counts.at(-1) === 20)
+    expect(counts).toEqual([0, 20])
     while (hall.player.nextMove.type !== 'end') {
       await hall.next()
       await (hall.lesson.activity === null ? wait(5000) : hall.running())
     }
-    expect(counts).toEqual([0, 8, 16, 20])
+    expect(counts).toEqual([0, 20])
   })
 
   it('keeps the students connected when the instructor reloads between two activities', async () => {
