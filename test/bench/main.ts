@@ -7,6 +7,7 @@ const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   simulator: async () => (await import('./simulator.ts')).simulatorBench(),
   gossip: async () => (await import('./gossip.ts')).gossipBench(),
   membership: async () => (await import('./membership.ts')).membershipBench(process.argv.slice(3)),
+  'room-fill': async () => (await import('./room-fill.ts')).roomFillBench(process.argv.slice(3)),
   mining: async () => (await import('./mining.ts')).miningBench(),
   lab: async () => (await import('./lab.ts')).labBench(),
   documents: async () => (await import('./documents.ts')).documentsBench(process.argv.slice(3)),
