@@ -19,6 +19,7 @@ import {
 import { NeighborSelection } from './neighbor-selection.ts'
 import { ConnectError, PeerConnector, type RoutePolicy } from './peer-connector.ts'
 import type { LinkListener } from './sessions/peer-sessions.ts'
+import { neighborsOf } from './topology.ts'
 import { UnusedConnections } from './unused-connections.ts'
 
 /**
@@ -221,13 +222,23 @@ export class ConnectionManager {
     for (const peer of peers) addAsLatest(this.#metPeers, peer, metPeersMax)
     this.#dialPinned()
     if (peers.length <= immediateDialsMax) this.selectNeighbors()
-    else
-      this.#cancelJoinBurstDelay ??= startTimeout(joinBurstDelayMs, () => {
+    else if (this.#cancelJoinBurstDelay === null) {
+      this.#cancelJoinBurstDelay = startTimeout(joinBurstDelayMs, () => {
         this.#cancelJoinBurstDelay = null
         this.selectNeighbors()
       })
+      if (this.connectors.size === 0) this.#dialFirstNeighbor(this.#candidatesAmong(peers))
+    }
     const discovered = new Set(peers)
     for (const peer of this.connectors.keys()) if (!discovered.has(peer)) this.#removeIfUnreachable(peer)
+  }
+
+  /** In a large room, one link gives a newcomer the member list and all broadcasts, so that link does not wait. */
+  #dialFirstNeighbor(candidates: readonly PeerId[]): void {
+    if (candidates.length <= fullMeshNeighborsMax) return
+    // This peer can dial a higher ID without asking.
+    const highest = [...neighborsOf(this.#node.self, candidates)].reduce((one, other) => (one > other ? one : other))
+    this.#connectOrRequestDial(highest)
   }
 
   /** The other side may have no reason to dial, so it is asked to at once. */

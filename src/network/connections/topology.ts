@@ -1,84 +1,51 @@
-// The connection graph of a large room. Every peer computes the same graph from the membership alone: a ring guarantees
-// connectivity, and pseudorandom edges keep the diameter small.
+// The connection graph of a large room: the union of four pseudorandom rings, which is an expander with high probability
+// (Law and Siu, "Distributed Construction of Random Expander Networks", 2003). Every peer computes it from the membership
+// alone. A member's place on a ring depends only on its ID, so a newcomer splits one edge of each ring and moves no other.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { fullMeshNeighborsMax } from '../transport/network-adapter.ts'
 
-/** The graph's degree. With 128 members, its diameter is at most four. */
-export const largeRoomNeighborsMax = 8
-
-/** `members` may or may not include `self`. */
-export function neighborsOf(self: PeerId, members: Iterable<PeerId>): ReadonlySet<PeerId> {
-  const everyone = [...new Set([self, ...members])]
-  if (everyone.length <= fullMeshNeighborsMax + 1) return new Set(everyone.filter(peer => peer !== self))
-  const hashedPeers = ringOf(everyone)
-  const graph = new TopologyGraph(hashedPeers.length)
-  for (let at = 0; at < hashedPeers.length; at++) graph.addEdge(at, (at + 1) % hashedPeers.length)
-  // The heaviest edges fill most slots, so only a few of the others have to be sorted.
-  for (const fraction of [(2 * largeRoomNeighborsMax) / hashedPeers.length, 1])
-    for (const [left, right] of edgesByWeight(hashedPeers, graph.withFreeSlots(), fraction)) graph.addEdge(left, right)
-  const neighbors = graph.neighborsOf(hashedPeers.findIndex(({ peer }) => peer === self))
-  return new Set(neighbors.map(at => hashedPeers[at]!.peer))
-}
-
-/** The members in the order of the ring. */
-export const ringOf = (members: readonly PeerId[]): HashedPeer[] =>
-  members.map(peer => ({ peer, hash: hashOf(peer) })).sort(byHash)
+const ringCount = 4
+/** A member has fewer neighbors if it meets the same one on several rings. */
+export const largeRoomNeighborsMax = 2 * ringCount
 
 interface HashedPeer {
   readonly peer: PeerId
   readonly hash: number
 }
 
-/** Edges are added heaviest first while both ends have a free slot, so a join or leave changes few other edges. */
-class TopologyGraph {
-  readonly #neighbors: readonly Set<number>[]
-
-  constructor(size: number) {
-    this.#neighbors = Array.from({ length: size }, () => new Set())
+/** Takes linear time. `members` may or may not include `self`. */
+export function neighborsOf(self: PeerId, members: Iterable<PeerId>): ReadonlySet<PeerId> {
+  const others = new Set(members)
+  others.delete(self)
+  if (others.size <= fullMeshNeighborsMax) return others
+  const neighbors = new Set<PeerId>()
+  let own = hashed(self)
+  let ring = [...others].map(hashed)
+  for (let count = 0; count < ringCount; count++) {
+    const clockwise = clockwiseFrom(own)
+    neighbors.add(ring.reduce((first, next) => (clockwise(next, first) < 0 ? next : first)).peer)
+    neighbors.add(ring.reduce((last, next) => (clockwise(next, last) > 0 ? next : last)).peer)
+    own = onNextRing(own)
+    ring = ring.map(onNextRing)
   }
-
-  addEdge(left: number, right: number): void {
-    const [ofLeft, ofRight] = [this.#neighbors[left]!, this.#neighbors[right]!]
-    if (ofLeft.size >= largeRoomNeighborsMax || ofRight.size >= largeRoomNeighborsMax) return
-    ofLeft.add(right)
-    ofRight.add(left)
-  }
-
-  withFreeSlots(): number[] {
-    return this.#neighbors.flatMap(({ size }, at) => (size < largeRoomNeighborsMax ? [at] : []))
-  }
-
-  neighborsOf(at: number): number[] {
-    return [...this.#neighbors[at]!]
-  }
+  return neighbors
 }
 
-/**
- * Yields the heaviest `fraction` of the edges between the `ends`, heaviest first. A weight depends only on the edge's two
- * ends (rendezvous hashing). Edges are packed into numbers, which sort ten times faster than objects.
- */
-function* edgesByWeight(
-  hashedPeers: readonly HashedPeer[],
-  ends: readonly number[],
-  fraction: number,
-): Generator<readonly [left: number, right: number]> {
-  const size = hashedPeers.length
-  const keys: number[] = []
-  for (const right of ends) {
-    for (const left of ends) {
-      if (left === right) break
-      const rank = 0xffff_ffff - mixBits(hashedPeers[left]!.hash ^ hashedPeers[right]!.hash)
-      if (rank < fraction * 2 ** 32) keys.push(rank * size ** 2 + left * size + right)
-    }
-  }
-  for (const key of new Float64Array(keys).sort()) {
-    const pair = key % size ** 2
-    yield [Math.floor(pair / size), pair % size]
-  }
-}
+/** The members in the order of the first ring. */
+export const ringOf = (members: readonly PeerId[]): HashedPeer[] => members.map(hashed).sort(byHash)
+
+const hashed = (peer: PeerId): HashedPeer => ({ peer, hash: hashOf(peer) })
+
+const onNextRing = ({ peer, hash }: HashedPeer): HashedPeer => ({ peer, hash: mixBits(hash) })
 
 const byHash = (one: HashedPeer, other: HashedPeer): number => one.hash - other.hash || (one.peer < other.peer ? -1 : 1)
+
+/** Orders the members of a ring from the successor of `start` to its predecessor. */
+function clockwiseFrom(start: HashedPeer): (one: HashedPeer, other: HashedPeer) => number {
+  const lapOf = (member: HashedPeer) => (byHash(member, start) < 0 ? 1 : 0)
+  return (one, other) => lapOf(one) - lapOf(other) || byHash(one, other)
+}
 
 /** FNV-1a with MurmurHash3's finalizer. It is evenly distributed, but not cryptographic. */
 export function hashOf(text: string): number {

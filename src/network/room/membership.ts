@@ -126,8 +126,11 @@ export class RoomMembership {
 
   /** Every member that has sent its name. Returns the same map until one of them changes. */
   peers(): ReadonlyMap<PeerId, RoomPeer> {
-    this.#peers ??= new Map([...this.#members].flatMap(([id, { peer }]) => (peer === null ? [] : [[id, peer]])))
-    return this.#peers
+    if (this.#peers !== null) return this.#peers
+    const peers = new Map<PeerId, RoomPeer>()
+    for (const { peer } of this.#members.values()) if (peer !== null) peers.set(peer.id, peer)
+    this.#peers = peers
+    return peers
   }
 
   /** Returns only members that have sent their name. Messages to others are refused. */

@@ -4,9 +4,12 @@
 //
 // Neighbors pass on changes, send each other a snapshot when they connect, and compare digests to repair the rest. A
 // peer forwards every suspicion that it adopts, so a member cannot hide a false one from its victim.
+//
+// Newcomers are passed on to one neighbor at a time. Most neighbors have heard of one by their turn, or get several in one
+// message, so a crowd's arrival costs each member a few messages a second rather than eight per newcomer.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { startInterval } from '../../base/async/unthrottled-timers.ts'
+import { startInterval, startTimeout } from '../../base/async/unthrottled-timers.ts'
 import { randomInteger } from '../../base/identity/random-id.ts'
 import { setAsLatest } from '../../base/limits/least-recently-used.ts'
 import { Throttle } from '../../base/limits/throttle.ts'
@@ -26,6 +29,8 @@ export const digestIntervalMs = 5000
 export const refutationIntervalMs = 1000
 /** After a quiet period a change is sent at once. Those that follow within this time leave together. */
 const batchIntervalMs = 30
+/** The neighbors' turns start one batch apart, and slow down while there are newcomers to pass on. */
+const turnBackoff = { factor: 1.25, maxMs: 200 } as const
 
 const statusRanks = { alive: 0, suspected: 1, departed: 2 } as const
 
@@ -52,6 +57,8 @@ class Link {
   readonly toVerify = new Map<PeerId, MemberEntry>()
   /** False until the neighbor has sent us a message. An audience, for one, never does. */
   takesPart = false
+  /** Whether `toSend` leaves with the next batch, instead of waiting for this neighbor's turn. */
+  isDue = false
   isSending = false
   /** The last member whose entry we ignored, perhaps because it arrived before we discovered that member. */
   ignored: PeerId | null = null
@@ -69,6 +76,7 @@ export class MemberTable {
   readonly #flushSoon = this.#throttled(batchIntervalMs, () => this.#flush())
   readonly #refute = this.#throttled(refutationIntervalMs, () => this.announce())
   readonly #stopDigests = startInterval(digestIntervalMs, () => this.#sendDigest())
+  #cancelNextTurn: (() => void) | null = null
   #digestCount = randomInteger(16)
   #incarnation = 0
   #isClosed = false
@@ -150,7 +158,7 @@ export class MemberTable {
         if (message.expectsReply) this.#sendSummary(from, false)
         const known = new Set(message.hashes)
         for (const { announcement, hash } of this.#alive()) if (!known.has(hash)) link.toSend.add(announcement.member)
-        return this.#flushSoon()
+        return this.#sendSoon([link])
       }
       case 'entries':
         for (const entry of message.entries) {
@@ -165,6 +173,7 @@ export class MemberTable {
   close(): void {
     this.#isClosed = true
     this.#stopDigests()
+    this.#cancelNextTurn?.()
   }
 
   #throttled(intervalMs: number, action: () => void): () => void {
@@ -222,7 +231,9 @@ export class MemberTable {
     const order = compare(entry, held)
     if (order < 0) {
       // Snapshots list only the living, so this is how a neighbor learns of a suspicion that it has missed.
-      if (held!.status !== 'alive') this.#enqueue(member, [from])
+      if (held!.status === 'alive') return
+      from.toSend.add(member)
+      this.#sendSoon([from])
     } else if (member === this.#options.self) this.#refuteIfNeeded(entry, held)
     else if (order === 0) from.toSend.delete(member)
     else if (incarnation === held?.announcement.incarnation) this.#set({ ...held, status: entry.status }, from)
@@ -240,30 +251,49 @@ export class MemberTable {
 
   #set(entry: MemberEntry, from?: Link): void {
     const { member, session, incarnation } = entry.announcement
+    const isNewcomer = from !== undefined && entry.status === 'alive' && !this.#entries.has(member)
     const hashed = { ...entry, hash: hashOf(`${member} ${session} ${incarnation}`) }
     setAsLatest(this.#entries, member, hashed, memberEntriesMax, other => this.#entries.get(other)!.status === 'alive')
     const links = this.partners.map(peer => this.#links.get(peer)!).filter(link => link !== from)
     // A room's owner is connected to everyone, and would otherwise send each change hundreds of times.
     const start = links.length > fullMeshNeighborsMax ? randomInteger(16) % links.length : 0
-    this.#enqueue(member, [...links.slice(start), ...links.slice(0, start)].slice(0, fullMeshNeighborsMax))
+    const chosen = [...links.slice(start), ...links.slice(0, start)].slice(0, fullMeshNeighborsMax)
+    for (const { toSend } of chosen) toSend.add(member)
+    if (!isNewcomer) this.#sendSoon(chosen)
+    else if (this.#cancelNextTurn === null) this.#takeTurn(batchIntervalMs)
     this.#changed(entry)
   }
 
-  #enqueue(member: PeerId, links: readonly Link[]): void {
-    for (const { toSend } of links) toSend.add(member)
+  /** Serves the neighbor that lacks the most entries. */
+  #takeTurn(intervalMs: number): void {
+    this.#cancelNextTurn = null
+    const [next] = [...this.#links]
+      .filter(([peer, link]) => link.toSend.size > 0 && !link.isDue && this.#options.isReachable(peer))
+      .map(([, link]) => link)
+      .sort((one, other) => other.toSend.size - one.toSend.size)
+    if (next === undefined) return
+    const nextIntervalMs = Math.min(turnBackoff.factor * intervalMs, turnBackoff.maxMs)
+    this.#cancelNextTurn = startTimeout(intervalMs, () => this.#takeTurn(nextIntervalMs))
+    this.#sendSoon([next])
+  }
+
+  #sendSoon(links: readonly Link[]): void {
+    for (const link of links) link.isDue = true
     this.#flushSoon()
   }
 
   #flush(): void {
     for (const [peer, link] of this.#links) {
-      if (link.toSend.size === 0 || link.isSending || !this.#options.isReachable(peer)) continue
+      link.isDue &&= link.toSend.size > 0
+      if (!link.isDue || link.isSending || !this.#options.isReachable(peer)) continue
       const members = [...link.toSend].slice(0, memberEntriesPerMessage)
       for (const member of members) link.toSend.delete(member)
+      link.isDue = link.toSend.size > 0
       const entries = members.flatMap(member => this.#entries.get(member) ?? [])
       link.isSending = true
       void Promise.resolve(this.#options.send(peer, { type: 'entries', entries })).then(() => {
         link.isSending = false
-        if (link.toSend.size > 0) this.#flushSoon()
+        if (link.isDue) this.#flushSoon()
       })
     }
   }

@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
+import { largeRoomNeighborsMax, neighborsOf, ringOf } from '../../../../src/network/connections/topology.ts'
 import { fullMeshNeighborsMax } from '../../../../src/network/transport/network-adapter.ts'
 
 const roomSizes = [14, 30, 60, 128] as const
@@ -15,6 +15,11 @@ const membersOf = (seed: number, size: number): PeerId[] =>
   Array.from({ length: size }, (_, number) => peerId(`12D3KooW${seed}.${number * 7919}`))
 
 const graphOf = (members: readonly PeerId[]) => new Map(members.map(self => [self, neighborsOf(self, members)]))
+
+const edgesOf = (members: readonly PeerId[]): string[] =>
+  [...graphOf(members)].flatMap(([self, neighbors]) =>
+    [...neighbors].filter(other => self < other).map(other => `${self} ${other}`),
+  )
 
 function stepsFrom(start: PeerId, graph: ReadonlyMap<PeerId, ReadonlySet<PeerId>>): Map<PeerId, number> {
   const steps = new Map([[start, 0]])
@@ -39,7 +44,7 @@ for (const size of roomSizes) {
     it.each(seeds)('form an undirected graph with degree eight and diameter four at most (seed %i)', seed => {
       const graph = graphOf(membersOf(seed, size))
       for (const [self, neighbors] of graph) {
-        expect(neighbors.size).toBeLessThanOrEqual(fullMeshNeighborsMax)
+        expect(neighbors.size).toBeLessThanOrEqual(largeRoomNeighborsMax)
         expect(neighbors.size).toBeGreaterThanOrEqual(largeRoomNeighborsMax / 2)
         for (const other of neighbors) expect(graph.get(other)!.has(self)).toBe(true)
         const steps = stepsFrom(self, graph)
@@ -61,15 +66,17 @@ for (const size of roomSizes) {
       const self = members[3]!
       expect([...neighborsOf(self, members.toReversed())].sort()).toEqual([...neighborsOf(self, members)].sort())
     })
-    it.each(seeds)('keep nearly all edges when one member joins (seed %i)', seed => {
-      const members = membersOf(seed, size + 1)
-      const before = graphOf(members.slice(0, size))
-      const after = graphOf(members)
-      let moved = 0
-      for (const [self, neighbors] of before) {
-        for (const other of neighbors) if (!after.get(self)!.has(other)) moved++
-      }
-      expect(moved / size).toBeLessThan(2) // of eight edges for each member, on average
+    it.each(seeds)('lose at most four edges to a newcomer, and gain only edges to it (seed %i)', seed => {
+      const [newcomer, ...members] = membersOf(seed, size + 1) as [PeerId, ...PeerId[]]
+      const before = edgesOf(members)
+      const after = edgesOf([newcomer, ...members])
+      expect(before.filter(edge => !after.includes(edge)).length).toBeLessThanOrEqual(largeRoomNeighborsMax / 2)
+      expect(after.filter(edge => !before.includes(edge) && !edge.split(' ').includes(newcomer))).toEqual([])
+    })
+    it.each(seeds)('are linked to their successors, whom the failure detector watches (seed %i)', seed => {
+      const members = membersOf(seed, size)
+      const ring = ringOf(members).map(({ peer }) => peer)
+      for (const [at, self] of ring.entries()) expect(neighborsOf(self, members)).toContain(ring[(at + 1) % size])
     })
   })
 }

@@ -7,6 +7,7 @@ import { describe, expect, it, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import type { CommonJoinOptions } from '../../../../src/network/app/join/join-room.ts'
 import { unsentBytesMax } from '../../../../src/network/base/limits/unsent-bytes.ts'
+import { largeRoomNeighborsMax, neighborsOf } from '../../../../src/network/connections/topology.ts'
 import { MemberTable } from '../../../../src/network/messaging/gossip/member-table.ts'
 import { ownerKey } from '../../../../src/network/room/roster/owner-key.ts'
 import { isEndurance } from '../../../support/tiers.ts'
@@ -150,6 +151,22 @@ it.each(benchmarkSizes ?? (isEndurance ? [16, 64] : [16]))(
   },
 )
 
+it('a crowd opens few links, and its members hear of several newcomers at a time', { timeout }, async () => {
+  const size = 32
+  const hall = new Hall('relay')
+  const connected = vi.spyOn(MemberTable.prototype, 'connected')
+  const receive = vi.spyOn(MemberTable.prototype, 'receive')
+  for (let index = 0; index < size; index++) {
+    await hall.enter(index)
+    await hall.clock.advance(100)
+  }
+  await hall.within(3, () => reachOnlyEachOther(hall.all))
+  await hall.clock.advance(3000)
+  expect(connected.mock.calls.length / size).toBeLessThan(1.5 * largeRoomNeighborsMax)
+  expect(receive.mock.calls.filter(([, { type }]) => type === 'entries').length / size).toBeLessThan(size)
+  expect(hall.leaves).toEqual([])
+})
+
 describe.each(isEndurance ? [16, 64] : [16])('in a room of %i', { timeout }, size => {
   it('a blackout of 30 s makes nobody leave, and presence catches up', async () => {
     const hall = await openHall(size)
@@ -193,6 +210,18 @@ describe.each(isEndurance ? [16, 64] : [16])('in a room of %i', { timeout }, siz
     await hall.leave(newcomer)
     await hall.within(4, () => listOnlyEachOther(hall.all))
     expect(hall.leaves).toEqual(Array(size).fill(newcomer.room.self))
+  })
+
+  it('a newcomer lists everyone within half a second, and no links open but its own', async () => {
+    const hall = await openHall(size)
+    const connected = vi.spyOn(MemberTable.prototype, 'connected')
+    const { room } = await hall.enter(size)
+    await hall.within(0.5, () => room.peers.size === size)
+    await hall.within(1, () => reachOnlyEachOther(hall.all))
+    await hall.clock.advance(30_000)
+    const neighbors = neighborsOf(room.self, room.peers.keys())
+    const others = connected.mock.calls.map(([peer]) => peer).filter(peer => peer !== room.self)
+    expect(new Set(others)).toEqual(neighbors)
   })
 
   it('a member that vanishes with all of its neighbors is noticed', async () => {
