@@ -57,15 +57,20 @@ async function fill(relayUrl: string, { size, hasKey, isInTurn }: FillOptions) {
   }
   const protection = hasKey ? { key: newRoomKey() } : {}
   const options = { room: 'hall', relays: [relayUrl], storage: 'memory', openWebSocket, ...protection } as const
-  const startMs = performance.now()
-  const cpuBefore = process.cpuUsage()
-  let incomplete: Room[] = []
-  for (let number = 0; number < size; number++) {
+  const join = async (number: number) => {
     const room = await joinRoom({ ...options, name: `Member ${number}` })
     countLinks(room)
-    incomplete.push(room)
-    if (isInTurn && room.discovery !== 'online') await new Promise(resolve => room.on('relay-change', resolve))
+    if (room.discovery !== 'online') await new Promise(resolve => room.on('relay-change', resolve))
+    return room
   }
+  const startMs = performance.now()
+  const cpuBefore = process.cpuUsage()
+  const joins: Promise<Room>[] = []
+  for (let number = 0; number < size; number++) {
+    joins.push(join(number))
+    if (isInTurn) await joins.at(-1)
+  }
+  let incomplete = await Promise.all(joins)
   while (incomplete.length > 0) {
     if (performance.now() - startMs > timeoutMs) throw new Error(`${incomplete.length} members miss a peer or a link`)
     await sleep(pollMs)
