@@ -1,4 +1,4 @@
-// How a shared note is reached, and the links that say so. Each note has a room of its own, whose password keeps the relay from
+// How a shared note is reached, and the links that say so. Each note has a room of its own, whose key keeps the relay from
 // reading it, and a key pair. The edit link holds the secret key. The view link holds only the public one, so peers reject its edits.
 
 import { publicKeyOf } from '../../src/algorithms/crypto/ed25519.ts'
@@ -9,6 +9,7 @@ import { enumOf, type Infer, record, textOf } from '../../src/engine/core/schema
 import { randomId } from '../../src/network/base/identity/random-id.ts'
 import { relaysOfPage, siteOfPage } from '../../src/network/discovery/site.ts'
 import { linkFields, parseRoomLink, RoomLinkError, roomLink } from '../../src/network/room/link.ts'
+import { isRoomKey, newRoomKey } from '../../src/network/room/room-key.ts'
 import {
   createWriterProof,
   documentIdOf,
@@ -19,8 +20,7 @@ import {
 export const noteKind = enumOf('text', 'board')
 export type NoteKind = Infer<typeof noteKind>
 
-/** Links to the former Documents page name other documents, have no password, and may have a grant or no owner. */
-export const noteAccess = record({
+const fieldsWithoutKey = {
   room: textOf(256),
   password: textOf(256),
   document: textOf(256),
@@ -29,8 +29,21 @@ export const noteAccess = record({
   grant: textOf(128),
   /** Only the user can change `ask` to `allowed`. A link or a file never does. */
   publicServers: enumOf('unused', 'ask', 'allowed'),
-})
+}
+
+/**
+ * Notes that earlier releases shared have a password instead of a room key. Links to the former Documents page have neither,
+ * name other documents, and may have a grant or no owner.
+ */
+export const noteAccess = record({ ...fieldsWithoutKey, roomKey: textOf(64) })
 export type NoteAccess = Infer<typeof noteAccess>
+
+/** Version 1 of saved notes and of backups had no room keys. */
+export const firstNoteAccess = record(fieldsWithoutKey)
+
+export function upgradeAccess<Saved extends { readonly access: Infer<typeof firstNoteAccess> | null }>(saved: Saved) {
+  return { ...saved, access: saved.access && { ...saved.access, roomKey: '' } }
+}
 
 const documentName = 'note'
 
@@ -43,7 +56,8 @@ export function newAccess(): NoteAccess {
   const publicServers = hasRelay() ? 'unused' : 'allowed'
   return {
     room: randomId(),
-    password: randomId() + randomId(),
+    roomKey: newRoomKey(),
+    password: '',
     document: documentName,
     owner,
     secret,
@@ -55,15 +69,18 @@ export function newAccess(): NoteAccess {
 export const canEdit = (access: NoteAccess | null): boolean =>
   access === null || access.owner === '' || access.secret !== ''
 
+export const isProtected = ({ roomKey, password }: NoteAccess): boolean => roomKey !== '' || password !== ''
+
 export const permitOf = ({ secret, grant }: NoteAccess): WritePermit | null =>
   secret === '' ? null : { secretKey: secret, ...(grant !== '' && { grant }) }
 
 export const isSameNote = (one: NoteAccess | null, other: NoteAccess | null): boolean =>
-  one !== null && (['room', 'password', 'document', 'owner'] as const).every(field => one[field] === other?.[field])
+  one !== null &&
+  (['room', 'roomKey', 'password', 'document', 'owner'] as const).every(field => one[field] === other?.[field])
 
-/** The key comes last, so that a link which was cut short is recognized as damaged. */
+/** The owner's key comes last, so that a link which was cut short is recognized as damaged. */
 export function linkTo(kind: NoteKind, access: NoteAccess, right: 'edit' | 'view'): string {
-  const { room, password, document, owner, secret, grant, publicServers } = access
+  const { room, roomKey, password, document, owner, secret, grant, publicServers } = access
   const isEdit = right === 'edit'
   const fields = {
     kind: kind === 'board' ? kind : '',
@@ -76,6 +93,7 @@ export function linkTo(kind: NoteKind, access: NoteAccess, right: 'edit' | 'view
     site: siteOfPage(),
     relays: relaysOfPage().map(relay => new URL(relay, location.href).href),
     ...(publicServers !== 'unused' && { meet: 'anywhere' as const }),
+    ...(roomKey !== '' && { key: roomKey }),
     ...(password !== '' && { password }),
     hasPassword: password !== '',
   }
@@ -96,6 +114,7 @@ export function parseNoteLink(
   const secret = fields.get('secret') ?? ''
   const access: NoteAccess = {
     room: address.room,
+    roomKey: address.key ?? '',
     password: address.password ?? '',
     document: fields.get('document') ?? documentName,
     owner: fields.get('key') ?? (/^[0-9a-f]{64}$/.test(secret) ? toHex(publicKeyOf(fromHex(secret))) : ''),
@@ -108,9 +127,10 @@ export function parseNoteLink(
 }
 
 export function isValidAccess(access: NoteAccess): boolean {
-  const { room, password, document: name, owner } = access
+  const { room, roomKey, password, document: name, owner } = access
   if (!accepts(noteAccess, access) || room === '' || room.length > 64 || name === '') return false
-  if (name === documentName && (password === '' || owner === '')) return false
+  if (roomKey !== '' && (!isRoomKey(roomKey) || password !== '')) return false
+  if (name === documentName && (!isProtected(access) || owner === '')) return false
   const permit = permitOf(access)
   if (owner === '') return permit === null
   try {

@@ -10,7 +10,7 @@ import { DocumentStore, tableOfStorageKey } from '../../src/services/documents/s
 import { documentIdOf } from '../../src/services/documents/write-permission.ts'
 import { receiptsTable } from '../../src/storage/migration/pending.ts'
 import { onlyKey } from '../../src/storage/storage.ts'
-import { isSameNote, type NoteAccess } from './access.ts'
+import { isProtected, isSameNote, type NoteAccess } from './access.ts'
 import { titleOf } from './content.ts'
 import { type NoteLibrary, notesTable, readSaved, storageKeyOf } from './library.ts'
 
@@ -54,7 +54,7 @@ export async function copyEarlierDocuments(library: NoteLibrary): Promise<void> 
 
 /** A room of that page had a text and a board. Both continue from what this browser had saved in that very room. */
 export async function followEarlierLink(library: NoteLibrary, access: NoteAccess, site: string): Promise<void> {
-  if (access.password !== '' || !['notes', 'notice'].includes(access.document)) return
+  if (isProtected(access) || !['notes', 'notice'].includes(access.document)) return
   const { roomId } = await deriveRoomKeys({ site, room: access.room })
   const board = access.document === 'notes' ? [['board', { ...access, document: 'plan' }] as const] : []
   for (const [kind, linked] of [...board, ['text', access] as const]) {

@@ -17,7 +17,7 @@ import { importUpdate } from '../../src/services/documents/sync/import-update.ts
 import { validateUpdate } from '../../src/services/documents/sync/update-validator.ts'
 import { SavedFormat } from '../../src/storage/format.ts'
 import { StorageError } from '../../src/storage/storage.ts'
-import { isSameNote, isValidAccess, noteAccess, noteKind } from './access.ts'
+import { firstNoteAccess, isSameNote, isValidAccess, noteAccess, noteKind, upgradeAccess } from './access.ts'
 import { displayedTitle, fileNameOf, markdownOf, titleOf } from './content.ts'
 import { type Note, type NoteLibrary, readSaved } from './library.ts'
 
@@ -26,7 +26,7 @@ const folder = 'tabswarm/'
 const hashBytes = 32
 
 const update = bytesOf(2 * documentBytesMax)
-const backedUpNote = record({
+const backedUpFields = {
   /** Of the whole backup, so that a missing note is noticed. */
   noteCount: uint,
   id: textOf(64),
@@ -37,11 +37,15 @@ const backedUpNote = record({
   versions: list(
     record({ name: textOf(2 ** 16), kind: enumOf('edit', 'merge', 'deletion', 'restore'), savedMs: uint, update }),
   ),
-})
+}
+const backedUpNote = record(backedUpFields)
+const firstBackedUpNote = record({ ...backedUpFields, access: nullable(firstNoteAccess) })
 type BackedUpNote = Infer<typeof backedUpNote>
 
 /** @public */
-export const backupFormat = new SavedFormat('backup of a note', 1, backedUpNote)
+export const backupFormat = new SavedFormat('backup of a note', 2, backedUpNote, {
+  1: from => upgradeAccess(firstBackedUpNote.read(from)),
+})
 
 export class ImportError extends Error {
   override readonly name = 'ImportError'

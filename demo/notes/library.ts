@@ -8,12 +8,22 @@ import { randomId } from '../../src/network/base/identity/random-id.ts'
 import { DocumentStore, tableOfStorageKey } from '../../src/services/documents/storage/document-store.ts'
 import { SavedFormat } from '../../src/storage/format.ts'
 import { type KeyValueStorage, onlyKey, type StorageEntry, StorageError } from '../../src/storage/storage.ts'
-import { canEdit, isSameNote, type NoteAccess, type NoteKind, noteAccess, noteKind } from './access.ts'
+import {
+  canEdit,
+  firstNoteAccess,
+  isSameNote,
+  type NoteAccess,
+  type NoteKind,
+  noteAccess,
+  noteKind,
+  upgradeAccess,
+} from './access.ts'
 
 export const notesTable = 'notes'
 export const trashMs = 30 * 24 * 3_600_000
 
 const settings = record({ kind: noteKind, access: nullable(noteAccess), deletedMs: nullable(uint) })
+const firstSettings = record({ kind: noteKind, access: nullable(firstNoteAccess), deletedMs: nullable(uint) })
 const summary = record({ title: textOf(1024), editedMs: uint, openedMs: uint })
 type Settings = Infer<typeof settings>
 type Summary = Infer<typeof summary>
@@ -23,7 +33,7 @@ type Summary = Infer<typeof summary>
  * @public
  */
 export const noteFormats = {
-  settings: new SavedFormat('note', 1, settings),
+  settings: new SavedFormat('note', 2, settings, { 1: from => upgradeAccess(firstSettings.read(from)) }),
   summary: new SavedFormat('note summary', 1, summary),
 }
 

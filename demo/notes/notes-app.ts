@@ -284,7 +284,7 @@ export class NotesApp extends LitElement {
     }
     return staticHtml`<${tags[kind]} class="note" role="group" aria-label=${displayedTitle(note, t)} loading="eager" ?hidden=${!isCurrent}
       storage-key=${storageKeyOf(id)} document=${access?.document ?? storageKeyOf(id)}
-      room=${access?.room ?? ''} password=${access?.password ?? ''} owner=${access?.owner ?? ''} .permit=${guard([access], () => access && permitOf(access))}
+      room=${access?.room ?? ''} .roomKey=${access?.roomKey ?? ''} password=${access?.password ?? ''} owner=${access?.owner ?? ''} .permit=${guard([access], () => access && permitOf(access))}
       meet=${access?.publicServers === 'allowed' ? 'anywhere' : ''} ?expect-content=${Boolean(access?.owner)}
       view=${guard([canEdit(access)], () => this.#firstViewOf(note))} .authors=${this.#preferences.authors}
       @swarm-document-opened=${onOpened} @swarm-document-closed=${() => this.#open.handleClosed(id)} @swarm-document-status=${this.#handleStatus} @swarm-editor-view=${this.#savePreferences}>

@@ -9,7 +9,7 @@ import { qrCode } from '../../src/elements/shared/qr-code.ts'
 import type { Translator } from '../../src/locales/translator.ts'
 import { isLocalUrl } from '../../src/network/room/shared-page-url.ts'
 import { authorIn, chosenName, rename } from '../../src/services/page/person.ts'
-import { canEdit, hasRelay, linkTo, type NoteAccess, newAccess } from './access.ts'
+import { canEdit, hasRelay, isProtected, linkTo, type NoteAccess, newAccess } from './access.ts'
 import { displayedTitle } from './content.ts'
 import type { Note } from './library.ts'
 
@@ -106,7 +106,7 @@ export class ShareDialog {
       </div>
       ${this.#showsQrCode ? qrCode(link, t('QR code')) : nothing}
       <p>${right === 'edit' ? t('Anyone with this link can edit this note.') : t('Anyone with this link can read this note, but cannot change it.')} ${t('Your other notes stay private.')}
-        ${access.password === '' ? t('This is an old link, which others may be able to guess. Replace it below.') : nothing}
+        ${isProtected(access) ? nothing : t('This is an old link, which others may be able to guess. Replace it below.')}
         ${isLocalUrl(link) ? t('This address only works on this computer. To invite other devices, open the page at an address that they can reach.') : nothing}</p>
       <p class="quiet">${t('Changes sync while two devices have Notes open.')} ${t('Participants can see each other’s IP addresses.')}</p>
       ${canEdit(access) ? keyed(access.room, html`${this.#renderPeerCommand(options)}${this.#renderRevoking(options)}`) : nothing}`

@@ -45,6 +45,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   static override readonly properties: PropertyDeclarations = {
     room: textAttribute,
     name: textAttribute,
+    roomKey: { converter: textAttribute.converter, attribute: 'room-key' },
     password: textAttribute,
     relays: textAttribute,
     meet: textAttribute,
@@ -63,6 +64,8 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   declare room: string
   /** The name that other collaborators see. Defaults to the user's saved name, or a generated one. */
   declare name: string
+  /** The room's key, from `newRoomKey()`. It protects the room like a `password`, and invitation links contain it. */
+  declare roomKey: string
   /** The room's password, which is needed to join it and to decrypt its messages. */
   declare password: string
   /** Space-separated relay addresses. Defaults to the relay that serves the page. */
@@ -77,7 +80,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   declare permit: WritePermit | null
   /** Disables editing in this element. */
   declare readonly: boolean
-  /** Saves the document under this key, so that it keeps its content and history if you change `room`, `password` or `owner`. */
+  /** Saves the document under this key, so that it keeps its content and history if you change `room`, `room-key`, `password` or `owner`. */
   declare storageKey: string
   /** For a document that someone else has created. Until it arrives, the element says so and offers no empty editor. */
   declare expectContent: boolean
@@ -110,6 +113,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     super()
     this.room = ''
     this.name = ''
+    this.roomKey = ''
     this.password = ''
     this.relays = ''
     this.meet = ''

@@ -35,6 +35,7 @@ export interface DocumentHandle extends OpenedDocument {
 export interface DocumentConnectionHost extends LitElement {
   readonly room: string
   readonly name: string
+  readonly roomKey: string
   readonly password: string
   readonly relays: string
   readonly meet: string
@@ -125,8 +126,8 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   hostUpdate(): void {
-    const { room, password, relays, meet, document, owner, storageKey } = this.#host
-    const addressKey = JSON.stringify([room, password, relays, meet, document, owner, storageKey])
+    const { room, roomKey, password, relays, meet, document, owner, storageKey } = this.#host
+    const addressKey = JSON.stringify([room, roomKey, password, relays, meet, document, owner, storageKey])
     if (addressKey !== this.#addressKey && this.#joiner.state.type !== 'outside') this.#joiner.leave()
     this.#addressKey = addressKey
     if (this.#host.name !== this.#publishedName && this.handle !== null) this.#publishProfile(this.handle)
@@ -198,13 +199,13 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   async #acquireReference(): Promise<DocumentReference> {
-    const { room, password, relays, meet, document, owner, permit = null, storageKey, language } = this.#host
+    const { room, roomKey, password, relays, meet, document, owner, permit = null, storageKey, language } = this.#host
     await Promise.all([language.loaded, this.notice.language.loaded])
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
     this.#checkLength('password', password, 0, passwordAttributeLengthMax)
     const { acquireDocument } = await import('./reference-counted-documents.ts')
-    return acquireDocument({ room, password, relays, meet, document, owner, permit, storageKey })
+    return acquireDocument({ room, roomKey, password, relays, meet, document, owner, permit, storageKey })
   }
 
   #publishProfile(handle: DocumentHandle): void {

@@ -13,7 +13,7 @@ import { joinRoomOfElement, type RoomAttributes } from '../room/room-from-attrib
 import { trackShownWarning } from './shown-warning.ts'
 
 /** Without a room, the document syncs only between the tabs of this browser. */
-export interface DocumentAddress extends Pick<RoomAttributes, 'room' | 'password' | 'relays' | 'meet'> {
+export interface DocumentAddress extends Pick<RoomAttributes, 'room' | 'roomKey' | 'password' | 'relays' | 'meet'> {
   readonly document: string
   /** Empty if everyone in the room may write. */
   readonly owner: string
@@ -49,20 +49,20 @@ interface OpenDocumentEntry {
 const documentsOfThisPage = new ReferenceCountedMap<OpenDocumentEntry>()
 const roomsOfThisPage = new ReferenceCountedMap<Room>()
 
-const roomKeyOf = ({ room, password = '', relays = '', meet = '' }: DocumentAddress): string =>
-  room === '' ? '' : JSON.stringify([room, password, relays, meet])
+const roomEntryOf = ({ room, roomKey = '', password = '', relays = '', meet = '' }: DocumentAddress): string =>
+  room === '' ? '' : JSON.stringify([room, roomKey, password, relays, meet])
 
 function joinRoomOf(
   attempt: JoinAttempt,
-  { room, password = '', relays = '', meet = '' }: DocumentAddress,
+  { room, roomKey = '', password = '', relays = '', meet = '' }: DocumentAddress,
 ): Promise<Room> {
   if (room === '') return attempt.hold(joinBrowserRoom(), joined => joined.leave())
-  return joinRoomOfElement(attempt, { purpose: 'documents', room, password, relays, meet })
+  return joinRoomOfElement(attempt, { purpose: 'documents', room, roomKey, password, relays, meet })
 }
 
 export async function acquireDocument(address: DocumentAddress): Promise<DocumentReference> {
   checkPermit(address)
-  const key = JSON.stringify([roomKeyOf(address), address.document, address.owner, address.storageKey])
+  const key = JSON.stringify([roomEntryOf(address), address.document, address.owner, address.storageKey])
   const { value: entry, release } = await documentsOfThisPage.acquire(key, attempt => openEntry(attempt, address))
   const holder = { permit: address.permit }
   entry.holders.add(holder)
@@ -88,7 +88,7 @@ function checkPermit({ document: name, owner, permit }: DocumentAddress): void {
 }
 
 async function openEntry(attempt: JoinAttempt, address: DocumentAddress): Promise<OpenDocumentEntry> {
-  const joining = roomsOfThisPage.acquire(roomKeyOf(address), shared => joinRoomOf(shared, address))
+  const joining = roomsOfThisPage.acquire(roomEntryOf(address), shared => joinRoomOf(shared, address))
   const room = await attempt.hold(joining, ({ release }) => release())
   const opened = await attempt.hold(open(room.value, address), ({ document }) => document.close())
   return { opened, holders: new Set() }

@@ -1,6 +1,7 @@
 // Turns the attributes of an element into a room of the page service. Loads the network code.
 
 import type { Translator } from '../../locales/translator.ts'
+import { isRoomKey } from '../../network/room/room-key.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import type { JoinAttempt } from '../../services/page/joiner.ts'
 import { PageRoom, type PageRoomSettings } from '../../services/page/page-room.ts'
@@ -15,7 +16,7 @@ const addressLengthMax = 200
 const shownLengthMax = 60
 
 export interface RoomAttributes
-  extends Pick<PageRoomSettings, 'purpose' | 'room' | 'owner' | 'ignoresLink' | 'startsPrivate'> {
+  extends Pick<PageRoomSettings, 'purpose' | 'room' | 'roomKey' | 'owner' | 'ignoresLink' | 'startsPrivate'> {
   readonly password?: string
   readonly relays?: string
   /** `anywhere`, or empty. */
@@ -23,6 +24,9 @@ export interface RoomAttributes
   /** With `meet`, the user is asked before the page contacts public servers. */
   readonly asksForConsent?: boolean
 }
+
+const invalidSetting = (option: string) =>
+  new RoomSettingError(t => t('the setting “{option}” of this page is invalid. Tell its author.', { option }))
 
 export async function openPageRoom(attributes: RoomAttributes): Promise<PageRoom> {
   const { password = '', relays = '', meet = '', asksForConsent, ...named } = attributes
@@ -35,10 +39,8 @@ export async function openPageRoom(attributes: RoomAttributes): Promise<PageRoom
     throw new RoomSettingError(t =>
       t('the name of the room must have 1 to {lengthMax} characters.', { lengthMax: roomNameLengthMax }),
     )
-  if (meet && meet !== 'anywhere')
-    throw new RoomSettingError(t =>
-      t('the setting “{option}” of this page is invalid. Tell its author.', { option: 'meet' }),
-    )
+  if (meet && meet !== 'anywhere') throw invalidSetting('meet')
+  if (named.roomKey && (!isRoomKey(named.roomKey) || password !== '')) throw invalidSetting('room-key')
   return await PageRoom.open({
     ...named,
     password,

@@ -29,6 +29,7 @@ import { roomStyles } from './styles.ts'
 interface Joined {
   readonly room: RoomWithServices
   readonly roomName: string
+  readonly roomKey: string
   readonly password: string
 }
 
@@ -62,6 +63,7 @@ export class SwarmRoom extends LitElement {
   static override readonly properties = {
     room: textAttribute,
     name: textAttribute,
+    roomKey: { converter: textAttribute.converter, attribute: 'room-key' },
     password: textAttribute,
     relays: textAttribute,
     meet: textAttribute,
@@ -76,6 +78,8 @@ export class SwarmRoom extends LitElement {
   declare room: string
   /** The name that other peers see. Defaults to the user's saved name, or a generated one. */
   declare name: string
+  /** The room's key, from `newRoomKey()`. It protects the room like a `password`, and invitation links contain it. */
+  declare roomKey: string
   /** The room's password, which is needed to join it and to decrypt its messages. */
   declare password: string
   /** Space-separated relay addresses. Defaults to the relay that serves the page. */
@@ -97,7 +101,7 @@ export class SwarmRoom extends LitElement {
 
   constructor() {
     super()
-    this.room = this.name = this.password = this.relays = this.meet = ''
+    this.room = this.name = this.roomKey = this.password = this.relays = this.meet = ''
     this.linkError = null
     this.peers = []
     this.chatMessages = []
@@ -143,8 +147,9 @@ export class SwarmRoom extends LitElement {
     this.room = room
     this.password = password
     void this.#joiner.join(async (attempt, arrive) => {
-      const { relays, meet } = this
-      const joined = await joinRoomOfElement(attempt, { purpose: 'room', room, password, relays, meet, ignoresLink })
+      const { roomKey, relays, meet } = this
+      const settings = { room, roomKey, password, relays, meet, ignoresLink }
+      const joined = await joinRoomOfElement(attempt, { purpose: 'room', ...settings })
       if (isRenamed) {
         this.name = ''
         rename(joined, name)
@@ -152,7 +157,7 @@ export class SwarmRoom extends LitElement {
       showUserIn(joined, this, this.t)
       this.relayState = pageRoomOf(joined).servers === 'none' ? 'none' : 'sought'
       this.#subscribe(joined)
-      arrive({ room: joined, roomName: room, password })
+      arrive({ room: joined, roomName: room, roomKey, password })
       dispatchRoomEvent(this, 'swarm-joined', { room: joined })
       await this.#offerInvitationFromUrl()
     })
@@ -235,10 +240,12 @@ export class SwarmRoom extends LitElement {
     return peer.name.trim() || `${this.t('Guest')} ${peer.id.slice(-4)}`
   }
 
-  /** Leaves if the page changes the room or the password, since the user has not agreed to join the new room. */
+  /** Leaves if the page changes the room, its key or its password, since the user has not agreed to join the new room. */
   protected override willUpdate(): void {
     const joined = this.#joiner.value
-    if (joined !== null && (joined.roomName !== this.room || joined.password !== this.password)) this.#leave()
+    if (joined === null) return
+    if (joined.roomName !== this.room || joined.roomKey !== this.roomKey || joined.password !== this.password)
+      this.#leave()
   }
 
   protected override updated(changed: PropertyValues): void {
@@ -259,16 +266,18 @@ export class SwarmRoom extends LitElement {
     const { state } = this.#joiner
     const error = this.linkError ?? (state.type === 'failed' ? state.error : null)
     const isJoining = state.type === 'joining'
-    const link = this.#link
-    const needsPassword = link?.room === this.room.trim() && link.hasPassword && link.password === undefined
+    const link = this.#link?.room === this.room.trim() ? this.#link : null
+    const needsPassword = link?.hasPassword === true && link.password === undefined
+    const usesKey = this.password === '' && (this.roomKey !== '' || link?.key !== undefined)
+    const passwordField = html`<label><span>${t('Password')} <small>${needsPassword ? t('required') : t('optional')}</small></span>
+      <input name="password" type="password" autocomplete="off" .value=${this.password}
+        ?required=${needsPassword} pattern=${needsPassword ? '.*\\S.*' : nothing} /></label>`
     return html`<form @submit=${(event: SubmitEvent) => this.#join(event)}>
       <div class="fields">
         <label>${t('Room')}<input name="room" required maxlength="64" autocomplete="off" .value=${this.room} ?readonly=${isJoining}
           @input=${(event: InputEvent) => void ((this.room = (event.target as HTMLInputElement).value))} /></label>
         <label>${t('Your name')}<input name="name" maxlength="40" autocomplete="nickname" .value=${this.#suggestedName} /></label>
-        <label><span>${t('Password')} <small>${needsPassword ? t('required') : t('optional')}</small></span>
-          <input name="password" type="password" autocomplete="off" .value=${this.password}
-            ?required=${needsPassword} pattern=${needsPassword ? '.*\\S.*' : nothing} /></label>
+        ${usesKey ? nothing : passwordField}
       </div>
       <button class="join" part="button" ?disabled=${isJoining}>${isJoining ? t('Joining…') : t('Join')}</button>
       ${error === null ? nothing : html`<p class="error" role="alert">${t('Could not join')}: ${joinErrorText(error, t)}</p>`}
@@ -278,12 +287,13 @@ export class SwarmRoom extends LitElement {
   #renderRoom({ room }: Joined): TemplateResult {
     const { t } = this
     const hasPassword = room.address?.hasPassword
+    const withoutPassword = room.address?.key === undefined ? t('Open room, no password') : t('Protected by a key')
     const access = hasPassword
       ? t('The link does not contain the password. Share it separately.')
       : t('Anyone with the link can join this room and see what its members share.')
     return html`<header>
         <div><h2>${this.room}</h2>
-          <p class="quiet-text">${hasPassword ? t('Protected by a password') : t('Open room, no password')} · ${t('{others, plural, =0 {No one else is here} one {1 other is here} other {{others} others are here}}', { others: this.peers.length })}</p></div>
+          <p class="quiet-text">${hasPassword ? t('Protected by a password') : withoutPassword} · ${t('{others, plural, =0 {No one else is here} one {1 other is here} other {{others} others are here}}', { others: this.peers.length })}</p></div>
         <button class="quiet" part="button" @click=${() => void announceLeaving(this).then(() => this.#leave())}>${t('Leave')}</button>
       </header>
       ${this.#notice.render()}

@@ -11,6 +11,7 @@ import { statusOfError } from '../../network/discovery/relay-status.ts'
 import { baseUrlOfPage, relaysOfPage, siteOfClass, siteOfPage } from '../../network/discovery/site.ts'
 import { linkToPage, pageOfLink, type RoomAddress, RoomLinkError } from '../../network/room/link.ts'
 import type { Room } from '../../network/room/room.ts'
+import { isRoomKey, newRoomKey } from '../../network/room/room-key.ts'
 import type { OwnerKey } from '../../network/room/roster/owner-key.ts'
 import type { RoomWithServices } from '../join-room.ts'
 import { watchReachability } from '../reachability.ts'
@@ -22,11 +23,23 @@ import { load, loadText, save } from './web-storage.ts'
 const reach = enumOf('browser', 'relay', 'public')
 type Reach = Infer<typeof reach>
 
-/** The secret names everything that is saved in the room, so it is read on its own, whatever is stored next to it. */
-function loadOwnRoom(key: string): { readonly room: string; readonly reach: Reach | null } | null {
+interface OwnRoom {
+  readonly room: string
+  /** Earlier releases saved no key. Their rooms never get one, because it would change the ID that names their data. */
+  readonly roomKey: string | undefined
+  readonly reach: Reach | null
+}
+
+/** The name and the key identify everything that is saved in the room, so they are read whatever is stored next to them. */
+function loadOwnRoom(key: string): OwnRoom | null {
   try {
     const saved = JSON.parse(loadText('localStorage', key))
-    return { room: textOf(256).check(saved.room, key), reach: accepts(reach, saved.reach) ? saved.reach : null }
+    if (saved.roomKey !== undefined && !isRoomKey(saved.roomKey)) return null
+    return {
+      room: textOf(256).check(saved.room, key),
+      roomKey: saved.roomKey,
+      reach: accepts(reach, saved.reach) ? saved.reach : null,
+    }
   } catch {
     return null
   }
@@ -46,6 +59,8 @@ export interface PageRoomSettings {
   readonly room: string
   /** Empty for a room without one. */
   readonly password: string
+  /** Empty or absent for a room without one. */
+  readonly roomKey?: string
   /** Null for the relay that serves the page. */
   readonly relays: readonly string[] | null
   /** The page's author has chosen public servers, or wants the user to be asked. */
@@ -63,7 +78,7 @@ const pageRooms = new WeakMap<Room, PageRoom>()
 export const pageRoomOf = (room: Room): PageRoom => pageRooms.get(room)!
 
 export class PageRoom {
-  /** The visitor's own room. Its name is a random secret, and it is private to the browser until they invite someone. */
+  /** The visitor's own room. It has a random name and key, and is private to the browser until they invite someone. */
   readonly isOwn: boolean
   readonly hasStorage = save('localStorage', 'tabswarm storage check', true)
   /** Prefixes everything that is stored about this room. */
@@ -77,19 +92,24 @@ export class PageRoom {
   readonly #events = new EventEmitter<{ change: undefined }>()
   readonly #closed = new AbortController()
   #name: string
+  /** From the link, or saved with the visitor's own room. */
+  #roomKey: string | undefined
   #reach: Reach = 'browser'
   #otherTabs: BroadcastChannel | null = null
   #releaseLock: (() => void) | null = null
   #isClaimingLock = false
 
   private constructor(settings: PageRoomSettings) {
-    const { purpose, room, ignoresLink, publicServers } = settings
+    const { purpose, room, password, ignoresLink, publicServers } = settings
     const link = ignoresLink ? null : pageLinkFor(purpose)
     this.#settings = settings
     this.#link = room === '' || link?.room === room ? link : null
     this.#name = room || (this.#link?.room ?? '')
+    this.#roomKey = this.#link?.key
     const ownKey = `tabswarm ${purpose} ${this.#siteFor(siteOfPage())} `
-    this.isOwn = room === '' && (link === null || link.room === loadOwnRoom(ownKey)?.room)
+    const own = loadOwnRoom(ownKey)
+    const isLinkToOwn = link?.room === own?.room && (password !== '' || link?.key === own?.roomKey)
+    this.isOwn = room === '' && (link === null || isLinkToOwn)
     this.key = this.isOwn ? ownKey : ownKey + this.#name
     // An address that people type names no room, but can still ask for public servers.
     const isAskedByAddress = room !== '' && !ignoresLink && `${pageLinkFields()}` === 'meet=anywhere'
@@ -131,20 +151,22 @@ export class PageRoom {
   }
 
   get needsPassword(): boolean {
-    return this.#link?.hasPassword === true && this.#password === undefined
+    return this.#link?.hasPassword === true && this.#secret === null
   }
 
-  /** The invitation for other devices. It never contains the password. */
+  /** The invitation for other devices. It contains the room's key, but never its password. */
   linkTo(page: URL = pageOfLink()): string {
     const { purpose, owner = this.#link?.owner } = this.#settings
     const meet = !this.isShared ? 'tabs' : this.#reach === 'public' || this.needsConsent ? 'anywhere' : undefined
+    const { key, password } = this.#secret ?? {}
     const address: RoomAddress = {
       room: this.#name,
       site: this.#site,
       relays: this.#relays.map(relay => new URL(relay, baseUrlOfPage()).href),
       ...(meet && { meet }),
       ...(owner !== undefined && { owner: typeof owner === 'string' ? owner : owner.id }),
-      hasPassword: this.needsPassword || this.#password !== undefined,
+      ...(key !== undefined && { key }),
+      hasPassword: this.needsPassword || password !== undefined,
     }
     const [kind, lab = ''] = purpose.split(/ (.*)/s)
     return linkToPage(page, address, { fields: kind === 'lab' ? { lab } : {} })
@@ -160,7 +182,7 @@ export class PageRoom {
     if (this.needsPassword) throw new RoomLinkError('needs-password', 'The link is for a room with a password.')
     const { joinRoom } = await import('../join-room.ts')
     const { joinOptions, owner = this.#link?.owner } = this.#settings
-    const [reachAtStart, password] = [this.#reach, this.#password]
+    const reachAtStart = this.#reach
     const room = await joinRoom({
       ...joinOptions,
       ...this.#serverOptions,
@@ -168,7 +190,7 @@ export class PageRoom {
       site: this.#site,
       ...identity,
       ...(owner !== undefined && { owner }),
-      ...(password !== undefined && { password }),
+      ...this.#secret,
       ...(!this.hasStorage && { storage: 'memory' }),
     })
     pageRooms.set(room, this)
@@ -219,8 +241,13 @@ export class PageRoom {
     return this.#settings.purpose === 'class' ? siteOfClass(site) : site
   }
 
-  get #password(): string | undefined {
-    return this.#settings.password || this.#link?.password
+  /** A room has a key or a password, never both. A link cannot replace the one that the page has set. */
+  get #secret(): Pick<CommonJoinOptions, 'key' | 'password'> | null {
+    const { roomKey, password } = this.#settings
+    if (roomKey) return { key: roomKey }
+    if (password) return { password }
+    if (this.#roomKey !== undefined) return { key: this.#roomKey }
+    return this.#link?.password === undefined ? null : { password: this.#link.password }
   }
 
   /** A link's own relays are never used, or it could make the page contact a stranger's server. */
@@ -256,7 +283,10 @@ export class PageRoom {
     const saved = loadOwnRoom(this.key)
     // A lab must not resume a run whose tabs are long gone, whereas the activities keep what they have saved.
     const needsNewSecret = saved === null || (this.isNewVisit && isLab)
-    this.#name ||= needsNewSecret ? randomId() + randomId() : saved.room
+    if (this.#link === null) {
+      this.#name = needsNewSecret ? randomId() : saved.room
+      this.#roomKey = needsNewSecret ? newRoomKey() : saved.roomKey
+    }
     return this.isNewVisit || saved === null ? null : saved.reach
   }
 
@@ -292,7 +322,7 @@ export class PageRoom {
 
   #apply(next: Reach): void {
     this.#reach = next
-    if (this.isOwn) save('localStorage', this.key, { room: this.#name, reach: next })
+    if (this.isOwn) save('localStorage', this.key, { room: this.#name, roomKey: this.#roomKey, reach: next })
     if (this.#settings.publicServers !== 'use') save('sessionStorage', this.#consentKey, next === 'public')
     for (const room of this.#rooms) void this.#updateServers(room)
     this.#events.emit('change', undefined)

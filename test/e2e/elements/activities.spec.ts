@@ -137,7 +137,7 @@ test('without storage, every activity starts and another tab can join', async ({
   await activityOn(first).getByRole('button', { name: 'Invite' }).click()
   await first.getByRole('button', { name: 'Open a tab' }).click()
   const second = await opening
-  await expect(second).toHaveURL(/#room=\w{32}&meet=tabs$/)
+  await expect(second).toHaveURL(/#room=\w{16}&room-key=[\w-]{43}&meet=tabs$/)
   // The activities load in any order, so the first one is known only once all of them have started.
   await expect(statusesOn(second)).toHaveText(tags.map(() => '5 peers, no storage'))
   await expectFullMesh(second, 5)

@@ -81,7 +81,7 @@ test('tabs become nodes, share injected faults, and continue their recording in 
   await ann.locator('swarm-live-cluster button', { hasText: 'Show the live run' }).click()
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
 
-  await expect(ann).toHaveURL(/#room=[0-9a-f]{32}&meet=tabs&lab=raft$/)
+  await expect(ann).toHaveURL(/#room=\w{16}&room-key=[\w-]{43}&meet=tabs&lab=raft$/)
   await runOn(ann, 'Simulator')
   await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
   await expect(ann).not.toHaveURL(/room=/)

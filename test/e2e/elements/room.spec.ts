@@ -3,6 +3,7 @@
 // @module-tag full
 
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
+import { newRoomKey } from '../../../src/network/room/room-key.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { chatMessagesMax } from '../../../src/services/chat.ts'
 import { openWindow } from '../open-window.ts'
@@ -111,6 +112,19 @@ test('neither rejoining nor an invitation link downgrades a protected room to an
   await join.click()
   await expect(header).toContainText('Open room, no password')
   await expect(link).toHaveValue(`${origin}#room=other`)
+})
+
+test('a link with a key asks for no password, and the invitation passes the key on', async ({ context }) => {
+  const link = `${origin}#room=cs101&room-key=${newRoomKey()}`
+  const [ann, bob] = [await openWindow(context), await openWindow(context)]
+  for (const page of [ann, bob]) {
+    await page.goto(link)
+    await expect(page.getByLabel('Room')).toHaveValue('cs101')
+    await expect(page.getByLabel('Password')).toHaveCount(0)
+    await page.getByRole('button', { name: 'Join' }).click()
+  }
+  await expect(ann.locator('swarm-room .card > header')).toContainText('Protected by a key · 1 other is here')
+  await expect(ann.getByLabel('Invitation link')).toHaveValue(link)
 })
 
 test('no network code loads before the user joins', async ({ page }) => {

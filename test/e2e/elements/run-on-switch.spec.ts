@@ -39,7 +39,7 @@ test('a restart is announced above the diagram, and all tabs follow a switch to 
 
   await runOn(ann, 'Other devices')
   await expect(switchOn(bob).getByRole('button', { pressed: true })).toHaveText('Other devices')
-  await expect(ann).toHaveURL(/#room=\w{32}&lab=gossip$/)
+  await expect(ann).toHaveURL(/#room=\w{16}&room-key=[\w-]{43}&lab=gossip$/)
   await expect(bob).toHaveURL(ann.url())
   await expect(ann.getByText('Invite a device')).toBeVisible()
   await expect(ownersOn(ann).filter({ hasText: 'Bob' })).toBeVisible()

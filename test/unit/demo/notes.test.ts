@@ -1,5 +1,6 @@
 // The parts of Notes that need no browser: links, titles, the library, search, imports and backups.
 
+import { readFileSync } from 'node:fs'
 import { unzipSync, zipSync } from 'fflate'
 import { describe, expect, test, vi } from 'vitest'
 import { linkTo, type NoteAccess, newAccess, parseNoteLink } from '../../../demo/notes/access.ts'
@@ -7,7 +8,9 @@ import { titleOfMarkdown } from '../../../demo/notes/content.ts'
 import { backUp, importFile, type Job, markdownBytesMax } from '../../../demo/notes/files.ts'
 import { NoteLibrary, notesTable, readSaved, storageKeyOf, trashMs } from '../../../demo/notes/library.ts'
 import { NoteSearch } from '../../../demo/notes/search.ts'
+import { fromHex } from '../../../src/engine/core/bytes.ts'
 import { english } from '../../../src/locales/translator.ts'
+import { parseRoomLink } from '../../../src/network/room/link.ts'
 import { openDocument } from '../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../src/services/documents/public-types.ts'
 import { StorageError } from '../../../src/storage/storage.ts'
@@ -78,6 +81,10 @@ describe('a link', () => {
       expect(() => parseNoteLink(link.slice(0, length)), link.slice(0, length)).toThrow(/link/)
   })
 
+  test('to a new note has a room key and no password', () => {
+    expect(parseRoomLink(linkTo('text', access, 'view'))).toMatchObject({ key: access.roomKey, hasPassword: false })
+  })
+
   test('with someone else’s secret key is rejected', () => {
     expect(() => parseNoteLink(`${linkTo('text', access, 'view')}&secret=${newAccess().secret}`)).toThrow(/link/)
   })
@@ -97,12 +104,41 @@ describe('a link', () => {
     const before = library.notes
     for (const forged of [
       { ...newAccess(), document: storageKeyOf(privateId) },
-      { ...access, password: 'another' },
+      { ...access, roomKey: newAccess().roomKey },
+      { ...access, roomKey: '', password: access.roomKey },
     ]) {
       const { id } = await library.follow('text', forged)
       expect(await textOf(library, id)).toBe('')
     }
     expect(before.map(({ id }) => library.get(id))).toEqual(before)
+  })
+})
+
+// The release before room keys recorded this file. Never rewrite it.
+describe('a note that was shared with a password', () => {
+  const old: { id: string; link: string; entries: Record<string, string>; backup: string } = JSON.parse(
+    readFileSync(`${import.meta.dirname}/note-with-password.json`, 'utf8'),
+  )
+  const linkOf = (library: NoteLibrary) => linkTo('text', library.get(old.id)!.access!, 'edit')
+
+  test('keeps its link, which still leads to it after it is saved again', async () => {
+    const storage = memoryDisk()
+    const entries = Object.entries(old.entries).map(([key, hex]) => ({ key, value: fromHex(hex) }))
+    await storage.write(notesTable, entries)
+    const library = await reloaded(new NoteLibrary(storage))
+    expect(linkOf(library)).toBe(old.link)
+    await library.change(old.id, { deletedMs: null })
+    expect(await (await reloaded(library)).follow('text', parseNoteLink(old.link)!.access)).toMatchObject({
+      id: old.id,
+      title: 'Agenda',
+    })
+  })
+
+  test('is restored from its backup with the same link', async () => {
+    const library = new NoteLibrary(memoryDisk())
+    const job = { library, openDocOf: () => undefined, signal: new AbortController().signal, onProgress() {} }
+    await importFile(new File([fromHex(old.backup) as BlobPart], 'notes.zip'), job)
+    expect([await textOf(library, old.id), linkOf(library)]).toEqual(['# Agenda', old.link])
   })
 })
 

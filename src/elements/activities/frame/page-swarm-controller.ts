@@ -24,7 +24,8 @@ export async function acquireSwarm(
 ): Promise<CountedReference<PageSwarm>> {
   const { acquirePageSwarm, acquireSwarmOfRoom } = await import('../../../services/page/swarm.ts')
   if (typeof room !== 'string') return await acquireSwarmOfRoom(room, animalsIn(t))
-  const key = room || (pageLinkFor('swarm')?.room ?? '')
+  const link = room === '' ? pageLinkFor('swarm') : null
+  const key = link === null ? room : link.room + (link.key ?? '')
   return await acquirePageSwarm(key, () => openPageRoom({ purpose: 'swarm', room }), animalsIn(t), peerCount)
 }
 
