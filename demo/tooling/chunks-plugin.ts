@@ -64,6 +64,7 @@ const layers = [
   'crypto',
   'room',
   'join-room',
+  'encryption',
   'lab',
   'page-room',
   'activity',
@@ -117,6 +118,8 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
       anywhere(/src\/network\/app\/subroom\//),
     ],
     'join-room': [id => id === roots.network],
+    // Rooms load it for a relay or a key, and the visitor's own swarm has a key.
+    encryption: [anywhere(/src\/network\/discovery\/encrypted\.ts/)],
     lab: [anywhere(/src\/elements\/lab\/lab-chunk\.ts/)],
     'page-room': [
       atHome(/src\/(elements\/(room|shared)\/|services\/page\/(?!swarm(-faults|-news)?\.ts|browser-peers))/),
@@ -132,7 +135,7 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
 }
 
 /** With their imports, these make up a running activity. The picture comes first, then the network. */
-const activityLayers: readonly Layer[] = ['activity', 'join-room', 'swarm']
+const activityLayers: readonly Layer[] = ['activity', 'join-room', 'encryption', 'swarm']
 
 export function chunksPlugin(): Plugin {
   let tests: ReturnType<typeof layerTests>

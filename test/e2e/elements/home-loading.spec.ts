@@ -19,7 +19,7 @@ const readBuilt = (path: string) => readFile(join(builtSiteFolder(), path), 'utf
 /** The peers do not wait for these files. On a busy machine, their turn can come before the peers have connected. */
 const withoutExtras = (visit: Visit): Visit => ({
   ...visit,
-  requests: visit.requests.filter(({ path }) => !/\/(tunnel-handshake|chacha|glossary|swarm-term)-/.test(path)),
+  requests: visit.requests.filter(({ path }) => !/\/(tunnel-handshake|noise-port|glossary|swarm-term)-/.test(path)),
 })
 
 /** The browser finds these only by running another script, which costs a round trip. */

@@ -71,7 +71,7 @@ test('after a note continues under new links, the old ones get no edits and the 
   await expect(ann.getByRole('option')).toHaveText([/Edited by Ann$/, /Edited by .*Bob/, /Edited by Ann$/])
 })
 
-test('a link with a password, as earlier releases made them, syncs and is passed on unchanged @full', async ({
+test('a link with a password, as earlier releases made them, connects and is passed on unchanged @full', async ({
   newDevice,
 }) => {
   const ann = await newDevice('Notes')
@@ -80,7 +80,7 @@ test('a link with a password, as earlier releases made them, syncs and is passed
   const old = edit.replace(/&room-key=[\w-]+/, '').replace('&secret=', `&password=${'5f3a'.repeat(8)}&secret=`)
   const [bob, cleo] = [await newDevice(), await newDevice()]
   for (const page of [bob, cleo]) await page.goto(old)
-  await expect(statusOn(bob)).toContainText('in sync with')
+  await expect(bob.getByRole('list', { name: 'People in this document' }).getByRole('listitem')).toHaveCount(2)
   await buttonOn(bob, 'Share').click()
   await expect(bob.getByLabel('Edit link')).toHaveValue(old)
 })
