@@ -1,6 +1,7 @@
 // Compares shared documents with y-webrtc, automerge-repo and y-indexeddb in one browser. Also measures the size of an edit on the
 // wire, and how fast 30 concurrent typists converge. Usage: `npm run bench -- documents [PART...] [--rounds N]`.
 
+import { parseArgs } from 'node:util'
 import { type BrowserContext, chromium, type Page } from 'playwright'
 import { loopbackLaunch, loopbackPermissions } from '../e2e/network/test-page-server.ts'
 import { measureConvergence } from '../unit/services/documents/concurrent-typing.ts'
@@ -10,7 +11,7 @@ import { editingTraceUpdate, wireOverheadRatio } from './document-wire-overhead.
 import type { DocumentLibrary } from './pages/document-libraries.ts'
 // Declares `window.documentsBench`.
 import type {} from './pages/documents.ts'
-import { parseChoices } from './parse-choices.ts'
+import { choose, parseRounds } from './parse-choices.ts'
 import { progress } from './progress.ts'
 
 /** The highest acceptable ratio to each baseline. */
@@ -29,7 +30,9 @@ const parts = {
 } satisfies Record<string, (withTabs: WithTabs, rounds?: number) => Promise<boolean>>
 
 export async function documentsBench(args: string[]): Promise<boolean> {
-  const { chosen, rounds } = parseChoices(args, Object.keys(parts) as (keyof typeof parts)[])
+  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { rounds: { type: 'string' } } })
+  const chosen = choose(positionals, Object.keys(parts) as (keyof typeof parts)[])
+  const rounds = parseRounds(values.rounds)
   const pages = await serveBenchPage('documents')
   const browser = await chromium.launch(loopbackLaunch)
   const withTabs: WithTabs = async (count, run) => {

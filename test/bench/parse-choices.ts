@@ -1,11 +1,4 @@
-// Parses the arguments `[NAME...] [--rounds N]`, with which a benchmark runs only some of its libraries or parts.
-
-import { parseArgs } from 'node:util'
-
-export function parseChoices<Name extends string>(args: string[], names: readonly Name[]) {
-  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { rounds: { type: 'string' } } })
-  return { chosen: choose(positionals, names), rounds: parseRounds(values.rounds) }
-}
+// Parses the arguments with which a benchmark runs only some of its libraries or parts, or fewer rounds.
 
 /** Giving no name chooses all of them. */
 export function choose<Name extends string>(given: readonly string[], names: readonly Name[]): readonly Name[] {

@@ -16,10 +16,12 @@ import { openConnections as trystero } from './connections/trystero.ts'
 /** Both browsers need the same one. */
 const key = 'A'.repeat(43)
 
-/** Tabswarm saves its identity in IndexedDB, as it does by default. */
+/** These seeds give peer IDs that are lower or higher than almost any other. */
+const seeds = { low: new Uint8Array(32).fill(79), high: new Uint8Array(32).fill(115) }
+
 const libraries = {
-  tabswarm: tab => tabswarm({ ...tab, joinOptions: { storage: 'browser' } }),
-  keyed: tab => tabswarm({ ...tab, joinOptions: { storage: 'browser', key } }),
+  tabswarm,
+  keyed: tab => tabswarm({ ...tab, joinOptions: { ...tab.joinOptions, key } }),
   raw,
   peerjs,
   trystero,
@@ -37,14 +39,16 @@ const messageBytes = 64
 /** Times come from `Date.now()`. Both browsers run on the benchmark's machine, so they share its clock. */
 const firstMessageBench = {
   /** Resolves to the time at which the newcomer's message arrived. */
-  async wait(library: Library, tab: MeasuredTab): Promise<number> {
-    const [connection] = (await libraries[library](tab)).each as [MeasuredConnection]
+  async wait(library: Library, tab: MeasuredTab, peerId: keyof typeof seeds): Promise<number> {
+    const joinOptions = { storage: 'browser', seed: seeds[peerId] } as const
+    const [connection] = (await libraries[library]({ ...tab, joinOptions })).each as [MeasuredConnection]
     await pollUntil(() => connection.firstMessageAt !== undefined)
     return connection.firstMessageAt as number
   },
+  /** Tabswarm creates an identity and saves it in IndexedDB, as it does by default. */
   async join(library: Library, tab: MeasuredTab) {
     const joinedAt = Date.now()
-    const { each, untilDirect } = await libraries[library](tab)
+    const { each, untilDirect } = await libraries[library]({ ...tab, joinOptions: { storage: 'browser' } })
     const [connection] = each as [MeasuredConnection]
     await connection.send(payloadOf(messageBytes))
     await untilDirect?.()

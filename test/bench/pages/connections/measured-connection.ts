@@ -14,7 +14,7 @@ export interface MeasuredTab {
   /** The other tabs are already waiting, so a raw channel's offer can go out at once. */
   readonly isNewcomer?: boolean
   /** More options for Tabswarm's `joinRoom`. Without them, the room is open and saves nothing. */
-  readonly joinOptions?: Pick<CommonJoinOptions, 'storage' | 'key'>
+  readonly joinOptions?: Pick<CommonJoinOptions, 'storage' | 'key' | 'seed'>
   /** Called when a raw channel fails, or when Tabswarm or Trystero reports that a peer has left. */
   readonly onLeave?: () => void
 }
