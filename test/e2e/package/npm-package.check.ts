@@ -334,7 +334,7 @@ test('a chat page stays within its size budget', async () => {
 const packagesMax = 30
 const tarballBytesMax = 20_000_000
 /** Gzipped. */
-const chatBytesMax = 200_000
+const chatBytesMax = 160_000
 
 async function expectLab(page: Page): Promise<void> {
   await page.locator('swarm-lab .player').waitFor()

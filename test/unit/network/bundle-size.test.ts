@@ -9,10 +9,20 @@ import { expect, it } from 'vitest'
 import { trimLibp2pPlugin } from '../../../src/tooling/trim-libp2p-plugin.ts'
 
 const root = join(import.meta.dirname, '../../..')
-/** A regression guard with about 50% headroom. It catches a large dependency pulled in by accident. */
-const firstLoadBytesMax = 200_000
+/** A regression guard with about 10 kB of headroom. Raise it when the growth is intended. */
+const firstLoadBytesMax = 160_000
 
-it('joinRoom and its static imports are smaller than 200 kB gzipped', { timeout: 60_000 }, async () => {
+it('joinRoom and its static imports are smaller than 160 kB gzipped', { timeout: 60_000 }, async () => {
+  const bytes = await firstLoadBytesOf('src/services/join-room.ts')
+  const libp2pBytes = await firstLoadBytesOf('src/network/transport/libp2p/internals/without-peer-store.ts')
+  console.log(
+    `first load: ${bytes} bytes, of which a libp2p node without any transport or service takes ${libp2pBytes}`,
+  )
+  expect(bytes).toBeGreaterThan(libp2pBytes) // otherwise it is not the network stack
+  expect(bytes).toBeLessThan(firstLoadBytesMax)
+})
+
+async function firstLoadBytesOf(entry: string): Promise<number> {
   const built = (await build({
     root,
     configFile: false,
@@ -21,16 +31,12 @@ it('joinRoom and its static imports are smaller than 200 kB gzipped', { timeout:
     build: {
       write: false,
       modulePreload: false,
-      rolldownOptions: { input: join(root, 'src/services/join-room.ts'), preserveEntrySignatures: 'strict' },
+      rolldownOptions: { input: join(root, entry), preserveEntrySignatures: 'strict' },
     },
   })) as Rolldown.RolldownOutput
   const chunks = built.output.filter(part => part.type === 'chunk')
-  const first = loadedAtOnce(chunks)
-  const bytes = first.reduce((sum, { code }) => sum + gzipSync(code).length, 0)
-  console.log(`first load: ${bytes} bytes in ${first.length} of ${chunks.length} chunks`)
-  expect(bytes).toBeGreaterThan(50_000) // otherwise it is not the network stack
-  expect(bytes).toBeLessThan(firstLoadBytesMax)
-})
+  return loadedAtOnce(chunks).reduce((sum, { code }) => sum + gzipSync(code).length, 0)
+}
 
 /** The entry chunk and its static imports, without the chunks that are loaded on demand. */
 function loadedAtOnce(chunks: readonly Rolldown.OutputChunk[]): Rolldown.OutputChunk[] {
