@@ -24,13 +24,11 @@ const pkcs8Prefix = fromHex('302e020100300506032b656e04220420')
 const basePoint = fromHex('09'.padEnd(2 * agreementKeyBytes, '0'))
 
 /** By default, the key is new and random. */
-export async function agreementKey(
-  secret: Uint8Array = crypto.getRandomValues(new Uint8Array(agreementKeyBytes)),
-): Promise<AgreementKey> {
-  const pkcs8 = new Uint8Array(concatBytes(pkcs8Prefix, secret))
-  if (nodeCrypto !== null) return await withPublicKey(inNode(nodeCrypto, pkcs8))
+export async function agreementKey(given?: Uint8Array): Promise<AgreementKey> {
+  if (nodeCrypto !== null) return await withPublicKey(inNode(nodeCrypto, given))
+  const secret = given ?? crypto.getRandomValues(new Uint8Array(agreementKeyBytes))
   try {
-    return await withPublicKey(await inWebCrypto(pkcs8))
+    return await withPublicKey(await inWebCrypto(pkcs8Of(secret)))
   } catch {
     return await withPublicKey(async publicKey => x25519.getSharedSecret(secret, publicKey))
   }
@@ -38,8 +36,14 @@ export async function agreementKey(
 
 const withPublicKey = async (agree: Agree): Promise<AgreementKey> => ({ publicKey: await agree(basePoint), agree })
 
-function inNode(node: NonNullable<typeof nodeCrypto>, pkcs8: Uint8Array): Agree {
-  const privateKey = node.createPrivateKey({ key: Buffer.from(pkcs8), format: 'der', type: 'pkcs8' })
+const pkcs8Of = (secret: Uint8Array) => new Uint8Array(concatBytes(pkcs8Prefix, secret))
+
+/** Generating a key is several times faster than parsing one. */
+function inNode(node: NonNullable<typeof nodeCrypto>, secret: Uint8Array | undefined): Agree {
+  const privateKey =
+    secret === undefined
+      ? node.generateKeyPairSync('x25519').privateKey
+      : node.createPrivateKey({ key: Buffer.from(pkcs8Of(secret)), format: 'der', type: 'pkcs8' })
   return async raw => {
     const publicKey = node.createPublicKey({ key: { kty: 'OKP', crv: 'X25519', x: toBase64Url(raw) }, format: 'jwk' })
     return new Uint8Array(node.diffieHellman({ privateKey, publicKey }))
