@@ -125,8 +125,7 @@ export class ConnectionManager {
   /** Discovered peers that are neither connected nor neighbors. The room needs gossip if there are any. */
   unconnectedPeers(): PeerId[] {
     // A full mesh is about to include its newcomers. Gossip would reorder its broadcasts in the meantime.
-    const candidates = this.#candidatesAmong(this.#members())
-    const fullMesh = candidates.length <= fullMeshNeighborsMax ? candidates : []
+    const fullMesh = this.#fullMesh() ?? []
     return this.#knownPeers()
       .filter(peer => !this.#isNeighbor(peer) && !fullMesh.includes(peer))
       .filter(peer => !this.#bannedPeers.has(peer) && !this.connectors.get(peer)?.route)
@@ -216,6 +215,16 @@ export class ConnectionManager {
   /** The members that the topology chooses from. */
   #candidatesAmong(members: readonly PeerId[]): PeerId[] {
     return members.filter(peer => this.#dialRuleFor(peer) === 'topology')
+  }
+
+  /** The topology's candidates, or null as soon as there are too many for a full mesh. */
+  #fullMesh(): PeerId[] | null {
+    const candidates: PeerId[] = []
+    for (const peer of this.#members()) {
+      if (this.#dialRuleFor(peer) === 'topology') candidates.push(peer)
+      if (candidates.length > fullMeshNeighborsMax) return null
+    }
+    return candidates
   }
 
   #peersChanged(peers: readonly PeerId[]): void {

@@ -140,8 +140,8 @@ export class AdmissionGate {
 
   /** The tab that acts for the owner. A tab that the owner has removed needs the key to claim that again. */
   get owner(): PeerId | undefined {
-    const { value: id, version } = this.ownerTab
-    return version <= this.list.version && this.#removed.includes(id!) ? undefined : id
+    const id = this.ownerTab.value
+    return this.#removed.includes(id!) && this.ownerTab.version <= this.list.version ? undefined : id
   }
 
   get #removed(): readonly PeerId[] {
