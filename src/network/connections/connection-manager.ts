@@ -206,10 +206,14 @@ export class ConnectionManager {
     return [...new Set([...this.#node.dialer.peers(), ...this.peers()])]
   }
 
-  /** Other members may not know the peers that are no longer discovered, so those must not make a small room large. */
+  /**
+   * Other members may not know the peers that are no longer discovered, so those must not make a small room large. Nor do
+   * they count while they are stalled, or a partition could leave a member with only dead neighbors until their sessions end.
+   */
   #members(): readonly PeerId[] {
     const discovered = this.#node.dialer.peers()
-    return discovered.length <= fullMeshNeighborsMax ? discovered : this.#knownPeers()
+    if (discovered.length <= fullMeshNeighborsMax) return discovered
+    return [...new Set([...discovered, ...this.peers().filter(peer => !this.#stalled.has(peer))])]
   }
 
   /** The members that the topology chooses from. */

@@ -270,6 +270,15 @@ describe.each(isEndurance ? [16, 64] : [16])('in a room of %i', { timeout }, siz
   })
 })
 
+it('a member finds new neighbors when a partition takes all of its own', { timeout }, async () => {
+  const hall = await openHall(24)
+  const orphan = hall.all[0]!
+  const rest = hall.all.filter(page => !areNeighbors(orphan, page))
+  hall.partition(rest)
+  await hall.clock.advance(20_000)
+  expect(reachOnlyEachOther(rest)).toBe(true)
+})
+
 it('gossip keeps only non-transient broadcasts for an unreachable member', { timeout }, async () => {
   const hall = await openHall(14)
   const [sleeper, ...rest] = hall.all as [SimulatedPage, ...Pages]
