@@ -8,8 +8,14 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { type ClientOptions, WebSocket } from 'ws'
 import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { withLengthPrefix } from '../../../src/network/base/encoding/length-prefix-framing.ts'
 import { isEd25519Payload } from '../../../src/network/transport/libp2p/internals/ed25519-noise.ts'
-import { bufferedBytesHighWaterMark } from '../../../src/network/transport/message-ports/message-port.ts'
+import {
+  BufferedPortListener,
+  bufferedBytesHighWaterMark,
+} from '../../../src/network/transport/message-ports/message-port.ts'
+import { WebSocketPort } from '../../../src/network/transport/message-ports/web-socket.ts'
+import { CipherState } from '../../../src/network/transport/noise/cipher-state.ts'
 import { handshakeBytesMax } from '../../../src/network/transport/noise/noise-port.ts'
 import * as handshakes from '../../../src/network/transport/noise/relay-handshake.ts'
 import { type RelayLimits, relayLimits } from '../../../src/server/limits.ts'
@@ -167,6 +173,21 @@ it.each([
   await Promise.allSettled([dialRelay(url, undefined, openHostileSocket)])
   await closed
   expect([sentCount, vi.getTimerCount()]).toEqual([1, timerCount])
+})
+
+it('decrypts nothing more from a client that it has disconnected', async () => {
+  const { socket, stream } = await joinRelay(roomUrl(await start()))
+  socket.pause() // The client never answers the relay's Close frame.
+  const close = vi.spyOn(WebSocketPort.prototype, 'close')
+  onTestFinished(() => void vi.restoreAllMocks())
+  onTestFinished(() => socket.terminate())
+  stream.send(withLengthPrefix(Uint8Array.of(255)))
+  await eventually(() => close).toHaveBeenCalled()
+  const decrypt = vi.spyOn(CipherState.prototype, 'decrypt')
+  const arrived = vi.spyOn(BufferedPortListener.prototype, 'message')
+  stream.send(Uint8Array.of(0))
+  await eventually(() => arrived).toHaveBeenCalled()
+  expect(decrypt).not.toHaveBeenCalled()
 })
 
 it('closes a WebSocket that never starts a handshake', async () => {

@@ -70,7 +70,9 @@ class NoisePort implements Port {
     this.#listener.listen(listener)
   }
 
+  /** The remote side may keep sending until the port has ended, but nothing more is decrypted. */
   close(): void {
+    this.#isClosed = true
     this.#port.close()
   }
 
@@ -112,16 +114,17 @@ class NoisePort implements Port {
   }
 
   #receive(bytes: Uint8Array): void {
+    if (this.#isClosed) return
     let at = 0
     try {
       do {
         const start = at + lengthBytes
         at = start + (((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0))
         if (at > bytes.length) throw new MalformedError('message: it is incomplete')
-        if (!this.#isClosed) this.#handleMessage(bytes.subarray(start, at))
+        this.#handleMessage(bytes.subarray(start, at))
       } while (at < bytes.length && !this.#isClosed)
     } catch {
-      if (!this.#isClosed) this.fail()
+      this.fail()
     }
   }
 
