@@ -8,6 +8,7 @@ import type { DocumentWarning, SharedDocument } from '../../services/documents/p
 import { createWriterProof, type WritePermit } from '../../services/documents/write-permission.ts'
 import { joinBrowserRoom } from '../../services/page/browser-room.ts'
 import type { JoinAttempt } from '../../services/page/joiner.ts'
+import { pageRoomOf } from '../../services/page/page-room.ts'
 import { ReferenceCountedMap } from '../../services/page/reference-counted.ts'
 import { joinRoomOfElement, type RoomAttributes } from '../room/room-from-attributes.ts'
 import { trackShownWarning } from './shown-warning.ts'
@@ -102,9 +103,11 @@ function open(
   room: Room,
   { room: roomName, document: name, owner, permit, storageKey }: DocumentAddress,
 ): OpenedDocument {
+  // Anyone can write a link with a secret of their own, and must not thereby move a saved document into their room.
+  const staysInRoom = roomName !== '' && pageRoomOf(room).hasSecretFromLink
   const document = openDocument(room, name, {
     storage: 'browser',
-    storageKey,
+    storageKey: staysInRoom ? '' : storageKey,
     history: true,
     ...(owner !== '' && { owner }),
     ...(permit !== null && { permit }),

@@ -150,6 +150,11 @@ export class PageRoom {
     return this.#wantsPublicServers && this.#reach === 'relay'
   }
 
+  /** Whether the page's link, rather than the page, decides who can read the room. */
+  get hasSecretFromLink(): boolean {
+    return !this.isOwn && this.#secret !== null && !this.#settings.roomKey && !this.#settings.password
+  }
+
   get needsPassword(): boolean {
     return this.#link?.hasPassword === true && this.#secret === null
   }
@@ -283,9 +288,10 @@ export class PageRoom {
     const saved = loadOwnRoom(this.key)
     // A lab must not resume a run whose tabs are long gone, whereas the activities keep what they have saved.
     const needsNewSecret = saved === null || (this.isNewVisit && isLab)
+    this.#roomKey = saved?.roomKey // It is about to be saved again, so it must never come from a link.
     if (this.#link === null) {
       this.#name = needsNewSecret ? randomId() : saved.room
-      this.#roomKey = needsNewSecret ? newRoomKey() : saved.roomKey
+      if (needsNewSecret) this.#roomKey = newRoomKey()
     }
     return this.isNewVisit || saved === null ? null : saved.reach
   }
