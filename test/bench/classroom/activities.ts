@@ -143,7 +143,7 @@ async function measure<Report>(
     { name: `CPU time to play: ${part}, s`, value: played.cpuMs[part] / 1000 },
   ])
   return [
-    { name: 'every node runs and sees its group, s', value: start.seconds, max: Math.max(20, lesson.size / 2) },
+    { name: 'every node runs and sees its group, s', value: start.seconds, max: Math.max(15, 0.15 * lesson.size) },
     ...played.result,
     { name: 'traffic per student, B/s', value: played.bytesPerSecond },
     { name: 'requests per student and second', value: played.requestsPerSecond },
