@@ -126,7 +126,7 @@ export class RoomGroup<Status> {
 
   #update(id: PeerId): void {
     const known = this.#peers.get(id)
-    const peer = this.#records && this.#records.get(id) == null ? undefined : this.#room.peers.get(id)
+    const peer = this.#records && this.#records.get(id) == null ? undefined : this.#room.peerOf(id)
     if (known === undefined && peer !== undefined) {
       this.#peers.set(id, peer)
       this.#events.emit('peer-join', peer)

@@ -11,6 +11,7 @@ export interface RoomLike
     | 'self'
     | 'name'
     | 'peers'
+    | 'peerOf'
     | 'isConnected'
     | 'storage'
     | 'signal'

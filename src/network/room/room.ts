@@ -236,6 +236,11 @@ export class Room<Presence = unknown> {
     return this.#membership.peers() as ReadonlyMap<PeerId, RoomPeer<Presence>>
   }
 
+  /** Like `peers.get`, which would copy the whole room for each newcomer. @internal */
+  peerOf(member: PeerId): RoomPeer | undefined {
+    return this.#membership.member(member)?.peer ?? undefined
+  }
+
   /** Calls the listener when `peers` changes. Returns a function that unsubscribes. You can pass it to React's `useSyncExternalStore`. */
   readonly subscribe = (listener: () => void): (() => void) => {
     const stops = (['peer-join', 'peer-change', 'peer-leave'] as const).map(name => this.on(name, () => listener()))

@@ -135,6 +135,11 @@ export class Subroom implements RoomLike {
     return this.#snapshot.peers
   }
 
+  peerOf(member: PeerId): RoomPeer | undefined {
+    const session = this.#sessions.get(member)
+    return session?.peer ? session.withDelay(this.#parent.peerOf(member) ?? session.peer) : undefined
+  }
+
   /** False while this peer is offline, or a partition has split it off from the first side. */
   get isConnected(): boolean {
     const side = this.#faults.sideOf(this.self)
@@ -205,7 +210,7 @@ export class Subroom implements RoomLike {
 
   #applyRules(session: SubroomSession): void {
     const { id } = session
-    const peer = this.#parent.peers.get(id)
+    const peer = this.#parent.peerOf(id)
     this.#checkRingSoon()
     if (peer === undefined || this.#sessions.get(id) !== session) return
     if (!this.#isMember(id) || this.#faults.isCut(this.self, id)) {
@@ -237,7 +242,7 @@ export class Subroom implements RoomLike {
 
   #reportChange(id: PeerId): void {
     const session = this.#sessions.get(id)
-    const peer = this.#parent.peers.get(id)
+    const peer = this.#parent.peerOf(id)
     if (!session?.peer || peer === undefined) return
     session.peer = session.withDelay(peer)
     this.#checkRingSoon()

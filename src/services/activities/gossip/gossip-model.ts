@@ -9,6 +9,7 @@ import { toError } from '../../../engine/core/to-error.ts'
 import { decodeOrNull } from '../../../network/base/encoding/schema-codec.ts'
 import { randomId } from '../../../network/base/identity/random-id.ts'
 import { truncateText } from '../../../network/messaging/messages.ts'
+import type { RoomPeer } from '../../../network/messaging/room-peer.ts'
 import type { RoomLike } from '../../../network/room/room-like.ts'
 import { viaOtherPeers } from '../../../network/transport/network-adapter.ts'
 import { type GossipNode, gossip } from '../../../protocols/gossip/protocol.ts'
@@ -180,19 +181,23 @@ export class GossipModel implements ActivityModel<GossipReport> {
   /** In a large room, a message to any other member would first have to open a connection. That is only the last resort. */
   #overlayNeighbors(): NodeMembers {
     const { self } = this.#room
+    const isDistant = (id: PeerId) => this.#room.peerOf(id)?.route === viaOtherPeers
     const all = () => {
       const { neighbors } = this
-      const linked = neighbors.filter(id => this.#room.peers.get(id)?.route !== viaOtherPeers)
+      const linked = neighbors.filter(id => !isDistant(id))
       return [self, ...(linked.length > 0 ? linked : neighbors)]
     }
     const watch = (listener: () => void) => {
-      let known = all().join()
-      const check = () => {
-        const [before, after] = [known, all().join()]
-        known = after
-        if (after !== before) listener()
+      let known = all()
+      const check = ({ id }: RoomPeer) => {
+        // Most members of a large room are distant, and those make no difference to a peer that has links.
+        if (isDistant(id) && !known.includes(id) && known.length > 1 && !known.some(isDistant)) return
+        const before = known
+        known = all()
+        if (known.join() !== before.join()) listener()
       }
-      const stops = [this.#group.on('change', check), this.#room.on('peer-change', check)]
+      const groupEvents = ['peer-join', 'peer-change', 'peer-leave'] as const
+      const stops = [...groupEvents.map(name => this.#group.on(name, check)), this.#room.on('peer-change', check)]
       return () => {
         for (const stop of stops) stop()
       }
