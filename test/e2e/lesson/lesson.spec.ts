@@ -124,7 +124,8 @@ async function disconnectStudent(): Promise<void> {
   const [node] = /^n\d+/.exec((await seatOf(instructor, 'Eva').locator('.nodes').textContent())!)!
   unplug()
   await expect(seatOf(instructor, 'Eva')).toContainText('Reconnecting')
-  if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Reconnecting to the instructor')
+  // Browsers do not always notice that their network is gone.
+  if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText(/This device is offline|Reconnecting/)
   await sellSeat(students[0]!, 'Zoe', node)
   expect(await nodesThatStore('Zoe', instructor)).not.toContain(node)
   await askClass(instructor, 'Will the server catch up?')
