@@ -14,9 +14,11 @@ import { longSimulation } from '../../simulated-time.ts'
 const members = new Map<PeerId, Member>()
 let dialCount = 0
 
-vi.mock('../../../../../src/network/transport/libp2p/dialer-transport.ts', () => ({ isPeerAddress: () => true }))
-vi.mock('../../../../../src/network/connections/peer-connector.ts', () => ({
+vi.mock('../../../../../src/network/transport/libp2p/dialer-transport.ts', () => ({
+  isPeerAddress: () => true,
   peerStreamProtocol: '',
+}))
+vi.mock('../../../../../src/network/connections/peer-connector.ts', () => ({
   get PeerConnector() {
     return Connector
   },
