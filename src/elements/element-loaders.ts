@@ -49,6 +49,8 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
 
 /** These elements are used only inside other elements' shadow trees, and take their data as properties. */
 const innerElementLoaders: typeof elementLoaders = {
+  'swarm-challenge-result': () =>
+    import('./challenges/swarm-challenge-result.ts').then(module => module.SwarmChallengeResult),
   'swarm-class-activity': () =>
     import('./classroom/activities/swarm-class-activity.ts').then(module => module.SwarmClassActivity),
   'swarm-class-console': () => import('./classroom/swarm-class-console.ts').then(module => module.SwarmClassConsole),
@@ -61,6 +63,8 @@ const innerElementLoaders: typeof elementLoaders = {
   'swarm-lesson-editor': () => import('./classroom/swarm-lesson-editor.ts').then(module => module.SwarmLessonEditor),
   'swarm-miners': () => import('./lab/live-cluster/swarm-miners.ts').then(module => module.SwarmMiners),
   'swarm-own-node': () => import('./classroom/swarm-own-node.ts').then(module => module.SwarmOwnNode),
+  'swarm-solo-challenge': () =>
+    import('./challenges/swarm-solo-challenge.ts').then(module => module.SwarmSoloChallenge),
   'swarm-term': () => import('./lab/glossary/swarm-term.ts').then(module => module.SwarmTerm),
 }
 

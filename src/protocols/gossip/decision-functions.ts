@@ -1,6 +1,6 @@
 // The decisions that a gossip node makes. Each mutant replaces one of them.
 
-import type { Random } from '../../protocol.ts'
+import type { PeerId, Peers, Random } from '../../protocol.ts'
 import { isFresh, isHot, type Rumor } from './rumor-state.ts'
 import type { GossipUpdate } from './schemas.ts'
 import { isNewer } from './update-version.ts'
@@ -17,6 +17,14 @@ export const gossipDecisions = {
 
   /** Anti-entropy sends what the other node lacks or holds in an older version. */
   needsRepair: isNewer,
+
+  /** The peers to contact in a cycle, chosen uniformly at random (§1.3). */
+  contacts(peers: Peers, fanout: number, random: Random): Iterable<PeerId> {
+    if (fanout >= peers.length) return peers
+    const chosen = new Set<PeerId>()
+    while (chosen.size < fanout) chosen.add(random.pick(peers))
+    return chosen
+  },
 
   isSpread: (rumor: Rumor): boolean => isHot(rumor),
 

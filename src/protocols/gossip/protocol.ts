@@ -39,8 +39,15 @@ interface GossipApplication {
   readonly sleepsWhenIdle: boolean
   /** Runs anti-entropy this long after the node starts or its peers change. With null, it keeps its regular interval. */
   readonly catchUpDelayMs: number | null
+  /** A node stops pulling once it has any update, which suits a single rumor. */
+  readonly pullsOnlyWhenEmpty: boolean
 }
-const application: GossipApplication = { keptKeysMax: null, sleepsWhenIdle: false, catchUpDelayMs: null }
+const application: GossipApplication = {
+  keptKeysMax: null,
+  sleepsWhenIdle: false,
+  catchUpDelayMs: null,
+  pullsOnlyWhenEmpty: false,
+}
 
 type GossipContext = Context<
   Gossip,
@@ -121,10 +128,11 @@ export const gossip = defineProtocol({
       }
       if (canSleep(ctx) && (isIdle(node) || ctx.peers.length === 0)) ctx.cancelTimer({ type: 'cycle' })
       const updates = ctx.options.isPushing ? updatesToSpread(node, ctx) : []
-      if (updates.length === 0 && !ctx.options.isPulling) return
-      for (const peer of pickContacts(ctx)) {
+      const isPulling = ctx.options.isPulling && !(ctx.options.pullsOnlyWhenEmpty && node.rumors.size > 0)
+      if (updates.length === 0 && !isPulling) return
+      for (const peer of ctx.decisions.contacts(ctx.peers, ctx.options.fanout, ctx.random)) {
         sendRumors(node, updates, peer, ctx)
-        if (ctx.options.isPulling) ctx.send(peer, { type: 'pull' })
+        if (isPulling) ctx.send(peer, { type: 'pull' })
       }
     },
 
@@ -191,13 +199,6 @@ function sendRumors(node: GossipNode, updates: readonly GossipUpdate[], to: Peer
   node.traffic += ctx.decisions.trafficOf(updates)
   ctx.send(to, { type: 'rumors', updates })
   if (ctx.options.isBlind) for (const { key } of updates) recordContact(node.rumors.get(key)!, false)
-}
-
-function pickContacts(ctx: GossipContext): Iterable<PeerId> {
-  if (ctx.options.fanout >= ctx.peers.length) return ctx.peers
-  const chosen = new Set<PeerId>()
-  while (chosen.size < ctx.options.fanout) chosen.add(ctx.random.pick(ctx.peers))
-  return chosen
 }
 
 /** We spread a new update from the next cycle on, even if it arrived through anti-entropy (§1.5). */

@@ -2,7 +2,7 @@
 
 import { estimatedBytes } from '../../engine/core/estimated-bytes.ts'
 import { FifoQueue } from '../../engine/core/fifo-queue.ts'
-import type { TimeoutGroup } from '../../network/base/async/timeout-group.ts'
+import type { Timeouts } from '../../network/base/async/timeout-group.ts'
 
 /** Estimated. A fault can delay all messages by a day. */
 export const delayedBytesMax = 67_108_864
@@ -19,11 +19,11 @@ export interface DelayedMessage {
 }
 
 export class DelayedMessages {
-  readonly #timeouts: TimeoutGroup
+  readonly #timeouts: Timeouts
   readonly #queuesByLink = new Map<string, FifoQueue<() => void>>()
   #bytes = 0
 
-  constructor(timeouts: TimeoutGroup) {
+  constructor(timeouts: Timeouts) {
     this.#timeouts = timeouts
   }
 

@@ -29,7 +29,7 @@ import { Host, type Player } from '../../engine/host/host.ts'
 import { type OnOutcome, PendingRequests } from '../../engine/host/pending-requests.ts'
 import type { ActiveTimer } from '../../engine/host/timers.ts'
 import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../engine/trace/event.ts'
-import { TimeoutGroup } from '../../network/base/async/timeout-group.ts'
+import { TimeoutGroup, type Timeouts } from '../../network/base/async/timeout-group.ts'
 import { startTimeout } from '../../network/base/async/unthrottled-timers.ts'
 import { randomInteger } from '../../network/base/identity/random-id.ts'
 import { DelayedMessages } from './delayed-messages.ts'
@@ -41,6 +41,11 @@ export type LiveHost<V extends ProtocolSchema, Node> = Host<V, Node, CancelTimeo
 
 /** `gone` if the receiver's peer is unreachable, and `loss` if the link to it is congested. */
 export type ForwardingResult = 'sent' | 'gone' | 'loss'
+
+/** Takes the place of real time and real timers. */
+export interface NodeClock extends Timeouts {
+  readonly nowUs: number
+}
 
 export interface NodeHostOptions<V extends ProtocolSchema, Node> {
   readonly protocol: Protocol<V, Node>
@@ -60,6 +65,9 @@ export interface NodeHostOptions<V extends ProtocolSchema, Node> {
   readonly roundTripMs?: () => number
   /** Defaults to the wall clock, made monotonic. */
   readonly nowUs?: () => number
+  /** With both of these, the nodes are a deterministic function of their inputs. */
+  readonly clock?: NodeClock
+  readonly seed?: number
   /** Simulated on top of the real network. By default, nothing is added. */
   readonly conditions?: Partial<NetworkConditions>
 }
@@ -69,8 +77,8 @@ export const reportError = (error: Error): void => (globalThis.reportError ?? co
 
 export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment<V, Node, CancelTimeout> {
   readonly protocol: Protocol<V, Node>
-  /** Different on every page load, or a node would repeat its earlier random draws. */
-  readonly seed = randomInteger(32)
+  /** By default, it differs on every page load, or a node would repeat its earlier random draws. */
+  readonly seed: number
   readonly startCounts = new Map<PeerId, number>()
   readonly hosts = new Map<PeerId, LiveHost<V, Node>>()
   readonly requestIds: PendingRequests
@@ -80,8 +88,8 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
   readonly #clockOriginMs = Date.now() - performance.now()
   readonly #faultInjector = new FaultInjector()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
-  readonly #timeouts = new TimeoutGroup()
-  readonly #delayedMessages = new DelayedMessages(this.#timeouts)
+  readonly #timeouts: Timeouts
+  readonly #delayedMessages: DelayedMessages
   readonly #players = new Map<PeerId, Player>()
   /**
    * Log indexes and request IDs count up from a random point, which makes them unique across peers and reloads. Logs can
@@ -93,11 +101,15 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
     this.protocol = options.protocol
     this.requestIds = new PendingRequests(options.onCallbackFailure ?? reportError, this.#nextLogIndex)
     this.#options = options
+    this.seed = options.seed ?? randomInteger(32)
+    this.#timeouts = options.clock ?? new TimeoutGroup()
+    this.#delayedMessages = new DelayedMessages(this.#timeouts)
     this.network = new FaultyNetwork(options.protocol.schema, options.conditions ?? instantNetwork)
   }
 
   get nowUs(): number {
-    return this.#options.nowUs?.() ?? Math.round((this.#clockOriginMs + performance.now()) * 1000)
+    const { clock, nowUs } = this.#options
+    return clock?.nowUs ?? nowUs?.() ?? Math.round((this.#clockOriginMs + performance.now()) * 1000)
   }
 
   get latestLogIndex(): number {
@@ -277,13 +289,16 @@ export class NodeHost<V extends ProtocolSchema, Node> implements HostEnvironment
 
   request(node: PeerId, request: Request<V>, settled: OnOutcome, cause: number | null): RequestId {
     const requestId = this.requestIds.open(settled)
-    startTimeout(0, () => {
+    const deliver = () => {
       const host = this.hosts.get(node)
       if (!host?.isUp) this.settle(requestId, { type: 'refused', reason: 'the node is down' })
       else if (!this.#hasRoomFor(host, 'request', request))
         this.settle(requestId, { type: 'refused', reason: 'the node is busy' })
       else this.#crashNodeOnError(host, () => host.receive({ type: 'request', requestId, request }, cause))
-    })
+    }
+    // Closing the host cancels `#timeouts`, and the client must still get an outcome.
+    if (this.#options.clock === undefined) startTimeout(0, deliver)
+    else this.#options.clock.start(0, deliver)
     return requestId
   }
 

@@ -44,6 +44,16 @@ export const pacedGossipOptions = (paceMs: number) =>
     antiEntropyIntervalMs: Math.max(gossipOptions.antiEntropyIntervalMs, 5 * paceMs),
   }) as const satisfies OptionsOf<typeof gossip>
 
+/** The player picks each cycle's contact and decides when to stop, so the node itself never loses interest. */
+export const gossipChallengeOptions = (mayAsk: boolean) =>
+  ({
+    variant: mayAsk ? 'push-pull-feedback-counter' : 'push-feedback-counter',
+    k: 1000,
+    cycleMs: 100,
+    antiEntropyIntervalMs: 0,
+    pullsOnlyWhenEmpty: true,
+  }) as const satisfies OptionsOf<typeof gossip>
+
 /**
  * Bytes in flight from all members together: the bandwidth-delay product of 30 ms at 30 MB/s. A larger window builds queues
  * at slow uplinks, where pieces wait that other members could already supply.

@@ -130,7 +130,7 @@ const codeModules: readonly CodeModule[] = [
   // They write captions, so they need a translator.
   {
     name: 'activities',
-    path: 'src/services/activities',
+    path: /^src\/services\/(activities|challenges)\//,
     mayImport: [
       ...base,
       'storage',

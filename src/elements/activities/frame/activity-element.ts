@@ -60,6 +60,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     peers: { type: Number },
     joinedRoom: { attribute: false },
     noInvite: { type: Boolean, attribute: 'no-invite' },
+    challenge: { type: Boolean },
   }
 
   protected static definition: ActivityDefinition
@@ -85,6 +86,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   declare joinedRoom: RoomWithServices | null
   /** Hides the Invite button. Use it if the page has its own `<swarm-invite>`. */
   declare noInvite: boolean
+  /** Opens the activity's challenge, a game against bots, instead of the live demo. No peers start until the visitor leaves it. */
+  declare challenge: boolean
   protected readonly language = new LocalizeController(this)
   readonly #definition = (this.constructor as typeof ActivityElement).definition
   readonly #settings = new SettingsController(this, this.#definition, changes => this.#applySettings(changes))
@@ -107,12 +110,14 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   #paused: { readonly view: View<ItsTour>; readonly caption: string } | null = null
   #isNarrow = false
   #hasSettled = false
+  /** The visitor has switched between the demo and the challenge, so the focus has to follow. */
+  #hasSwitched = false
 
   constructor() {
     super()
     this.room = ''
     this.peers = this.joinedRoom = null
-    this.noInvite = false
+    this.noInvite = this.challenge = false
   }
 
   protected abstract openTour(swarm: PageSwarm, options: TourOptions<ItsTour['session']>): ItsTour
@@ -179,7 +184,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     const view = this.#view
     const panel = this.#topBar.renderPanel(t)
     return html`${this.#settings.problems.map(problem => html`<p class="problem" role="alert">${t(problem)}</p>`)}
-    <div class="frame ${panel === nothing ? '' : 'has-panel'} shows-${this.#viewName} ${this.#paused ? 'paused' : ''}" part="frame" @click=${() => this.#tour?.dismissNotice()}>
+    ${this.challenge ? this.#renderChallenge() : nothing}
+    <div class="frame ${panel === nothing ? '' : 'has-panel'} shows-${this.#viewName} ${this.#paused ? 'paused' : ''}" part="frame" ?hidden=${this.challenge} @click=${() => this.#tour?.dismissNotice()}>
       ${this.#topBar.render({
         t,
         swarm,
@@ -195,6 +201,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
         showView: name => this.#showView(name),
         togglePause: () => this.#setPaused(this.#paused === null),
         embed: () => this.#embed(),
+        playChallenge: () => this.#switchTo('challenge'),
       })}
       ${view && this.#viewName !== 'network' ? renderFaultStrip(view.tour) : nothing}
       <div class="overview" part="overview">${this.#renderPlaceholder() ?? (view ? this.#renderView(this.#paused?.view ?? view) : nothing)}</div>
@@ -219,6 +226,19 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     const snapshot = tour?.session.snapshot as SnapshotOf<ItsTour['session']> | null | undefined
     if (!tour || !snapshot || !this.#isDrawn || tour.session.models.size === 0) return null
     return { ...snapshot, t: this.language.t, tour, session: tour.session }
+  }
+
+  #renderChallenge(): TemplateResult {
+    void loadElement('swarm-solo-challenge')
+    return html`<swarm-solo-challenge exportparts="frame" .kind=${this.#definition.kind} .t=${this.language.t} .takesFocus=${this.#hasSwitched}
+      @close=${() => this.#switchTo('demo')}></swarm-solo-challenge>`
+  }
+
+  async #switchTo(mode: 'challenge' | 'demo'): Promise<void> {
+    this.challenge = mode === 'challenge'
+    this.#hasSwitched = true
+    await this.updateComplete
+    if (mode === 'demo') this.renderRoot.querySelector<HTMLElement>('.top > .menu')?.focus()
   }
 
   #showView(name: ViewName, timelineOf: PeerId | null = null): void {
@@ -352,6 +372,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   async #perform(action: string, { peer, ...parameters }: { readonly peer?: string }): Promise<void> {
+    this.challenge = false // Actions need the demo's peers.
     await this.updateComplete // The caller may just have changed a setting.
     while (this.#tour === null) {
       if (this.#connection.error !== null) throw this.#connection.error

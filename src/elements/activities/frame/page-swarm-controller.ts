@@ -14,6 +14,8 @@ type Host = LitElement & {
   readonly room: string
   readonly peers?: number | null
   readonly joinedRoom?: RoomWithServices | null
+  /** A challenge needs no swarm. One that is already running stays, for the visitor's other tabs. */
+  readonly challenge?: boolean
 }
 
 /** An empty `room` selects the swarm in the page's link, or else the visitor's own. */
@@ -59,7 +61,7 @@ export class PageSwarmController implements ReactiveController {
 
   hostUpdate(): void {
     const room = this.#host.joinedRoom ?? this.#host.room
-    if (!this.#host.isConnected || room === this.#room) return
+    if (!this.#host.isConnected || room === this.#room || this.#host.challenge) return
     this.hostDisconnected()
     this.#room = room
     this.#connection = new AbortController()

@@ -58,6 +58,8 @@ export const frameStyles = css`
     border-radius: var(--radius-surface);
     background: var(--ground);
   }
+  .frame[hidden] { display: none; }
+  swarm-solo-challenge { display: block; min-block-size: 33.75em; }
   .top { grid-area: top; display: flex; gap: var(--space-2); align-items: center; padding-inline: var(--space-3) var(--space-2); border-block-end: 1px solid var(--line); font-size: var(--control-text); white-space: nowrap; }
   .top h2 { margin-inline-end: var(--space-2); overflow: hidden; font-size: var(--text); text-overflow: ellipsis; }
   .setting, .stepper { display: flex; gap: var(--space-1); align-items: center; }
@@ -156,6 +158,7 @@ export const frameStyles = css`
       block-size: 50em;
       reading-flow: grid-rows;
     }
+    swarm-solo-challenge { min-block-size: 50em; }
     .top { gap: 0; padding-inline: 0.85em 0; }
     .top h2 { margin-inline-end: 0; font-size: var(--control-text); }
     .top .status { gap: var(--space-1); }

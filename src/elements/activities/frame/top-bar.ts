@@ -34,6 +34,7 @@ export interface TopBarOptions {
   showView(view: ViewName): void
   togglePause(): void
   embed(): void
+  playChallenge(): void
 }
 
 type Popup = 'invite' | 'menu'
@@ -130,6 +131,7 @@ export class TopBar implements ReactiveController {
       ${isNarrow && setting !== nothing ? html`<div class="setting">${setting}</div>` : nothing}
       ${renderMenu()}
       <hr>
+      <button type="button" @click=${options.playChallenge}>${t('Play the challenge')}</button>
       ${isNarrow && swarm?.canAddPeer ? html`<button type="button" @click=${() => swarm.addPeer()}>${t('Add a peer')}</button>` : nothing}
       ${isNarrow && invitationRoom !== null ? html`<button type="button" @click=${invite}>${t('Invite')}</button>` : nothing}
       ${renderEmbedButton(options)}

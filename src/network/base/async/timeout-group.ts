@@ -2,6 +2,8 @@
 
 import { startTimeout } from './unthrottled-timers.ts'
 
+export type Timeouts = Pick<TimeoutGroup, 'start' | 'cancelAll'>
+
 export class TimeoutGroup {
   readonly #pending = new Set<() => void>()
 

@@ -1,0 +1,20 @@
+// Loads the challenge of an activity on first use.
+
+import type { ActivityKind } from '../activities/catalog.ts'
+import type { Challenge } from './challenge.ts'
+
+const loaders: Readonly<Record<ActivityKind, () => Promise<Challenge>>> = {
+  gossip: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+
+  dht: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+
+  document: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+
+  'proof-of-work': async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+
+  'proof-of-stake': async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+
+  vote: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+}
+
+export const loadChallenge = (kind: ActivityKind): Promise<Challenge> => loaders[kind]()

@@ -1,0 +1,102 @@
+// What a player of the gossip challenge sees. It says nothing about who else has heard the rumor.
+
+import type { Card, Choice, Feedback } from '../card.ts'
+import type { NameContext } from '../challenge.ts'
+import { type GossipParts, points, predictions } from './rules.ts'
+import type { GossipSeat } from './seat.ts'
+
+type Move = GossipParts['move']
+
+export function cardOf(seat: GossipSeat, context: NameContext): Card<Move> {
+  const { t } = context
+  const isOver = seat.step.type === 'over'
+  return {
+    goal: t('Reach everyone with few messages.'),
+    ...(isOver ? { question: summaryOf(seat, context) } : decisionOf(seat, context)),
+    feedback: isOver ? null : feedbackOf(seat, context),
+    notes: [
+      isOver
+        ? t('Your score: {score}, plus {bonus} if everyone heard', { score: seat.score, bonus: points.everyone })
+        : t('Your score: {score}', { score: seat.score }),
+    ],
+  }
+}
+
+function decisionOf(seat: GossipSeat, context: NameContext): Pick<Card<Move>, 'question' | 'choices'> {
+  const { t } = context
+  const { chosen } = seat
+  const wayOut = (label: string, type: 'stop' | 'wait'): Choice<Move> => ({
+    label,
+    move: { type },
+    isChosen: chosen?.type === type,
+    isSecondary: true,
+  })
+  if (seat.isInformed && seat.hasStopped && chosen === null)
+    return {
+      question:
+        seat.candidates.length === 0 ? t('All of your neighbors know.') : t('You have stopped spreading the rumor.'),
+    }
+  if (seat.isInformed)
+    return {
+      question: t('Who do you tell?'),
+      choices: [...callChoices(seat, context), wayOut(t('Stop spreading'), 'stop')],
+    }
+  if (seat.mayAsk)
+    return {
+      question: t('You have not heard the rumor. Who do you ask?'),
+      choices: [...callChoices(seat, context), wayOut(t('Wait for a call'), 'wait')],
+    }
+  if (seat.round > 0) return { question: t('You have not heard the rumor. Wait for a call.') }
+  return {
+    question: t('Someone has started a rumor. How many players will never hear it?'),
+    choices: predictions.map((high, index) => {
+      const low = (predictions[index - 1] ?? -1) + 1
+      const label = high === 0 ? t('Nobody') : high === Infinity ? t('{low} or more', { low }) : `${low}–${high}`
+      return { label, move: { type: 'predict', index }, isChosen: seat.prediction === index }
+    }),
+  }
+}
+
+function callChoices({ neighbors, calls, sources, chosen }: GossipSeat, { t, nameOf }: NameContext): Choice<Move>[] {
+  const hintOf = (seat: number) => {
+    const call = calls.findLast(call => call.seat === seat)
+    if (sources.has(seat)) return t('told you')
+    if (call === undefined) return ''
+    if (call.purpose === 'ask') return t('asked in round {round}', { round: call.round + 1 })
+    return call.isUseful === false ? t('already knew') : t('you told them')
+  }
+  return neighbors.map(seat => ({
+    label: nameOf(seat),
+    hint: hintOf(seat),
+    move: { type: 'call', seat },
+    isChosen: chosen?.type === 'call' && chosen.seat === seat,
+  }))
+}
+
+/** Describes the round before, so that it appears together with the next decision. */
+function feedbackOf({ calls, heardInRound, sources, round }: GossipSeat, { t, nameOf }: NameContext): Feedback | null {
+  const [source] = sources
+  if (heardInRound === round - 1)
+    return round === 0 || source === undefined
+      ? { tone: 'good', text: t('You start the rumor.') }
+      : { tone: 'good', text: t('{name} told you the rumor.', { name: nameOf(source) }) }
+  const call = calls.find(call => call.round === round - 1)
+  if (call === undefined) return null
+  const name = nameOf(call.seat)
+  if (call.purpose === 'ask') return { tone: 'bad', text: t('{name} had nothing to tell you.', { name }) }
+  if (call.isUseful === null) return { tone: 'neutral', text: t('{name} did not answer.', { name }) }
+  return call.isUseful
+    ? { tone: 'good', text: t('It was news to {name}.', { name }) }
+    : { tone: 'bad', text: t('{name} already knew.', { name }) }
+}
+
+function summaryOf({ calls, heardInRound }: GossipSeat, { t }: NameContext): string {
+  if (heardInRound === null) return t('You never heard the rumor.')
+  return t(
+    'You sent {count, plural, one {# message} other {# messages}}, and informed {news, plural, one {# player} other {# players}}.',
+    {
+      count: calls.length,
+      news: calls.filter(({ purpose, isUseful }) => purpose === 'tell' && isUseful).length,
+    },
+  )
+}
