@@ -53,6 +53,8 @@ function renderSubject(subject: NonNullable<PlanStep['subject']>, t: Translator)
     const label = t('Lab: {title}', { title: labTitleOf(subject.protocol) })
     return `<a href="${escapeHtml(labLinkOf(subject, t))}">${escapeHtml(label)}</a>`
   }
+  if (subject.type === 'challenge')
+    return escapeHtml(t('Challenge: {title}', { title: activities[subject.kind].title }))
   const title =
     subject.type === 'devices' ? labTitleOf(subject.attributes.protocol) : activities[subject.settings.kind].title
   return escapeHtml(t('On students’ devices: {title}', { title }))

@@ -35,7 +35,16 @@ export const docsSections: readonly DocsSection[] = [
   },
   {
     title: 'Embedding and teaching',
-    slugs: ['embedding', 'publishing-tools', 'theming', 'teaching', 'writing-lessons', 'play-the-node', 'grading'],
+    slugs: [
+      'embedding',
+      'publishing-tools',
+      'theming',
+      'teaching',
+      'challenges',
+      'writing-lessons',
+      'play-the-node',
+      'grading',
+    ],
   },
   { title: 'Protocols', slugs: ['writing-a-protocol', 'protocol-reference', 'playground', 'clusters', 'cli'] },
   { title: 'Concepts', slugs: ['how-peers-connect', 'identity', 'choosing-a-data-model', 'security', 'simulator'] },

@@ -53,6 +53,8 @@ const innerElementLoaders: typeof elementLoaders = {
     import('./challenges/swarm-challenge-result.ts').then(module => module.SwarmChallengeResult),
   'swarm-class-activity': () =>
     import('./classroom/activities/swarm-class-activity.ts').then(module => module.SwarmClassActivity),
+  'swarm-class-challenge': () =>
+    import('./classroom/swarm-class-challenge.ts').then(module => module.SwarmClassChallenge),
   'swarm-class-console': () => import('./classroom/swarm-class-console.ts').then(module => module.SwarmClassConsole),
   'swarm-class-projector': () =>
     import('./classroom/swarm-class-projector.ts').then(module => module.SwarmClassProjector),

@@ -8,5 +8,6 @@ import { classWordsIn, withDefaultTexts } from './class-words.ts'
 export const classPortsIn = (t: () => Translator): ClassPorts => ({
   words: () => classWordsIn(t()),
   withDefaults: settings => withDefaultTexts(settings, t()),
+  textsOf: challenge => challenge.textsIn?.(t()) ?? [],
   loadLabTools: async () => (await import('./lab-tools.ts')).labToolsIn(t),
 })

@@ -3,6 +3,7 @@
 import { english, type Translator } from '../../locales/translator.ts'
 import { type ActivityKind, activities } from '../../services/activities/catalog.ts'
 import type { ActivitySettings } from '../../services/classroom/class-activity.ts'
+import type { Lesson } from '../../services/classroom/lesson.ts'
 import type { ClassWords } from '../../services/classroom/student-names.ts'
 import { animalsIn } from '../shared/animal-names.ts'
 
@@ -13,6 +14,13 @@ export const classWordsIn = (t: Translator): ClassWords => ({
 })
 
 export const activityTitleOf = (kind: ActivityKind, t: Translator): string => t(activities[kind].title)
+
+export const challengeTitleOf = (kind: ActivityKind, t: Translator): string =>
+  t('Challenge: {title}', { title: activityTitleOf(kind, t) })
+
+/** Null unless the lesson shows an activity or a challenge. */
+export const runningTitleOf = ({ activity, challenge }: Lesson, t: Translator): string | null =>
+  activity ? activityTitleOf(activity.settings.kind, t) : challenge && challengeTitleOf(challenge.kind, t)
 
 /** A vote needs a question, even if its step names none. */
 export function withDefaultTexts(settings: ActivitySettings, t: Translator): ActivitySettings {

@@ -20,7 +20,7 @@ import {
 } from '../../services/classroom/lesson.ts'
 import { type LabSubject, type PlanStep, stepSourceOf } from '../../services/classroom/lesson-plan.ts'
 import { type LessonPlayer, ownCodeSubjectOf } from '../../services/classroom/lesson-player.ts'
-import { activityTitleOf } from './class-words.ts'
+import { activityTitleOf, challengeTitleOf, runningTitleOf } from './class-words.ts'
 
 /** A UTF-8 character takes up to four bytes. */
 const questionLengthMax = Math.floor(questionBytesMax / 4)
@@ -62,11 +62,16 @@ export function renderImprovisePanel(player: LessonPlayer, t: Translator, done: 
     } as const
     return html`<button type="button" @click=${() => show(subject)}>${activityTitleOf(kind, t)}</button>`
   })
+  const challenges = activityKinds.map(
+    kind =>
+      html`<button type="button" aria-label=${challengeTitleOf(kind, t)} @click=${() => show({ type: 'challenge', kind, game: null })}>${activityTitleOf(kind, t)}</button>`,
+  )
   const assignments = classAssignments
     .map(name => assignmentLabPrefix + name)
     .filter(hasLabLoader)
     .map(lab => html`<button type="button" @click=${() => show(ownCodeSubjectOf(lab))}>${t(labTitleOf(lab))}</button>`)
-  return html`<div class="commands" role="group" aria-labelledby="activities"><h3 id="activities">${t('Activity')}</h3>${activities}</div>
+  return html`<div class="commands" role="group" aria-labelledby="challenges"><h3 id="challenges">${t('Challenge')}</h3>${challenges}</div>
+    <div class="commands" role="group" aria-labelledby="activities"><h3 id="activities">${t('Activity')}</h3>${activities}</div>
     ${assignments.length === 0 ? nothing : html`<div class="commands" role="group" aria-labelledby="assignments"><h3 id="assignments">${t('Students’ code')}</h3>${assignments}</div>`}
     <form class="lab-choice" @submit=${showLab}><label>${t('Lab')}<select name="lab">${topics}</select></label><button>${t('Show the lab')}</button></form>
     ${renderQuestionForm(player, t, done)}`
@@ -103,13 +108,16 @@ function optionsError(options: readonly string[], t: Translator): string {
 
 /** The source of a step that shows what the class is looking at. Null if that is neither a question, a lab nor an activity. */
 export function stepSourceOfView(lesson: Lesson, t: Translator): string | null {
-  const [{ activity, shown }, question] = [lesson, currentQuestionOf(lesson)]
-  const subjectTitle = activity ? activityTitleOf(activity.settings.kind, t) : shown && t(labTitleOf(protocolOf(shown)))
+  const { shown } = lesson
+  const question = currentQuestionOf(lesson)
+  const subjectTitle = runningTitleOf(lesson, t) ?? (shown && t(labTitleOf(protocolOf(shown))))
   const title = question?.text ?? subjectTitle
   return title ? stepSourceOf(title, subjectOfView(lesson), question?.options, question?.outcome) : null
 }
 
-function subjectOfView({ activity, shown, sides }: Lesson): PlanStep['subject'] {
+function subjectOfView({ activity, challenge, shown, sides }: Lesson): PlanStep['subject'] {
+  if (challenge !== null)
+    return { type: 'challenge', kind: challenge.kind, game: challenge.hasSequel ? null : challenge.game }
   if (activity !== null) {
     const fault = sides.length > 0 ? 'partition' : activity.crashed.length > 0 ? 'crash' : null
     return { type: 'activity', settings: activity.settings, fault, actions: [], firstStep: 0 }

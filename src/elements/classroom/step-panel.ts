@@ -14,6 +14,7 @@ import {
   isStepQuestion,
 } from '../../services/classroom/lesson.ts'
 import type { LessonPlayer } from '../../services/classroom/lesson-player.ts'
+import type { StageCommand } from '../../services/classroom/projector-link.ts'
 import { automaticNodesMax } from '../../services/live-lab/cluster-config.ts'
 import { renderSettingControl } from '../activities/frame/setting-control.ts'
 import { lostQuorumText } from '../lab/live-cluster/node-labels.ts'
@@ -24,6 +25,7 @@ import { markdown } from './markdown.ts'
 export interface StepPanelOptions extends GroupsViewOptions, GroupCommandOptions {
   readonly player: LessonPlayer
   readonly director: ActivityDirector
+  command(command: StageCommand): void
   readonly lab: SwarmLab | null
   readonly hasLabPanels: boolean
   showLabPanels(isShown: boolean): void
@@ -34,7 +36,7 @@ export function renderStepPanel(options: StepPanelOptions): TemplateResult {
   const [{ activity, shown }, notes] = [session.lesson, player.step?.notes ?? '']
   return html`${notes === '' ? nothing : html`<section class="notes"><h3>${t('Your notes')}</h3>${markdown(notes)}</section>`}
     ${renderQuestion(options)} ${renderIncompatibleCode(options)}
-    ${activity === null ? nothing : renderActivity(activity, options)}
+    ${activity === null ? nothing : renderActivity(activity, options)} ${renderChallenge(options)}
     ${shown === null ? nothing : isAwaitingCode({ shown }) ? renderCodeHints(options) : renderLab(options)}`
 }
 
@@ -82,6 +84,17 @@ function renderActivity(activity: ClassActivity, options: StepPanelOptions): Tem
     ${button(t('Clear and restart'), () => director.restart())}
     ${hasText ? html`<p class="quiet small">${t('This removes what students have typed from every screen.')}</p>` : nothing}
     ${hasText ? renderCheckbox(t('Students may type text'), mayType, mayType => session.change({ mayType })) : nothing}
+  </section>`
+}
+
+/** The controls of a running game are on the stage, so that the projector has them too. */
+function renderChallenge({ session, command, t }: StepPanelOptions): TemplateResult | typeof nothing {
+  const { challenge, mayType } = session.lesson
+  if (challenge === null) return nothing
+  return html`<section class="activity"><h3>${t('This game')}</h3>
+    <p class="quiet small">${t('A round ends when everyone has decided or its timer runs out. Latecomers play in the next game.')}</p>
+    <button type="button" aria-disabled=${challenge.phase === 'rules'} @click=${() => challenge.phase !== 'rules' && command('restart')}>${t('Clear and restart')}</button>
+    ${challenge.kind === 'document' ? renderCheckbox(t('Students may type text'), mayType, mayType => session.change({ mayType })) : nothing}
   </section>`
 }
 

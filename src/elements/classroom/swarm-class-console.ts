@@ -229,6 +229,7 @@ export class SwarmClassConsole extends LitElement {
       voterCount: new Set([...records.attendance.present.map(({ student }) => student), ...session.predictions.keys()])
         .size,
       reports: this.controls.director.reports,
+      game: this.controls.challenges.progress,
       summary: null,
     }
   }
@@ -245,6 +246,7 @@ export class SwarmClassConsole extends LitElement {
       lab: this.#labs.lab,
       player: this.controls.player,
       director: this.controls.director,
+      command: this.#command,
       hasLabPanels: this.hasLabPanels ?? session.lesson.step.isAside,
       showLabPanels: isShown => (this.hasLabPanels = isShown),
       skippedGroups: this.skippedGroups,
@@ -365,11 +367,22 @@ export class SwarmClassConsole extends LitElement {
       endVoting: t('Next: End voting now'),
       return: t('Next: Return to the lesson'),
       end: player.plan === null ? t('Next') : t('Finish the lesson'),
+      startGame: t('Next: Start the game'),
+      closeRound: this.joined.session.lesson.challenge?.isPaused
+        ? t('Next: Resume the game')
+        : t('Next: Close the round'),
+      nextGame: t('Next: Game 2'),
+      wait: t('Next'),
     }
     const isOver = move.type === 'end' && player.plan !== null && !this.controls.isLobbyOpen
     const isStuck =
-      move.type === 'startClusters' ? this.joined.session.studentsWithCode.length === 0 : move.type === 'end' && !isOver
-    const label = move.type === 'step' ? t('Next: {title}', { title: move.step.title }) : labels[move.type]
+      (move.type === 'startClusters' && this.joined.session.studentsWithCode.length === 0) ||
+      (move.type === 'game' && move.move === 'wait') ||
+      (move.type === 'end' && !isOver)
+    const label =
+      move.type === 'step'
+        ? t('Next: {title}', { title: move.step.title })
+        : labels[move.type === 'game' ? move.move : move.type]
     return html`<footer class="moves">
       <button type="button" class="back" aria-disabled=${number === 1 && !isAside} @click=${() => this.#command('back')}>${t('Back')}</button>
       <span class="quiet" role="status">${isAside ? t('Improvising') : t('Step {number} of {count}', { number, count: player.stepCount })}</span>
@@ -508,6 +521,7 @@ function kindOf({ question, subject }: PlanStep, t: Translator): string {
   if (question !== null) return t('Question')
   if (subject === null) return t('Text')
   if (subject.type === 'lab') return t('Lab')
+  if (subject.type === 'challenge') return t('Challenge')
   if (subject.type === 'devices')
     return subject.attributes.protocol.startsWith(assignmentLabPrefix) ? t('Students’ code') : t('Lab on devices')
   return ['document', 'vote'].includes(subject.settings.kind) ? t('Activity, in groups') : t('Activity, whole class')

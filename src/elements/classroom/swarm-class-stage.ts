@@ -11,7 +11,7 @@ import { currentQuestionOf, isAwaitingCode, isInLobby, protocolOf } from '../../
 import type { StageCommand, StageState } from '../../services/classroom/projector-link.ts'
 import { loadElement } from '../element-loaders.ts'
 import { baseStyles } from '../shared/base-styles.ts'
-import { activityTitleOf } from './class-words.ts'
+import { runningTitleOf } from './class-words.ts'
 import { lobbyStyles, renderCodeLobby, renderLobby } from './lobby-view.ts'
 import { markdown, markdownStyles } from './markdown.ts'
 import { pollStyles, renderProjectedQuestion } from './prediction-poll-view.ts'
@@ -44,6 +44,7 @@ const styles = css`
   .groups [aria-pressed='true'] { border-color: var(--ink); background: var(--ink) !important; color: var(--ground); font-weight: 600; }
   footer { font-size: calc(var(--small) / var(--scale)); }
   footer button { border-color: var(--line); color: var(--quiet); }
+  .has-challenge :is(.groups, footer, .join) { font-size: var(--text); }
   .join { margin-inline-end: auto; font-size: var(--small); }
   .join b { font: 700 var(--text) var(--mono); }
   @container (inline-size >= 52em) {
@@ -69,35 +70,53 @@ export class SwarmClassStage extends LitElement {
   protected override render(): TemplateResult {
     const { state, t } = this
     const { lesson } = state
-    const { step, activity, shown } = lesson
+    const { step, challenge, shown } = lesson
     const hasLobby = state.isLobbyOpen || isInLobby(lesson)
-    const subjectTitle = activity
-      ? activityTitleOf(activity.settings.kind, t)
-      : shown && t(labTitleOf(protocolOf(shown)))
+    const subjectTitle = runningTitleOf(lesson, t) ?? (shown && t(labTitleOf(protocolOf(shown))))
     const title = hasLobby ? step.lesson : step.title || subjectTitle
     const counts = { predictions: state.predictionCount, students: state.voterCount }
-    if (activity !== null) void loadElement('swarm-class-activity')
-    return html`<div class="stage ${hasLobby ? 'in-lobby' : subjectTitle ? 'has-subject' : ''}">
+    const text = challenge === null || challenge.phase === 'rules' ? step.text : ''
+    return html`<div class="stage ${hasLobby ? 'in-lobby' : subjectTitle ? 'has-subject' : ''} ${challenge ? 'has-challenge' : ''}">
       ${title ? html`<h2>${title}</h2>` : nothing}
-      ${hasLobby ? renderLobby(state, t) : [step.text === '' ? nothing : html`<div class="text">${markdown(step.text)}</div>`, this.#renderGroups()]}
+      ${hasLobby ? renderLobby(state, t) : [text === '' ? nothing : html`<div class="text">${markdown(text)}</div>`, challenge ? nothing : this.#renderGroups()]}
       <div class="body" ?hidden=${hasLobby}>${renderProjectedQuestion(lesson, counts, t)}
-        <div class="subject">${isAwaitingCode(lesson) ? renderCodeLobby(state, t) : activity === null ? html`<slot></slot>` : keyed(`${activity.runId} ${activity.projected}`, html`<swarm-class-activity .stage=${state} .t=${t}></swarm-class-activity>`)}</div>
+        <div class="subject">${this.#renderSubject()}</div>
       </div>
       ${this.isProjected ? this.#renderFooter(hasLobby) : nothing}
     </div>`
   }
 
+  #renderSubject(): unknown {
+    const { state, t } = this
+    const { activity, challenge } = state.lesson
+    if (isAwaitingCode(state.lesson)) return renderCodeLobby(state, t)
+    if (challenge !== null) {
+      void loadElement('swarm-class-challenge')
+      return keyed(
+        challenge.kind,
+        html`<swarm-class-challenge .stage=${state} .command=${this.command} .t=${t}>${this.#renderGroups()}</swarm-class-challenge>`,
+      )
+    }
+    if (activity === null) return html`<slot></slot>`
+    void loadElement('swarm-class-activity')
+    return keyed(
+      `${activity.runId} ${activity.projected}`,
+      html`<swarm-class-activity .stage=${state} .t=${t}></swarm-class-activity>`,
+    )
+  }
+
   #renderGroups(): TemplateResult | typeof nothing {
     const [{ t }, { lesson, students }] = [this, this.state]
-    const { activity, shown } = lesson
-    const groups = activity?.groups ?? groupsOf(lesson).map(({ hosts }) => hosts)
-    const projected = activity?.projected ?? (shown?.type === 'live' ? shown.projected : 0)
+    const { shown } = lesson
+    const running = lesson.activity ?? lesson.challenge
+    const groups = running?.groups ?? groupsOf(lesson).map(({ hosts }) => hosts)
+    const projected = running?.projected ?? (shown?.type === 'live' ? shown.projected : 0)
     if (groups.length < 2) return nothing
     const members = students.filter(({ id, isPresent }) => isPresent && groups[projected]?.includes(id))
     const labels = groups.map((_, index) => t('Group {number}', { number: index + 1 }))
     const project = (index: number) => this.command({ type: 'project', index })
     const choose = ({ target }: Event) => project((target as HTMLSelectElement).selectedIndex)
-    return html`<div class="groups" role="group" aria-label=${t('Groups')}>
+    return html`<div class="groups" slot="groups" role="group" aria-label=${t('Groups')}>
       ${
         groups.length > groupButtonsMax
           ? html`<select aria-label=${t('Projected group')} @change=${choose}>${labels.map((label, index) => html`<option .selected=${index === projected}>${label}</option>`)}</select>`

@@ -6,6 +6,7 @@ import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { formatCode } from '../../network/room/roster/owner-key.ts'
 import type { Standing } from '../../network/room/roster/roster-state.ts'
+import type { ClassChallenge } from '../../services/classroom/challenges/class-challenge.ts'
 import { type ClassActivity, groupIndexOf } from '../../services/classroom/class-activity.ts'
 import type { JoinedClass } from '../../services/classroom/joined-class.ts'
 import { isInLobby, isStepQuestion, sideIndexOf } from '../../services/classroom/lesson.ts'
@@ -25,7 +26,7 @@ import { pollingMessage, serverProblems, serverProblemText } from '../room/serve
 import { baseStyles } from '../shared/base-styles.ts'
 import { Lazy } from '../shared/lazy-loading.ts'
 import { ClassController } from './class-controller.ts'
-import { activityTitleOf } from './class-words.ts'
+import { runningTitleOf } from './class-words.ts'
 import { markdown, markdownStyles } from './markdown.ts'
 import { pollStyles, renderBallot } from './prediction-poll-view.ts'
 import { classLabStyles, classroomStyles, runSummaryStyles } from './styles.ts'
@@ -124,8 +125,8 @@ export class SwarmClassStudent extends LitElement {
   }
 
   protected override updated(): void {
-    const { labs, activity } = this.joined
-    this.#wakeLock.set(this.isConnected && (labs?.isHosting === true || activity?.session != null))
+    const { labs, activity, challenge } = this.joined
+    this.#wakeLock.set(this.isConnected && (labs?.isHosting === true || (activity?.session ?? challenge?.game) != null))
   }
 
   protected override render(): TemplateResult {
@@ -182,15 +183,23 @@ export class SwarmClassStudent extends LitElement {
   #renderStep(): TemplateResult {
     const [{ t }, { session }] = [this, this.joined]
     const { lesson } = session
-    const { step, activity, shown } = lesson
-    const title = step.title || (activity && activityTitleOf(activity.settings.kind, t))
-    const isAlone = shown === null && activity === null && !isStepQuestion(lesson)
+    const { step, activity, challenge, shown } = lesson
+    const title = step.title || runningTitleOf(lesson, t)
+    const isAlone = shown === null && (activity ?? challenge) === null && !isStepQuestion(lesson)
+    // A game's card needs the whole screen.
+    const isPlaying = challenge !== null && challenge.phase !== 'rules'
     const labsText = this.#labsState === 'failed' ? t('The lab could not be loaded. Reload the page.') : t('Loading…')
-    return html`<h2 aria-live="polite">${title}</h2>
-      ${step.text === '' ? nothing : html`<div class="task ${isAlone ? 'alone' : ''}" tabindex=${isAlone ? nothing : 0}>${markdown(step.text)}</div>`}
+    return html`<h2 class=${isPlaying ? 'unseen' : ''} aria-live="polite">${title}</h2>
+      ${step.text === '' || isPlaying ? nothing : html`<div class="task ${isAlone ? 'alone' : ''}" tabindex=${isAlone ? nothing : 0}>${markdown(step.text)}</div>`}
       ${renderBallot(session, t)}
       ${activity === null ? nothing : this.#renderActivity(activity)}
+      ${challenge === null ? nothing : this.#renderChallenge(challenge)}
       ${shown !== null && this.#labs.value === null ? html`<p class="quiet" role="status">${labsText}</p>` : nothing}`
+  }
+
+  #renderChallenge({ kind }: ClassChallenge): unknown {
+    void loadElement('swarm-class-challenge')
+    return keyed(kind, html`<swarm-class-challenge .joined=${this.joined} .t=${this.t}></swarm-class-challenge>`)
   }
 
   #renderActivity(activity: ClassActivity): TemplateResult {

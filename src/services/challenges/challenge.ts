@@ -111,6 +111,8 @@ export interface Challenge<P extends Parts = any> {
   readonly schemas: { readonly [Name in 'move' | 'message' | 'report' | 'outcome']: Schema<P[Name]> }
   /** A larger class plays in several groups, which differ in size by at most one. */
   readonly groupSizeMax: number
+  /** The result shows one group in detail, so the instructor gets to choose which. */
+  readonly showsOneGroup?: true
   /** Each tick lasts until the messages that it caused have arrived. */
   readonly openingTicks: number
   readonly rounds: readonly Round[]

@@ -153,11 +153,12 @@ export class ActivityDirector {
 
   #tick(): void {
     const { session, isOverlayNeeded } = this.#options
-    const { activity, shown } = session.lesson
+    const { activity, challenge, shown } = session.lesson
     // An outdated lesson would send the students of the current activity back to the audience.
     if (!session.isLeading || session.isProvisional || shown?.type === 'live') return
     if (activity !== null) this.#maintain(activity)
-    if (activity !== null || isOverlayNeeded()) this.#promotion.advance(session.lesson.activity?.groups ?? [])
+    const running = session.lesson.activity ?? challenge
+    if (running !== null || isOverlayNeeded()) this.#promotion.advance(running?.groups ?? [])
     else if (this.#hasRunPeers) session.assignPeers(() => false)
     this.#hasRunPeers = false
   }

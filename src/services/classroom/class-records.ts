@@ -28,7 +28,7 @@ import {
   type Lesson,
   type LessonContent,
   lessonContent,
-  lessonFields,
+  secondLessonFields,
 } from './lesson.ts'
 import { planBytesMax } from './lesson-plan.ts'
 
@@ -75,9 +75,10 @@ const sharedSettings = record({
 const thirdActivityFields = { ...activityFields, settings: sharedSettings }
 const { hasVotingEnded: _, ...secondActivityFields } = thirdActivityFields
 const recordsWith = <const Activity extends Fields>(activity: Activity) =>
-  record({ ...storedFields, lesson: record({ ...lessonFields, activity: nullable(record(activity)) }) })
+  record({ ...storedFields, lesson: record({ ...secondLessonFields, activity: nullable(record(activity)) }) })
 const secondRecords = recordsWith(secondActivityFields)
 const thirdRecords = recordsWith(thirdActivityFields)
+const fourthRecords = recordsWith(activityFields)
 const storedRecords = record(storedFields)
 type StoredRecords = Infer<typeof storedRecords>
 
@@ -94,8 +95,13 @@ function fromSecondVersion({ lesson, ...saved }: Infer<typeof secondRecords>): S
 
 function fromThirdVersion({ lesson, ...saved }: Infer<typeof thirdRecords>): StoredRecords {
   const activity = lesson.activity && { ...lesson.activity, settings: ownSettingsOf(lesson.activity.settings) }
-  return { ...saved, lesson: { ...lesson, activity } }
+  return fromFourthVersion({ ...saved, lesson: { ...lesson, activity } })
 }
+
+const fromFourthVersion = (saved: Infer<typeof fourthRecords>): StoredRecords => ({
+  ...saved,
+  lesson: contentOf({ ...emptyLesson, ...saved.lesson }),
+})
 
 function ownSettingsOf(shared: Infer<typeof sharedSettings>): ActivitySettings {
   const { kind, fanout, paceMs, groupSize: groups, text, choices, traitorCount: traitors } = shared
@@ -106,10 +112,11 @@ function ownSettingsOf(shared: Infer<typeof sharedSettings>): ActivitySettings {
 }
 
 /** @public */
-export const recordsFormat = new SavedFormat('class record', 4, storedRecords, {
+export const recordsFormat = new SavedFormat('class record', 5, storedRecords, {
   1: from => fromFirstVersion(firstRecords.read(from)),
   2: from => fromSecondVersion(secondRecords.read(from)),
   3: from => fromThirdVersion(thirdRecords.read(from)),
+  4: from => fromFourthVersion(fourthRecords.read(from)),
 })
 
 export function storeRecords(storage: ClassStorage, classCode: string, records: ClassRecords, latest: Lesson): void {

@@ -32,7 +32,12 @@ export function splitIntoGroups(students: readonly PeerId[], size: number): Peer
   const { length } = students
   const preferred = Math.min(Math.round(length / size), Math.floor(length / groupSizeMin), groupsMax)
   const count = Math.min(length, Math.max(2, preferred, Math.ceil(length / groupSizeMax)))
-  const startOf = (index: number) => Math.ceil((index * length) / count)
+  return splitEvenly(students, count)
+}
+
+/** The sizes of the groups differ by at most one. */
+export function splitEvenly(students: readonly PeerId[], count: number): PeerId[][] {
+  const startOf = (index: number) => Math.ceil((index * students.length) / count)
   return Array.from({ length: count }, (_, index) => students.slice(startOf(index), startOf(index + 1)))
 }
 

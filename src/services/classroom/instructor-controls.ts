@@ -4,6 +4,7 @@
 import { toError } from '../../engine/core/to-error.ts'
 import { Throttle } from '../../network/base/limits/throttle.ts'
 import { ActivityDirector } from './activity-director.ts'
+import { ChallengeDirector } from './challenges/challenge-director.ts'
 import type { ClassPorts, JoinedClass, LabTools } from './joined-class.ts'
 import type { LabSynchronizer } from './lab-synchronizer.ts'
 import { isInLobby } from './lesson.ts'
@@ -17,6 +18,7 @@ const reportChangesMs = 200
 export class InstructorControls {
   readonly player: LessonPlayer
   readonly director: ActivityDirector
+  readonly challenges: ChallengeDirector
   readonly labs: LabSynchronizer
   readonly runs: RunControls
   readonly #joined: JoinedClass
@@ -39,10 +41,18 @@ export class InstructorControls {
       isOverlayNeeded: () => this.player.isOverlayNeeded,
       onChange: () => reports.receive('reports', true),
     })
+    this.challenges = new ChallengeDirector({
+      room,
+      session,
+      textsOf: ports.textsOf,
+      onChange: () => reports.receive('reports', true),
+      onError: this.#showError,
+    })
     this.player = new LessonPlayer({
       session,
       records,
       director: this.director,
+      challenges: this.challenges,
       synchronizer: labs,
       runs: this.runs,
       simulate: ports.simulate,
@@ -52,6 +62,7 @@ export class InstructorControls {
     joined.beforeLeave(() => {
       this.player.close()
       this.director.close()
+      this.challenges.close()
       reports.clear()
     })
   }
@@ -72,11 +83,13 @@ export class InstructorControls {
     this.#stepError = null
     this.#joined.changed()
     if (typeof command === 'object') {
-      if (lesson.activity === null) await this.runs.project(command.index)
+      if (lesson.challenge !== null) this.challenges.change({ projected: command.index })
+      else if (lesson.activity === null) await this.runs.project(command.index)
       else this.director.change({ projected: command.index })
-    } else if (command === 'restart') this.director.restart()
+    } else if (command === 'restart') await (lesson.challenge === null ? this.director : this.challenges).restart()
     else if (command === 'endVoting') this.director.perform('end-voting')
     else if (command === 'toggleLobby') this.#isLobbyOpen = !this.#isLobbyOpen && !isInLobby(lesson)
+    else if (command !== 'next' && command !== 'back') this.challenges.command(command)
     else if (this.#isLobbyOpen) this.#isLobbyOpen = false
     else await this.player[command]()
   }
@@ -88,6 +101,7 @@ export class InstructorControls {
     if (position !== this.#position) this.#isLobbyOpen = false
     this.#position = position
     this.director.update()
+    this.challenges.update()
     this.#findPlan().catch(this.#showError)
   }
 

@@ -8,7 +8,9 @@ import type { Lab } from '../../lab/define-lab.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { Room, RoomPeer } from '../../network/room/room.ts'
 import { shortIdOf } from '../../network/room/roster/owner-key.ts'
+import type { Challenge } from '../challenges/challenge.ts'
 import { SameBrowserPeers } from '../page/same-browser-peers.ts'
+import { StudentChallenge } from './challenges/student-challenge.ts'
 import type { ActivitySettings } from './class-activity.ts'
 import {
   type ClassRecords,
@@ -31,6 +33,8 @@ export interface ClassPorts {
   readonly words: () => ClassWords
   /** Fills in the texts that a step has left out, in the instructor's language. */
   readonly withDefaults: (settings: ActivitySettings) => ActivitySettings
+  /** A challenge's texts, in the instructor's language. */
+  readonly textsOf: (challenge: Challenge) => readonly string[]
   readonly loadLabTools: () => Promise<LabTools>
   /** Looks among the page's lessons for the one with this title. */
   readonly findPlan?: (title: string) => Promise<LessonPlan | null>
@@ -74,6 +78,8 @@ export class JoinedClass {
   readonly session: ClassSession
   /** Null for the instructor. */
   readonly activity: StudentActivity | null
+  /** Null for the instructor. */
+  readonly challenge: StudentChallenge | null
   readonly words: () => ClassWords
   /** What to call a student on this page, even one who has left. */
   readonly nameOf: (student: PeerId) => string
@@ -111,6 +117,7 @@ export class JoinedClass {
     })
     this.nameOf = rememberNames(this)
     this.activity = this.session.isInstructor ? null : new StudentActivity(room, this.session, this.changed)
+    this.challenge = this.activity && new StudentChallenge({ room, session: this.session, onChange: this.changed })
     this.#sameBrowserPeers = new SameBrowserPeers(this.changed).add(room.self)
     room.onLeave(() => this.#sameBrowserPeers.close())
     if (start !== undefined) this.#start(start.plan)
@@ -201,6 +208,7 @@ export class JoinedClass {
     this.#isOpen = false
     this.session.close()
     this.activity?.close()
+    this.challenge?.close()
     await Promise.allSettled(this.#leaveTasks.splice(0).map(task => task()))
     await this.room.leave()
   }
@@ -216,6 +224,7 @@ export class JoinedClass {
     }
     this.#replaceTakenNames()
     this.activity?.update()
+    this.challenge?.update()
     this.#controls?.update()
     this.#labs?.update()
     if (this.#loadingLabs === null && (isInstructor || lesson.shown !== null)) this.loadLabs().catch(console.warn)

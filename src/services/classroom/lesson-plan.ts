@@ -8,6 +8,8 @@ import { msg, type Text } from '../../engine/core/text.ts'
 import { assignmentLabPrefix, classAssignments } from '../../lab/catalog.ts'
 import { type ActivityKind, activityKinds } from '../activities/catalog.ts'
 import { formatSetting, parseSetting, parseValue, SettingError } from '../activities/definition.ts'
+import type { GameNumber } from '../challenges/challenge.ts'
+import { gameNumber } from './challenges/class-challenge.ts'
 import {
   type ActivitySettings,
   type ClassActionName,
@@ -47,7 +49,7 @@ export interface PlanStep {
   readonly notes: string
   /** The step's title is the question. */
   readonly question: StepQuestion | null
-  readonly subject: LabSubject | DevicesSubject | ActivitySubject | null
+  readonly subject: LabSubject | DevicesSubject | ActivitySubject | ChallengeSubject | null
 }
 
 interface StepQuestion {
@@ -91,6 +93,13 @@ export interface ActivitySubject extends Running {
   readonly fault: 'partition' | 'crash' | null
   /** What the instructor does at the start of the step. */
   readonly actions: readonly ClassActionName[]
+}
+
+export interface ChallengeSubject {
+  readonly type: 'challenge'
+  readonly kind: ActivityKind
+  /** Null for both games, one after the other. */
+  readonly game: GameNumber | null
 }
 
 export class LessonPlanError extends Error {
@@ -213,6 +222,13 @@ function subjectOf(fields: Fields, earlier: readonly PlanStep[]): PlanStep['subj
       beside: fields.text('beside', besideBytesMax),
     }
   }
+  const challenge = fields.word('challenge', activityKinds)
+  if (challenge !== null)
+    return {
+      type: 'challenge',
+      kind: challenge,
+      game: fields.parse('game', text => parseValue('game', gameNumber, text)),
+    }
   const assignment = fields.word('assignment', classAssignments)
   const protocol = assignment === null ? fields.text('devices', 64) : assignmentLabPrefix + assignment
   const previous = fields.isYes('restart') ? null : earlier.at(-1)?.subject
@@ -364,6 +380,7 @@ function settingsOf(subject: NonNullable<PlanStep['subject']>): Record<string, s
       fault,
     }
   }
+  if (subject.type === 'challenge') return { challenge: subject.kind, game: subject.game }
   const { kind, ...settings } = subject.settings
   return {
     activity: kind,

@@ -5,6 +5,7 @@ import { deepEqual } from '../../engine/core/state-value.ts'
 import { sleep } from '../../network/base/async/sleep.ts'
 import { hashOf } from '../../network/room/records/store.ts'
 import type { ActivityDirector } from './activity-director.ts'
+import type { ChallengeDirector, GameMove } from './challenges/challenge-director.ts'
 import { type ActivitySettings, groupSizeMaxOf, isVoting } from './class-activity.ts'
 import type { ClassRecords } from './class-records.ts'
 import { countPredictions } from './class-report.ts'
@@ -45,6 +46,7 @@ export interface LessonPlayerOptions {
   readonly session: ClassSession
   readonly records: Pick<ClassRecords, 'planSource'>
   readonly director: ActivityDirector
+  readonly challenges: Pick<ChallengeDirector, 'create' | 'next' | 'nextMove'>
   readonly synchronizer: Pick<LabSynchronizer, 'returnToLesson'>
   readonly runs: Pick<RunControls, 'startStep' | 'injectIntoGroups'>
   /** Simulates the lab up to the step's moment. Rejects if the step is invalid. */
@@ -57,6 +59,7 @@ export interface LessonPlayerOptions {
 /** What the Next button is going to do. */
 export type NextMove =
   | { readonly type: 'reveal' | 'answer' | 'closeQuestion' | 'startClusters' | 'endVoting' | 'return' | 'end' }
+  | { readonly type: 'game'; readonly move: GameMove }
   | { readonly type: 'step'; readonly step: PlanStep }
 
 export class LessonPlayer {
@@ -94,6 +97,8 @@ export class LessonPlayer {
     if (question !== null && !isQuestionOf(this.step, question)) return { type: 'closeQuestion' }
     if (question?.outcome === null && this.step!.question!.answer !== null) return { type: 'answer' }
     if (isAwaitingCode(this.#lesson)) return { type: 'startClusters' }
+    const gameMove = this.#options.challenges.nextMove
+    if (gameMove !== null) return { type: 'game', move: gameMove }
     // The class would otherwise never see the result.
     if (isVoting(this.#lesson.activity) && !isSameRun(this.step?.subject ?? null, next?.subject ?? null))
       return { type: 'endVoting' }
@@ -145,6 +150,7 @@ export class LessonPlayer {
       if (move.type === 'answer') this.#revealAnswer()
       if (move.type === 'closeQuestion') this.#options.session.change({ questions: this.#withQuestionOf(this.step) })
       if (move.type === 'startClusters') this.#leaveLobby()
+      if (move.type === 'game') await this.#options.challenges.next()
       if (move.type === 'endVoting') this.#options.director.perform('end-voting')
       if (move.type === 'return' || move.type === 'step') await this.#enter(number + Number(move.type === 'step'))
     })
@@ -243,8 +249,12 @@ export class LessonPlayer {
 
   /** Every screen changes at once, because the step and its subject are published together. */
   async #show(subject: Subject, previous: Subject, position: () => Partial<LessonContent>): Promise<void> {
-    const { session, synchronizer, simulate } = this.#options
+    const { session, synchronizer, challenges, simulate } = this.#options
     const shown = subject?.type === 'lab' ? await simulate(subject) : null
+    const challenge =
+      subject?.type === 'challenge'
+        ? await challenges.create({ kind: subject.kind, game: subject.game ?? 1, hasSequel: subject.game === null })
+        : null
     this.#visit.abort()
     this.#visit = new AbortController()
     const isContinued = isSameRun(previous, subject)
@@ -257,7 +267,7 @@ export class LessonPlayer {
       subject?.type === 'activity'
         ? this.#activityFor(subject, isContinued ? (previous as ActivitySubject) : null)
         : { activity: null, sides: [] }
-    session.change({ ...position(), shown, ...running })
+    session.change({ ...position(), shown, challenge, ...running })
     synchronizer.returnToLesson()
     if (subject?.type === 'devices') this.#startOnDevices(subject, this.#visit.signal).catch(this.#options.onError)
   }
@@ -317,7 +327,7 @@ export const ownCodeSubjectOf = (protocol: string): DevicesSubject => ({
 
 const isSameRun = (previous: Subject, subject: Subject): boolean =>
   subject !== null &&
-  subject.type !== 'lab' &&
+  'firstStep' in subject &&
   previous?.type === subject.type &&
   previous.firstStep === subject.firstStep
 

@@ -17,6 +17,7 @@ import {
 import { nameBytesMax } from '../../network/messaging/messages.ts'
 import type { Room } from '../../network/room/room.ts'
 import { listedMax } from '../../network/room/roster/roster-state.ts'
+import { classChallenge, firstGame } from './challenges/class-challenge.ts'
 import { classActivity } from './class-activity.ts'
 
 /** A share link includes the instructor's manual actions, so it can be long. */
@@ -119,14 +120,21 @@ export const firstLessonFields = {
   hasEnded: bool,
 }
 
-export const lessonFields = {
+/** Class records of versions 2 to 4 hold only these. */
+export const secondLessonFields = {
   ...firstLessonFields,
   step: shownStep,
   activity: nullable(classActivity),
   /** If false, an activity offers only preset text. */
   mayType: bool,
 }
-export const lessonContent = record(lessonFields)
+export const lessonContent = record({
+  ...secondLessonFields,
+  challenge: nullable(classChallenge),
+  firstGame: nullable(firstGame),
+  /** If false, a challenge's rounds have no time limit. */
+  hasTimers: bool,
+})
 export type LessonContent = Infer<typeof lessonContent>
 
 /** The lesson's record, together with what the roster says about the class. */
@@ -154,6 +162,9 @@ export const emptyLesson: Lesson = {
   step: { lesson: '', number: 1, isAside: false, title: '', text: '', explanation: '' },
   activity: null,
   mayType: true,
+  challenge: null,
+  firstGame: null,
+  hasTimers: true,
 }
 
 export const contentOf = (lesson: LessonContent): LessonContent => ({
@@ -169,6 +180,9 @@ export const contentOf = (lesson: LessonContent): LessonContent => ({
   step: lesson.step,
   activity: lesson.activity,
   mayType: lesson.mayType,
+  challenge: lesson.challenge,
+  firstGame: lesson.firstGame,
+  hasTimers: lesson.hasTimers,
 })
 
 /** The question that is shown now. */
@@ -191,7 +205,10 @@ export function isAsking(lesson: Lesson): boolean {
 
 /** Whether the class has nothing to look at yet, so that the projector shows how to join. */
 export const isInLobby = (lesson: Lesson): boolean =>
-  lesson.step.title === '' && lesson.shown === null && lesson.activity === null && currentQuestionOf(lesson) === null
+  lesson.step.title === '' &&
+  lesson.shown === null &&
+  (lesson.activity ?? lesson.challenge) === null &&
+  currentQuestionOf(lesson) === null
 
 /** The step runs students' own code, and its clusters start once they have had time to load it. */
 export const isAwaitingCode = ({ shown }: Pick<Lesson, 'shown'>): boolean =>

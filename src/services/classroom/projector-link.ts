@@ -4,6 +4,8 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { CodeStatus } from '../../lab/own-code.ts'
 import { Throttle } from '../../network/base/limits/throttle.ts'
+import type { GameCommand } from './challenges/challenge-director.ts'
+import type { GameProgress } from './challenges/hosted-game.ts'
 import type { Lesson } from './lesson.ts'
 import type { RunSummary } from './run-summary.ts'
 
@@ -35,6 +37,7 @@ export interface StageState {
   /** The students who are present, and those who predicted before they left. */
   readonly voterCount: number
   readonly reports: ReadonlyMap<PeerId, unknown>
+  readonly game: GameProgress | null
   /** Of the live run that the console shows. Only a projector window needs it. */
   readonly summary: RunSummary | null
 }
@@ -46,6 +49,7 @@ export type StageCommand =
   | 'restart'
   | 'endVoting'
   | 'toggleLobby'
+  | GameCommand
   | { readonly type: 'project'; readonly index: number }
 
 type Message =

@@ -1,5 +1,6 @@
 // Does what a student would do, for a rehearsal. Only the person is simulated: the device is a full member with a real node.
 
+import { SeededRandom } from '../../engine/core/seeded-random.ts'
 import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import { randomElement, randomInteger } from '../../network/base/identity/random-id.ts'
 import type { ActivityKind } from '../activities/catalog.ts'
@@ -59,6 +60,7 @@ function payNowAndThen(model: ChainModel, count: number): unknown {
 
 export function simulateStudent(joined: JoinedClass, options: SimulatedStudentOptions): void {
   let [situation, count] = ['', 0]
+  const random = new SeededRandom(randomInteger(32))
   const takeTurn = () => {
     const { session, activity } = joined
     const { lesson } = session
@@ -67,6 +69,8 @@ export function simulateStudent(joined: JoinedClass, options: SimulatedStudentOp
       session.predict(randomInteger(16) % question.options.length)
     const player = joined.labs?.run?.player
     if (player?.question) player.answer(player.question, player.question.correctAnswers[0]!)
+    const game = joined.challenge?.game
+    if (game?.seat && game.mayMove) game.move(game.seat.table.seat(game.seat.number)?.botMove(random))
     if (lesson.activity === null || !activity?.session) return
     const { runId, starter, settings, crashed } = lesson.activity
     const current = JSON.stringify([runId, starter, settings, crashed, lesson.sides])

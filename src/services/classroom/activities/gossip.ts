@@ -13,7 +13,7 @@ export class ClassGossipSession extends GossipSession {
   static readonly loadReportSchema = async () => gossipReport
 
   declare protected readonly host: ClassHost
-  /** The student's newest rumor when the instructor last set up a round. */
+  /** The newest rumor, of the student or on the projector, when the instructor last set up a round. */
   #earlierRumorId: string | undefined
 
   constructor(host: ClassHost, options: SessionOptions<GossipSession['definition']>) {
@@ -22,8 +22,10 @@ export class ClassGossipSession extends GossipSession {
     const unsubscribe = host.subscribe(() => {
       const round = roundOf(host)
       const [model] = this.models.values()
-      if (round.setup !== previous.setup || (round.isPartitioned && !previous.isPartitioned))
-        this.#earlierRumorId = model?.rumors.at(-1)?.id
+      const isHealing = previous.isPartitioned && !round.isPartitioned
+      // A rumor stays while a partition heals, so that the class sees it cross.
+      if (!isHealing && (round.setup !== previous.setup || round.isPartitioned !== previous.isPartitioned))
+        this.#earlierRumorId = (model ? model.rumors.at(-1) : this.snapshot?.picture.spread)?.id ?? this.#earlierRumorId
       previous = round
     })
     this.signal.addEventListener('abort', unsubscribe)
@@ -36,7 +38,8 @@ export class ClassGossipSession extends GossipSession {
   }
 
   protected override advance(scene: Scene<GossipReport>): GossipPicture {
-    return pictureAt(scene, traceSpread(scene))
+    const spread = traceSpread(scene)
+    return pictureAt(scene, spread !== null && spread.id > (this.#earlierRumorId ?? '') ? spread : null)
   }
 
   protected override captionOf({ spread, shown }: GossipPicture, { t, peers }: Scene<GossipReport>): string {
@@ -62,6 +65,6 @@ export class ClassGossipSession extends GossipSession {
 }
 
 const roundOf = ({ activity, lesson }: ClassHost) => ({
-  setup: JSON.stringify([activity.starter, activity.settings, activity.crashed.length]),
+  setup: JSON.stringify([lesson.step.number, activity.starter, activity.settings, activity.crashed.length]),
   isPartitioned: lesson.sides.length > 0,
 })

@@ -62,6 +62,18 @@ describe('the projector', () => {
     expect(hall.students.map(student => modelOf<GossipModel>(student).settings.fanout)).toEqual([2, 2, 2, 2])
   })
 
+  it('opens a new step without the rumor of the step before', async () => {
+    const hall = await start(4, gossip, `${gossip}; fault: crash`)
+    const { session, captionHas } = await project(hall)
+    await settled(hall.students[0]!.activity!.session!.perform('spread', { text: 'Hello' } as never))
+    await captionHas('Every running node has it.')
+    await hall.next()
+    await captionHas('is about to start a rumor')
+    expect(session.snapshot!.picture.spread).toBeNull()
+    await settled(hall.students[0]!.activity!.session!.perform('spread', { text: 'Again' } as never))
+    await until(() => session.snapshot!.picture.spread?.text === 'Again')
+  })
+
   it('replays lookups one after the other, and counts them all', async () => {
     const hall = await start(4, 'activity: dht')
     const { session, captionHas } = await project(hall)
