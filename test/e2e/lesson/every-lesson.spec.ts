@@ -10,6 +10,7 @@ import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { assignmentLabPrefix } from '../../../src/lab/catalog.ts'
 import type { ActivityKind } from '../../../src/services/activities/catalog.ts'
 import { type PlanStep, parseLessonPlan } from '../../../src/services/classroom/lesson-plan.ts'
+import { playGame } from './challenge-steps.ts'
 import { type Devices, type Student, teachTo, useRelay } from './class-devices.ts'
 import { attendanceOn, loadSolutionFile, next, ownNodeOn, press } from './class-steps.ts'
 
@@ -179,6 +180,10 @@ async function playStep(step: PlanStep, devices: Devices, index: number): Promis
     for (const page of [instructor, students[0]!.page])
       await expect(page.locator('swarm-lab:not(.joining) swarm-diagram').first()).toBeVisible()
   if (question !== null) return await answerQuestion(step, devices)
+  if (subject?.type === 'challenge') {
+    const players = students.map(({ page }) => page)
+    return expect(Math.min(...(await playGame(instructor, players)))).toBeGreaterThan(0)
+  }
   const labels = [...step.text.matchAll(/\*([^*]+)\*/g)].map(([, label]) => label!)
   if (subject?.type === 'devices') {
     const { protocol } = subject.attributes
