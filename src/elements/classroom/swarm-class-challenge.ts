@@ -57,6 +57,9 @@ const styles = css`
     .board:has(> .state) { grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr); }
     .board > .state { order: 1; }
   }
+  @container (inline-size >= 60em) {
+    .board :is(.rules, .state) { font-size: var(--large); }
+  }
 `
 
 interface Screen {

@@ -14,7 +14,7 @@ export const drawing: ResultDrawing<GossipParts['outcome']> = {
     .axes { fill: none; stroke: var(--field); }
     .game-1 { --hue: var(--vermillion); }
     .game-2 { --hue: var(--blue); }
-    .sample { fill: var(--hue); opacity: 0.22; }
+    .sample { fill: var(--hue); opacity: 0.3; }
     .played { fill: var(--hue); stroke: var(--ground); stroke-width: 3; }
   `,
   render({ t, game, outcome, first }, { width, height }) {

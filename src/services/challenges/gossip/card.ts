@@ -39,7 +39,7 @@ function decisionOf(seat: GossipSeat, context: NameContext): Pick<Card<Move>, 'q
   if (seat.isInformed)
     return {
       question: t('Who do you tell?'),
-      choices: [...callChoices(seat, context), wayOut(t('Stop spreading'), 'stop')],
+      choices: [...callChoices(seat, context), ...(seat.uselessCount > 0 ? [wayOut(t('Stop spreading'), 'stop')] : [])],
     }
   if (seat.mayAsk)
     return {

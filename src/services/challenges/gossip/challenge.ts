@@ -32,7 +32,9 @@ export const gossipChallenge: Challenge<GossipParts> = {
       game === 1
         ? t('One player starts a rumor. Nobody can see who has heard it.')
         : t('New rule: until you have heard the rumor, you may ask one neighbor per round.'),
-      t('Once you know it, tell one neighbor per round, or stop. You learn only whether it was news.'),
+      t(
+        'Once you know it, tell one neighbor per round. You learn only whether it was news. If it was not, you may stop.',
+      ),
       t('Each message costs 1 point. Hearing the rumor earns {hearing}, and passing on news earns {news}.', points),
       t('If everyone hears it, all players get {everyone} more points.', points),
     ],

@@ -77,6 +77,12 @@ export class GossipSeat implements Seat<GossipParts> {
     return this.neighbors.filter(seat => !this.sources.has(seat) && !told.includes(seat))
   }
 
+  /** In earlier rounds. As in the protocol, a node may stop only after one, so the rumor's author cannot end the game at once. */
+  get uselessCount(): number {
+    const earlier = this.calls.filter(({ round }) => round < this.round)
+    return earlier.filter(({ purpose, isUseful }) => purpose === 'tell' && !isUseful).length
+  }
+
   get score(): number {
     const news = this.calls.filter(({ purpose, isUseful }) => purpose === 'tell' && isUseful).length
     return (this.heardInRound === null ? 0 : points.hearing) + news * points.news - this.calls.length
@@ -114,8 +120,7 @@ export class GossipSeat implements Seat<GossipParts> {
       return this.mayAsk && this.round >= botAsksFromRound
         ? { type: 'call', seat: random.pick(this.neighbors) }
         : { type: 'wait' }
-    const useless = this.calls.filter(({ purpose, isUseful }) => purpose === 'tell' && !isUseful).length
-    return gossipDecisions.hasLostInterest(useless, { lossOfInterest: 'counter', k: this.#patience }, random)
+    return gossipDecisions.hasLostInterest(this.uselessCount, { lossOfInterest: 'counter', k: this.#patience }, random)
       ? { type: 'stop' }
       : { type: 'call', seat: random.pick(this.neighbors.filter(seat => !this.sources.has(seat))) }
   }

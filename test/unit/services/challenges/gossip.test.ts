@@ -44,6 +44,18 @@ describe('the gossip challenge', () => {
     expect(tally).toEqual({ players: 24, residue: 23, calls: 0 })
   })
 
+  it('offers to stop only after a call that was not news', () => {
+    const setup = setupOf(gossipChallenge, 1, 1, 1)
+    const table = new Table({ challenge: gossipChallenge, setup, onError: expect.fail as never })
+    const mayStop = [1, 3, 5].map(step => {
+      table.advanceTo({ step, roundCount: 12 })
+      const choices = table.seat(0)?.card(namesFor(setup)).choices ?? []
+      table.move(0, choices[0]?.move ?? { type: 'wait' })
+      return choices.some(({ move }) => move.type === 'stop')
+    })
+    expect(mayStop).toEqual([false, false, true])
+  })
+
   it('tells a caller only whether the rumor was news', () => {
     const setup = setupOf(gossipChallenge, 1, 1, 1)
     const table = new Table({ challenge: gossipChallenge, setup, onError: expect.fail as never })
