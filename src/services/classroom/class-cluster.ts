@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../engine/trace/event.ts'
 import { roleNameOf } from '../../engine/trace/value-formatter.ts'
 import type { Lab } from '../../lab/define-lab.ts'
 import type { AnyExercises } from '../../lab/exercise.ts'
+import { protocolOptionsOf } from '../../lab/experiment.ts'
 import { traitorFaults } from '../../lab/interactive/inject-faults.ts'
 import { leadersOf } from '../../lab/interactive/send-request.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
@@ -240,6 +241,19 @@ export class ClassCluster extends LabCluster {
   /** The participant's own node, followed by the bots that it hosts. */
   nodesOf(participant: PeerId): RoomCluster['nodes'] {
     return this.cluster.nodes.filter(node => node.peer === participant)
+  }
+
+  /** Whether clients send their requests to a leader in this variant of the protocol. Single-decree Paxos has none. */
+  get needsLeader(): boolean {
+    const { lab, config } = this
+    const scenario = config.scenario.name
+    const options = protocolOptionsOf(lab, { scenario, mutant: config.mutant, options: config.options })
+    return (lab.mainActions ?? []).some(
+      action =>
+        'request' in action &&
+        lab.requestForms?.[action.request]?.leaderKnownTo !== undefined &&
+        (action.appliesTo?.(options, scenario) ?? true),
+    )
   }
 
   /** As of the moment that the instructor's lab shows. */

@@ -11,6 +11,7 @@ import { isInLobby } from './lesson.ts'
 import { LessonPlayer } from './lesson-player.ts'
 import type { StageCommand } from './projector-link.ts'
 import { RunControls } from './run-controls.ts'
+import { StepFaults } from './step-faults.ts'
 
 /** Every student's report changes the overview. */
 const reportChangesMs = 200
@@ -23,6 +24,7 @@ export class InstructorControls {
   readonly runs: RunControls
   readonly #joined: JoinedClass
   readonly #ports: ClassPorts
+  readonly #stepFaults: StepFaults
   #position = ''
   #soughtTitle = ''
   #isLobbyOpen = false
@@ -59,7 +61,9 @@ export class InstructorControls {
       withDefaults: ports.withDefaults,
       onError: this.#showError,
     })
+    this.#stepFaults = new StepFaults(session, labs, this.runs, this.player)
     joined.beforeLeave(() => {
+      this.#stepFaults.close()
       this.player.close()
       this.director.close()
       this.challenges.close()
@@ -102,6 +106,7 @@ export class InstructorControls {
     this.#position = position
     this.director.update()
     this.challenges.update()
+    this.#stepFaults.update()
     this.#findPlan().catch(this.#showError)
   }
 

@@ -2,7 +2,6 @@
 
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
-import { sleep } from '../../network/base/async/sleep.ts'
 import { hashOf } from '../../network/room/records/store.ts'
 import type { ActivityDirector } from './activity-director.ts'
 import type { ChallengeDirector, GameMove } from './challenges/challenge-director.ts'
@@ -10,7 +9,6 @@ import { type ActivitySettings, groupSizeMaxOf, isVoting } from './class-activit
 import type { ClassRecords } from './class-records.ts'
 import { countPredictions } from './class-report.ts'
 import type { ClassSession } from './class-session.ts'
-import { groupsOf } from './groups.ts'
 import type { LabSynchronizer } from './lab-synchronizer.ts'
 import {
   currentQuestionOf,
@@ -34,21 +32,13 @@ import type { RunControls } from './run-controls.ts'
 
 type Subject = PlanStep['subject']
 
-const faultCommands = {
-  partition: ['partition', 'heal'],
-  crash: ['crashNode', 'restart'],
-  'crash-leader': ['crashLeader', 'restart'],
-} as const
-/** A group may not have a leader to crash yet. */
-const faultRetryMs = 500
-
 export interface LessonPlayerOptions {
   readonly session: ClassSession
   readonly records: Pick<ClassRecords, 'planSource'>
   readonly director: ActivityDirector
   readonly challenges: Pick<ChallengeDirector, 'create' | 'next' | 'nextMove'>
   readonly synchronizer: Pick<LabSynchronizer, 'returnToLesson'>
-  readonly runs: Pick<RunControls, 'startStep' | 'injectIntoGroups'>
+  readonly runs: Pick<RunControls, 'startStep'>
   /** Simulates the lab up to the step's moment. Rejects if the step is invalid. */
   simulate(subject: LabSubject): Promise<ShownRun>
   /** Fills in the texts that a step has left out, in the instructor's language. */
@@ -260,7 +250,6 @@ export class LessonPlayer {
     const isContinued = isSameRun(previous, subject)
     if (subject?.type === 'devices' && isContinued && this.#lesson.shown?.type === 'live') {
       session.change(position())
-      void this.#changeFault((previous as DevicesSubject).fault, subject.fault, this.#visit.signal)
       return
     }
     const running =
@@ -269,7 +258,7 @@ export class LessonPlayer {
         : { activity: null, sides: [] }
     session.change({ ...position(), shown, challenge, ...running })
     synchronizer.returnToLesson()
-    if (subject?.type === 'devices') this.#startOnDevices(subject, this.#visit.signal).catch(this.#options.onError)
+    if (subject?.type === 'devices') this.#startOnDevices(subject)
   }
 
   /**
@@ -292,26 +281,11 @@ export class LessonPlayer {
     const subject = planned?.type === 'devices' ? planned : ownCodeSubjectOf(attributes.protocol)
     this.#visit.abort()
     this.#visit = new AbortController()
-    this.#startOnDevices(subject, this.#visit.signal).catch(this.#options.onError)
+    this.#startOnDevices(subject)
   }
 
-  async #startOnDevices(subject: DevicesSubject, signal: AbortSignal): Promise<void> {
-    await this.#options.runs.startStep(subject, signal)
-    await this.#changeFault(null, subject.fault, signal)
-  }
-
-  /** Lasts until the next step, so that a group that is restarted during this one gets its fault too. */
-  async #changeFault(from: DevicesSubject['fault'], to: DevicesSubject['fault'], signal: AbortSignal): Promise<void> {
-    const { runs } = this.#options
-    const runIds = () => groupsOf(this.#lesson).map(({ runId }) => runId)
-    const affected = new Set(from === to ? runIds() : [])
-    if (from !== null && from !== to) runs.injectIntoGroups(faultCommands[from][1])
-    while (to !== null && !signal.aborted) {
-      const pending = runIds().filter(runId => !affected.has(runId))
-      const skipped = runs.injectIntoGroups(faultCommands[to][0], pending).runIds
-      for (const runId of pending) if (!skipped.includes(runId)) affected.add(runId)
-      await sleep(faultRetryMs, signal)
-    }
+  #startOnDevices(subject: DevicesSubject): void {
+    this.#options.runs.startStep(subject, this.#visit.signal).catch(this.#options.onError)
   }
 }
 

@@ -62,14 +62,8 @@ it('aims faults only at reachable nodes of the run, whatever the summary claims'
   const summary = { nodes: [], leaders: ['n3', 'n5', 'invented'].map(peerId) }
   expect(faultsFor('crashLeader', nodes, summary)).toMatchObject([{ node: 'n3' }])
   expect(faultsFor('crashNode', nodes, summary)).toMatchObject([{ node: 'n4' }])
-  expect(faultsFor('partition', nodes, summary)).toMatchObject([
-    {
-      groups: [
-        ['n3', 'n1'],
-        ['n2', 'n4', 'n5'],
-      ],
-    },
-  ])
+  // The other side needs all three of the remaining nodes for an election.
+  expect(faultsFor('partition', nodes, summary)).toMatchObject([{ groups: [['n3'], ['n1', 'n2', 'n4', 'n5']] }])
 })
 
 it.for([
