@@ -25,7 +25,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<{ readonly drawing: R
 
   'proof-of-stake': () => import('./drawings/gossip.ts'),
 
-  vote: () => import('./drawings/gossip.ts'),
+  vote: () => import('./drawings/vote.ts'),
 }
 
 export const loadDrawing = async (kind: ActivityKind): Promise<ResultDrawing> => (await loaders[kind]()).drawing

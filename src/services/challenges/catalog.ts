@@ -14,7 +14,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<Challenge>>> = {
 
   'proof-of-stake': async () => (await import('./gossip/challenge.ts')).gossipChallenge,
 
-  vote: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+  vote: async () => (await import('./vote/challenge.ts')).voteChallenge,
 }
 
 export const loadChallenge = (kind: ActivityKind): Promise<Challenge> => loaders[kind]()

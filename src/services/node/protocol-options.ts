@@ -2,6 +2,7 @@
 // `npm run sweep shipped` runs the same values in the simulator. This file imports only types, so that loading one
 // service does not load the others' protocols.
 
+import type { byzantineGenerals } from '../../protocols/byzantine-generals/protocol.ts'
 import type { files } from '../../protocols/files/protocol.ts'
 import type { gossip } from '../../protocols/gossip/protocol.ts'
 import type { kademlia } from '../../protocols/kademlia/protocol.ts'
@@ -111,6 +112,13 @@ export const voteOptions = {
   retransmissionMs: 1_000,
   statusIntervalMs: 700,
 } as const satisfies OptionsOf<typeof pbft>
+
+/** The challenge adds the commander and its order. It keeps m = 1 against two traitors, because OM(2) needs seven generals. */
+export const voteChallengeOptions = {
+  algorithm: 'oral',
+  m: 1,
+  roundMs: 100,
+} as const satisfies OptionsOf<typeof byzantineGenerals>
 
 export const minerOptions = {
   hashesPerSecond: 0, // The session mines, not the node.
