@@ -17,7 +17,7 @@ const networkTests = [
   'test/unit/{network,server}/**/*.test.ts',
   'test/unit/services/*.test.ts',
   'test/unit/services/!(classroom|live-lab)/**/*.test.ts',
-  'test/unit/services/classroom/{class-activities,group-vote,large-class,lecture-hall,lesson-player}.test.ts',
+  'test/unit/services/classroom/{class-activities,large-class,lecture-hall,lesson-player}.test.ts',
 ]
 const securityTests = 'test/security/**/*.test.ts'
 

@@ -2,12 +2,11 @@
 
 import type { Translator } from '../../locales/translator.ts'
 import type { ClassPorts } from '../../services/classroom/joined-class.ts'
-import { classWordsIn, withDefaultTexts } from './class-words.ts'
+import { classWordsIn } from './class-words.ts'
 
 /** The language may change during a class, so `t` returns the current translator. */
 export const classPortsIn = (t: () => Translator): ClassPorts => ({
   words: () => classWordsIn(t()),
-  withDefaults: settings => withDefaultTexts(settings, t()),
-  textsOf: challenge => challenge.textsIn?.(t()) ?? [],
+  textsOf: (challenge, given) => challenge.textsIn?.(t(), given) ?? [],
   loadLabTools: async () => (await import('./lab-tools.ts')).labToolsIn(t),
 })

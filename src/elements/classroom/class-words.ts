@@ -2,7 +2,6 @@
 
 import { english, type Translator } from '../../locales/translator.ts'
 import { type ActivityKind, activities } from '../../services/activities/catalog.ts'
-import type { ActivitySettings } from '../../services/classroom/class-activity.ts'
 import type { Lesson } from '../../services/classroom/lesson.ts'
 import type { ClassWords } from '../../services/classroom/student-names.ts'
 import { animalsIn } from '../shared/animal-names.ts'
@@ -21,11 +20,3 @@ export const challengeTitleOf = (kind: ActivityKind, t: Translator): string =>
 /** Null unless the lesson shows an activity or a challenge. */
 export const runningTitleOf = ({ activity, challenge }: Lesson, t: Translator): string | null =>
   activity ? activityTitleOf(activity.settings.kind, t) : challenge && challengeTitleOf(challenge.kind, t)
-
-/** A vote needs a question, even if its step names none. */
-export function withDefaultTexts(settings: ActivitySettings, t: Translator): ActivitySettings {
-  if (settings.kind !== 'vote' || (settings.question !== '' && settings.choices.length > 0)) return settings
-  if (settings.question !== '') return { ...settings, choices: [t('Yes'), t('No')] }
-  if (settings.choices.length > 0) return { ...settings, question: settings.choices.join(' / ') }
-  return { ...settings, question: t('Tabs or spaces?'), choices: [t('Tabs', {}, 'indentation'), t('Spaces')] }
-}

@@ -8,7 +8,7 @@ import type { Translator } from '../../locales/translator.ts'
 import { randomId } from '../../network/base/identity/random-id.ts'
 import { activityKinds } from '../../services/activities/catalog.ts'
 import { voteOptions } from '../../services/activities/vote/vote-options.ts'
-import { defaultClassSettings } from '../../services/classroom/class-activity.ts'
+import { classActivityKinds, defaultClassSettings } from '../../services/classroom/class-activity.ts'
 import { groupSizeMax, groupSizeMin } from '../../services/classroom/groups.ts'
 import {
   currentQuestionOf,
@@ -52,7 +52,7 @@ export function renderImprovisePanel(player: LessonPlayer, t: Translator, done: 
     ({ title, labs }) =>
       html`<optgroup label=${t(title)}>${labs.map(name => html`<option value=${name}>${t(labTitleOf(name))}</option>`)}</optgroup>`,
   )
-  const activities = activityKinds.map(kind => {
+  const activities = classActivityKinds.map(kind => {
     const subject = {
       type: 'activity',
       settings: defaultClassSettings(kind),

@@ -108,10 +108,10 @@ function renderSettings({ settings }: ClassActivity, { director, t }: StepPanelO
 
 /** The buttons stay in place, so that they keep the focus and a double click cannot perform the next action. */
 function renderActions(activity: ClassActivity, { director, t }: StepPanelOptions): TemplateResult[] {
-  return classActionsOf(activity.settings.kind).map(([name, { label, doneLabel }]) => {
+  return classActionsOf(activity.settings.kind).map(([name, { label }]) => {
     const isDone = director.effectOf(name, activity) === null
-    return html`<button type="button" class=${doneLabel && !isDone ? 'primary' : ''} aria-disabled=${isDone}
-      @click=${() => director.perform(name)}>${t((isDone && doneLabel) || label)}</button>`
+    return html`<button type="button" aria-disabled=${isDone}
+      @click=${() => director.perform(name)}>${t(label)}</button>`
   })
 }
 

@@ -364,7 +364,6 @@ export class SwarmClassConsole extends LitElement {
       answer: t('Next: Show the answer'),
       closeQuestion: t('Next: Close the question'),
       startClusters: t('Next: Start the clusters'),
-      endVoting: t('Next: End voting now'),
       return: t('Next: Return to the lesson'),
       end: player.plan === null ? t('Next') : t('Finish the lesson'),
       startGame: t('Next: Start the game'),
@@ -524,5 +523,5 @@ function kindOf({ question, subject }: PlanStep, t: Translator): string {
   if (subject.type === 'challenge') return t('Challenge')
   if (subject.type === 'devices')
     return subject.attributes.protocol.startsWith(assignmentLabPrefix) ? t('Students’ code') : t('Lab on devices')
-  return ['document', 'vote'].includes(subject.settings.kind) ? t('Activity, in groups') : t('Activity, whole class')
+  return subject.settings.kind === 'document' ? t('Activity, in groups') : t('Activity, whole class')
 }

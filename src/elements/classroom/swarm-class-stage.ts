@@ -5,7 +5,6 @@ import { keyed } from 'lit/directives/keyed.js'
 import { labTitleOf } from '../../lab/catalog.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { formatCode } from '../../network/room/roster/owner-key.ts'
-import { isVoting } from '../../services/classroom/class-activity.ts'
 import { groupsOf } from '../../services/classroom/groups.ts'
 import { currentQuestionOf, isAwaitingCode, isInLobby, protocolOf } from '../../services/classroom/lesson.ts'
 import type { StageCommand, StageState } from '../../services/classroom/projector-link.ts'
@@ -138,7 +137,6 @@ export class SwarmClassStage extends LitElement {
       <span class="join">${hasLobby ? nothing : html`${address} · <b>${formatCode(classCode)}</b>`}</span>
       ${isInLobby(lesson) ? nothing : button('toggleLobby', hasLobby ? t('Hide the class code') : t('Show the class code'))}
       <slot name="tools"></slot>
-      ${isVoting(lesson.activity) ? button('endVoting', t('End voting now')) : nothing}
       ${lesson.activity === null ? nothing : button('restart', t('Clear and restart'))}
       ${button('back', t('Back'))} ${button('next', isOpen ? t('Show the predictions') : t('Next'))}
     </footer>`

@@ -36,16 +36,12 @@ interface Action {
 export interface ClassState {
   /** The student whose turn it is. */
   readonly starter: PeerId | null
-  readonly hasVotingEnded: boolean
-  readonly isRevealed: boolean
 }
 
 /** Something that only an instructor can do, with a button or with `NAME: yes` in a lesson step. */
 interface ClassAction {
   readonly description: string
   readonly label: Text
-  /** Replaces the label once the action is in effect. Until then, the class is waiting for it. */
-  readonly doneLabel?: Text
   /** `pickOther` chooses a random student whose node is up, if there is another one. */
   effect(state: ClassState, pickOther: (student: PeerId | null) => PeerId | undefined): Partial<ClassState>
 }

@@ -1,4 +1,4 @@
-// The setting of the activities that a class does in small groups.
+// The setting of an activity that a class does in small groups.
 
 import { intBetween } from '../../engine/core/schema.ts'
 import { committeeMax } from '../voting/limits.ts'

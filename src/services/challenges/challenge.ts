@@ -118,8 +118,8 @@ export interface Challenge<P extends Parts = any> {
   readonly rounds: readonly Round[]
   /** These also run when the game ends early. */
   readonly endingTicks: number
-  /** Text that becomes part of the protocol's data, and so must be the same on every device. */
-  textsIn?(t: Translator): readonly string[]
+  /** Text that becomes part of the protocol's data, and so must be the same on every device. A lesson may give some of it. */
+  textsIn?(t: Translator, given?: readonly string[]): readonly string[]
   briefingOf(game: GameNumber, t: Translator): Briefing
   seatCountOf(setup: Setup): number
   openSeat(context: SeatContext<P['message']>): Seat<P>

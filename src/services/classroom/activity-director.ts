@@ -3,7 +3,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
 import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
-import { randomElement, randomId, randomInteger } from '../../network/base/identity/random-id.ts'
+import { randomElement, randomId } from '../../network/base/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
 import { ReportExchange } from '../activities/report-exchange.ts'
 import { classSessions } from './activities/class-host.ts'
@@ -52,20 +52,13 @@ export class ActivityDirector {
   /** A fresh activity with the students who are here. Publish it as the lesson's `activity`. */
   create(settings: ActivitySettings): ClassActivity {
     const { students } = this.#options.session
-    const groups = formGroups(settings, students)
-    const traitorCount = settings.kind === 'vote' ? settings.traitors : 0
-    const traitorsOf = (members: readonly PeerId[]) =>
-      shuffled(members).slice(0, Math.max(0, Math.min(traitorCount, members.length - 1)))
     return {
       runId: randomId(),
       settings,
-      groups,
+      groups: formGroups(settings, students),
       crashed: [],
       starter: (settings.kind === 'gossip' && randomElement(students)) || null,
-      traitors: groups.flatMap(traitorsOf),
-      isRevealed: false,
       projected: 0,
-      hasVotingEnded: false,
     }
   }
 
@@ -169,9 +162,3 @@ export class ActivityDirector {
     if (activity.settings.kind === 'gossip' && !this.#running.includes(activity.starter!)) this.perform('pick-starter')
   }
 }
-
-const shuffled = (students: readonly PeerId[]): PeerId[] =>
-  students
-    .map(student => ({ student, rank: randomInteger(32) }))
-    .sort((left, right) => left.rank - right.rank)
-    .map(({ student }) => student)

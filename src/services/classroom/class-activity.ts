@@ -2,7 +2,6 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import {
-  bool,
   type Infer,
   intBetween,
   list,
@@ -17,6 +16,11 @@ import { listedMax } from '../../network/room/roster/roster-state.ts'
 import { type ActivityKind, activities, activityKinds } from '../activities/catalog.ts'
 import { type ActivityDefinition, defaultOf, settingsIn } from '../activities/definition.ts'
 
+/** A class plays the vote only as a challenge. */
+export type ClassActivityKind = Exclude<ActivityKind, 'vote'>
+
+export const classActivityKinds = activityKinds.filter(kind => kind !== 'vote')
+
 type ClassSettingsOf<Settings extends ActivityDefinition['settings']> = {
   readonly [Name in keyof Settings as Settings[Name]['only'] extends 'page' ? never : Name]: Infer<
     Settings[Name]['schema']
@@ -24,33 +28,33 @@ type ClassSettingsOf<Settings extends ActivityDefinition['settings']> = {
 }
 
 /** An activity's kind, and the settings that its definition declares for classes. */
-export type ActivitySettings<Kind extends ActivityKind = ActivityKind> = {
+export type ActivitySettings<Kind extends ClassActivityKind = ClassActivityKind> = {
   [One in Kind]: { readonly kind: One } & ClassSettingsOf<(typeof activities)[One]['settings']>
 }[Kind]
 
 export type ClassActionName = { [Kind in ActivityKind]: keyof (typeof activities)[Kind]['classActions'] }[ActivityKind]
 
-export const classSettingsOf = (kind: ActivityKind) => settingsIn(activities[kind], 'class')
+export const classSettingsOf = (kind: ClassActivityKind) => settingsIn(activities[kind], 'class')
 
-export const classActionsOf = (kind: ActivityKind) =>
+export const classActionsOf = (kind: ClassActivityKind) =>
   Object.entries(activities[kind].classActions) as [ClassActionName, ActivityDefinition['classActions'][string]][]
 
-export const defaultClassSettings = <Kind extends ActivityKind>(kind: Kind) =>
+export const defaultClassSettings = <Kind extends ClassActivityKind>(kind: Kind) =>
   Object.fromEntries([
     ['kind', kind],
     ...classSettingsOf(kind).map(([name, setting]) => [name, defaultOf(setting, 'class')]),
   ]) as ActivitySettings<Kind>
 
-const variants = variantOf(
-  Object.fromEntries(
-    activityKinds.map(kind => [
-      kind,
-      Object.fromEntries(classSettingsOf(kind).map(([name, { schema }]) => [name, schema])),
-    ]),
-  ),
+export const settingsVariants = Object.fromEntries(
+  classActivityKinds.map(kind => [
+    kind,
+    Object.fromEntries(classSettingsOf(kind).map(([name, { schema }]) => [name, schema])),
+  ]),
 )
+const variants = variantOf(settingsVariants)
 const toVariant = ({ kind, ...settings }: ActivitySettings) => ({ type: kind, ...settings })
-const fromVariant = ({ type, ...settings }: Infer<typeof variants>) => ({ kind: type, ...settings }) as ActivitySettings
+export const fromVariant = ({ type, ...settings }: Infer<typeof variants>) =>
+  ({ kind: type, ...settings }) as ActivitySettings
 
 const activitySettings: Schema<ActivitySettings> = {
   name: variants.name,
@@ -71,20 +75,12 @@ export const activityFields = {
   crashed: students,
   /** The student who may start a rumor. */
   starter: nullable(peer),
-  /** Every voter signs this list, so it is hidden only by the views. */
-  traitors: students,
-  isRevealed: bool,
   /** The index of the group that the projector shows. */
   projected: intBetween(0, listedMax),
-  /** The groups count the ballots that they have. Revealing the traitors implies this. */
-  hasVotingEnded: bool,
 }
 
 export const classActivity = record(activityFields)
 export type ClassActivity = Infer<typeof classActivity>
-
-export const isVoting = (activity: ClassActivity | null): boolean =>
-  activity?.settings.kind === 'vote' && !activity.hasVotingEnded
 
 /** Every node of a chain talks to all the others, so a larger class gets several chains. */
 export const chainSizeMax = 36
@@ -95,7 +91,7 @@ export function groupSizeMaxOf(settings: ActivitySettings): number | null {
   return settings.kind === 'gossip' || settings.kind === 'dht' ? null : chainSizeMax
 }
 
-/** Groups differ by at most one student. None is smaller than the `groups` setting unless the class is, so four tolerate a traitor. */
+/** Groups differ by at most one student. None is smaller than the `groups` setting unless the class is. */
 export function formGroups(settings: ActivitySettings, present: readonly PeerId[]): PeerId[][] {
   const sizeMax = groupSizeMaxOf(settings)
   if (sizeMax === null) return []

@@ -7,6 +7,7 @@ import {
   enumOf,
   type Fields,
   type Infer,
+  intBetween,
   list,
   nullable,
   peer,
@@ -14,12 +15,15 @@ import {
   text,
   textOf,
   uint,
+  variantOf,
 } from '../../engine/core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../../network/base/encoding/base64url.ts'
+import { listedMax } from '../../network/room/roster/roster-state.ts'
 import { SavedFormat } from '../../storage/format.ts'
 import { StorageError } from '../../storage/storage.ts'
+import { groupsSetting } from '../activities/groups-setting.ts'
 import { Attendance, seatsMax } from './attendance.ts'
-import { type ActivitySettings, activityFields } from './class-activity.ts'
+import { type ActivitySettings, activityFields, fromVariant, settingsVariants } from './class-activity.ts'
 import { type Prediction, prediction } from './class-session.ts'
 import {
   contentOf,
@@ -72,13 +76,25 @@ const sharedSettings = record({
   choices: list(text),
   traitorCount: uint,
 })
-const thirdActivityFields = { ...activityFields, settings: sharedSettings }
-const { hasVotingEnded: _, ...secondActivityFields } = thirdActivityFields
+/** Up to version 4, the vote was an activity too. */
+const fourthSettings = variantOf({
+  ...settingsVariants,
+  vote: { groups: groupsSetting.schema, question: text, choices: list(text), traitors: intBetween(0, 3) },
+})
+const { projected, ...leadingFields } = activityFields
+const secondActivityFields = {
+  ...leadingFields,
+  settings: sharedSettings,
+  traitors: list(peer, listedMax),
+  isRevealed: bool,
+  projected,
+}
+const thirdActivityFields = { ...secondActivityFields, hasVotingEnded: bool }
 const recordsWith = <const Activity extends Fields>(activity: Activity) =>
   record({ ...storedFields, lesson: record({ ...secondLessonFields, activity: nullable(record(activity)) }) })
 const secondRecords = recordsWith(secondActivityFields)
 const thirdRecords = recordsWith(thirdActivityFields)
-const fourthRecords = recordsWith(activityFields)
+const fourthRecords = recordsWith({ ...thirdActivityFields, settings: fourthSettings })
 const storedRecords = record(storedFields)
 type StoredRecords = Infer<typeof storedRecords>
 
@@ -88,34 +104,43 @@ const fromFirstVersion = (saved: Infer<typeof firstRecords>): StoredRecords => (
   planSource: '',
 })
 
-function fromSecondVersion({ lesson, ...saved }: Infer<typeof secondRecords>): StoredRecords {
-  const activity = lesson.activity && { ...lesson.activity, hasVotingEnded: lesson.activity.isRevealed }
-  return fromThirdVersion({ ...saved, lesson: { ...lesson, activity } })
+/** Version 3 only added a field for the vote. */
+const fromSecondVersion = (saved: Infer<typeof secondRecords>): StoredRecords =>
+  withActivitySettings(saved, saved.lesson.activity && ownSettingsOf(saved.lesson.activity.settings))
+
+function fromFourthVersion(saved: Infer<typeof fourthRecords>): StoredRecords {
+  const settings = saved.lesson.activity?.settings
+  return withActivitySettings(saved, settings === undefined || settings.type === 'vote' ? null : fromVariant(settings))
 }
 
-function fromThirdVersion({ lesson, ...saved }: Infer<typeof thirdRecords>): StoredRecords {
-  const activity = lesson.activity && { ...lesson.activity, settings: ownSettingsOf(lesson.activity.settings) }
-  return fromFourthVersion({ ...saved, lesson: { ...lesson, activity } })
+/** Without settings, the class was in a vote. It opens without the activity, and without that activity's partition. */
+function withActivitySettings(
+  saved: Infer<typeof secondRecords> | Infer<typeof fourthRecords>,
+  settings: ActivitySettings | null,
+): StoredRecords {
+  const openedWith = (change: Partial<LessonContent>) => ({
+    ...saved,
+    lesson: contentOf({ ...emptyLesson, ...saved.lesson, activity: null, ...change }),
+  })
+  if (saved.lesson.activity === null) return openedWith({})
+  if (settings === null) return openedWith({ sides: [] })
+  const { runId, groups, crashed, starter, projected } = saved.lesson.activity
+  return openedWith({ activity: { runId, settings, groups, crashed, starter, projected } })
 }
 
-const fromFourthVersion = (saved: Infer<typeof fourthRecords>): StoredRecords => ({
-  ...saved,
-  lesson: contentOf({ ...emptyLesson, ...saved.lesson }),
-})
-
-function ownSettingsOf(shared: Infer<typeof sharedSettings>): ActivitySettings {
-  const { kind, fanout, paceMs, groupSize: groups, text, choices, traitorCount: traitors } = shared
+function ownSettingsOf(shared: Infer<typeof sharedSettings>): ActivitySettings | null {
+  const { kind, fanout, paceMs, groupSize: groups, text } = shared
   const pace = (['0', '1', '2'] as const).find(seconds => 1000 * Number(seconds) >= paceMs) ?? '4'
   if (kind === 'gossip') return { kind, fanout, pace }
   if (kind === 'document') return { kind, groups, text }
-  return kind === 'vote' ? { kind, groups, question: text, choices, traitors } : { kind }
+  return kind === 'vote' ? null : { kind }
 }
 
 /** @public */
 export const recordsFormat = new SavedFormat('class record', 5, storedRecords, {
   1: from => fromFirstVersion(firstRecords.read(from)),
   2: from => fromSecondVersion(secondRecords.read(from)),
-  3: from => fromThirdVersion(thirdRecords.read(from)),
+  3: from => fromSecondVersion(thirdRecords.read(from)),
   4: from => fromFourthVersion(fourthRecords.read(from)),
 })
 

@@ -58,7 +58,6 @@ export class InstructorControls {
       synchronizer: labs,
       runs: this.runs,
       simulate: ports.simulate,
-      withDefaults: ports.withDefaults,
       onError: this.#showError,
     })
     this.#stepFaults = new StepFaults(session, labs, this.runs, this.player)
@@ -91,7 +90,6 @@ export class InstructorControls {
       else if (lesson.activity === null) await this.runs.project(command.index)
       else this.director.change({ projected: command.index })
     } else if (command === 'restart') await (lesson.challenge === null ? this.director : this.challenges).restart()
-    else if (command === 'endVoting') this.director.perform('end-voting')
     else if (command === 'toggleLobby') this.#isLobbyOpen = !this.#isLobbyOpen && !isInLobby(lesson)
     else if (command !== 'next' && command !== 'back') this.challenges.command(command)
     else if (this.#isLobbyOpen) this.#isLobbyOpen = false

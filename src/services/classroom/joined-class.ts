@@ -11,7 +11,6 @@ import { shortIdOf } from '../../network/room/roster/owner-key.ts'
 import type { Challenge } from '../challenges/challenge.ts'
 import { SameBrowserPeers } from '../page/same-browser-peers.ts'
 import { StudentChallenge } from './challenges/student-challenge.ts'
-import type { ActivitySettings } from './class-activity.ts'
 import {
   type ClassRecords,
   type ClassStorage,
@@ -31,10 +30,8 @@ import type { DrawSummary } from './summarize-run.ts'
 /** What a class needs from its page, because services import neither translations nor the labs' loaders. */
 export interface ClassPorts {
   readonly words: () => ClassWords
-  /** Fills in the texts that a step has left out, in the instructor's language. */
-  readonly withDefaults: (settings: ActivitySettings) => ActivitySettings
   /** A challenge's texts, in the instructor's language. */
-  readonly textsOf: (challenge: Challenge) => readonly string[]
+  readonly textsOf: (challenge: Challenge, given: readonly string[]) => readonly string[]
   readonly loadLabTools: () => Promise<LabTools>
   /** Looks among the page's lessons for the one with this title. */
   readonly findPlan?: (title: string) => Promise<LessonPlan | null>

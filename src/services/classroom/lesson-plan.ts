@@ -13,6 +13,7 @@ import { gameNumber } from './challenges/class-challenge.ts'
 import {
   type ActivitySettings,
   type ClassActionName,
+  type ClassActivityKind,
   classActionsOf,
   classSettingsOf,
   defaultClassSettings,
@@ -27,6 +28,7 @@ import {
   questionBytesMax,
   stepTextBytesMax,
 } from './lesson.ts'
+import { VoteSteps } from './vote-steps.ts'
 
 export const planBytesMax = 200_000
 const stepsMax = 50
@@ -100,6 +102,8 @@ export interface ChallengeSubject {
   readonly kind: ActivityKind
   /** Null for both games, one after the other. */
   readonly game: GameNumber | null
+  /** Texts of the author's own, for the challenge's `textsIn`. */
+  readonly texts?: readonly string[]
 }
 
 export class LessonPlanError extends Error {
@@ -139,7 +143,8 @@ export function parseLessonPlan(source: string): LessonPlan {
       msg('A lesson needs 1 to {max} steps. Each starts with a heading such as “## Warm-up”.', { max: stepsMax }),
     )
   const steps: PlanStep[] = []
-  for (const [heading, ...lines] of sections) steps.push(parseStep(heading!.slice(2).trim(), lines, steps))
+  const votes = new VoteSteps()
+  for (const [heading, ...lines] of sections) steps.push(parseStep(heading!.slice(2).trim(), lines, steps, votes))
   return { source, title: title.trim(), introduction: introduction.trim(), steps }
 }
 
@@ -156,7 +161,7 @@ function splitAtSteps(source: string): string[][] {
   return sections
 }
 
-function parseStep(title: string, lines: readonly string[], earlier: readonly PlanStep[]): PlanStep {
+function parseStep(title: string, lines: readonly string[], earlier: readonly PlanStep[], votes: VoteSteps): PlanStep {
   const fail = (problem: Text): never => {
     throw new LessonPlanError(problem, { index: earlier.length, title })
   }
@@ -165,7 +170,7 @@ function parseStep(title: string, lines: readonly string[], earlier: readonly Pl
   if (utf8Length(`${text}\n\n${explanation}`) > stepTextBytesMax) fail(msg('Its text is too long for one screen.'))
   const fields = new Fields(settings, fail)
   const minutes = fields.number('minutes', 0, 180) ?? 0
-  const subject = subjectOf(fields, earlier)
+  const subject = subjectOf(fields, earlier, votes)
   fields.expectNoOthers()
   return { title, minutes, text, notes, subject, question: questionOf(options, explanation, fail) }
 }
@@ -208,7 +213,7 @@ function questionOf(lines: readonly string[], explanation: string, fail: Fail): 
   return { options, answer: answers[0] ?? null, explanation }
 }
 
-function subjectOf(fields: Fields, earlier: readonly PlanStep[]): PlanStep['subject'] {
+function subjectOf(fields: Fields, earlier: readonly PlanStep[], votes: VoteSteps): PlanStep['subject'] {
   const lab = fields.text('lab', 64)
   if (lab !== null) {
     const [scenario, seed, nodes, mutant] = ['scenario', 'seed', 'nodes', 'mutant'].map(name => fields.text(name, 64))
@@ -231,13 +236,18 @@ function subjectOf(fields: Fields, earlier: readonly PlanStep[]): PlanStep['subj
     }
   const assignment = fields.word('assignment', classAssignments)
   const protocol = assignment === null ? fields.text('devices', 64) : assignmentLabPrefix + assignment
-  const previous = fields.isYes('restart') ? null : earlier.at(-1)?.subject
+  const isRestart = fields.isYes('restart') ?? false
+  const previous = isRestart ? null : earlier.at(-1)?.subject
   if (protocol !== null) {
     const isSame = previous?.type === 'devices' && previous.attributes.protocol === protocol
     return devicesOf(protocol, fields, isSame ? previous : null, earlier.length)
   }
   const kind = fields.word('activity', activityKinds)
   if (kind === null) return null
+  if (kind === 'vote') {
+    const game = votes.read(fields, earlier.length, isRestart)
+    return game && { type: 'challenge', kind, ...game }
+  }
   const isSame = previous?.type === 'activity' && previous.settings.kind === kind
   return activityOf(kind, fields, isSame ? previous : null, earlier.length)
 }
@@ -262,7 +272,7 @@ function devicesOf(protocol: string, fields: Fields, previous: DevicesSubject | 
 
 /** A step inherits the settings of the step before it, and keeps its run going unless it changes one that is not live. */
 function activityOf(
-  kind: ActivityKind,
+  kind: ClassActivityKind,
   fields: Fields,
   previous: ActivitySubject | null,
   index: number,

@@ -5,7 +5,7 @@ import { deepEqual } from '../../engine/core/state-value.ts'
 import { hashOf } from '../../network/room/records/store.ts'
 import type { ActivityDirector } from './activity-director.ts'
 import type { ChallengeDirector, GameMove } from './challenges/challenge-director.ts'
-import { type ActivitySettings, groupSizeMaxOf, isVoting } from './class-activity.ts'
+import { groupSizeMaxOf } from './class-activity.ts'
 import type { ClassRecords } from './class-records.ts'
 import { countPredictions } from './class-report.ts'
 import type { ClassSession } from './class-session.ts'
@@ -41,14 +41,12 @@ export interface LessonPlayerOptions {
   readonly runs: Pick<RunControls, 'startStep'>
   /** Simulates the lab up to the step's moment. Rejects if the step is invalid. */
   simulate(subject: LabSubject): Promise<ShownRun>
-  /** Fills in the texts that a step has left out, in the instructor's language. */
-  withDefaults(settings: ActivitySettings): ActivitySettings
   onError(error: unknown): void
 }
 
 /** What the Next button is going to do. */
 export type NextMove =
-  | { readonly type: 'reveal' | 'answer' | 'closeQuestion' | 'startClusters' | 'endVoting' | 'return' | 'end' }
+  | { readonly type: 'reveal' | 'answer' | 'closeQuestion' | 'startClusters' | 'return' | 'end' }
   | { readonly type: 'game'; readonly move: GameMove }
   | { readonly type: 'step'; readonly step: PlanStep }
 
@@ -89,9 +87,6 @@ export class LessonPlayer {
     if (isAwaitingCode(this.#lesson)) return { type: 'startClusters' }
     const gameMove = this.#options.challenges.nextMove
     if (gameMove !== null) return { type: 'game', move: gameMove }
-    // The class would otherwise never see the result.
-    if (isVoting(this.#lesson.activity) && !isSameRun(this.step?.subject ?? null, next?.subject ?? null))
-      return { type: 'endVoting' }
     if (isAside) return { type: this.#plan === null ? 'end' : 'return' }
     return next === null ? { type: 'end' } : { type: 'step', step: next }
   }
@@ -141,7 +136,6 @@ export class LessonPlayer {
       if (move.type === 'closeQuestion') this.#options.session.change({ questions: this.#withQuestionOf(this.step) })
       if (move.type === 'startClusters') this.#leaveLobby()
       if (move.type === 'game') await this.#options.challenges.next()
-      if (move.type === 'endVoting') this.#options.director.perform('end-voting')
       if (move.type === 'return' || move.type === 'step') await this.#enter(number + Number(move.type === 'step'))
     })
   }
@@ -243,7 +237,10 @@ export class LessonPlayer {
     const shown = subject?.type === 'lab' ? await simulate(subject) : null
     const challenge =
       subject?.type === 'challenge'
-        ? await challenges.create({ kind: subject.kind, game: subject.game ?? 1, hasSequel: subject.game === null })
+        ? await challenges.create(
+            { kind: subject.kind, game: subject.game ?? 1, hasSequel: subject.game === null },
+            subject.texts,
+          )
         : null
     this.#visit.abort()
     this.#visit = new AbortController()
@@ -266,9 +263,9 @@ export class LessonPlayer {
    * it affects the same students, even if others have joined or left in between.
    */
   #activityFor({ settings, fault, actions }: ActivitySubject, previous: ActivitySubject | null) {
-    const [{ director, withDefaults }, { sides, activity: running }] = [this.#options, this.#lesson]
-    const current = (previous && running) || director.create(withDefaults(settings))
-    const activity = { ...current, settings: withDefaults(settings) }
+    const [{ director }, { sides, activity: running }] = [this.#options, this.#lesson]
+    const current = (previous && running) || director.create(settings)
+    const activity = { ...current, settings }
     for (const action of actions) Object.assign(activity, director.effectOf(action, activity))
     const isInEffect = fault === 'partition' ? sides.length > 0 : fault === 'crash' && current.crashed.length > 0
     return previous?.fault === fault && isInEffect ? { activity, sides } : director.withFault(activity, fault)

@@ -47,7 +47,6 @@ export type StageCommand =
   | 'next'
   | 'back'
   | 'restart'
-  | 'endVoting'
   | 'toggleLobby'
   | GameCommand
   | { readonly type: 'project'; readonly index: number }

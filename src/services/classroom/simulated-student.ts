@@ -3,7 +3,6 @@
 import { SeededRandom } from '../../engine/core/seeded-random.ts'
 import { startInterval } from '../../network/base/async/unthrottled-timers.ts'
 import { randomElement, randomInteger } from '../../network/base/identity/random-id.ts'
-import type { ActivityKind } from '../activities/catalog.ts'
 import type { ChainModel } from '../activities/chains/chain-model.ts'
 import { usualStake } from '../activities/chains/voter-stakes.ts'
 import type { DhtSession } from '../activities/dht/session.ts'
@@ -13,8 +12,7 @@ import type { GossipModel } from '../activities/gossip/gossip-model.ts'
 import type { GossipSession } from '../activities/gossip/session.ts'
 import type { ProofOfStakeSession } from '../activities/proof-of-stake/session.ts'
 import type { ProofOfWorkSession } from '../activities/proof-of-work/session.ts'
-import type { ClassVoteSession } from './activities/vote.ts'
-import { dhtKeyOf } from './class-activity.ts'
+import { type ClassActivityKind, dhtKeyOf } from './class-activity.ts'
 import type { JoinedClass } from './joined-class.ts'
 import { currentQuestionOf } from './lesson.ts'
 
@@ -34,7 +32,7 @@ interface Turn extends SimulatedStudentOptions {
 }
 
 /** Each acts on the model, as a student's card does. */
-const moves: Readonly<Record<ActivityKind, (session: any, turn: Turn) => unknown>> = {
+const moves: Readonly<Record<ClassActivityKind, (session: any, turn: Turn) => unknown>> = {
   gossip: ({ actor }: GossipSession, { joined, count, textFor }) =>
     count === 1 && joined.session.lesson.activity?.starter === joined.room.self && actor.send(textFor(actor)),
   dht({ actor }: DhtSession, { count, textFor }) {
@@ -49,8 +47,6 @@ const moves: Readonly<Record<ActivityKind, (session: any, turn: Turn) => unknown
     actor.account?.status === 'unstaked' && actor.balance >= usualStake
       ? actor.stake(usualStake)
       : payNowAndThen(actor, count),
-  vote: ({ groupVote }: ClassVoteSession) =>
-    groupVote?.decide({ choice: groupVote.isTraitor ? 0 : randomInteger(1), faces: [] }),
 }
 
 function payNowAndThen(model: ChainModel, count: number): unknown {

@@ -8,11 +8,7 @@ import { faultyMax, replicaDecisions } from '../../protocols/shared/byzantine-re
 import { BallotBox, type VoteCommand, VoterCommands } from './ballot-box.ts'
 import { type Replica, VoteReplica, type VoteReplicaOptions } from './vote-replica.ts'
 
-/** Which of a traitor's two ballots an honest voter gets. Null means silence, and undefined leaves it to the even split. */
-export type FaceChoice = (honest: PeerId) => 0 | 1 | null | undefined
-
 export interface TwoFacedReplicaOptions extends VoteReplicaOptions {
-  readonly faceFor?: FaceChoice | undefined
   /** Sends a message to the same face of another traitor. */
   readonly conspire: (to: PeerId, face: number, message: Message<Pbft>) => void
 }
@@ -36,13 +32,11 @@ export class TwoFacedReplica implements Replica {
   readonly #commands: VoterCommands
   readonly #optionCount: number
   readonly #honest: readonly PeerId[]
-  readonly #chosenFaceFor: FaceChoice | undefined
 
   constructor(options: TwoFacedReplicaOptions) {
     const { signed, self, secretKey, send, save, conspire } = options
     const { voters, traitors } = signed.election
     this.#self = self
-    this.#chosenFaceFor = options.faceFor
     this.#optionCount = signed.election.options.length
     const box = new BallotBox(signed)
     // The replicas come first, so that they are split evenly even if they were drawn by lot.
@@ -81,9 +75,8 @@ export class TwoFacedReplica implements Replica {
     for (const face of this.#faces) face.close()
   }
 
-  #faceFor(honest: PeerId): number | null {
-    const chosen = this.#chosenFaceFor?.(honest)
-    return chosen === undefined ? this.#honest.indexOf(honest) % 2 : chosen
+  #faceFor(honest: PeerId): number {
+    return this.#honest.indexOf(honest) % 2
   }
 
   /** The command that the second face submits. Only this voter's own ballot is changed, never one that it passes on. */

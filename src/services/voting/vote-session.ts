@@ -35,7 +35,7 @@ import {
 import { certifiedBytesMax } from './result-certificate.ts'
 import { RollCall, type VoteDraft } from './roll-call.ts'
 import { type LoadedVote, SavedVote } from './saved-vote.ts'
-import { type FaceChoice, TwoFacedReplica } from './two-faced-replica.ts'
+import { TwoFacedReplica } from './two-faced-replica.ts'
 import { VoteRecords } from './vote-records.ts'
 import { type Replica, VoteReplica, type VoteReplicaOptions } from './vote-replica.ts'
 
@@ -47,8 +47,6 @@ export interface VoteSessionOptions {
   /** Only pages with the same question vote together. Empty if the members ask their own questions. */
   readonly question: string
   readonly changed: () => void
-  /** Applies when this page is a traitor. */
-  readonly faceFor?: FaceChoice | undefined
   /** Called with every PBFT message that this page sends. */
   readonly sent?: (vote: CurrentVote, to: PeerId, message: Message<Pbft>) => void
   /** Called with every PBFT message that another voter has sent to this page's replica. */
@@ -259,8 +257,7 @@ export class VoteSession {
         this.#options.sent?.(vote, to, sent.message)
         void this.#channel.send(to, sent)
       }
-      const { faceFor } = this.#options
-      this.#replica = createReplica({ vote, self, secretKey: own.secretKey, send, durable, save, faceFor })
+      this.#replica = createReplica({ vote, self, secretKey: own.secretKey, send, durable, save })
     }
     this.#options.changed()
   }
@@ -327,11 +324,10 @@ type ReplicaMessage = Exclude<VoteMessage, { readonly type: 'opening' }>
 
 interface CreateReplicaOptions extends Pick<VoteReplicaOptions, 'self' | 'secretKey' | 'durable' | 'save'> {
   readonly vote: CurrentVote
-  readonly faceFor: FaceChoice | undefined
   readonly send: (to: PeerId, message: ReplicaMessage) => void
 }
 
-function createReplica({ vote, send, faceFor, ...node }: CreateReplicaOptions): Replica {
+function createReplica({ vote, send, ...node }: CreateReplicaOptions): Replica {
   const { signed, id: electionId } = vote
   const options: VoteReplicaOptions = {
     ...node,
@@ -342,7 +338,6 @@ function createReplica({ vote, send, faceFor, ...node }: CreateReplicaOptions): 
   if (!signed.election.traitors.includes(node.self)) return new VoteReplica(options)
   return new TwoFacedReplica({
     ...options,
-    faceFor,
     conspire: (to, face, message) => send(to, { type: 'conspiracy', electionId, face, message }),
   })
 }

@@ -67,7 +67,6 @@ class StudentInNode implements Student {
       records: emptyRecords(),
       storage: { get: () => null, set() {} },
       words: () => ({ removedStudent: 'Removed student', reserved: [], nameStems: [] }),
-      withDefaults: settings => settings,
       loadLabTools: async () => labTools,
       onSave() {},
     })

@@ -111,17 +111,6 @@ const unnamedActions: Partial<Record<ActivityKind, (turn: Turn) => Promise<void>
     await writer!.page.keyboard.insertText(` ${text} `)
     await expect(reader!.page.locator('.cm-content')).toContainText(text)
   },
-  async vote({ instructor, running, step }) {
-    const isRevealed = step.subject?.type === 'activity' && step.subject.actions.includes('reveal')
-    if (isRevealed) return await expect(running[0]!.page.locator('.revelation')).toContainText('The traitor was')
-    const traitor = await studentWith('Send', running)
-    const honest = running.filter(student => student !== traitor)
-    await tap(buttonOn(traitor.page, 'Send'))
-    for (const { page } of honest) await tap(buttonOn(page, 'Tabs'))
-    for (const { page } of honest) await expect(cardOn(page).locator('.result')).toContainText('Tabs, with')
-    await expect(cardOn(instructor)).toContainText('Agreement holds')
-    await expect(cardOn(instructor)).not.toContainText(traitor.name)
-  },
 }
 
 /** A request from a student's card shows up in the instructor's recording, which is of the first group. */

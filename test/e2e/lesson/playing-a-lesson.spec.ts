@@ -1,7 +1,7 @@
 // What an instructor does around a lesson: rehearse it, project it, moderate it, leave it for a while, and edit a copy.
 
 import { readFile } from 'node:fs/promises'
-import { type Browser, expect as baseExpect, type Page, test } from '@playwright/test'
+import { expect as baseExpect, type Page, test } from '@playwright/test'
 import { expectAccessible } from '../elements/accessibility-checks.ts'
 import { teachTo, useRelay } from './class-devices.ts'
 import { askClass, attendanceOn, classLinkOn, next, openPanel, predict, press, showLab, submit } from './class-steps.ts'
@@ -169,47 +169,4 @@ test('an instructor edits a copy, adds a view to it and saves it, and an invalid
   const saved = await readFile(await download.path(), 'utf8')
   expect(saved).toContain(source)
   expect(saved).toContain('lab: raft')
-})
-
-/** Four students reach the Byzantine vote. The traitor and two others vote, and the fourth never does. */
-async function voteWithoutOne(browser: Browser) {
-  const url = `${classroomUrl()}?lesson=byzantine-generals`
-  const { instructor, students, errors } = await teachTo(browser, url, ['Ann', 'Bob', 'Cy', 'Di'])
-  await goToStep(instructor, 'Vote with a traitor')
-  const phones = students.map(({ page }) => page)
-  const honest: Page[] = []
-  for (const phone of phones) {
-    const action = phone.getByRole('button', { name: /^(Send|Tabs)$/ })
-    if ((await action.innerText()) === 'Send') await action.tap()
-    else honest.push(phone)
-  }
-  for (const phone of honest.slice(1)) await press(phone, 'Tabs')
-  const expectCounted = async () => {
-    for (const phone of honest)
-      await expect(phone.locator('[role=status] .result')).toContainText(/^Tabs, with . of 3 votes/)
-    await expect(instructor.locator('swarm-class-activity')).toContainText('Agreement holds')
-    expect(errors).toEqual([])
-  }
-  return { instructor, honest, expectCounted }
-}
-
-test('Next counts the ballots of a group in which one student has not voted', async ({ browser }) => {
-  const { instructor, expectCounted } = await voteWithoutOne(browser)
-  await next(instructor)
-  await expectCounted()
-})
-
-test('a vote that waits for a student names the control that ends it @full', async ({ browser }) => {
-  const { instructor, honest, expectCounted } = await voteWithoutOne(browser)
-  const [projector] = await Promise.all([instructor.waitForEvent('popup'), press(instructor, 'Open projector window')])
-  const caption = projector.getByText(/^The vote is waiting for/).first()
-  await expect(honest[1]!.getByText('Ballots committed: 3 of 4.')).toBeVisible()
-  await expect(caption).toContainText('“End voting now”')
-  await expect(instructor.getByRole('button', { name: 'End voting now' })).toBeEnabled()
-  await press(projector, 'End voting now')
-  await expect(instructor.getByRole('button', { name: 'Voting has ended' })).toBeDisabled()
-  await expect(honest[0]!.getByRole('timer')).toHaveCount(0, { timeout: 10_000 }) // The countdown would end it too.
-  await expectCounted()
-  await expect(honest[0]!.locator('.revelation')).toHaveCount(0)
-  await expectAccessible(instructor)
 })

@@ -166,10 +166,6 @@ const structureOf = ({ minutes, subject, question }: PlanStep) => ({
           settings: {
             ...subject.settings,
             ...('text' in subject.settings && { text: subject.settings.text !== '' }),
-            ...('question' in subject.settings && {
-              question: subject.settings.question !== '',
-              choices: subject.settings.choices.length,
-            }),
           },
         }
       : subject,

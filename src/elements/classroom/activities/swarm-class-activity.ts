@@ -2,12 +2,11 @@
 
 import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import type { Translator } from '../../../locales/translator.ts'
-import type { ActivityKind } from '../../../services/activities/catalog.ts'
 import type { AnySession } from '../../../services/activities/session.ts'
 import { ClassDirectory, membersOf } from '../../../services/classroom/activities/class-directory.ts'
 import { openClassSession } from '../../../services/classroom/activities/class-host.ts'
 import { Projection } from '../../../services/classroom/activities/projection.ts'
-import { groupIndexOf } from '../../../services/classroom/class-activity.ts'
+import { type ClassActivityKind, groupIndexOf } from '../../../services/classroom/class-activity.ts'
 import type { JoinedClass } from '../../../services/classroom/joined-class.ts'
 import { isAsking } from '../../../services/classroom/lesson.ts'
 import type { StageState } from '../../../services/classroom/projector-link.ts'
@@ -20,13 +19,12 @@ import { adoptStyles } from '../../shared/lazy-loading.ts'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import type { ActivityViews } from './activity-views.ts'
 
-const viewLoaders: Readonly<Record<ActivityKind, () => Promise<{ readonly views: ActivityViews }>>> = {
+const viewLoaders: Readonly<Record<ClassActivityKind, () => Promise<{ readonly views: ActivityViews }>>> = {
   gossip: () => import('./gossip.ts'),
   dht: () => import('./dht.ts'),
   document: () => import('./document.ts'),
   'proof-of-work': () => import('./proof-of-work.ts'),
   'proof-of-stake': () => import('./proof-of-stake.ts'),
-  vote: () => import('./vote.ts'),
 }
 
 const styles = css`

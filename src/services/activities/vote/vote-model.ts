@@ -13,7 +13,7 @@ import type { CurrentVote } from '../../voting/current-vote.ts'
 import { optionBytesMax, optionsMax } from '../../voting/limits.ts'
 import { voteChannelName } from '../../voting/messages.ts'
 import type { VoteDraft } from '../../voting/roll-call.ts'
-import { areTraitorsSilent, type FaceChoice } from '../../voting/two-faced-replica.ts'
+import { areTraitorsSilent } from '../../voting/two-faced-replica.ts'
 import { VoteSession } from '../../voting/vote-session.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
@@ -36,13 +36,10 @@ type Intent = Infer<typeof intent>
 
 /** PBFT does not keep its messages, so the peer saves those of the vote `voteId` to draw the same picture after a restart. */
 const savedVoter = record({ intent, broadcasts })
-export type VoterDisk = ModelDisk<Infer<typeof savedVoter>>
+type VoterDisk = ModelDisk<Infer<typeof savedVoter>>
 
 /** @public */
 export const voterFormat = new SavedFormat('voter', 1, savedVoter)
-
-export const openVoterDisk = (options: ModelOptions, question: string): Promise<VoterDisk> =>
-  openModelDisk(options, voterFormat, voteChannelName(question))
 
 /**
  * Lets the peers of a page cast their preset ballots one at a time. Their replicas share a thread, so concurrent ballots
@@ -76,7 +73,6 @@ export interface VoteModelOptions extends ModelOptions {
   /** The option that this peer votes for on its own, as soon as a vote starts. Null if it waits for a person. */
   readonly presetChoice: number | null
   readonly queue: BallotQueue
-  readonly faceFor?: FaceChoice
 }
 
 export class VoteModel implements ActivityModel<VoteReport> {
@@ -101,7 +97,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
   #problem: StartProblem | null = null
 
   static async open(options: VoteModelOptions): Promise<VoteModel> {
-    return new VoteModel(options, await openVoterDisk(options, options.question))
+    return new VoteModel(options, await openModelDisk(options, voterFormat, voteChannelName(options.question)))
   }
 
   /** Throws if this peer already takes part in the vote. */
@@ -114,7 +110,6 @@ export class VoteModel implements ActivityModel<VoteReport> {
     this.#broadcasts = disk.saved?.broadcasts ?? []
     this.session = new VoteSession(room, {
       question,
-      faceFor: options.faceFor,
       changed: () => this.#followVote(),
       sent: (vote, to, message) => {
         if (vote === this.#reporter?.vote && this.#reporter.addSent(canReach(room, to) ? to : null, message))

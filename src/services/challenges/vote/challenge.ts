@@ -32,7 +32,11 @@ export const voteChallenge: Challenge<VoteParts> = {
   rounds: Array.from({ length: voteCount }, () => roundsOfVote).flat(),
   // These let the nodes relay and decide if the game ends right after the ballots.
   endingTicks: 2,
-  textsIn: t => [t('Attack or retreat?'), t('Attack', {}, 'ballot'), t('Retreat', {}, 'ballot')],
+  textsIn(t, [question = '', ...choices] = []) {
+    if (choices.length > 0) return [question || choices.join(' / '), ...choices]
+    if (question !== '') return [question, t('Yes'), t('No')]
+    return [t('Attack or retreat?'), t('Attack', {}, 'ballot'), t('Retreat', {}, 'ballot')]
+  },
   briefingOf: (game, t) => ({
     title: game === 1 ? t('Vote with a traitor') : t('Vote with two traitors'),
     goal: t('All loyal players must count the same four ballots.'),

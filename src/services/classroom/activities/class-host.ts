@@ -5,11 +5,11 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Schema } from '../../../engine/core/schema.ts'
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { type ActivityKind, activities } from '../../activities/catalog.ts'
+import { activities } from '../../activities/catalog.ts'
 import { defaultSettingsOf } from '../../activities/definition.ts'
 import type { ActivityHost } from '../../activities/host.ts'
 import type { AnySession, SessionOptions } from '../../activities/session.ts'
-import type { ClassActivity } from '../class-activity.ts'
+import type { ClassActivity, ClassActivityKind } from '../class-activity.ts'
 import type { Lesson } from '../lesson.ts'
 
 export interface ClassHost extends ActivityHost {
@@ -25,13 +25,12 @@ interface ClassSessionType {
   loadReportSchema(): Promise<Schema<any>>
 }
 
-export const classSessions: Readonly<Record<ActivityKind, () => Promise<ClassSessionType>>> = {
+export const classSessions: Readonly<Record<ClassActivityKind, () => Promise<ClassSessionType>>> = {
   gossip: async () => (await import('./gossip.ts')).ClassGossipSession,
   dht: async () => (await import('./dht.ts')).ClassDhtSession,
   document: async () => (await import('./document.ts')).ClassDocumentSession,
   'proof-of-work': async () => (await import('./proof-of-work.ts')).ClassProofOfWorkSession,
   'proof-of-stake': async () => (await import('./proof-of-stake.ts')).ClassProofOfStakeSession,
-  vote: async () => (await import('./vote.ts')).ClassVoteSession,
 }
 
 /** The session follows the instructor's settings until the signal aborts. */

@@ -24,7 +24,7 @@ export interface ChallengeDirectorOptions {
   readonly room: Room
   readonly session: ClassSession
   /** The challenge's texts, in the instructor's language. */
-  textsOf(challenge: Challenge): readonly string[]
+  textsOf(challenge: Challenge, given: readonly string[]): readonly string[]
   onChange(): void
   onError(error: unknown): void
 }
@@ -53,11 +53,10 @@ export class ChallengeDirector {
   }
 
   /** A game that shows its rules. Publish it as the lesson's `challenge`. */
-  async create({
-    kind,
-    game,
-    hasSequel,
-  }: Pick<ClassChallenge, 'kind' | 'game' | 'hasSequel'>): Promise<ClassChallenge> {
+  async create(
+    { kind, game, hasSequel }: Pick<ClassChallenge, 'kind' | 'game' | 'hasSequel'>,
+    givenTexts: readonly string[] = [],
+  ): Promise<ClassChallenge> {
     const challenge = await loadChallenge(kind)
     return {
       kind,
@@ -66,7 +65,7 @@ export class ChallengeDirector {
       runId: randomId(),
       phase: 'rules',
       seed: randomInteger(32),
-      texts: this.#options.textsOf(challenge),
+      texts: this.#options.textsOf(challenge, givenTexts),
       // The students connect to each other while the instructor explains the rules.
       groups: this.#groupsFor(challenge),
       projected: 0,

@@ -1,6 +1,7 @@
 // Plays the Byzantine vote challenge with scripted strategies.
 
 import { describe, expect, it } from 'vitest'
+import { english } from '../../../../src/locales/translator.ts'
 import { encodeWithSchema } from '../../../../src/network/base/encoding/schema-codec.ts'
 import type { GameNumber, Group, Setup } from '../../../../src/services/challenges/challenge.ts'
 import { playOut } from '../../../../src/services/challenges/play-out.ts'
@@ -118,6 +119,21 @@ describe('the Byzantine vote challenge', () => {
       JSON.stringify([0, 2, 5].map(step => playTo(step, setup, honest).seat(0)?.card(namesFor(setup))))
     expect(new Set(setups.flatMap(setup => traitorsOf(setup, 0))).size).toBe(3)
     expect(new Set(setups.map(cardsOf)).size).toBe(1)
+  })
+
+  it.each([
+    [
+      ['Which?', 'A', 'B'],
+      ['Which?', 'A', 'B'],
+    ],
+    [['Go?'], ['Go?', 'Yes', 'No']],
+    [
+      ['', 'A', 'B'],
+      ['A / B', 'A', 'B'],
+    ],
+    [[''], ['Attack or retreat?', 'Attack', 'Retreat']],
+  ])('completes the texts %j of a lesson', (given, texts) => {
+    expect(voteChallenge.textsIn?.(english, given)).toEqual(texts)
   })
 
   it('keeps the outcome of 100 students under 8 kB', () => {

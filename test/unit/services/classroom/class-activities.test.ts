@@ -85,17 +85,6 @@ describe('the projector', () => {
     await until(() => /found/.test(session.snapshot!.caption))
     expect(session.snapshot!.picture.totals).toMatchObject({ lookups: 2, found: 1 })
   })
-
-  it('names no voter until the instructor reveals the traitors', async () => {
-    const hall = await start(4, 'activity: vote; question: Go?; choices: Yes, No')
-    const { session } = await project(hall)
-    const labels = () => idsOf(hall.students).map(id => session.snapshot!.scene.peers.nameOf(id))
-    expect(labels()).toEqual(['R1', 'R2', 'R3', 'R4'])
-    await hall.delivered(hall.director.perform('reveal'))
-    await wait(500)
-    expect(labels()).toEqual(['s1', 's2', 's3', 's4'])
-    expect(hall.director.effectOf('end-voting', hall.lesson.activity!)).toBeNull()
-  })
 })
 
 describe('faults', () => {
@@ -291,7 +280,7 @@ describe('promotion', () => {
   })
 
   it('keeps the students connected when the instructor reloads between two activities', async () => {
-    const hall = await start(4, 'activity: document', 'minutes: 1', 'activity: vote')
+    const hall = await start(4, 'activity: document', 'minutes: 1', 'activity: document')
     await hall.next()
     await hall.reloadInstructor()
     const counts = watchPeerCount(hall)

@@ -86,13 +86,6 @@ describe('a run', () => {
     })
   })
 
-  test('continues when the traitors are revealed', () => {
-    expect(subjectsOf(['activity: vote', 'choices: A, B'], ['activity: vote', 'reveal: yes'])).toMatchObject([
-      { actions: [] },
-      { actions: ['reveal'], settings: { choices: ['A', 'B'] }, firstStep: 0 },
-    ])
-  })
-
   test('restarts when the setup changes, and inherits the rest', () => {
     expect(subjectsOf(['devices: raft', 'groups: 5'], ['devices: raft', 'scenario: calm'])[1]).toMatchObject({
       groupSize: 5,
@@ -156,7 +149,7 @@ describe('a limit', () => {
     ['a starter text', 1, 200, size => withSettings('activity: document', `text: ${letters(size)}`)],
     ['minutes', 0, 180, count => withSettings(`minutes: ${count}`)],
     ['a lab’s groups', 3, 7, size => withSettings('devices: raft', `groups: ${size}`)],
-    ['an activity’s groups', 2, 7, size => withSettings('activity: vote', `groups: ${size}`)],
+    ['an activity’s groups', 2, 7, size => withSettings('activity: document', `groups: ${size}`)],
     ['the fanout', 1, 6, count => withSettings('activity: gossip', `fanout: ${count}`)],
     ['traitors', 0, 3, count => withSettings('activity: vote', `traitors: ${count}`)],
   ]
@@ -171,6 +164,42 @@ describe('a limit', () => {
   })
 })
 
+describe('a lesson that was written for the vote activity', () => {
+  const vote = ['activity: vote', 'groups: 5', 'question: Which?', 'choices: A, B', 'fault: crash']
+  const challenge = { type: 'challenge', kind: 'vote', game: 1, texts: ['Which?', 'A', 'B'] }
+
+  test('plays the challenge where a vote started, and nothing where it continued', () => {
+    const continuing = [
+      ['activity: vote', 'end-voting: yes'],
+      ['activity: vote', 'groups: 5', 'reveal: yes'],
+    ]
+    expect(subjectsOf(vote, ...continuing, ['activity: vote', 'traitors: 2'])).toEqual([
+      challenge,
+      null,
+      null,
+      { ...challenge, game: 2 },
+    ])
+  })
+
+  test('starts afresh after a restart or another step', () => {
+    const fresh = { ...challenge, texts: [''] }
+    expect(subjectsOf(vote, ['activity: vote', 'restart: yes'], [], ['activity: vote'])).toEqual([
+      challenge,
+      fresh,
+      null,
+      fresh,
+    ])
+  })
+
+  test('keeps the text and the question of a step that continued a vote', () => {
+    const source = lessonOf(
+      settings(...vote),
+      `${settings('activity: vote', 'reveal: yes')}\nWho lied?\n- [ ] A\n- [x] B`,
+    )
+    expect(parseLessonPlan(source).steps[1]).toMatchObject({ text: 'Who lied?', question: { answer: 1 } })
+  })
+})
+
 describe('the source of a step', () => {
   test.each([
     [[]],
@@ -181,7 +210,6 @@ describe('the source of a step', () => {
     [['activity: gossip', 'fanout: 2', 'pace: 0', 'fault: crash']],
     [['activity: dht']],
     [['activity: document', 'groups: 3', 'text: Plan: a party']],
-    [['activity: vote', 'question: Which?', 'choices: A, B', 'traitors: 0']],
   ])('parses back to its subject and options: %j', lines => {
     const { subject } = stepOf(settings(...lines))
     const { steps } = parseLessonPlan(`# Lesson\n${stepSourceOf('Why?', subject, ['A', 'B'])}`)

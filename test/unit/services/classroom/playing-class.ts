@@ -28,7 +28,6 @@ await Promise.all([
   import('../../../../src/services/activities/dht/dht-model.ts'),
   import('../../../../src/services/activities/document/document-model.ts'),
   import('../../../../src/services/activities/gossip/gossip-model.ts'),
-  import('../../../../src/services/classroom/activities/group-vote.ts'),
   import('../../../../src/services/classroom/challenges/student-game.ts'),
   import('../../../../src/services/classroom/lab-synchronizer.ts'),
   import('../../../../src/elements/classroom/lab-tools.ts'),

@@ -121,12 +121,21 @@ test.each([
   [{ kind: 'dht' }, 'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyAQPQDwQAAAEAAAAAAAABAQAAAAAA'],
   [{ kind: 'document', groups: 3, text: 'Hi' }, 'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyAgPQDwMCSGkAAQAAAAAAAAEBAAAAAAA'],
   [
-    { kind: 'vote', groups: 4, question: 'Go?', choices: ['Y', 'N'], traitors: 2 },
-    'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyBQPQDwQDR28_AgFZAU4CAAAAAAAAAQEAAAAAAA',
+    { kind: 'document', groups: 3, text: 'Hi' },
+    'BARjb2RlAAACAQFhAQFiAAAAAAAAAAEAAAAAAQFyAgMCSGkBAgFhAWIAAAEBYQEAAQEAAAAAAA',
   ],
-])('keeps the settings of an activity that version 3 saved: %j', (settings, saved) => {
+])('keeps the settings of an activity that version 3 or 4 saved: %j', (settings, saved) => {
   const { activity } = loadRecords(storageWith(saved), 'code').storedLesson
-  expect([activity?.settings, activity?.hasVotingEnded]).toEqual([settings, true])
+  expect(activity?.settings).toEqual(settings)
+})
+
+test.each([
+  [3, 'AwRjb2RlAAAAAAAAAAAAAAEAAAAAAQFyBQPQDwQDR28_AgFZAU4CAAAAAAAAAQEAAAAAAA'],
+  [4, 'BARjb2RlAAACAQFhAQFiAAAAAAAAAAEAAAAAAQFyBQQDR28_AgFZAU4CAQIBYQFiAAABAWEBAAEBAAAAAAA'],
+])('opens a class that version %i saved during a vote without the activity', (_, saved) => {
+  const records = loadRecords(storageWith(saved), 'code')
+  expect(records.storedLesson).not.toBe(emptyLesson)
+  expect(records.storedLesson).toMatchObject({ activity: null, sides: [] })
 })
 
 test.each([

@@ -6,7 +6,6 @@ import type { ValidatorModel } from '../../../../src/services/activities/chains/
 import type { DhtModel } from '../../../../src/services/activities/dht/dht-model.ts'
 import type { DocumentModel } from '../../../../src/services/activities/document/document-model.ts'
 import type { GossipModel } from '../../../../src/services/activities/gossip/gossip-model.ts'
-import type { ClassVoteSession } from '../../../../src/services/classroom/activities/vote.ts'
 import type { JoinedClass } from '../../../../src/services/classroom/joined-class.ts'
 import { modelOf, type PlayingClass, settled, until } from '../classroom/playing-class.ts'
 
@@ -75,17 +74,6 @@ export const activityWorkloads: Readonly<Record<string, ActivityWorkload>> = {
     async run({ students }) {
       const models = students.map(modelOf<ValidatorModel>)
       await until(() => models.every(({ balance, report }) => balance > 0 && report.chain!.finalizedSlot >= 3), 60_000)
-    },
-  },
-
-  'Vote activity': {
-    step: 'activity: vote; question: Attack?; choices: Attack, Retreat; traitors: 0',
-    async run(hall) {
-      const voterOf = ({ activity }: JoinedClass) => (activity!.session as ClassVoteSession).groupVote!
-      for (const student of hall.students) voterOf(student).decide({ choice: 1, faces: [] })
-      await until(() => hall.students.every(student => voterOf(student).vote?.phase === 'closed'), 60_000)
-      for (const group of groupsOf(hall))
-        for (const student of group) expect(voterOf(student).vote?.result.counts).toEqual([0, group.length])
     },
   },
 }
