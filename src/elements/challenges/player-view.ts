@@ -26,6 +26,7 @@ export const playerStyles = css`
   .blocks { display: flex; flex-wrap: wrap; gap: var(--space-1); }
   .blocks > li { padding: 0 var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-cell); font-weight: 600; }
   table { inline-size: 100%; border-collapse: collapse; line-height: 1.3; }
+  caption.label { display: table-caption; }
   th, td { padding: 0.25em 0.5em 0.25em 0; border-block-start: 1px solid var(--line); text-align: start; }
   thead th { border: 0; color: var(--quiet); font-size: var(--small); font-weight: 400; }
   .choices { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-2); }
