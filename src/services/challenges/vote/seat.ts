@@ -104,7 +104,7 @@ export class VoteSeat implements Seat<VoteParts> {
 }
 
 /** Every contradiction involves a traitor, as the voter or as the reporter. These players are involved in the most. */
-export function suspectsOf(voter: Voter): number[] {
+function suspectsOf(voter: Voter): number[] {
   const involved = voter.others.flatMap(about => voter.contradictorsOf(about).flatMap(from => [about, from]))
   const countOf = (seat: number) => involved.filter(other => other === seat).length
   return voter.others.filter(seat => countOf(seat) === Math.max(...voter.others.map(countOf)))
