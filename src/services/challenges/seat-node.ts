@@ -25,6 +25,8 @@ export interface SeatNode<V extends ProtocolSchema, Node> {
   receive(from: PeerId, message: Message<V>): void
   /** The node has handled the request when this returns, but it may respond later. */
   request(request: Request<V>, settled?: (outcome: Outcome) => void): void
+  /** Cancels the node's timers. Its state can no longer be read. */
+  stop(): void
 }
 
 export type RunSeatNode = <V extends ProtocolSchema, Node>(options: SeatNodeOptions<V, Node>) => SeatNode<V, Node>
@@ -76,5 +78,6 @@ export function runSeatNode<V extends ProtocolSchema, Node>(
       host.request(self, request, settled, null)
       clock.pass(0)
     },
+    stop: () => host.removeNode(self),
   }
 }
