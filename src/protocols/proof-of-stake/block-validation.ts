@@ -68,11 +68,23 @@ export function applyBlock(
     if (typeof changed === 'string') return changed as RejectionReason
     state = changed
   }
+  if (state.finalized.hash !== parent.finalized.hash) state = payRewards(state, options.finalityReward)
   if (slot % options.slotsPerEpoch !== 0) return state
   return {
     ...state,
     currentEpoch: { ...state.currentEpoch, target: { epoch, hash: tip }, source: state.justified.at(-1)! },
   }
+}
+
+/** Pays the validators that voted for the link that has just finalized its source. */
+function payRewards(state: ChainState, reward: number): ChainState {
+  if (reward === 0) return state
+  const { previousEpoch, currentEpoch, justified } = state
+  const { voters } = justified.at(-1)?.epoch === currentEpoch.target.epoch ? currentEpoch : previousEpoch
+  const accounts = new Map(state.accounts)
+  for (const [name, account] of state.accounts)
+    if (voters.has(name)) accounts.set(name, { ...account, balance: account.balance + reward })
+  return { ...state, accounts }
 }
 
 /** Returns null if the vote is invalid, for another branch, too old or already included. */
@@ -110,7 +122,8 @@ export function slash(
   { first, second }: Evidence,
   parameters: ConsensusParameters,
 ): ChainState | null {
-  const { decisions } = parameters
+  const { decisions, options } = parameters
+  if (!options.hasSlashing) return null
   const name = first.validator
   const caught = state.validators.get(name)
   if (caught === undefined || caught.slashedStake !== null || second.validator !== name) return null

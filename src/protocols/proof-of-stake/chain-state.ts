@@ -11,20 +11,24 @@ import {
 } from '../../algorithms.ts'
 import { concatBytes, utf8Encode } from '../../protocol.ts'
 import { type ProofOfStakeDecisions, proofOfStakeDecisions } from './decision-functions.ts'
-import type { ProofOfStakeOptions } from './options.ts'
+import { type InternalOptions, internalDefaults, type ProofOfStakeOptions } from './options.ts'
 import { accountsMax, type ChainState, type Validator } from './schemas.ts'
 import { drawByStake, littleEndian, shuffledIndexes } from './validator-selection.ts'
 
 export interface ConsensusParameters {
-  readonly options: ProofOfStakeOptions
+  readonly options: ProofOfStakeOptions & InternalOptions
   readonly decisions: ProofOfStakeDecisions
   readonly signatures: SignatureScheme
 }
 
 export const consensusParameters = (
-  options: ProofOfStakeOptions,
+  options: ProofOfStakeOptions & Partial<InternalOptions>,
   decisions: ProofOfStakeDecisions = proofOfStakeDecisions,
-): ConsensusParameters => ({ options, decisions, signatures: signatureSchemes[options.signatureScheme] })
+): ConsensusParameters => ({
+  options: { ...internalDefaults, ...options },
+  decisions,
+  signatures: signatureSchemes[options.signatureScheme],
+})
 
 /** The account that pays newcomers. */
 export const faucet = 'faucet'

@@ -28,3 +28,16 @@ export const options = protocolOptions({
   signatureScheme: [enumOf('modelled', 'ed25519'), 'modelled'],
 })
 export type ProofOfStakeOptions = typeof options.defaultOptions
+
+/** Only code can change these. The proof-of-stake challenge does. */
+export const internalDefaults = {
+  /** Without slashing, nodes still detect conflicting votes, but no block may include the evidence. */
+  hasSlashing: true,
+  /** Paid to each validator whose vote helps to finalize new blocks. */
+  finalityReward: 0,
+  /** The arbitrary data in this node's blocks. */
+  graffiti: 0,
+  /** How far a node may run ahead of the slot that a third of the stake has reached. */
+  aheadEpochsMax: 4,
+}
+export type InternalOptions = typeof internalDefaults

@@ -50,7 +50,7 @@ export function writeBlock(
     slot: before.slot,
     proposer,
     reveal: signatures.sign(proposer, revealBytes(epoch)),
-    graffiti: 0,
+    graffiti: parameters.options.graffiti,
     votes: takeValid(possible.votes, votesPerBlockMax, (state, vote) => includeVote(state, vote, parameters)),
     evidence: takeValid(possible.evidence, evidencePerBlockMax, (state, evidence) =>
       slash(state, evidence, parameters),

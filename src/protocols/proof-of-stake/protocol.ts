@@ -19,7 +19,7 @@ import { type ProofOfStakeDecisions, proofOfStakeDecisions } from './decision-fu
 import { newestVote } from './fork-choice.ts'
 import { addBlock, stateOf, updateChain } from './local-chain.ts'
 import { chainFrom, type ProofOfStakeNode } from './node-state.ts'
-import { options, type ProofOfStakeOptions } from './options.ts'
+import { type InternalOptions, internalDefaults, options, type ProofOfStakeOptions } from './options.ts'
 import { writeBlock } from './proposal.ts'
 import {
   type Block,
@@ -34,13 +34,12 @@ import { faucetGrants } from './transactions.ts'
 import { addVote, newestVotes, slotOfThird } from './vote-store.ts'
 import { keepWaiting, requestTransaction } from './waiting-transactions.ts'
 
-const aheadEpochsMax = 4
 /** Normally the previous epoch is justified, or the one before it if blocks are late. */
 const justifiedWithinEpochs = 2
 
 export type NodeContext = CallContext<
   ProofOfStake,
-  ProofOfStakeOptions & { readonly parameters: ConsensusParameters },
+  ProofOfStakeOptions & InternalOptions & { readonly parameters: ConsensusParameters },
   ProofOfStakeDecisions
 >
 
@@ -49,7 +48,10 @@ export const proofOfStake = defineProtocol({
   schema,
   options,
   decisions: proofOfStakeDecisions,
-  internalOptions: (options, decisions) => ({ parameters: consensusParameters(options, decisions) }),
+  internalOptions: (options, decisions) => ({
+    ...internalDefaults,
+    parameters: consensusParameters(options, decisions),
+  }),
   callTimeoutMs: options => options.slotMs,
 
   /** A Byzantine validator can sign any vote in its own name. */
@@ -204,7 +206,7 @@ function beginSlot(node: ProofOfStakeNode, slot: number, ctx: NodeContext): void
 
 /** Limits how far a fast clock or a malicious node can take us beyond the slot that a third of the stake has reached. */
 function latestSlot(node: ProofOfStakeNode, ctx: NodeContext): number {
-  return slotOfOthers(node, ctx.options.parameters) + aheadEpochsMax * ctx.options.slotsPerEpoch
+  return slotOfOthers(node, ctx.options.parameters) + ctx.options.aheadEpochsMax * ctx.options.slotsPerEpoch
 }
 
 function receiveBlocks(node: ProofOfStakeNode, blocks: readonly Block[], from: PeerId, ctx: NodeContext): void {
