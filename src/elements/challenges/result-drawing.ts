@@ -23,7 +23,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<{ readonly drawing: R
 
   'proof-of-work': () => import('./drawings/gossip.ts'),
 
-  'proof-of-stake': () => import('./drawings/gossip.ts'),
+  'proof-of-stake': () => import('./drawings/proof-of-stake.ts'),
 
   vote: () => import('./drawings/vote.ts'),
 }

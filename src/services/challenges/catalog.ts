@@ -12,7 +12,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<Challenge>>> = {
 
   'proof-of-work': async () => (await import('./gossip/challenge.ts')).gossipChallenge,
 
-  'proof-of-stake': async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+  'proof-of-stake': async () => (await import('./proof-of-stake/challenge.ts')).stakeChallenge,
 
   vote: async () => (await import('./vote/challenge.ts')).voteChallenge,
 }

@@ -139,3 +139,19 @@ export const validatorOptions = {
   /** As much as a founder's balance and stake together. */
   faucetGrant: 200,
 } as const satisfies OptionsOf<typeof proofOfStake>
+
+/** The nodes of one branch of a fork. Their graffiti makes their blocks differ from the other branch's. */
+export const stakeChallengeOptions = (hasSlashing: boolean, graffiti: number) =>
+  ({
+    slotMs: 300,
+    slotsPerEpoch: 1,
+    initialStakes: [100],
+    initialBalance: 0,
+    finalityReward: 10,
+    hasSlashing,
+    graffiti,
+    /** Otherwise, a minority could finalize its branch just by waiting. */
+    leakAfterEpochs: 1000,
+    /** The seats' clocks run in lockstep, and a branch must go on to include evidence after the attestations have ended. */
+    aheadEpochsMax: 1000,
+  }) as const satisfies OptionsOf<typeof proofOfStake>
