@@ -53,7 +53,7 @@ function renderGame(game: GameNumber, outcome: Outcome, { width, height }: Size,
   const tally = tallyOf(outcome.groups.flat())
   const rounds = roundsOf(outcome).map(forks => ({ forks, finality: finalityOf(forks, t)[0] ?? '' }))
   const finalityWidth = 14 + boldCharacterWidth * Math.max(7, ...rounds.map(({ finality }) => finality.length))
-  const rowHeight = Math.min(64, (height - lineHeight) / (firstToSeeA.length + 1))
+  const rowHeight = Math.min(76, (height - lineHeight) / (firstToSeeA.length + 1))
   const bar = { width: width - numberWidth - finalityWidth, height: Math.max(lineHeight, 0.85 * rowHeight) }
   const middle = bar.height / 2 + 5.5
   const placeOf = (row: number) => `translate(0 ${lineHeight + row * rowHeight})`

@@ -13,13 +13,14 @@ export function cardOf(seat: StakeSeat, context: NameContext): Card<Choice> {
   const total = gains.reduce((sum, gain) => sum + gain, 0)
   const score = t('Your total: {total} coins.', { total: signed(total) })
   const goal = t('You earn {reward} coins on each finalized branch that you attest to.', coins)
-  if (seat.isOver) return { goal, question: score }
+  const feedback = last === undefined ? null : feedbackOf(last, self, context)
+  if (seat.isOver) return { goal, question: score, feedback }
   return {
     role: setup.game === 1 ? t('Slashing is off') : t('Slashing is on'),
     goal,
     question: t('The chain has forked. Which branch do you attest to?'),
     choices: choicesOf(seat, context),
-    feedback: last === undefined ? null : feedbackOf(last, self, context),
+    feedback,
     notes: last === undefined ? [t('You have {stake} coins staked.', coins)] : [offendersOf(last, context), score],
   }
 }
@@ -59,5 +60,5 @@ function offendersOf(fork: ForkResult, { t, nameOf }: NameContext): string {
   const offender = fork.validators.find(({ choice }) => choice === 'both')
   if (offender === undefined) return t('Nobody attested to both.')
   const names = offenders.map(nameOf).join(', ')
-  return t('Attested to both, for {gain} coins: {names}.', { names, gain: signed(gainOf(offender)) })
+  return t('Attested to both ({gain} coins): {names}.', { names, gain: signed(gainOf(offender)) })
 }

@@ -11,7 +11,7 @@ type Outcome = StakeParts['outcome']
 /** In the order of a bar's segments. */
 export const choices = ['A', 'both', 'B'] as const
 
-export interface Tally {
+interface Tally {
   readonly forks: number
   /** The forks in which both branches were finalized. */
   readonly conflicts: number
@@ -64,7 +64,7 @@ export function finalityOf(forks: readonly ForkResult[], t: Translator): string[
 
 export function gainsOf({ gainOfOne, gainOfBoth }: Tally, t: Translator): string {
   const textOf = (gain: number | null) => (gain === null ? '–' : signed(gain))
-  return t('Mean gain: one {one}, both {both}', { one: textOf(gainOfOne), both: textOf(gainOfBoth) })
+  return t('Mean gain: one branch {one}, both {both}', { one: textOf(gainOfOne), both: textOf(gainOfBoth) })
 }
 
 /** Names the validators of the chosen group. */
