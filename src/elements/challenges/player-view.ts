@@ -130,9 +130,15 @@ function renderFact(fact: Fact): TemplateResult {
 
 /** What a screen reader says about a card. The round is named only with a turn, so that waiting players are left in peace. */
 export function announcementsOf<Move>({ t, card, step, isEnabled, notice }: CardOptions<Move>): string[] {
-  const { role = '', feedback, question, choices = [] } = card
+  const { role = '', feedback, announcement = '', question, choices = [] } = card
   const hasTurn = isEnabled || choices.some(({ isChosen }) => isChosen)
-  return [role, feedback?.text ?? '', hasTurn ? `${roundTitleOf(step, t)}: ${question}` : question, notice]
+  return [
+    role,
+    feedback?.text ?? '',
+    announcement,
+    hasTurn ? `${roundTitleOf(step, t)}: ${question}` : question,
+    notice,
+  ]
 }
 
 /** Render this in one place for the whole game. Only the parts that change are read out. */

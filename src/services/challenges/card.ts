@@ -5,6 +5,8 @@ export interface Card<Move> {
   readonly role?: string
   readonly goal: string
   readonly facts?: readonly Fact[]
+  /** Announced before the question, for facts that the decision depends on. It is not shown. */
+  readonly announcement?: string
   /** The decision, or what the player is waiting for. It is announced, so it must make sense without the facts. */
   readonly question: string
   /** Keep them after the move, and mark the chosen one. They are enabled only while the seat has a turn. */
