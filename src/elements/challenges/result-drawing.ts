@@ -19,7 +19,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<{ readonly drawing: R
 
   dht: () => import('./drawings/gossip.ts'),
 
-  document: () => import('./drawings/gossip.ts'),
+  document: () => import('./drawings/document.ts'),
 
   'proof-of-work': () => import('./drawings/gossip.ts'),
 

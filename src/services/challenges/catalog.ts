@@ -8,7 +8,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<Challenge>>> = {
 
   dht: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
 
-  document: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+  document: async () => (await import('./document/challenge.ts')).documentChallenge,
 
   'proof-of-work': async () => (await import('./gossip/challenge.ts')).gossipChallenge,
 
