@@ -25,15 +25,14 @@ test('a visitor rehearses a lesson alone, and operates a student’s phone', asy
   await phone.locator('.cm-content').fill('Bring lemonade')
   await expect(page.locator('swarm-class-stage')).toContainText('lemonade')
 
-  await next(page)
-  await next(page)
+  await goToStep(page, 'Which feature can a CRDT not provide')
   await expect(page.getByText('4 of 5 have predicted.')).toBeVisible()
-  await press(phone, 'Both replacements')
+  await press(phone, 'Selling each seat only once')
   await expect(page.getByText('5 of 5 have predicted.')).toBeVisible()
   await expectAccessible(page)
 
   await page.reload()
-  await expect(page.locator('.moves')).toContainText('Step 4 of 10')
+  await expect(page.locator('.moves')).toContainText('Step 5 of 12')
   await expect(attendanceOn(page)).toHaveText('5 students')
   await press(page, 'End the rehearsal')
   await expect(page.getByRole('button', { name: 'Start without a lesson' })).toBeVisible()
