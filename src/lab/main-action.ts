@@ -33,12 +33,27 @@ interface RequestAction<Node> {
   readonly isPersonal?: true
   /** In a class, the student chooses the `classmate` of this request. This labels the menu. */
   readonly classmateLabel?: Text
+  /** In a class, every student sends this request as a client, to a server of their choice. */
+  readonly asClient?: ClientAction<Node>
   /** The form's fields, which override its defaults. */
   values?(context: RequestContext<Node>): Readonly<Record<string, unknown>>
   /** Protocol requests to send first, such as the rest of a burst. Their outcomes are not reported. */
   precededBy?(context: RequestContext<Node>): readonly { readonly node: PeerId; readonly request: Request<any> }[]
   /** Describes the outcome. This overrides the form's `describeResponse`. */
   describeResponse?(response: any, values: any, node: Node | undefined): AnswerDescription | null
+}
+
+export interface ClientAction<Node = any> {
+  /** The text of the button. */
+  readonly label: Text
+  /** Labels the menu of `choices`. */
+  readonly choiceLabel: Text
+  /** What the student can ask for. `node` is the state of their own node, if the page has seen it. */
+  choices(node: Node | undefined): { readonly all: readonly string[]; readonly suggested: string }
+  /** The form's fields. */
+  values(choice: string, user: string): Readonly<Record<string, unknown>>
+  /** Asks a server that has refused for its leader, so that the student can be redirected. */
+  readonly leaderRequest: Request<any>
 }
 
 export interface ClusterState<Node = any> {

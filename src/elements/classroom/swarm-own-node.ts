@@ -30,6 +30,7 @@ import { renderStateTree, stateTreeStyles } from '../lab/node-state/state-tree.t
 import { renderTimers, timerListStyles } from '../lab/node-state/timer-list.ts'
 import { questionStyles, renderFeedback, renderQuestion } from '../lab/panels/question-view.ts'
 import { baseStyles } from '../shared/base-styles.ts'
+import { clientStyles, renderClient } from './client-view.ts'
 import { nextTimerText } from './play-progress-view.ts'
 import { statusMessages } from './run-summary-view.ts'
 import { renderRunWallet } from './wallet-view.ts'
@@ -43,6 +44,7 @@ export class SwarmOwnNode extends LitElement {
     stateTreeStyles,
     timerListStyles,
     questionStyles,
+    clientStyles,
     css`
       .card { padding: var(--space-3) var(--space-3) var(--space-1); gap: var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-surface); overflow-wrap: anywhere; }
       .card, section, .play-node { display: grid; grid-template-columns: minmax(0, 1fr); }
@@ -107,7 +109,7 @@ export class SwarmOwnNode extends LitElement {
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    const { ownNode, localSession: session, player, lab } = this.run
+    const { ownNode, localSession: session, player, client, lab } = this.run
     if (ownNode === null) return nothing
     session.goToTime(session.run.nowMs)
     const { t } = this
@@ -130,6 +132,7 @@ export class SwarmOwnNode extends LitElement {
       ${description ? html`<p class="description">${formatter.t(description)}</p>` : nothing}
       ${player === null || isTraitor ? nothing : this.#renderPlayer(player, shown)}
       ${lab.onRealPeers?.ownCode === undefined ? nothing : this.#renderViolations(id, formatter)}
+      ${client === null ? nothing : renderClient(client, shown, () => this.requestUpdate())}
       ${this.#renderActions(shown, isAsked)} ${renderRunWallet(this.run, t, { isCompact: true })}
       ${isAsked ? nothing : renderActivity(shown)}
       <details class="inside" @toggle=${() => this.requestUpdate()}><summary class="small">${t('Inside your node')}</summary>

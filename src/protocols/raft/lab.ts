@@ -12,7 +12,7 @@ import {
   type RequestForms,
 } from '../../protocol.ts'
 import { buyerLookupForm, saleForm } from '../shared/replicated-logs/request-forms.ts'
-import { firstFreeSeat } from '../shared/replicated-logs/theatre-seats.ts'
+import { firstFreeSeat, seatsOnSale } from '../shared/replicated-logs/theatre-seats.ts'
 import { diagram, names } from './diagram.ts'
 import { displayNames } from './display-names.ts'
 import type { RaftNode } from './figure-2.ts'
@@ -93,10 +93,13 @@ const requestForms: RequestForms = {
 /** A deposed leader may not know it yet, so the highest term wins. */
 const leader = ({ role, term }: RaftNode) => role.type === 'leader' && term
 
+const committedKeysOf = ({ machine }: RaftNode): readonly string[] =>
+  ((machine as Partial<KeyValueState> | null)?.pairs ?? []).map(({ key }) => key)
+
 /** The keys in a server's store and in its log, which may hold sales that are not committed yet. */
-const keysKnownTo = ({ machine, log }: RaftNode): readonly string[] => [
-  ...((machine as Partial<KeyValueState> | null)?.pairs ?? []).map(({ key }) => key),
-  ...log.entries.flatMap(({ content }) =>
+const keysKnownTo = (node: RaftNode): readonly string[] => [
+  ...committedKeysOf(node),
+  ...node.log.entries.flatMap(({ content }) =>
     content.type === 'command' ? ((content.command as Partial<KeyValueCommand> | null)?.key ?? []) : [],
   ),
 ]
@@ -107,6 +110,14 @@ const mainActions: readonly MainAction<RaftNode>[] = [
     target: leader,
     request: 'sellSeat',
     values: ({ node, user }) => ({ seat: firstFreeSeat(keysKnownTo(node)), buyer: user }),
+    asClient: {
+      label: msg('Buy'),
+      choiceLabel: msg('Seat'),
+      // Only committed sales count, so a minority keeps suggesting the seat that the majority sells first.
+      choices: node => seatsOnSale(node === undefined ? [] : committedKeysOf(node)),
+      values: (seat, buyer) => ({ seat, buyer }),
+      leaderRequest: { type: 'getLeader' },
+    },
   },
   { label: msg('Crash the leader'), target: leader, fault: 'crash' },
   { label: msg('Restart a node'), fault: 'restart' },

@@ -28,6 +28,7 @@ import {
 } from '../live-lab/lab-cluster.ts'
 import { pageMiner } from '../mining/page-miner.ts'
 import { rolesIn } from './available-roles.ts'
+import { ClassClient } from './class-client.ts'
 import { ClassFaults } from './class-faults.ts'
 import type { ClassSession } from './class-session.ts'
 import { clusterNameOf, groupOf, isSplit } from './groups.ts'
@@ -106,6 +107,8 @@ export class ClassCluster extends LabCluster {
   readonly nameOf: (peer: PeerId) => string
   /** Null unless students play their nodes in this run. */
   readonly player: NodePlayer | null
+  /** Null unless the lab makes every student a client. */
+  readonly client: ClassClient | null = ClassClient.of(this)
   /** The timers that a played run does not count down to. */
   readonly uneventfulTimers: readonly string[]
   /** Only the instructor's page has them. */

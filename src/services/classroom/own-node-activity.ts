@@ -47,19 +47,21 @@ export function recentEventsOf({ history, lab }: LabSession, node: PeerId): read
   return recent.slice(0, eventsShownMax)
 }
 
+/** A request that students send as clients has a form of its own. */
+const nodeActionsOf = (session: LabSession): readonly RequestAction[] =>
+  mainActionsOf(session).flatMap(action => ('request' in action && action.asClient === undefined ? [action] : []))
+
 /** The main actions that send a request to a single node, restricted to the student's own. Faults are the instructor's. */
 export const ownActionsOf = (session: LabSession): readonly RequestAction[] =>
-  mainActionsOf(session)
-    .flatMap(action => ('request' in action ? (action.onOwnNode ?? [{}]).map(own => ({ ...action, ...own })) : []))
+  nodeActionsOf(session)
+    .flatMap(action => (action.onOwnNode ?? [{}]).map(own => ({ ...action, ...own })))
     .flatMap(action => ((action.nodeCount ?? 1) === 1 ? [{ ...action, isPersonal: true as const }] : []))
 
 /** A bot that becomes the leader has nobody to send it requests, so the student whose device runs it gets its actions. */
 export function botActionsOf(session: LabSession): readonly { readonly bot: PeerId; readonly action: RequestAction }[] {
   const bots = leadersOf(session).filter(node => session.hostOf(node)?.isBot && session.hostOf(node)?.isYou)
-  const actions = mainActionsOf(session).flatMap(action =>
-    'request' in action && !action.isPersonal && session.lab.requestForms?.[action.request]?.leaderKnownTo
-      ? [action]
-      : [],
+  const actions = nodeActionsOf(session).filter(
+    action => !action.isPersonal && session.lab.requestForms?.[action.request]?.leaderKnownTo,
   )
   return bots.flatMap(bot => actions.map(action => ({ bot, action: { ...action, target: (_, id) => id === bot } })))
 }

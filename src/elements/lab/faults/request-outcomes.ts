@@ -40,9 +40,12 @@ function renderOutcome(sent: SentRequest, context: OutcomeContext): TemplateResu
 }
 
 /** Returns null if the request is not in the run at the current position. */
-export function describeOutcome(sent: SentRequest, context: OutcomeContext): OutcomeDescription | null {
+export function describeOutcome(
+  sent: SentRequest,
+  context: OutcomeContext,
+  status = statusOf(sent, context.session),
+): OutcomeDescription | null {
   const { session, t, formatter } = context
-  const status = statusOf(sent, session)
   const node = formatter.node(sent.action.node)
   switch (status?.type) {
     case undefined:

@@ -25,6 +25,15 @@ export function firstFreeSeat(keys: readonly string[]): string {
   return seats.find(seat => !taken.has(seat)) ?? seats[0]!
 }
 
+/** Few enough that buyers compete for them. */
+const freeSeatsOnSale = 3
+
+/** The seats to choose from, given the keys of those sold. Sold seats stay listed, so that a buyer can test a sale. */
+export function seatsOnSale(keys: readonly string[]): { readonly all: readonly string[]; readonly suggested: string } {
+  const length = Math.min(keys.length + freeSeatsOnSale, seatCount)
+  return { all: Array.from({ length }, (_, position) => unsoldSeat(position)), suggested: firstFreeSeat(keys) }
+}
+
 export const people = ['Ana', 'Ben', 'Cleo', 'Dan', 'Emil', 'Finn', 'Gina', 'Hugo', 'Ida', 'Jan', 'Kim', 'Lea']
 
 /** Null if the command only reads; '' if the seat becomes free. */

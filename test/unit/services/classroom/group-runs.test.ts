@@ -6,11 +6,10 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { openFromAttributes } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { utf8Encode } from '../../../../src/engine/core/bytes.ts'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { performMainAction, targetsOf } from '../../../../src/lab/interactive/perform-main-action.ts'
-import type { SentRequest } from '../../../../src/lab/interactive/send-request.ts'
+import { performMainAction } from '../../../../src/lab/interactive/perform-main-action.ts'
 import type { GroupFault } from '../../../../src/services/classroom/group-faults.ts'
 import { groupsOf, membersOf } from '../../../../src/services/classroom/groups.ts'
-import { botActionsOf, ownActionsOf } from '../../../../src/services/classroom/own-node-activity.ts'
+import { botActionsOf } from '../../../../src/services/classroom/own-node-activity.ts'
 import { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { decodeLines, EventLog } from '../../../../src/services/cluster/recording/event-log.ts'
 import { Recording } from '../../../../src/services/cluster/recording/recording.ts'
@@ -131,28 +130,22 @@ it('injects faults into every group, and records only the projected one', async 
   expect(students.every((page, index) => page.synchronizer.run === runs[index])).toBe(true)
 })
 
-it('follows the Raft lesson plan in a tiny class: two leaders, at least one of them a bot, sell the same seat', async () => {
+it('fills the groups of a tiny class with bots, and lets a student send requests to one that leads', async () => {
   const { instructor, students } = await openClass(2)
-  const opening = openFromAttributes('raft', { scenario: 'two-leaders' })
+  const opening = openFromAttributes('paxos', { scenario: 'leader-faints' })
   await instructor.lab.openSession(opening.then(session => ({ session, attributes: {} })))
   await split(instructor, students, 5)
   expect(summariesOn(instructor).map(summary => summary!.nodes.length)).toEqual([5, 5])
   const { localSession: session, cluster } = students[0].synchronizer.run!
-  const leaderCounts = () => summariesOn(instructor).map(summary => summary!.leaders.length)
-  await eventually(() => expect(leaderCounts()).toEqual([1, 1]))
-  await wait(5000)
-  inject(instructor, 'partition')
-  await eventually(() => expect(leaderCounts()).toEqual([2, 2]))
-  await wait(1000)
+  inject(instructor, 'partition') // The student's node is in the minority, so a bot leads the majority.
+  await wait(15_000)
 
   session.goToTime(session.run.nowMs)
-  const actions = [...ownActionsOf(session), ...botActionsOf(session).map(({ action }) => action)]
-  const sales = actions
-    .filter(action => targetsOf(action, session).length > 0)
-    .map((action, index) => performMainAction(action, { session, user: `buyer ${index}`, restartLive() {} }))
-  expect((sales as SentRequest[][]).flat().map(({ values }) => values.seat)).toEqual(['H', 'H'])
-  const sellers = () => cluster.members.filter(id => JSON.stringify(cluster.node(id).machine).includes('seat H'))
-  await eventually(() => expect(sellers()).toHaveLength(3))
+  for (const { action } of botActionsOf(session)) performMainAction(action, { session, user: 'Zoe', restartLive() {} })
+  await eventually(() => expect(session.run.actions.map(({ result }) => result?.outcome.type)).toContain('answered'))
+  expect(session.run.actions.map(({ action }) => action)).not.toContainEqual(
+    expect.objectContaining({ node: cluster.ownNode }),
+  )
 
   await settled(runsOf(instructor).restartGroup(0))
   expect(groupsOf(instructor.session.lesson).map(({ nodes }) => nodes)).toEqual(['5', '5'])

@@ -111,7 +111,6 @@ it('reads no log of another device, and lists a stream of heartbeats once', asyn
   expect(received).toBeGreaterThan(20)
   const heartbeats = recentMessagesOf(latest(follower), id).filter(({ message }) => message.type === 'appendEntries')
   expect(heartbeats.filter(({ atMs }) => atMs > follower.cluster.nowMs - 1000)).toHaveLength(1)
-  expect(perform(follower, 0)).toBe(false)
   expect(follower.player).toBeNull()
 })
 
