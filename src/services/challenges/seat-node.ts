@@ -2,7 +2,7 @@
 
 import { MemberList } from '../../engine/core/cluster-members.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
-import type { Message, Protocol, ProtocolSchema, Request } from '../../engine/core/protocol.ts'
+import type { Durable, Message, Protocol, ProtocolSchema, Request } from '../../engine/core/protocol.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import type { StepTraceEvent } from '../../engine/trace/event.ts'
 import { NodeHost } from '../node/node-host.ts'
@@ -13,6 +13,8 @@ export interface SeatNodeOptions<V extends ProtocolSchema, Node> {
   readonly self: PeerId
   /** Includes `self`. */
   readonly members: readonly PeerId[]
+  /** What the node finds on its disk when it starts. */
+  readonly durable?: Durable<V>
   send(to: PeerId, message: Message<V>): void
   /** The player makes this decision of the protocol. `decide` gets the arguments of the decision function. */
   readonly played?: { readonly decision: string; decide(...args: any[]): unknown }
@@ -43,7 +45,7 @@ interface SeatEnvironment {
 }
 
 export function runSeatNode<V extends ProtocolSchema, Node>(
-  { protocol, self, members, send, played, onStep }: SeatNodeOptions<V, Node>,
+  { protocol, self, members, durable, send, played, onStep }: SeatNodeOptions<V, Node>,
   { clock, seed, onError }: SeatEnvironment,
 ): SeatNode<V, Node> {
   const memberList = new MemberList(members)
@@ -65,7 +67,7 @@ export function runSeatNode<V extends ProtocolSchema, Node>(
     const choose = (args: readonly unknown[]) => host.choose(self, { [played.decision]: played.decide(...args) })
     host.play(self, { decisions: [played.decision], onHold: args => clock.start(0, () => choose(args)) })
   }
-  host.startNode(self, undefined, null)
+  host.startNode(self, durable, null)
   return {
     get state() {
       return host.hosts.get(self)?.node as Node
