@@ -29,6 +29,7 @@ import {
 } from './handover.ts'
 import {
   addCandidates,
+  type Candidate,
   candidatesOn,
   claim,
   closestCandidates,
@@ -86,7 +87,7 @@ const options = protocolOptions({
 })
 export type KademliaOptions = typeof options.defaultOptions
 
-/** Options that the lab does not offer. A room's hash table sets them. */
+/** Options that the lab does not offer. A room's hash table and the DHT challenge set them. */
 export interface KademliaInternalOptions {
   /** The node is told who the members are. It fills its routing table from that list, and hands values over when it changes. */
   readonly knowsAllMembers: boolean
@@ -95,6 +96,8 @@ export interface KademliaInternalOptions {
   readonly republishRate: { readonly perSecond: number; readonly burst: number } | null
   /** The node saves its newest values, up to this many characters, before it confirms a STORE. With 0, it saves nothing. */
   readonly savedCharactersMax: number
+  /** The client picks each node that a `get` asks, with a `query` request. The lookup ends at the first copy, as in §2.3. */
+  readonly areGetsSteered: boolean
 }
 
 export const valuesMax = 1_000
@@ -129,6 +132,7 @@ export const kademlia = defineProtocol({
     contactsPerBucket: bucketSize,
     republishRate: null,
     savedCharactersMax: 0,
+    areGetsSteered: false,
   }),
   callTimeoutMs: options => options.timeoutMs,
 
@@ -222,10 +226,20 @@ export const kademlia = defineProtocol({
     put: (node, { key, value }, requestId, ctx) => lookUp(node, idOf(key), { type: 'put', key, value, requestId }, ctx),
     get: (node, { key }, requestId, ctx) => lookUp(node, idOf(key), { type: 'get', key, requestId }, ctx),
     leave: (node, _request, requestId, ctx) => leave(node, requestId, ctx),
+
+    query(node, { key, peer }, requestId, ctx) {
+      const lookup = [...node.lookups.values()].find(({ goal }) => goal.type === 'get' && goal.key === key)
+      const candidate = lookup?.candidates.find(candidate => candidate.peer === peer && candidate.status === 'new')
+      if (lookup === undefined || candidate === undefined)
+        return ctx.refuse(requestId, 'no lookup for this key has that node left to ask')
+      ask(lookup, candidate, ctx)
+      ctx.respond(requestId, undefined)
+    },
   },
 
-  wrap(protocol, { knowsAllMembers, areIdsSigned }) {
-    const configured = knowsAllMembers ? protocol : withoutMemberInputs(protocol)
+  wrap(protocol, { knowsAllMembers, areGetsSteered, areIdsSigned }) {
+    const steerable = areGetsSteered ? protocol : withoutQueries(protocol)
+    const configured = knowsAllMembers ? steerable : withoutMemberInputs(steerable)
     return areIdsSigned ? withSignedIds(configured) : configured
   },
 })
@@ -237,12 +251,19 @@ function withoutMemberInputs({ onPeers: _, ...protocol }: Protocol<Kademlia, Kad
   return { ...protocol, schema: { ...protocol.schema, timers, requests } } as unknown as AnyProtocol
 }
 
+function withoutQueries(protocol: Protocol<Kademlia, KademliaNode>): AnyProtocol {
+  const { query: _request, ...requests } = protocol.schema.requests
+  return { ...protocol, schema: { ...protocol.schema, requests } } as unknown as AnyProtocol
+}
+
 function fillRoutingTable(table: RoutingTable, ctx: KademliaContext): void {
   table.buckets.clear()
   for (const peer of ctx.peers) recordSeen(table, peer, ctx.options.contactsPerBucket, ctx.decisions)
 }
 
 const signatures = (ctx: KademliaContext) => (ctx.options.areValuesSigned ? signedValues : unsignedValues)
+
+const isSteered = (goal: LookupGoal, ctx: KademliaContext) => ctx.options.areGetsSteered && goal.type === 'get'
 
 function findNeighbors(node: KademliaNode, ctx: KademliaContext): void {
   lookUp(node, node.ownId, { type: node.buckets.size === 0 ? 'join' : 'refresh' }, ctx)
@@ -279,7 +300,8 @@ function lookUp(node: KademliaNode, target: number, goal: LookupGoal, ctx: Kadem
   node.lookups.set(lookup.id, lookup)
   // A refresh also probes stale contacts, in case they have come back.
   const contacts = contactsOf(node).filter(contact => isRefresh || !isStale(contact))
-  const known = closestPeers(contacts, target, ctx.options.bucketSize * ctx.options.pathCount, ctx.decisions)
+  const knownMax = isSteered(goal, ctx) ? contacts.length : ctx.options.bucketSize * ctx.options.pathCount
+  const known = closestPeers(contacts, target, knownMax, ctx.decisions)
   const isLonely = known.length < (isRefresh ? ctx.options.bucketSize : 1) && ctx.peers.length > 0
   const members = isLonely ? Array.from({ length: bootstrapPeerCount }, () => ctx.random.pick(ctx.peers)) : []
   const first = [...known, ...members].map((peer, index) => ({ peer, hops: 1, path: index % ctx.options.pathCount }))
@@ -303,29 +325,29 @@ function continueLookup(
 }
 
 function askNext(node: KademliaNode, lookup: Lookup, ctx: KademliaContext): void {
-  const { id: operation, target, goal } = lookup
-  const paths = Array.from({ length: ctx.options.pathCount }, (_, path) => path)
-  for (const path of paths)
-    for (const candidate of nextToAsk(candidatesOn(lookup, path), ctx.options.bucketSize, ctx.options.parallelism)) {
-      claim(lookup, candidate)
-      const isValueWanted = goal.type === 'get' || goal.type === 'put'
-      const call = isValueWanted
-        ? ({ type: 'findValue', key: goal.key } as const)
-        : ({ type: 'findNode', target } as const)
-      ctx.call(candidate.peer, call, operation)
-    }
-  if (
-    !paths.every(path =>
-      ctx.decisions.isComplete(closestCandidates(candidatesOn(lookup, path), ctx.options.bucketSize)),
-    )
-  )
+  if (isSteered(lookup.goal, ctx)) {
+    if (lookup.newest !== null) endLookup(node, lookup, ctx)
     return
-  node.lookups.delete(lookup.id)
-  endLookup(node, lookup, ctx)
+  }
+  const { bucketSize, parallelism, pathCount } = ctx.options
+  const paths = Array.from({ length: pathCount }, (_, path) => path)
+  for (const path of paths)
+    for (const candidate of nextToAsk(candidatesOn(lookup, path), bucketSize, parallelism)) ask(lookup, candidate, ctx)
+  if (paths.every(path => ctx.decisions.isComplete(closestCandidates(candidatesOn(lookup, path), bucketSize))))
+    endLookup(node, lookup, ctx)
+}
+
+function ask(lookup: Lookup, candidate: Candidate, ctx: KademliaContext): void {
+  const { id: operation, target, goal } = lookup
+  claim(lookup, candidate)
+  const isValueWanted = goal.type === 'get' || goal.type === 'put'
+  const call = isValueWanted ? ({ type: 'findValue', key: goal.key } as const) : ({ type: 'findNode', target } as const)
+  ctx.call(candidate.peer, call, operation)
 }
 
 function endLookup(node: KademliaNode, lookup: Lookup, ctx: KademliaContext): void {
   const { goal, newest } = lookup
+  node.lookups.delete(lookup.id)
   switch (goal.type) {
     case 'refresh':
       return

@@ -59,6 +59,8 @@ export const schema = {
     ...keyValueRequests,
     /** Only with `knowsAllMembers`. Completes once the node has handed its values over. */
     leave: { request: {}, response: empty },
+    /** Only with `areGetsSteered`. The `get` for this key sends its next FIND_VALUE to this node of its shortlist. */
+    query: { request: { key, peer }, response: empty },
   },
   events: {
     /** The node has stored a new key. */
