@@ -17,7 +17,7 @@ export interface ResultDrawing<Outcome = any> {
 const loaders: Readonly<Record<ActivityKind, () => Promise<{ readonly drawing: ResultDrawing }>>> = {
   gossip: () => import('./drawings/gossip.ts'),
 
-  dht: () => import('./drawings/gossip.ts'),
+  dht: () => import('./drawings/dht.ts'),
 
   document: () => import('./drawings/document.ts'),
 

@@ -6,7 +6,7 @@ import type { Challenge } from './challenge.ts'
 const loaders: Readonly<Record<ActivityKind, () => Promise<Challenge>>> = {
   gossip: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
 
-  dht: async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+  dht: async () => (await import('./dht/challenge.ts')).dhtChallenge,
 
   document: async () => (await import('./document/challenge.ts')).documentChallenge,
 

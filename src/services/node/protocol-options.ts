@@ -102,6 +102,20 @@ export const dhtWidgetOptions = {
   savedCharactersMax: 64_000,
 } as const satisfies OptionsOf<typeof kademlia>
 
+/** With one contact per bucket, a lookup takes several hops. Nothing is refreshed or republished during a game. */
+export const dhtChallengeOptions = {
+  knowsAllMembers: true,
+  areGetsSteered: true,
+  bucketSize: 3,
+  contactsPerBucket: 1,
+  parallelism: 1,
+  /** A seat's clock advances only to let a request time out. */
+  timeoutMs: 1,
+  refreshMs: 3_600_000,
+  republishMs: 3_600_000,
+  lifetimeMs: 3_600_000,
+} as const satisfies OptionsOf<typeof kademlia>
+
 /** The service adds the ballot box, the voter's key and the committee. */
 export const voteOptions = {
   /** A quorum signs each state. */
