@@ -178,6 +178,30 @@ test('the position of an option does not give the answer away in a lesson', () =
   }
 })
 
+const lessonsWithGames = [
+  'gossip',
+  'kademlia',
+  'shared-documents',
+  'proof-of-work',
+  'proof-of-stake',
+  'byzantine-generals',
+]
+
+test.each(lessonsWithGames)('the lesson %s plays both games of a challenge', name => {
+  const games = planOf('en', name).steps.flatMap(({ subject }) => (subject?.type === 'challenge' ? subject.game : []))
+  expect(games).toEqual([1, 2])
+})
+
+test.each([...lessonsWithGames, 'raft'])('in the lesson %s, a student acts at least every three minutes', name => {
+  let watchedMinutes = 0
+  for (const { title, minutes, question, subject } of planOf('en', name).steps) {
+    // In an activity, as few as one student may have something to do.
+    const isActive = subject?.type === 'challenge' || subject?.type === 'devices'
+    watchedMinutes = isActive || question !== null ? 0 : watchedMinutes + minutes
+    expect(question === null ? watchedMinutes : minutes, title).toBeLessThanOrEqual(3)
+  }
+})
+
 describe.each(playableLessons)('the playable lesson %s', name => {
   const plan = planOf('en', name)
 
