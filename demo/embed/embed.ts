@@ -11,7 +11,7 @@ import { activities } from '../../src/services/activities/catalog.ts'
 import { setLabFromUrl } from '../labs/lab-url-parameters.ts'
 
 /** A URL cannot set `relays` or `meet`, or its author could make the page contact any server. */
-const urlAttributes = ['theme', 'peers', 'no-invite', 'document', 'compact', 'slide']
+const urlAttributes = ['theme', 'peers', 'no-invite', 'challenge', 'document', 'compact', 'slide']
 
 const activityOf = ({ localName }: Element) =>
   Object.values(activities).find(({ kind }) => localName === `swarm-${kind}`)
