@@ -30,7 +30,11 @@ const styles = css`
   .own { display: flex; flex-wrap: wrap; gap: var(--space-2); align-items: center; padding-block-start: var(--space-2); border-block-start: 1px solid var(--line); }
   .own > p { flex: 1 1 16em; font-size: var(--small); line-height: 1.35; }
   .problem { padding-inline-start: var(--space-2); border-inline-start: 4px solid var(--vermillion); }
-  @container (width < 37.5em) { .frame { block-size: 50em; } }
+  @container (width < 37.5em) {
+    .frame { block-size: 50em; }
+    .top { flex-wrap: wrap; justify-content: end; padding-block: var(--space-2); }
+    h2 { flex-basis: 100%; }
+  }
 `
 
 /** Dispatches `close` when the player wants to go back to the activity. */
@@ -129,7 +133,7 @@ export class SwarmSoloChallenge extends LitElement {
       screen: html`<div class="screen stack result" role="group" tabindex="-1" aria-label=${gameTitleOf(game, t)}>
         <swarm-challenge-result .kind=${this.kind} .result=${result} .verdict=${verdict}></swarm-challenge-result>
         <div class="own"><p>${own}</p>
-          <button type="button" @click=${() => solo.showRules(game)}>${t('Play again')}</button>
+          <button type="button" @click=${() => solo.showRules(game)}>${t('Play again', {}, 'game')}</button>
           <button type="button" class=${game === 1 ? 'primary' : ''} @click=${() => solo.showRules(other)}>${t('Go to game {game}', { game: other })}</button></div>
       </div>`,
       announcements: [verdict.headline, verdict.caption, own],

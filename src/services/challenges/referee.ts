@@ -7,7 +7,7 @@ import { type Position, positionAfter, type Step, stepAt } from './schedule.ts'
 
 const checkIntervalMs = 100
 /** Even a round in which nobody has a turn stays on the screen for this long. */
-export const roundMsMin = 1200
+const roundMsMin = 1200
 export const extensionMs = 15_000
 /** A game that ends within seconds still gets this many simulated runs. */
 const samplesMin = 20

@@ -30,7 +30,7 @@ type Schedule = Pick<Challenge, 'openingTicks' | 'rounds' | 'endingTicks'>
 
 export const startOf = ({ rounds }: Schedule): Position => ({ step: 0, roundCount: rounds.length })
 
-export function stepsOf({ openingTicks, rounds, endingTicks }: Schedule, roundCount: number): Step[] {
+function stepsOf({ openingTicks, rounds, endingTicks }: Schedule, roundCount: number): Step[] {
   const ticks = (count: number) => Array.from({ length: count }, (_, tick) => tick)
   return [
     ...ticks(openingTicks).map(tick => ({ type: 'opening', tick }) as const),
